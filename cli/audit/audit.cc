@@ -332,7 +332,7 @@ Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
   CertificateCounts counts = replay_->certificates();
   report_.certificates = std::move(counts.by_state);
   report_.recorded = counts.recorded;
-  report_.proven_totals = counts.proven_totals;
+  report_.proven = counts.proven;
   report_.last_block_time_ms = replay_->last_block() ? replay_->last_block()->time_ms : TimeMs{};
   if (report_.finding_count > 0) return std::move(report_);
   if (visit_record) replay_->state().for_each(visit_record);

@@ -37,8 +37,8 @@ struct AuditReport {
   std::uint64_t tiles{};                              ///< number of hash tiles and entry bundles read
   std::map<std::string, std::uint64_t> certificates;  ///< number of certificates in each state
   RecordedCounts recorded;                            ///< what only one side entered from paper
-  std::uint64_t proven_totals{};                      ///< totals of confidential values that match their commitments
-  std::vector<Finding> findings;                      ///< empty if the log is valid
+  ProvenTotalCounts proven;
+  std::vector<Finding> findings;  ///< empty if the log is valid
   std::uint64_t finding_count{};
   LogSize continued_from;         ///< number of leaves that an earlier audit verified; 0 for a full audit
   std::string resume_file_error;  ///< why the resume file was ignored; empty if it was used or is absent

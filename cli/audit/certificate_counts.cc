@@ -4,6 +4,8 @@
 
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/values/booked_values.h"
+#include "node/ledger/values/totals.h"
 
 namespace kimberlite::cli {
 
@@ -14,6 +16,32 @@ void RecordedCounts::add(const v1::CertificateRecord& record) {
   if (record.vouched_by() == v1::VOUCHER_EXPORTER) ++attested;
   if (record.has_contest()) ++contested;
   if (record.presented_twice()) ++presented_twice;
+}
+
+void UncheckedEntryCounter::add(const v1::CertificateRecord& record) {
+  for (const ledger::BookedValue& value : ledger::booked_values(record))
+    for (const std::string* quarter : {&value.quarter, &value.reversed_quarter})
+      if (value.is_unchecked && !quarter->empty())
+        ++by_total_[ledger::total_id(value.participant, value.flow, *quarter)];
+}
+
+void UncheckedEntryCounter::add(const v1::TotalRecord& total) {
+  if (total.proven()) proven_.insert(ledger::total_id(total.participant(), total.flow(), total.period()));
+}
+
+std::uint64_t UncheckedEntryCounter::count() const {
+  std::uint64_t sum = 0;
+  for (const auto& [id, entries] : by_total_)
+    if (proven_.contains(id)) sum += entries;
+  return sum;
+}
+
+std::string describe(const ProvenTotalCounts& counts) {
+  if (counts.totals == 0) return "none";
+  if (counts.unchecked_entries == 0) return format_count(counts.totals) + " checked against the encrypted values";
+  return absl::StrCat(format_count(counts.totals), " with an exact sum, but with ",
+                      format_count(counts.unchecked_entries), counts.unchecked_entries == 1 ? " value" : " values",
+                      " that no second government could open (see `kimberlite query totals`)");
 }
 
 std::string describe(const RecordedCounts& counts) {

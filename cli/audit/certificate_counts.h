@@ -4,12 +4,14 @@
 #include <boost/json/object.hpp>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 
 namespace kimberlite {
 namespace v1 {
 class CertificateRecord;
-}
+class TotalRecord;
+}  // namespace v1
 
 namespace cli {
 
@@ -24,15 +26,33 @@ struct RecordedCounts {
   void add(const v1::CertificateRecord& record);
 };
 
+/// Counts the values in proven totals that no second government could open. It takes the records in any order.
+class UncheckedEntryCounter {
+ public:
+  void add(const v1::CertificateRecord& record);
+  void add(const v1::TotalRecord& total);
+  [[nodiscard]] std::uint64_t count() const;
+
+ private:
+  std::map<std::string, std::uint64_t> by_total_;
+  std::set<std::string> proven_;
+};
+
+struct ProvenTotalCounts {
+  std::uint64_t totals{};             ///< totals of confidential values that match their commitments
+  std::uint64_t unchecked_entries{};  ///< the values in them that no second government could open
+};
+
 struct CertificateCounts {
   std::map<std::string, std::uint64_t> by_state;  ///< such as "confirmed" -> 93; includes recorded certificates
   RecordedCounts recorded;
-  std::uint64_t proven_totals{};  ///< totals of confidential values that match their commitments
+  ProvenTotalCounts proven;
 };
 
 /// Returns the counts as text, or "" if nothing was entered from paper.
 std::string describe(const RecordedCounts& counts);
 boost::json::object to_json(const RecordedCounts& counts);
+std::string describe(const ProvenTotalCounts& counts);
 
 }  // namespace cli
 }  // namespace kimberlite

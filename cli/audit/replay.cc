@@ -15,6 +15,7 @@ namespace {
 
 constexpr std::string_view kCertificatePrefix = "certificate/";
 constexpr std::string_view kProvenTotalPrefix = "proven-total/";
+constexpr std::string_view kEncryptedTotalPrefix = "total/";
 /// Number of records per commit when loading a resume file.
 constexpr std::size_t kLoadBatchRecords = 4'096;
 
@@ -266,15 +267,21 @@ Result<void> Replay::load(std::string last_leaf, ResumeFileReader& resume_file) 
 CertificateCounts Replay::certificates() const {
   CertificateCounts counts;
   std::map<v1::CertificateState, std::uint64_t> by_state;
+  UncheckedEntryCounter unchecked;
   state_.committed().for_each([&](std::string_view key, std::string_view value) {
-    if (key.starts_with(kProvenTotalPrefix)) ++counts.proven_totals;
+    if (key.starts_with(kProvenTotalPrefix)) ++counts.proven.totals;
+    if (v1::TotalRecord total;
+        key.starts_with(kEncryptedTotalPrefix) && total.ParseFromArray(value.data(), static_cast<int>(value.size())))
+      unchecked.add(total);
     if (!key.starts_with(kCertificatePrefix)) return;
     v1::CertificateRecord record;
     KIMBERLITE_ASSERT(record.ParseFromArray(value.data(), static_cast<int>(value.size())),
                       "every record that the ledger rules write can be parsed");
     ++by_state[record.state()];
     counts.recorded.add(record);
+    unchecked.add(record);
   });
+  counts.proven.unchecked_entries = unchecked.count();
   for (const auto& [state, count] : by_state)
     counts.by_state[value_name(*v1::CertificateState_descriptor()->FindValueByNumber(state))] = count;
   return counts;

@@ -203,7 +203,10 @@ void print_json(const Context& context, const GenesisDocument& genesis, const Au
                        {"finding_count", report.finding_count},
                        {"findings", std::move(findings)},
                        {"seconds", seconds}};
-  if (has_confidential_values(genesis)) summary["proven_totals"] = report.proven_totals;
+  if (has_confidential_values(genesis)) {
+    summary["proven_totals"] = report.proven.totals;
+    summary["unchecked_entries"] = report.proven.unchecked_entries;
+  }
   if (documents) summary["documents"] = documents->to_json();
   context.out << summary << '\n';
 }
@@ -264,10 +267,7 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
   fields.add("certificates",
              total == 0 ? "none" : format_count(total) + " (" + absl::StrJoin(certificates, ", ") + ")");
   fields.add("from paper", describe(report.recorded));
-  if (has_confidential_values(genesis))
-    fields.add("proven totals", report.proven_totals == 0
-                                    ? "none"
-                                    : format_count(report.proven_totals) + " checked against the encrypted values");
+  if (has_confidential_values(genesis)) fields.add("proven totals", describe(report.proven));
   fields.add("speed", format_count(static_cast<std::uint64_t>(progress.rate())) + " log entries per second");
   fields.print(context.out);
   context.out << "\nAudit passed: the log is valid from the genesis document to the checkpoint.\n";

@@ -15,9 +15,10 @@
 #include "cli/nodes/table_queries.h"
 #include "cli/nodes/value_reader.h"
 #include "cli/terminal/table.h"
-#include "node/guidance/trade_draft.h"
+#include "node/guidance/totals/trade_draft.h"
 #include "node/ledger/state_key.h"
 #include "node/tables/dollars/quarter_trade.h"
+#include "node/tables/dollars/readable_totals.h"
 #include "proto/base/decimal.h"
 #include "proto/event.h"
 #include "proto/text/event_json.h"
@@ -42,6 +43,9 @@ Result<guidance::TradeDraft> draft_quarter(const Context& context, const ClientC
   // Tables that lag behind would understate the carats in the report.
   trade_query.wait_for = status.final_height();
   TRY_ASSIGN(const auto trade, query_tables(context, trade_query));
+  tables::Query filed_query = tables::filed_report_query(arguments.party, arguments.period);
+  filed_query.wait_for = status.final_height();
+  TRY_ASSIGN(const auto filed, query_tables(context, filed_query));
   TRY_ASSIGN(ValueReader values, ValueReader::create(context.options, config, &genesis));
   values.read_as_signer(arguments.party);
   const auto for_each_certificate = [&](const auto& visit) {
@@ -63,7 +67,7 @@ Result<guidance::TradeDraft> draft_quarter(const Context& context, const ClientC
     return guidance::draft_trade_report({state, TimeMs{status.ledger_time_ms()}, arguments.party, arguments.period,
                                          tables::quarter_figures(trade, "export"),
                                          tables::quarter_figures(trade, "import"), arguments.discloses, open,
-                                         for_each_certificate});
+                                         for_each_certificate, tables::outdated_flows(filed)});
   }));
   return draft;
 }
@@ -76,7 +80,7 @@ void print_draft(std::ostream& out, const guidance::TradeDraft& draft) {
   for (const guidance::FlowDraft& flow : draft.flows)
     table.add({name(flow), flow.from_period, flow.period,
                flow.cents ? format_hundredths_grouped(*flow.cents) : "unknown",
-               flow.status == guidance::FigureStatus::kProven     ? "proven"
+               flow.status == guidance::FigureStatus::kProven     ? tables::proven_status(flow.unchecked_entries)
                : flow.status == guidance::FigureStatus::kReported ? "reported"
                                                                   : "held back"});
   table.print(out);
@@ -136,12 +140,12 @@ void add_publish_totals_command(CLI::App& app, Context& context) {
                    "Your participant; its root key or a delegate's key must be in the home folder")
       ->type_name("CODE")
       ->required();
-  command->add_flag("--disclose", arguments->discloses,
-                    "Publish a total even if it has so few certificates that it could reveal a single price");
+  command->add_flag("--disclose", arguments->discloses, "Publish a total even if it could reveal a single price");
   command->add_flag("--dry-run", arguments->dry_run, "Show the totals, but send nothing");
   command->add_flag("--yes,-y", arguments->yes, "Do not prompt for confirmation");
   command->footer(
-      "A total with too few certificates is held back, and is published later together with the following quarters. "
+      "A total that could reveal a single price is held back, and is published later together with the following "
+      "quarters. After a late correction, run the command again to restate the certificates and carats. "
       "If the command is interrupted, run it again.");
   command->callback([&context, arguments] {
     context.action = [&context, arguments] {

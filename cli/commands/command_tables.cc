@@ -17,12 +17,14 @@
 #include "cli/custody/trace_text.h"
 #include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_queries.h"
+#include "cli/nodes/unchecked_totals.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/display_names.h"
 #include "cli/terminal/table.h"
 #include "node/guidance/certificate_ids.h"
 #include "node/tables/anomaly_figures.h"
 #include "node/tables/csv.h"
+#include "node/tables/dollars/readable_totals.h"
 #include "node/tables/dollars/unknown_dollars.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
@@ -192,8 +194,22 @@ Result<std::string> history_subject(const Context& context, const TableOptions& 
 /// Removes the columns that only trade with unconnected participants or confidential values fill, if they are empty in
 /// all rows. Also removes the page of a duty, which serves programs, and the id beside its name.
 QueryResult without_unused_columns(QueryResult result) {
-  constexpr std::string_view kRareSuffixes[] = {"coverage",      "on_behalf_of", "printed_number",  "computed_by",
-                                                "ed_part_cents", "ed_periods",   "recorded_imports"};
+  constexpr std::string_view kRareSuffixes[] = {"coverage",
+                                                "on_behalf_of",
+                                                "printed_number",
+                                                "computed_by",
+                                                "ed_part_cents",
+                                                "ed_periods",
+                                                "recorded_imports",
+                                                "ed_part_centicarats",
+                                                "proven_certificates",
+                                                "proven_centicarats",
+                                                "reported_exports",
+                                                "reported_export_centicarats",
+                                                "reported_imports",
+                                                "reported_import_centicarats",
+                                                "outdated",
+                                                tables::kUncheckedEntries};
   const bool lists_open_duties = std::ranges::count(result.columns, "about") > 0;
   for (std::size_t column = result.columns.size(); column-- > 0;) {
     const std::string& name = result.columns[column];
@@ -227,19 +243,23 @@ bool values_are_confidential(const Context& context, const TableOptions& options
 /// Prints a result as text. On a network with confidential values, it explains the dollars that are missing.
 void print_explained(const Context& context, const TableOptions& options, const std::string& table,
                      const QueryResult& result, std::string_view empty_message) {
-  const QueryResult plain = without_unused_columns(table == tables::kSearch ? without_search_details(result)
-                                                                            : tables::without_anomaly_figures(result));
-  QueryResult named = plain;
+  QueryResult shown =
+      table == tables::kSearch ? without_search_details(result) : tables::without_anomaly_figures(result);
+  QueryResult named = shown;
   std::vector<std::string_view> footnotes = tables::name_unknown_dollars(table, named);
   if (table == "anomalies")
     footnotes.emplace_back(
         "Values are confidential on this network, so price indicators cover only those that you can read here.");
   if (!footnotes.empty() && (table == "flows" || table == "trade" || table == "summary" || table == "yearbook"))
     footnotes.emplace_back("To see the proven and reported totals, run: kimberlite query totals");
-  if (footnotes.empty() || !values_are_confidential(context, options))
-    return print(context, table, plain, empty_message);
-  print(context, table, named, empty_message);
+  if (!footnotes.empty() && values_are_confidential(context, options))
+    shown = std::move(named);
+  else
+    footnotes.clear();
+  if (tables::make_totals_readable(table, shown)) footnotes.push_back(tables::kUncheckedFootnote);
+  print(context, table, without_unused_columns(std::move(shown)), empty_message);
   for (const std::string_view footnote : footnotes) context.out << footnote << '\n';
+  if (table == "proven_totals" && !result.rows.empty()) print_unchecked_totals(context, kProvenTotalKey, options.file);
 }
 
 /// Prints what the participant's root key signed in the last 30 days, so that its owner notices a stolen key.

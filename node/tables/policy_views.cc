@@ -26,7 +26,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "key id subject text_digest follows state opened_by opened closes closed used_for meeting supports_needed "
      "in_words reserved_matter valid_until created_id"},
     {"diggings", kDerivedView, "number depth note kind centicarats mined licence holder area"},
-    {"dollars", kDollarTotals, "participant flow quarter certificates cents first_quarter"},
+    {"dollars", kDollarTotals, "participant flow quarter certificates cents first_quarter unchecked_entries"},
     {"draws", kDerivedView, "number source centicarats"},
     {"duties", kPublic, "duty event next state side duty_id"},
     {"exports", kDerivedView,
@@ -68,9 +68,11 @@ constexpr TablePolicy kViewPolicies[] = {
     {"published", kPublic,
      "year participant mined_centicarats mined_cents exports exported_centicarats exported_cents imports "
      "imported_centicarats imported_cents periods mined_status exported_status imported_status exported_part_cents "
-     "imported_part_cents exported_periods imported_periods recorded_imports"},
+     "imported_part_cents exported_periods imported_periods recorded_imports exported_unchecked_entries "
+     "imported_unchecked_entries exported_part_centicarats imported_part_centicarats reported_exports "
+     "reported_export_centicarats reported_imports reported_import_centicarats"},
     {"report_duties", kGovernmentView, "participant duty about due remarks duty_id"},
-    {"reported", kDerivedView, "participant period what reported ledger version status"},
+    {"reported", kDerivedView, "participant period what reported ledger version status unchecked_entries outdated"},
     {"review_terms", kPublic, "kind report_days comment_days"},
     {"root_key_uses", kDerivedView, "participant at action public_key envelope_id"},
     {"scheme_duties", kGovernmentView, "participant duty about due partner record remarks duty_id"},
@@ -85,7 +87,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"today", kToday, "participant duty about due partner record event days_late next remarks duty_id page"},
     {"totals", kGovernmentView,
      "participant flow year quarter certificates centicarats status from_quarter to_quarter recorded_entries "
-     "omitted_entries coverage",
+     "omitted_entries coverage proven_certificates proven_centicarats unchecked_entries",
      "cents proven_cents ledger_cents"},
     {"trade", kDerivedView,
      "exporter importer quarter export_certs export_centicarats import_certs import_centicarats unconfirmed_certs "
@@ -94,7 +96,8 @@ constexpr TablePolicy kViewPolicies[] = {
     {"usual", kAssessment, "exporter weight_centicarats coverage", "carat_cents"},
     {"vintages", kDerivedView,
      "participant period version since until exported_certificates exported_centicarats imported_certificates "
-     "imported_centicarats produced_centicarats cause log_index exported_status imported_status produced_status",
+     "imported_centicarats produced_centicarats cause log_index exported_status imported_status produced_status "
+     "exported_unchecked_entries imported_unchecked_entries",
      "exported_cents imported_cents produced_cents"},
     {"visits", kPublic, "participant name visited planned round outstanding connected"},
     {"work_queue", kDerivedView,
@@ -176,7 +179,9 @@ constexpr TablePolicy kViewPolicies[] = {
     {"asked_indications", kInternalView},
     {"case_handlers", kInternalView},
     {"certificate_sides", kInternalTable, "number exporter importer"},
+    {"checked_totals", kInternalView},
     {"cited_digests", kInternalView},
+    {"closing_totals", kInternalView},
     {"confidentiality", kInternalSetting, "confidential_values"},
     {"connected_participants", kInternalView},
     {"contested_certificates", kInternalView},
@@ -208,6 +213,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"duty_register_viewing_key", kInternalView},
     {"duty_renew_key", kInternalView},
     {"duty_renew_measure", kInternalView},
+    {"duty_restate_report", kInternalView},
     {"duty_sign_review_report", kInternalView},
     {"duty_verify_plan_step", kInternalView},
     {"duty_verify_recommendation", kInternalView},
@@ -223,6 +229,8 @@ constexpr TablePolicy kViewPolicies[] = {
     {"notice_of_write_quota", kInternalView},
     {"first_days", kInternalView},
     {"known_figures", kInternalView},
+    {"late_bookings", kInternalTable, "key participant flow booked reversed is_supplement goods"},
+    {"late_goods", kInternalView},
     {"odd_arrival", kInternalView},
     {"odd_arrivals", kInternalTable,
      "exporter importer quarter certificates short declared_centicarats missing_centicarats priced_centicarats "
@@ -270,15 +278,21 @@ constexpr TablePolicy kViewPolicies[] = {
     {"office_today", kOfficeView},
     {"office_work_queue", kOfficeView},
     {"open_incident_reports", kInternalView},
+    {"outdated_reports", kInternalView},
     {"partial_coverage", kInternalView},
     {"proven_quarters", kInternalView},
+    {"proven_spans", kInternalView},
     {"public_citations", kInternalView},
     {"public_dollars", kInternalView},
     {"public_reports", kInternalView},
     {"recording_events", kUnfilteredInternalView},
+    {"report_versions", kInternalView},
     {"review_team_members", kInternalView},
     {"rule_constants", kInternalView},
     {"rules_features", kInternalView},
+    {"stated_weights", kInternalView},
+    {"supplement_shifts", kInternalView},
+    {"unchecked_values", kInternalTable, "key entry participant flow quarter"},
     {"usable_decisions", kInternalView},
     {"viewing_key_serials", kInternalTable, "participant serial"},
     {"value_privacy", kInternalView},

@@ -14,6 +14,7 @@
 
 #include "node/tables/columns.h"
 #include "node/tables/custody/custody_tables.h"
+#include "node/tables/dollars/readable_totals.h"
 #include "node/tables/value_tables.h"
 #include "proto/base/formats.h"
 
@@ -103,7 +104,8 @@ constexpr VirtualTable kVirtualTables[] = {
 /// Returns true if a total of this column is meaningful. Weights, values and counts add up, but prices per carat do
 /// not, and a total of `known_cents` would pass for the whole.
 bool adds_up(const std::string& column) {
-  const bool amount = column.ends_with("centicarats") || column.ends_with(kCents) || column == "certificates";
+  const bool amount = column.ends_with("centicarats") || column.ends_with(kCents) || column == "certificates" ||
+                      column.ends_with(kUncheckedEntries);
   return amount && !column.ends_with("price_cents") && column != "carat_cents" && column != "known_cents";
 }
 

@@ -14,6 +14,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/access/reader.h"
 #include "node/ledger/reviews/reviews.h"
+#include "node/ledger/values/booked_values.h"
 #include "proto/base/assert.h"
 #include "proto/base/formats.h"
 #include "proto/parameter_defaults.h"
@@ -72,6 +73,7 @@ constexpr std::pair<std::string_view, std::string_view> kOtherDuties[] = {
     {"viewing_key_to_renew", "key.viewing"},
     {"exports_to_prove", "stats.prove"},
     {"imports_to_prove", "stats.prove"},
+    {"report_to_restate", "stats.trade"},
 };
 
 /// The duties and notices that no fixed event ends, each with advice on what to do.
@@ -185,7 +187,8 @@ std::string rule_constants() {
   return absl::StrCat("CREATE VIEW rule_constants AS SELECT ", kMotionValidDaysDefault,
                       " AS default_motion_valid_days, ", kDailyKilobytesDefault, " AS default_daily_kilobytes, ",
                       kLateEntryDaysDefault, " AS default_late_entry_days, ", access::kProvenTotalDelayQuarters,
-                      " AS proven_total_delay_quarters;");
+                      " AS proven_total_delay_quarters, ", ledger::kTotalCertificatesMin,
+                      " AS total_certificates_min;");
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/lookups/confidentiality.h"
+#include "node/ledger/values/booked_values.h"
 #include "proto/base/assert.h"
 #include "proto/base/encoding.h"
 #include "proto/confidential/keyring.h"
@@ -36,7 +37,13 @@ std::string_view value_tables_schema() {
          "CREATE TABLE held_viewing_keys (participant TEXT, serial INTEGER, PRIMARY KEY (participant, serial)) "
          "WITHOUT ROWID;"
          "CREATE TABLE viewing_key_serials (participant TEXT PRIMARY KEY, serial INTEGER) WITHOUT ROWID;"
-         "CREATE TABLE certificate_sides (number TEXT PRIMARY KEY, exporter TEXT, importer TEXT) WITHOUT ROWID;";
+         "CREATE TABLE certificate_sides (number TEXT PRIMARY KEY, exporter TEXT, importer TEXT) WITHOUT ROWID;"
+         "CREATE TABLE late_bookings (key TEXT, participant TEXT, flow TEXT, booked TEXT, reversed TEXT, "
+         "is_supplement INTEGER, goods TEXT, PRIMARY KEY (key, flow, booked, reversed, is_supplement)) WITHOUT ROWID;"
+         "CREATE INDEX late_bookings_by_goods ON late_bookings (participant, flow, goods);"
+         "CREATE TABLE unchecked_values (key TEXT, entry INTEGER, participant TEXT, flow TEXT, quarter TEXT, "
+         "PRIMARY KEY (key, entry)) WITHOUT ROWID;"
+         "CREATE INDEX unchecked_values_by_total ON unchecked_values (participant, flow, quarter);";
 }
 
 Result<bool> has_confidential_values(Database& database) {
@@ -62,8 +69,16 @@ Result<void> ValueTables::prepare(Database& database) {
   TRY_ASSIGN(auto find_sides, database.prepare("SELECT exporter, importer FROM certificate_sides WHERE number = ?"));
   TRY_ASSIGN(auto remove_values, database.prepare("DELETE FROM certificates_values WHERE key = ?"));
   TRY_ASSIGN(auto add_value, database.prepare("INSERT INTO certificates_values VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"));
-  statements_ = Statements{std::move(next_serial), std::move(add_held_key),  std::move(add_sides),
-                           std::move(find_sides),  std::move(remove_values), std::move(add_value)};
+  TRY_ASSIGN(auto remove_late, database.prepare("DELETE FROM late_bookings WHERE key = ?"));
+  // The supplements of one quarter share a row.
+  TRY_ASSIGN(auto add_late,
+             database.prepare("INSERT OR IGNORE INTO late_bookings VALUES (?, ?, ?, ?, ?, ?, nullif(?, ''))"));
+  TRY_ASSIGN(auto remove_unchecked, database.prepare("DELETE FROM unchecked_values WHERE key = ?"));
+  TRY_ASSIGN(auto add_unchecked, database.prepare("INSERT INTO unchecked_values VALUES (?, ?, ?, ?, ?)"));
+  statements_ =
+      Statements{std::move(next_serial),      std::move(add_held_key), std::move(add_sides),   std::move(find_sides),
+                 std::move(remove_values),    std::move(add_value),    std::move(remove_late), std::move(add_late),
+                 std::move(remove_unchecked), std::move(add_unchecked)};
 
   TRY_ASSIGN(auto rows, database.prepare("SELECT participant, serial FROM held_viewing_keys "
                                          "UNION ALL SELECT code, NULL FROM event_participant_merge"));
@@ -150,6 +165,33 @@ std::string_view ValueTables::side_with_held_key(const v1::CertificateRecord& ce
   return {};
 }
 
+Result<void> ValueTables::add_bookings(std::string_view key, const v1::CertificateRecord& certificate) {
+  TRY(statements_->remove_late.bind(0, key).run());
+  TRY(statements_->remove_unchecked.bind(0, key).run());
+  std::int64_t entry = 0;
+  for (const ledger::BookedValue& value : ledger::booked_values(certificate)) {
+    const std::string_view flow = value.flow == v1::TRADE_FLOW_EXPORT ? "export" : "import";
+    if (value.is_late())
+      TRY(statements_->add_late.bind(0, key)
+              .bind(1, value.participant)
+              .bind(2, flow)
+              .bind(3, value.quarter)
+              .bind(4, value.reversed_quarter)
+              .bind(5, std::int64_t{value.is_supplement ? 1 : 0})
+              .bind(6, value.goods_quarter)
+              .run());
+    for (const std::string* quarter : {&value.quarter, &value.reversed_quarter})
+      if (value.is_unchecked && !quarter->empty())
+        TRY(statements_->add_unchecked.bind(0, key)
+                .bind(1, entry++)
+                .bind(2, value.participant)
+                .bind(3, flow)
+                .bind(4, *quarter)
+                .run());
+  }
+  return {};
+}
+
 Result<void> ValueTables::add_certificate(std::string_view key, v1::CertificateRecord& certificate) {
   if (!statements_ || !certificate.has_declared_value()) return {};
   const bool may_hold_key = may_hold_key_of(certificate.exporter()) || may_hold_key_of(certificate.importer());
@@ -179,7 +221,7 @@ Result<void> ValueTables::add_certificate(std::string_view key, v1::CertificateR
   for (const v1::ConfidentialValue& value : certificate.received_values()) TRY(add_row("received", value));
   for (const v1::ConfidentialValue& value : certificate.earlier_values()) TRY(add_row("earlier", value));
   reveal_prices(certificate, content_of);
-  return {};
+  return add_bookings(key, certificate);
 }
 
 }  // namespace kimberlite::tables

@@ -34,7 +34,7 @@ namespace kimberlite::tables {
 inline constexpr std::string_view kConfidentialityTable = "confidentiality";
 /// The tables that ValueTables fills from the whole log. They cannot be refilled separately.
 inline constexpr std::string_view kValueTables[] = {"certificates_values", "held_viewing_keys", "viewing_key_serials",
-                                                    "certificate_sides"};
+                                                    "certificate_sides",   "late_bookings",     "unchecked_values"};
 
 /// Returns the SQL that creates all of those tables.
 std::string_view value_tables_schema();
@@ -60,8 +60,8 @@ class ValueTables {
   /// REQUIRES: all earlier events of the log have been added.
   Result<std::unique_ptr<google::protobuf::Message>> add_event(const std::string& signer, const EventKind& kind,
                                                                const google::protobuf::Message& event);
-  /// Writes the certificate's rows in `certificates_values`, and fills in the prices that open. REQUIRES: the events
-  /// that produced the record have been added.
+  /// Writes the certificate's rows in the tables of values and bookings, and fills in the prices that open.
+  /// REQUIRES: the events that produced the record have been added.
   Result<void> add_certificate(std::string_view key, v1::CertificateRecord& certificate);
 
  private:
@@ -72,9 +72,14 @@ class ValueTables {
     Statement find_sides;
     Statement remove_values;
     Statement add_value;
+    Statement remove_late;
+    Statement add_late;
+    Statement remove_unchecked;
+    Statement add_unchecked;
   };
 
   Result<void> add_viewing_key(const std::string& participant, const std::string& public_key);
+  Result<void> add_bookings(std::string_view key, const v1::CertificateRecord& certificate);
   [[nodiscard]] bool may_hold_key_of(const std::string& participant) const;
   Result<bool> may_hold_key_for(const std::string& signer, const std::string& number);
   [[nodiscard]] std::string_view side_with_held_key(const v1::CertificateRecord& certificate,

@@ -6,7 +6,7 @@
 #include "node/api/http/http_tables.h"
 #include "node/api/http/http_values.h"
 #include "node/api/http/respond_blocking.h"
-#include "node/guidance/trade_draft.h"
+#include "node/guidance/totals/trade_draft.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "node/tables/dollars/quarter_trade.h"
@@ -46,6 +46,9 @@ Result<guidance::TradeDraft> draft_at_node(const HttpBackend& backend, const std
                tables::run_query(*database, tables::quarter_trade_query(draft.participant, draft.period)));
     draft.exports = tables::quarter_figures(trade, "export");
     draft.imports = tables::quarter_figures(trade, "import");
+    TRY_ASSIGN(const auto filed,
+               tables::run_query(*database, tables::filed_report_query(draft.participant, draft.period)));
+    draft.outdated_flows = tables::outdated_flows(filed);
   }
   draft.open = [open = node_opener(backend)](const auto& /*certificate*/, const auto& value) { return open(value); };
   draft.for_each_certificate = [&](const auto& visit) -> Result<void> {

@@ -1,5 +1,5 @@
 // Serves /v1/trade-draft: the events with which the node's participant publishes a quarter's totals on a network with
-// confidential values (node/guidance/trade_draft.h). Thread-safe.
+// confidential values (node/guidance/totals/trade_draft.h). Thread-safe.
 #pragma once
 
 #include <string_view>

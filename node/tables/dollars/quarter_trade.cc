@@ -35,4 +35,22 @@ v1::TradeFigures quarter_figures(const QueryResult& result, std::string_view flo
   return figures;
 }
 
+Query filed_report_query(const std::string& participant, const std::string& quarter) {
+  return {.table = "reported", .conditions = {{"participant", participant}, {"period", quarter}}, .order = {}};
+}
+
+std::set<v1::TradeFlow> outdated_flows(const QueryResult& result) {
+  std::set<v1::TradeFlow> flows;
+  for (const auto& row : result.rows) {
+    bool is_outdated = false;
+    bool is_export = false;
+    for (std::size_t column = 0; column < result.columns.size(); ++column) {
+      if (result.columns[column] == "outdated") is_outdated = !row[column].is_null;
+      if (result.columns[column] == "what") is_export = row[column].text.starts_with("export_");
+    }
+    if (is_outdated) flows.insert(is_export ? v1::TRADE_FLOW_EXPORT : v1::TRADE_FLOW_IMPORT);
+  }
+  return flows;
+}
+
 }  // namespace kimberlite::tables

@@ -19,6 +19,10 @@ constexpr UnknownCause kHeldBackCause{
     "held back",
     "held back: the participant has not published these dollars, because they could reveal a single price."};
 constexpr UnknownCause kInSpanCause{"in span", "in span: these dollars are proven only together with other quarters."};
+constexpr UnknownCause kApartCause{
+    "see apart",
+    "see apart: late entries, corrections or earlier quarters separate the proven dollars from this row's goods. They "
+    "are in a later column, with the carats that they belong to."};
 constexpr UnknownCause kIncompleteCause{
     "incomplete", "incomplete: the proven total lacks values that were not encrypted to the participant."};
 constexpr UnknownCause kNotComparedCause{
@@ -64,8 +68,12 @@ const UnknownCause* cause_of_null(std::string_view table, const NamedRow& row, s
   constexpr std::string_view kSuffix = "cents";
   if (!column.ends_with(kSuffix)) return nullptr;
   const std::string_view prefix = column.substr(0, column.size() - kSuffix.size());
-  if (const QueryResult::Cell* status = row.find(std::string(prefix).append("status")))
-    return cause_of_status(status->text);
+  if (const QueryResult::Cell* status = row.find(std::string(prefix).append("status"))) {
+    const bool is_apart = (!row.text("from_quarter").empty() && row.text("from_quarter") == row.text("to_quarter")) ||
+                          !row.text(std::string(prefix).append("part_cents")).empty();
+    const bool is_complete = status->text == "proven" || status->text == "reported";
+    return is_apart && is_complete ? &kApartCause : cause_of_status(status->text);
+  }
   // These two events state no dollars.
   if (table == "history" && (row.text("event") == "cert.replace" || row.text("event") == "receipt.acknowledge"))
     return nullptr;

@@ -9,7 +9,8 @@
 -- shipment or receipt is omitted if it was entered more than a quarter after its own quarter ended. A
 -- receipt still counts if its record was amended or voided that late. Partial quarters have no row.
 --
--- On a network with confidential values, the rows are instead the proven totals that lack no value.
+-- On a network with confidential values, the rows are instead the proven totals that lack no value, each with the
+-- certificates that its dollars belong to.
 CREATE VIEW dollars AS
 WITH RECURSIVE backdated AS (
   SELECT * FROM certificates INDEXED BY certificates_backdated
@@ -80,7 +81,8 @@ WITH RECURSIVE backdated AS (
   FROM (SELECT participant, flow, year, first, last, sum(certificates) AS certificates, sum(cents) AS cents
         FROM by_partner, privacy WHERE first = last OR NOT is_public
         GROUP BY participant, flow, year, first, last
-        HAVING sum(certificates) - iif(is_public, 0, max(certificates)) >= 3)
+        HAVING sum(certificates) - iif(is_public, 0, max(certificates)) >=
+               (SELECT total_certificates_min FROM rule_constants))
   GROUP BY participant, flow, year, first
 ), spans AS (
   SELECT shortest.* FROM shortest, privacy
@@ -89,16 +91,14 @@ WITH RECURSIVE backdated AS (
   SELECT n.* FROM spans s JOIN shortest n USING (participant, flow, year) WHERE n.first = s.last + 1
 )
 SELECT s.participant, flow, year || 'Q' || last AS quarter, certificates,
-       s.cents - coalesce(sum(l.cents), 0) AS cents, year || 'Q' || first AS first_quarter
+       s.cents - coalesce(sum(l.cents), 0) AS cents, year || 'Q' || first AS first_quarter,
+       NULL AS unchecked_entries
 FROM spans s LEFT JOIN later l ON flow = 'export' AND l.participant = s.participant
                                   AND l.quarter BETWEEN year || 'Q' || first AND year || 'Q' || last
 GROUP BY s.participant, flow, year, last
 UNION ALL
-SELECT participant, flow, period,
-       (SELECT coalesce(sum(certificates), 0) FROM sums s
-        WHERE what = flow AND s.participant = p.participant AND s.period BETWEEN from_period AND p.period),
-       value_cents, from_period
-FROM proven_totals p WHERE omitted_entries = 0;
+SELECT participant, flow, period, certificates, value_cents, from_period, unchecked_entries
+FROM value_privacy CROSS JOIN proven_spans WHERE is_confidential AND omitted_entries = 0;
 -- Holds the few certificates that `dollars` may omit, so that it need not scan all certificates.
 CREATE INDEX certificates_backdated ON certificates (key)
   WHERE julianday(shipped) - julianday(ship_date) > 90 OR julianday(received) - julianday(receipt_date) > 90;

@@ -279,6 +279,7 @@ SELECT participant, replace(duty_id, '_', ' ') AS duty, about, due, partner, rec
   UNION ALL SELECT * FROM duty_confirm_review
   UNION ALL SELECT * FROM duty_register_viewing_key
   UNION ALL SELECT * FROM duty_prove_total
+UNION ALL SELECT * FROM duty_restate_report
   UNION ALL SELECT * FROM notice_of_motion
   UNION ALL SELECT * FROM notice_of_assigned_key
   UNION ALL SELECT * FROM notice_of_withdrawal

@@ -1,22 +1,10 @@
--- Every version of each statistical report. A version was current from `since` to `until`. The status of a dollar
--- figure is 'proven' if it equals the quarter's proven total, 'held_back' if the report leaves it out, and otherwise
--- 'reported'. A report of production may omit its value, which the event stores as 0 and this view as unknown.
-CREATE VIEW vintages AS
+-- Every version of each statistical report. A version was current from `since` to `until`. A report of production may
+-- omit its value, which the event stores as 0 and this view as unknown.
+CREATE VIEW report_versions AS
 SELECT participant, period, row_number() OVER versions AS version, at AS since,
        lead(at, 1, '9999-01-01') OVER versions AS until, exported_certificates, exported_centicarats, exported_cents,
-       imported_certificates, imported_centicarats, imported_cents, produced_centicarats, produced_cents, cause, log_index,
-       CASE WHEN exported_certificates IS NULL THEN NULL WHEN NOT is_confidential THEN 'reported'
-            WHEN exported_cents IS NULL THEN 'held_back'
-            WHEN exported_cents = (SELECT proven_cents FROM proven_quarters p
-                                   WHERE p.key = r.participant || '-export-' || r.period) THEN 'proven'
-            ELSE 'reported' END AS exported_status,
-       CASE WHEN imported_certificates IS NULL THEN NULL WHEN NOT is_confidential THEN 'reported'
-            WHEN imported_cents IS NULL THEN 'held_back'
-            WHEN imported_cents = (SELECT proven_cents FROM proven_quarters p
-                                   WHERE p.key = r.participant || '-import-' || r.period) THEN 'proven'
-            ELSE 'reported' END AS imported_status,
-       iif(produced_cents IS NULL, NULL, 'reported') AS produced_status
-FROM value_privacy, (
+       imported_certificates, imported_centicarats, imported_cents, produced_centicarats, produced_cents, cause, log_index
+FROM (
   SELECT e.party AS participant, t.period, e.at, t.exports_certs AS exported_certificates,
          t.exports_weight_centicarats AS exported_centicarats, t.exports_value_cents AS exported_cents,
          t.imports_certs AS imported_certificates, t.imports_weight_centicarats AS imported_centicarats,
@@ -30,16 +18,34 @@ FROM value_privacy, (
 ) r
 WINDOW versions AS (PARTITION BY participant, period ORDER BY log_index, position);
 
+-- The same, with the status of each dollar figure: 'proven' if it equals the quarter's proven total, 'held_back' if the
+-- report leaves it out, and otherwise 'reported'.
+CREATE VIEW vintages AS
+SELECT r.*,
+       CASE WHEN exported_certificates IS NULL THEN NULL WHEN NOT is_confidential THEN 'reported'
+            WHEN exported_cents IS NULL THEN 'held_back' WHEN e.key IS NULL THEN 'reported' ELSE 'proven' END
+         AS exported_status,
+       CASE WHEN imported_certificates IS NULL THEN NULL WHEN NOT is_confidential THEN 'reported'
+            WHEN imported_cents IS NULL THEN 'held_back' WHEN i.key IS NULL THEN 'reported' ELSE 'proven' END
+         AS imported_status,
+       iif(produced_cents IS NULL, NULL, 'reported') AS produced_status,
+       (SELECT unchecked_entries FROM checked_totals t WHERE t.key = e.key) AS exported_unchecked_entries,
+       (SELECT unchecked_entries FROM checked_totals t WHERE t.key = i.key) AS imported_unchecked_entries
+FROM value_privacy, report_versions r
+LEFT JOIN proven_quarters e ON e.key = r.participant || '-export-' || r.period AND e.proven_cents = exported_cents
+LEFT JOIN proven_quarters i ON i.key = r.participant || '-import-' || r.period AND i.proven_cents = imported_cents;
+
 -- The reports that are public. A report becomes public six months after it was filed, as agreed in Gaborone in 2006.
 -- Whole-year reports are public at once, because they were published before the ledger began.
 CREATE VIEW public_reports AS
-SELECT vintages.* FROM vintages, tables
+SELECT report_versions.* FROM report_versions, tables
 WHERE date(since, iif(length(period) = 4, '0 months', '+6 months')) <= clock
   AND date(until, iif(length(period) = 4, '0 months', '+6 months')) > clock;
 
 -- The public yearly figures of each participant. Each amount is capped at ten trillion carats or dollars, so that no
 -- sum overflows. On a network with confidential values, the dollars of exports and imports come from the view
--- `public_dollars`, which also describes the columns after `periods`.
+-- `public_dollars`, which also describes the columns after `periods`. Proven dollars stand beside the certificates and
+-- carats that they belong to. If the latest public reports state others, these are in the columns `reported_...`.
 --
 -- On a members-only log with plaintext values, some dollar values are withheld, so that subtracting two published
 -- figures cannot reveal the price of one parcel:
@@ -72,12 +78,19 @@ WITH due AS (
          iif(is_public OR exported_cents = 0 OR (participant, year, 'export', exported_cents) IN released, 1, 0) AS shows_exported,
          iif(is_public OR imported_cents = 0 OR (participant, year, 'import', imported_cents) IN released, 1, 0) AS shows_imported
   FROM years, privacy
-), confidential AS (
-  SELECT * FROM public_dollars
+), confidential AS MATERIALIZED (  -- The row shows other goods than the reports if `differs` is true.
+  SELECT d.*, cents IS NOT NULL AND (certificates, centicarats) <>
+           (iif(flow = 'export', exports, imports), iif(flow = 'export', exported_centicarats, imported_centicarats))
+           AS differs
+  FROM public_dollars d LEFT JOIN shown USING (year, participant)
 )
 SELECT year, participant, mined_centicarats, iif(shows_mined, mined_cents, NULL) AS mined_cents,
-       exports, exported_centicarats, iif(is_confidential, e.cents, iif(shows_exported, exported_cents, NULL)) AS exported_cents,
-       imports, imported_centicarats, iif(is_confidential, i.cents, iif(shows_imported, imported_cents, NULL)) AS imported_cents,
+       iif(e.differs, e.certificates, exports) AS exports,
+       iif(e.differs, e.centicarats, exported_centicarats) AS exported_centicarats,
+       iif(is_confidential, e.cents, iif(shows_exported, exported_cents, NULL)) AS exported_cents,
+       iif(i.differs, i.certificates, imports) AS imports,
+       iif(i.differs, i.centicarats, imported_centicarats) AS imported_centicarats,
+       iif(is_confidential, i.cents, iif(shows_imported, imported_cents, NULL)) AS imported_cents,
        shown.periods,
        CASE WHEN mined_cents IS NULL THEN NULL WHEN shows_mined THEN 'reported' ELSE 'held_back' END AS mined_status,
        CASE WHEN is_confidential OR exports IS NULL THEN e.status WHEN shows_exported THEN 'reported' ELSE 'held_back' END
@@ -85,7 +98,14 @@ SELECT year, participant, mined_centicarats, iif(shows_mined, mined_cents, NULL)
        CASE WHEN is_confidential OR imports IS NULL THEN i.status WHEN shows_imported THEN 'reported' ELSE 'held_back' END
          AS imported_status,
        e.part_cents AS exported_part_cents, i.part_cents AS imported_part_cents, e.periods AS exported_periods,
-       i.periods AS imported_periods, i.recorded_entries AS recorded_imports
+       i.periods AS imported_periods, i.recorded_entries AS recorded_imports,
+       e.unchecked_entries AS exported_unchecked_entries, i.unchecked_entries AS imported_unchecked_entries,
+       iif(e.cents IS NULL AND exports IS NOT NULL, e.centicarats, NULL) AS exported_part_centicarats,
+       iif(i.cents IS NULL AND imports IS NOT NULL, i.centicarats, NULL) AS imported_part_centicarats,
+       iif(e.differs, exports, NULL) AS reported_exports,
+       iif(e.differs, exported_centicarats, NULL) AS reported_export_centicarats,
+       iif(i.differs, imports, NULL) AS reported_imports,
+       iif(i.differs, imported_centicarats, NULL) AS reported_import_centicarats
 FROM value_privacy, (SELECT year, participant FROM shown UNION SELECT year, participant FROM confidential)
 LEFT JOIN shown USING (year, participant)
 LEFT JOIN (SELECT * FROM confidential WHERE flow = 'export') e USING (year, participant)

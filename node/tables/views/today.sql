@@ -151,8 +151,8 @@ SELECT participant, duty, about, due, partner, record, event, days_late,
             WHEN days_late > 30 THEN 'second reminder' ELSE 'reminder' END AS next,
        remarks, duty_id,
        CASE WHEN event IN ('chair.handover', 'key.viewing') THEN '/events/' || event
-            -- A total, such as BW-export-2007Q2, is proven with the trade report of its quarter.
-            WHEN record = 'encrypted-total' THEN '/events/stats.trade/' || substr(about, -6)
+            -- A total, such as BW-export-2007Q2, is proven with the trade report of its quarter, such as BW-2007Q2.
+            WHEN record IN ('encrypted-total', 'statistics-report') THEN '/events/stats.trade/' || substr(about, -6)
             -- The key of a merger's record depends on the rules version under which the merger was proposed.
             WHEN is_report OR event = 'participant.merge' THEN '/events/' || event || '/' || about
             WHEN record IS NULL THEN '/certificate/' || about
@@ -234,8 +234,7 @@ UNION ALL SELECT 'key', public_key, registered FROM keys WHERE awaits_approval
 UNION ALL SELECT 'key', public_key, date("to", '-30 days') FROM keys WHERE "to" IS NOT NULL AND revoked IS NULL
 UNION ALL SELECT 'viewing-key', key, coalesce(connected, admitted) FROM participants
 UNION ALL SELECT 'viewing-key', key, date("from", '1 year') FROM viewing_keys
-UNION ALL SELECT 'encrypted-total', key, date(substr(period, 1, 4) || '-01-01', (3 * substr(period, 6)) || ' months',
-                                              coalesce(late_entry_days, default_late_entry_days) || ' days')
-          FROM encrypted_totals, parameters_now, rule_constants WHERE NOT proven
+UNION ALL SELECT 'encrypted-total', key, closes FROM closing_totals WHERE NOT proven
+UNION ALL SELECT 'statistics-report', key, changed FROM outdated_reports
 -- Every envelope changes its party's balance, so a warning about the quota is renewed only once a month.
 UNION ALL SELECT 'balance', key, date(at, 'start of month') FROM balance;

@@ -51,6 +51,18 @@ SELECT c.key, c.exporter, c.importer, c.origin, s.at,
        c.origins, c.voucher, c.receipt_voucher
 FROM supplements s JOIN described_certificates c ON c.key = s.number;
 
+-- The table `sums` counts a supplement in its receipt's quarter. These rows move it to its own.
+CREATE VIEW supplement_shifts(participant, partner, period, centicarats, cents) AS
+SELECT c.importer, c.exporter, substr(s.at, 1, 4) || 'Q' || ((CAST(substr(s.at, 6, 2) AS INTEGER) + 2) / 3),
+       s.weight_centicarats, s.value_cents
+FROM supplements s JOIN certificates c ON c.key = s.number
+UNION ALL
+SELECT c.importer, c.exporter,
+       substr(coalesce(c.receipt_date, c.received), 1, 4) || 'Q' ||
+         ((CAST(substr(coalesce(c.receipt_date, c.received), 6, 2) AS INTEGER) + 2) / 3),
+       -s.weight_centicarats, -s.value_cents
+FROM supplements s JOIN certificates c ON c.key = s.number;
+
 -- Each participant's exports and imports by quarter and partner, as its statistical report should state them.
 CREATE VIEW flows AS
 SELECT participant, what AS flow, substr(period, 1, 4) AS year, period AS quarter, partner, sum(certificates) AS certificates,
@@ -61,15 +73,7 @@ FROM (
   SELECT what, participant, partner, period, certificates, centicarats, cents
   FROM sums WHERE what IN ('export', 'import') AND certificates > 0
   UNION ALL
-  SELECT 'import', c.importer, c.exporter, substr(s.at, 1, 4) || 'Q' || ((CAST(substr(s.at, 6, 2) AS INTEGER) + 2) / 3), 0,
-         s.weight_centicarats, s.value_cents
-  FROM supplements s JOIN certificates c ON c.key = s.number
-  UNION ALL  -- The receipt's totals include its supplements, so subtract them from its quarter.
-  SELECT 'import', c.importer, c.exporter,
-         substr(coalesce(c.receipt_date, c.received), 1, 4) || 'Q' ||
-           ((CAST(substr(coalesce(c.receipt_date, c.received), 6, 2) AS INTEGER) + 2) / 3),
-         0, -s.weight_centicarats, -s.value_cents
-  FROM supplements s JOIN certificates c ON c.key = s.number
+  SELECT 'import', participant, partner, period, 0, centicarats, cents FROM supplement_shifts
 )
 GROUP BY what, participant, period, partner;
 
@@ -221,35 +225,40 @@ FROM totals;
 -- Compares each figure of a quarterly trade report with the ledger. All figures are in hundredths, including counts.
 -- The ledger's figure is unknown for a quarter before the participant was on the ledger, even if some of that quarter's
 -- certificates were entered later. If the quarter has a proven total of its own, that is the ledger's figure in dollars.
--- The column `status` marks reported dollars as in the view `vintages`.
+-- After a late change to the quarter's goods, it is so only for the report that states it. The column `status` marks
+-- reported dollars as in the view `vintages`, and `outdated` is 1 for certificates and carats that need restating.
 CREATE VIEW reported AS
 WITH reportable AS (
   SELECT participant, quarter AS period, flow, sum(certificates) AS certificates, sum(centicarats) AS centicarats,
          iif(count(cents) = count(*), sum(cents), NULL) AS cents
   FROM flows GROUP BY participant, quarter, flow
 ), both AS (
-  SELECT s.*, flow, iif(flow = 'export', exported_value_cents, imported_value_cents) AS reported_cents, proven_cents,
+  SELECT s.*, f.flow, iif(f.flow = 'export', exported_value_cents, imported_value_cents) AS reported_cents, proven_cents,
+         q.key AS proof,
          CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE certificates END AS certificates,
          CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE centicarats END AS centicarats,
          CASE WHEN s.period < first_quarter THEN NULL WHEN proven_cents IS NOT NULL THEN proven_cents
               WHEN certificates IS NULL THEN 0 ELSE cents END AS cents
-  FROM statistics s CROSS JOIN (SELECT 'export' AS flow UNION ALL SELECT 'import')
+  FROM statistics s CROSS JOIN (SELECT 'export' AS flow UNION ALL SELECT 'import') f
   LEFT JOIN reportable USING (participant, period, flow) LEFT JOIN first_days USING (participant)
-  LEFT JOIN proven_quarters USING (participant, period, flow)
+  LEFT JOIN proven_quarters q ON q.key = s.participant || '-' || f.flow || '-' || s.period
+    AND (is_current OR proven_cents = iif(f.flow = 'export', exported_value_cents, imported_value_cents))
   WHERE s.version > 0 AND s.period LIKE '%Q%'
 )
 SELECT participant, period, flow || '_certs' AS what,
        100 * iif(flow = 'export', exported_certificates, imported_certificates) AS reported, 100 * certificates AS ledger, version,
-       NULL AS status
+       NULL AS status, NULL AS unchecked_entries,
+       iif((key, flow) IN (SELECT key, flow FROM outdated_reports), 1, NULL) AS outdated
 FROM both
 UNION ALL
 SELECT participant, period, flow || '_carats', iif(flow = 'export', exported_centicarats, imported_centicarats), centicarats,
-       version, NULL
+       version, NULL, NULL, iif((key, flow) IN (SELECT key, flow FROM outdated_reports), 1, NULL)
 FROM both
 UNION ALL
 SELECT participant, period, flow || '_usd', reported_cents, cents, version,
        CASE WHEN reported_cents = proven_cents THEN 'proven' WHEN is_confidential AND reported_cents IS NULL THEN 'held_back'
-            ELSE 'reported' END
+            ELSE 'reported' END,
+       (SELECT unchecked_entries FROM checked_totals t WHERE t.key = proof), NULL
 FROM both, value_privacy;
 
 -- Exports by kind of goods.

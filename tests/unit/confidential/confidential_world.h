@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "node/guidance/trade_draft.h"
+#include "node/guidance/totals/trade_draft.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/world/confidential.h"
 

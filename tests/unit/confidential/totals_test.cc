@@ -17,6 +17,7 @@ namespace {
 
 using namespace kimberlite::test;
 using testing::HasSubstr;
+using testing::Not;
 
 v1::Event withdraw_receipt_of(const std::string& number) {
   return event_from({{"action", "receipt.withdraw"}, {"number", number}, {"cause", "another parcel was weighed"}});
@@ -164,7 +165,88 @@ TEST(TradeDrafts, CarryAThinTotalForward) {
   EXPECT_EQ(
       guidance::trade_draft_to_json(again).at("flows").at(0),
       boost::json::parse(R"({"flow":"export","status":"proven","from_period":"2007Q1","period":"2007Q2","usd":"7.00",
-              "reason":"This total is already proven. The total covers several quarters, so the report for 2007Q1 gives no dollars."})"));
+              "reason":"This total is already proven. The total covers several quarters, so the report for 2007Q1 gives no dollars.",
+              "unchecked_entries":0})"));
+}
+
+/// Four governments that trade only with each other. Each has received two shipments from each of the others.
+class ClosedCircle : public testing::Test {
+ protected:
+  void SetUp() override {
+    for (const std::string& exporter : circle_)
+      for (const std::string& importer : circle_)
+        for (int count = 0; count < 2 && exporter != importer; ++count) {
+          const std::string number = certificate_number(exporter, ++serial_);
+          export_for(world_, number, importer, 1'000);
+          accept(world_, office_key(importer), confirm_for(number, importer, 1'000));
+        }
+  }
+
+  /// Publishes the totals of all but the last government, and returns the draft of the last one's imports.
+  guidance::FlowDraft last_imports(bool discloses = false) {
+    go_to(world_, "2007-05-01");
+    for (const std::string& participant : circle_)
+      if (participant != circle_.back())
+        EXPECT_THAT(publish_totals(world_, participant, "2007Q1", false), Not(HasSubstr("-")));
+    const guidance::TradeDraft draft = draft_of(world_, circle_.back(), "2007Q1", discloses).value();
+    EXPECT_EQ(draft.flows.at(0).status, guidance::FigureStatus::kProven);
+    return draft.flows.at(1);
+  }
+
+  const std::vector<std::string> circle_{"BW", "GH", "ZA", "EC"};
+  World world_ = confidential_world();
+  std::uint64_t serial_{};
+};
+
+TEST_F(ClosedCircle, PublishesEveryTotalIfNothingRemains) {
+  EXPECT_EQ(last_imports().status, guidance::FigureStatus::kProven);
+}
+
+TEST_F(ClosedCircle, HoldsBackTheTotalThatWouldRevealThePriceInTransit) {
+  export_for(world_, "BW-0000777", "ZA", 765);
+  const guidance::FlowDraft held = last_imports();
+  EXPECT_EQ(held.status, guidance::FigureStatus::kHeldBack);
+  EXPECT_THAT(held.reason, HasSubstr("any reader could calculate the price of BW-0000777"));
+  const guidance::FlowDraft disclosed = last_imports(true);
+  EXPECT_EQ(disclosed.status, guidance::FigureStatus::kProven);
+  EXPECT_THAT(disclosed.reason, HasSubstr("BW-0000777"));
+}
+
+TEST_F(ClosedCircle, PublishesIfTwoShipmentsHideEachOther) {
+  export_for(world_, "BW-0000777", "ZA", 765);
+  export_for(world_, "BW-0000778", "ZA", 432);
+  EXPECT_EQ(last_imports().status, guidance::FigureStatus::kProven);
+}
+
+TEST_F(ClosedCircle, HoldsBackIfAnotherGovernmentKnowsOneOfTwoPrices) {
+  export_for(world_, "BW-0000777", "ZA", 765);
+  export_for(world_, "BW-0000778", "IN", 432);
+  EXPECT_THAT(last_imports().reason, HasSubstr("IN could calculate the price of BW-0000777"));
+}
+
+TEST_F(ClosedCircle, HoldsBackTheOnlyDifferenceBetweenDeclaredAndReceived) {
+  export_for(world_, "BW-0000777", "EC", 800);
+  accept(world_, office_key("EC"), confirm_for("BW-0000777", "EC", 400, kWeight / 2));
+  EXPECT_THAT(last_imports().reason, HasSubstr("BW-0000777"));
+}
+
+TEST(TradeDrafts, DoNotHideAPriceBehindReplacements) {
+  World world = confidential_world();
+  const std::vector<std::string> importers{"EC", "IN", "AE", "ZA"};
+  for (std::size_t index = 0; index < importers.size(); ++index) {
+    export_for(world, certificate_number("BW", index + 1), importers[index], 100);
+    accept(world, office_key("BW"), lost(certificate_number("BW", index + 1)));
+  }
+  go_to(world, "2007-05-01");
+  EXPECT_EQ(publish_totals(world, "BW", "2007Q1", false), "400 0");
+  for (std::size_t index = 0; index < importers.size(); ++index)
+    accept(world, office_key("BW"),
+           replace(world, certificate_number("BW", index + 11), certificate_number("BW", index + 1), importers[index],
+                   kWeight, 100));
+  export_for(world, "BW-0000777", "EC", 765);
+  go_to(world, "2007-08-01");
+  EXPECT_EQ(draft_of(world, "BW", "2007Q2").value().flows.at(0).cents, 765);
+  EXPECT_EQ(publish_totals(world, "BW", "2007Q2", false), "- 0");
 }
 
 TEST(TradeDrafts, NeverSpanAQuarterWhoseDollarsAreReported) {

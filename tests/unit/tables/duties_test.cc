@@ -16,6 +16,7 @@
 #include "proto/strict.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/tables/confidential_trade.h"
+#include "tests/unit/tables/duty_scenarios.h"
 #include "tests/unit/tables/ledger_with_tables.h"
 #include "tests/unit/tables/scenario_step.h"
 
@@ -43,15 +44,6 @@ std::function<AnyEvent(World&)> dated(const char* json, std::map<std::string, in
     return AnyEvent(with(json, fields));
   };
 }
-
-struct DutyScenario {
-  std::string party;
-  std::string about;
-  std::string begins;              ///< The event that starts the duty. Empty if the passing of time starts it.
-  std::vector<ScenarioStep> acts;  ///< The steps. The last one must end the duty, and no earlier one may.
-  std::uint32_t rules = 2;
-  bool is_confidential{};  ///< If true, values are confidential, and every participant but LR has a viewing key.
-};
 
 /// Returns a step that issues a certificate for the exporter's own production, with EC as importer.
 ScenarioStep issued(const std::string& number) {
@@ -138,8 +130,6 @@ ScenarioStep delegated(const Signer& key, int days) {
             return AnyEvent(make_event(delegation));
           }};
 }
-
-using DutyScenarios = std::map<std::string, DutyScenario>;
 
 void play_certificates(DutyScenarios& all) {
   const std::string monitored = "GH-0000001";
@@ -308,39 +298,6 @@ void play_newest_rules(DutyScenarios& all) {
   add("contest to answer", {"EC", id, "cert.contest", {recorded, {office_key("AO"), ledger::contest(id)}, answered}});
 }
 
-void play_confidential_values(DutyScenarios& all) {
-  const auto add = [&](const char* duty, DutyScenario scenario) {
-    scenario.is_confidential = true;
-    all[duty] = std::move(scenario);
-  };
-  add("viewing key to register", {"LR", "LR", "", {ScenarioStep(130), {root("LR"), register_viewing_key("LR")}}});
-  add("viewing key to renew",
-      {"BW", "BW", "", {ScenarioStep(364), ScenarioStep(1), {root("BW"), register_viewing_key("BW", 2)}}});
-  const auto proven = [](const std::string& party) {
-    return ScenarioStep(root(party), [party](World& world) {
-      return trade_draft_of(world, party, "2007Q1").at(party == "BW" ? 0 : 1);  // Exports come first.
-    });
-  };
-  // The first quarter closes after 120 days.
-  const std::vector<std::string> partners{"AE", "AE", "AE", "IN", "IN", "IN"};
-  std::vector<ScenarioStep> exports;
-  std::vector<ScenarioStep> imports;
-  for (const std::string& partner : partners) {
-    const std::string number = certificate_number("BW", exports.size() + 1);
-    exports =
-        after(exports, {{office_key("BW"), [=](World& world) { return AnyEvent(production(world, number, partner)); }},
-                        {office_key("BW"), ship(number)}});
-    const std::string printed = certificate_number(partner == "AE" ? "AO" : "NA", imports.size() + 1);
-    imports =
-        after(imports,
-              {{office_key("EC"), [=](World& world) { return AnyEvent(ledger::record_printed(world, printed, "EC")); }},
-               {office_key("EC"), ledger::confirm_alone(printed + "-EC", "EC")}});
-  }
-  add("exports to prove", {"BW", "BW-export-2007Q1", "", after(exports, {ScenarioStep(120), proven("BW")})});
-  add("imports to prove",
-      {"EC", "EC-import-2007Q1", "", after({ScenarioStep(10)}, after(imports, {ScenarioStep(110), proven("EC")}))});
-}
-
 const DutyScenarios& duty_scenarios() {
   static const DutyScenarios kPlays = [] {
     DutyScenarios all;
@@ -366,7 +323,8 @@ std::string due(LedgerWithTables& played, const DutyScenario& play, const std::s
 std::string expected_page(const std::string& duty, const std::string& event, const std::string& record,
                           const std::string& about) {
   if (duty == "handover" || duty.starts_with("viewing key")) return "/events/" + event;
-  if (duty.ends_with(" to prove")) return "/events/stats.trade/" + about.substr(about.rfind('-') + 1);
+  if (duty.ends_with(" to prove") || duty == "report to restate")
+    return "/events/stats.trade/" + about.substr(about.rfind('-') + 1);
   if (duty.starts_with("report of ") || duty == "merger to agree") return absl::StrCat("/events/", event, "/", about);
   return record.empty() ? "/certificate/" + about : absl::StrCat("/record/", record, "/", about);
 }

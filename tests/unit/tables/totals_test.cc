@@ -1,12 +1,19 @@
 // Tests the views of proven, reported and held-back totals, and the duties of a network with confidential values,
 // against the real ledger rules.
+#include <absl/strings/str_replace.h>
 #include <gtest/gtest.h>
 
 #include <memory>
+#include <random>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "node/guidance/encryption.h"
+#include "node/ledger/reports/period.h"
+#include "node/ledger/values/booked_values.h"
+#include "node/tables/dollars/quarter_trade.h"
+#include "node/tables/rows.h"
 #include "proto/event.h"
 #include "tests/unit/tables/confidential_trade.h"
 #include "tests/unit/tables/ledger_with_tables.h"
@@ -36,6 +43,40 @@ class TotalsTest : public testing::Test {
   void publish(const std::string& participant, const std::string& quarter, std::uint32_t exported = 0) {
     for (const v1::Event& event : trade_draft_of(world_, participant, quarter, exported))
       accept(world_, root(participant), event);
+  }
+
+  /// Publishes the quarter with the figures of the tables, as a node drafts it.
+  guidance::TradeDraft publish_from_tables(const std::string& participant, const std::string& quarter,
+                                           bool discloses = false) {
+    Database database = Database::open(played_.file(), Database::Mode::kRead).value();
+    const QueryResult trade = run_query(database, quarter_trade_query(participant, quarter)).value();
+    guidance::TradeDraftRequest request{world_.state(),
+                                        world_.now(),
+                                        participant,
+                                        quarter,
+                                        quarter_figures(trade, "export"),
+                                        quarter_figures(trade, "import"),
+                                        discloses};
+    request.outdated_flows = outdated_flows(run_query(database, filed_report_query(participant, quarter)).value());
+    guidance::TradeDraft draft = trade_draft_for(world_, request);
+    for (const v1::Event& event : draft.events) accept(world_, root(participant), event);
+    return draft;
+  }
+
+  /// Lowers the first certificate, which went to EC, by 8 carats and 10 cents.
+  void correct_first() {
+    accept(world_, office_key("EC"), hold(kNumber));
+    accept(world_, office_key("BW"), correct(kNumber, kWeight - 800, 90));
+  }
+
+  /// Returns each year's certificates, carats and dollars, then the dollars that stand apart with their carats, and
+  /// then the reported carats if they differ.
+  Lines published_goods(const std::string& participant = "BW", const std::string& flow = "export") {
+    return played_.rows(absl::StrReplaceAll(
+        "SELECT year, $s, $ed_centicarats, quote($ed_cents), quote($ed_part_cents), quote($ed_part_centicarats), "
+        "quote(reported_$_centicarats) FROM published WHERE participant = '" +
+            participant + "'",
+        {{"$", flow}}));
   }
 
   Lines totals(const std::string& participant = "BW", const std::string& flow = "export") {
@@ -74,7 +115,7 @@ TEST_F(TotalsTest, AProvenQuarterIsPublicSixMonthsAfterItsEnd) {
   publish("BW", "2007Q1", 6);
   EXPECT_EQ(totals(), Lines{"2007Q1 6 2100 proven 2007Q1 2007Q1 2100"});
   EXPECT_EQ(played_.rows("SELECT exported_cents, exported_status FROM vintages"), Lines{"2100 proven"});
-  EXPECT_EQ(played_.rows("SELECT * FROM dollars WHERE flow = 'export'"), Lines{"BW export 2007Q1 6 2100 2007Q1"});
+  EXPECT_EQ(played_.rows("SELECT * FROM dollars WHERE flow = 'export'"), Lines{"BW export 2007Q1 6 2100 2007Q1 0"});
   EXPECT_EQ(played_.rows("SELECT * FROM a03"), Lines{});
   go_to("2007-09-30");
   EXPECT_EQ(published(), Lines{});
@@ -115,7 +156,8 @@ TEST_F(TotalsTest, AHeldBackQuarterCountsInTheYearInWhichItsSpanEnds) {
   publish("BW", "2008Q1", 6);
   EXPECT_EQ(totals().back(), "2008Q1 6 NULL proven 2007Q4 2008Q1 7000");
   go_to("2008-12-01");
-  EXPECT_EQ(published(), (Lines{"2007 NULL held_back 2100 2007Q1-2007Q3", "2008 7000 proven NULL 2007Q4-2008Q1"}));
+  EXPECT_EQ(published(), (Lines{"2007 NULL held_back 2100 2007Q1-2007Q3", "2008 NULL proven 7000 2007Q4-2008Q1"}));
+  EXPECT_EQ(published_goods().back(), "2008 6 6000000 NULL 7000 7000000 NULL") << "the span has a shipment of 2007";
 }
 
 TEST_F(TotalsTest, AYearWithAnUnprovenQuarterIsOnlyReported) {
@@ -149,9 +191,191 @@ TEST_F(TotalsTest, RecordedAndOmittedValuesAreMarked) {
   EXPECT_EQ(played_.rows("SELECT * FROM dollars WHERE participant = 'AO' AND flow = 'export'"), Lines{});
 }
 
+TEST_F(TotalsTest, AValueForAnUnconnectedPartnerIsCountedWhereverItsTotalAppears) {
+  export_to({"EC", "EC", "EC", "IN", "AO", "NA"});
+  go_to("2007-05-15");
+  EXPECT_EQ(publish_from_tables("BW", "2007Q1").flows.at(0).unchecked_entries, 2U);
+  go_to("2007-12-01");
+  for (const char* query : {"SELECT status, unchecked_entries FROM totals WHERE participant = 'BW' AND flow = 'export'",
+                            "SELECT exported_status, exported_unchecked_entries FROM published",
+                            "SELECT exported_status, exported_unchecked_entries FROM vintages",
+                            "SELECT status, unchecked_entries FROM reported WHERE what = 'export_usd'",
+                            "SELECT 'proven', unchecked_entries FROM dollars WHERE flow = 'export'"})
+    EXPECT_EQ(played_.rows(query), Lines{"proven 2"}) << query;
+  EXPECT_EQ(played_.served_column({.scope = access::AccessScope::kOpenRecords}, "published?sums=year",
+                                  "exported_unchecked_entries"),
+            Lines{"2"});
+}
+
+TEST_F(TotalsTest, HistoryDoesNotInflateTheFirstQuarter) {
+  go_to("2007-01-11");
+  const std::int32_t june = day_of(*parse_time("2006-06-01T00:00:00Z"));
+  accept(world_, office_key("EC"),
+         with(ledger::record_printed(world_, "RU-0000009", "EC"),
+              {{"issue_date", format_date(june)}, {"expiry_date", format_date(june + 30)}, {"late_cause", "history"}}),
+         with(ledger::confirm_alone("RU-0000009-EC", "EC"),
+              {{"receipt_date", format_date(june + 4)}, {"late_cause", "history"}}));
+  accept(world_, office_key("EC"), ledger::record_printed(world_, "AO-0000001", "EC"),
+         ledger::confirm_alone("AO-0000001-EC", "EC"));
+  go_to("2007-05-15");
+  publish_from_tables("EC", "2007Q1", true);
+  EXPECT_EQ(played_.rows("SELECT imported_centicarats, quote(imported_cents) FROM vintages"), Lines{"1000000 NULL"});
+  EXPECT_EQ(played_.rows("SELECT centicarats, quote(cents), proven_centicarats, proven_cents FROM totals "
+                         "WHERE participant = 'EC' AND flow = 'import' AND quarter = '2007Q1'"),
+            Lines{"1000000 NULL 2000000 200000000"});
+  go_to("2007-12-01");
+  EXPECT_EQ(published_goods("EC", "import"), Lines{"2007 1 1000000 NULL 200000000 2000000 NULL"});
+  EXPECT_EQ(duties("report to restate"), Lines{});
+}
+
+TEST_F(TotalsTest, ALateCorrectionIsRestatedWithoutDollars) {
+  export_to(enough_);
+  go_to("2007-05-15");
+  publish_from_tables("BW", "2007Q1");
+  correct_first();
+  export_to(enough_);
+  EXPECT_EQ(duties("report to restate"), Lines{"BW BW-2007Q1 exports"});
+  EXPECT_EQ(publish_from_tables("BW", "2007Q1").events.size(), 1U);
+  EXPECT_EQ(duties("report to restate"), Lines{});
+  EXPECT_TRUE(publish_from_tables("BW", "2007Q1").events.empty());
+  go_to("2007-08-15");
+  publish_from_tables("BW", "2007Q2");
+  EXPECT_EQ(played_.rows("SELECT period, exported_centicarats, quote(exported_cents), exported_status FROM vintages"),
+            (Lines{"2007Q1 6000000 2100 proven", "2007Q1 5999200 NULL held_back", "2007Q2 6000000 NULL held_back"}));
+  EXPECT_EQ(played_.rows("SELECT * FROM a03"), Lines{});
+  go_to("2008-01-15");
+  EXPECT_EQ(published_goods(), Lines{"2007 6 6000000 2100 NULL NULL 5999200"}) << "the second report is not public yet";
+  go_to("2008-03-01");
+  EXPECT_EQ(published_goods(), Lines{"2007 12 11999200 7790 NULL NULL NULL"});
+}
+
+TEST_F(TotalsTest, ACorrectionInTheNextYearLeavesTheDollarsBesideTheirCarats) {
+  go_to("2007-12-01");
+  export_to(enough_);
+  go_to("2008-02-15");
+  publish_from_tables("BW", "2007Q4");
+  correct_first();
+  export_to(enough_);
+  publish_from_tables("BW", "2007Q4");
+  go_to("2008-05-15");
+  publish_from_tables("BW", "2008Q1");
+  go_to("2008-12-01");
+  EXPECT_EQ(published_goods(),
+            (Lines{"2007 6 6000000 2100 NULL NULL 5999200", "2008 6 6000000 NULL 5690 5999200 NULL"}));
+}
+
+TEST_F(TotalsTest, AVoidedRecordLeavesThePublishedYear) {
+  go_to("2007-01-11");
+  accept(world_, office_key("EC"), ledger::record_printed(world_, "AO-0000001", "EC"),
+         ledger::confirm_alone("AO-0000001-EC", "EC"));
+  go_to("2007-05-15");
+  publish_from_tables("EC", "2007Q1", true);
+  accept(world_, office_key("EC"), ledger::void_record("AO-0000001-EC"));
+  EXPECT_EQ(duties("report to restate"), Lines{"EC EC-2007Q1 imports"});
+  go_to("2007-08-15");
+  publish_from_tables("EC", "2007Q2", true);
+  go_to("2008-03-01");
+  EXPECT_EQ(published_goods("EC", "import"), Lines{"2007 0 0 0 NULL NULL 1000000"});
+}
+
+TEST_F(TotalsTest, TypedDollarsAreNeverRestatedByADraft) {
+  export_to({"EC"});
+  go_to("2007-05-15");
+  accept(world_, root("BW"), R"({"action":"stats.trade","period":"2007Q1",
+      "exports":{"certs":1,"carats":"10000","usd":"1"},"imports":{}})");
+  correct_first();
+  publish_from_tables("BW", "2007Q1");
+  EXPECT_EQ(played_.rows("SELECT version FROM statistics"), Lines{"1"});
+  EXPECT_EQ(duties("report to restate"), Lines{"BW BW-2007Q1 exports"});
+}
+
+/// Returns a random event about one of BW's certificates to EC, and its signer. Each value has as many cents as its
+/// goods have centicarats.
+std::pair<Signer, v1::Event> random_event_at_par(std::mt19937& random, const World& world, std::uint64_t& newest) {
+  const std::string number = certificate_number("BW", newest - random() % 4);
+  const std::int64_t weight = kWeight - static_cast<std::int64_t>(random() % 1'000);
+  const std::int64_t declared =
+      world.state().contains("certificate/" + number) ? world.state().certificate(number).weight_centicarats() : 1;
+  const auto confirmation = [&](std::int64_t received) {
+    return with(ledger::confirm_alone(number, "EC", received), {{"value_cents", received}});
+  };
+  switch (random() % 11) {
+    case 0:
+      return {office_key("BW"),
+              event_of(production(world.today(), certificate_number("BW", ++newest), "EC", weight, weight))};
+    case 1:
+    case 2:
+      return {office_key("BW"), ship(number)};
+    case 3:
+      return {office_key("EC"), hold(number)};
+    case 4:
+      return {office_key("BW"), correct(number, weight, weight)};
+    case 5:
+      return {office_key("EC"), confirmation(declared)};
+    case 6:
+      return {office_key("EC"), confirmation(declared / 2)};
+    case 7:
+      return {office_key("EC"), with(R"({"action":"receipt.withdraw","cause":"a mistake"})", {{"number", number}})};
+    case 8:
+      return {office_key("EC"), with(supplement(number, weight / 100),
+                                     {{"id", "D-" + std::to_string(random())}, {"value_cents", weight / 100}})};
+    case 9:
+      return {office_key("BW"), lost(number)};
+    default:
+      return {office_key("BW"),
+              replace(world.today(), certificate_number("BW", ++newest), number, "EC", declared, declared)};
+  }
+}
+
+// If every carat costs a dollar, dollars stand beside the right carats only if both figures are equal.
+TEST(PublishedTotals, StandBesideTheirCaratsInARandomHistory) {
+  v1::Genesis genesis = confidential_genesis();
+  genesis.mutable_parameters()->set_receipt_withdrawal_hours(24 * 31);
+  genesis.mutable_parameters()->set_late_entry_days(0);
+  LedgerWithTables played(genesis);
+  World& world = played.world;
+  std::mt19937 random(1);
+  std::uint64_t newest = 4;
+  for (int step = 0; step < 900; ++step) {
+    const auto [signer, event] = random_event_at_par(random, world, newest);
+    (void)world.submit(signer, event);
+    world.advance_days(static_cast<int>(random() % 6));
+  }
+  played.advance_days(100);
+  for (std::string quarter = "2007Q1"; quarter < ledger::quarter_of(world.today());
+       quarter = ledger::next_quarter(quarter))
+    for (const char* party : {"BW", "EC"})
+      for (const v1::Event& event :
+           trade_draft_for(world, {world.state(), world.now(), party, quarter, {}, {}, true}).events)
+        accept(world, root(party), event);
+  played.advance_days(200);
+  using Lines = std::vector<std::string>;
+  EXPECT_EQ(played.rows("SELECT flow, is_supplement FROM late_bookings WHERE reversed <> '' GROUP BY 1, 2"),
+            (Lines{"export 0", "import 0", "import 1"}));
+  EXPECT_EQ(played.rows("SELECT count(cents) > 10, total(cents <> centicarats), total(proven_cents <> "
+                        "proven_centicarats) FROM totals"),
+            Lines{"1 0.0 0.0"});
+  EXPECT_EQ(played.rows("SELECT count(*) > 6, total(exported_cents <> exported_centicarats), total(imported_cents <> "
+                        "imported_centicarats), "
+                        "total(exported_part_cents <> exported_part_centicarats), total(imported_part_cents <> "
+                        "imported_part_centicarats) FROM published"),
+            Lines{"1 0.0 0.0 0.0 0.0"});
+}
+
+TEST_F(TotalsTest, TheDutyToProveEndsIfTheOfficeHoldsTheTotalBack) {
+  export_to(enough_);
+  go_to("2007-05-15");
+  EXPECT_EQ(duties("exports to prove").size(), 1U);
+  accept(world_, root("BW"), trade_draft_of(world_, "BW", "2007Q1", 6).back());
+  EXPECT_EQ(duties("exports to prove").size(), 1U) << "the report states dollars that are not proven";
+  accept(world_, root("BW"), R"({"action":"stats.trade","period":"2007Q1","cause":"held back",
+      "exports":{"certs":6,"carats":"60000"},"imports":{}})");
+  EXPECT_EQ(duties("exports to prove"), Lines{});
+}
+
 TEST_F(TotalsTest, TheDutyToProveFollowsTheDraft) {
   export_to({"EC", "EC", "EC"});
-  export_to(Lines(guidance::kTotalCertificatesMin - 1, "IN"));
+  export_to(Lines(ledger::kTotalCertificatesMin - 1, "IN"));
   go_to("2007-05-15");
   EXPECT_EQ(duties("exports to prove"), Lines{}) << "the span is thin";
   publish("BW", "2007Q1", 5);

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "node/tables/dollars/readable_totals.h"
 #include "node/tables/dollars/unknown_dollars.h"
 #include "node/tables/rows.h"
 #include "tests/unit/tables/year_tables.h"
@@ -135,11 +136,12 @@ TEST_F(UnknownValuesTest, NoReportIsAccusedBecauseOfAnUnknownValue) {
 
 using Texts = std::vector<std::string>;
 
-/// Returns the rows and then the first words of the footnotes, after name_unknown_dollars().
+/// Returns the rows and then the first words of the footnotes, as the command line prepares them.
 std::vector<std::string> named(std::string_view table, const std::string& columns, const std::string& rows) {
   QueryResult result =
       query_result_from_json(absl::StrCat(R"({"columns":[)", columns, R"(],"rows":[)", rows, "]}")).value();
-  const auto footnotes = name_unknown_dollars(table, result);
+  auto footnotes = name_unknown_dollars(table, result);
+  if (make_totals_readable(table, result)) footnotes.push_back(kUncheckedFootnote);
   std::vector<std::string> lines;
   for (const auto& row : result.rows) {
     std::string& line = lines.emplace_back();
@@ -166,6 +168,24 @@ TEST(UnknownDollars, AreNamedByTheirCause) {
                   R"({"centicarats":5},{"status":"held_back"},{"status":"proven"},{"status":"partial"})"),
             (Texts{"5,,,,", ",held back,held_back,,", ",in span,proven,,", ",incomplete,partial,,", "held back",
                    "in span", "incomplete"}));
+  EXPECT_EQ(named("published", R"("exported_cents","exported_status","exported_part_cents")",
+                  R"({"exported_status":"proven","exported_part_cents":7})"),
+            (Texts{"see apart,proven,7,", "see apart"}));
+}
+
+TEST(ReadableTotals, NeverCallAnUncheckedTotalProven) {
+  EXPECT_EQ(
+      named(
+          "totals", R"("status","unchecked_entries")",
+          R"({"status":"proven"},{"status":"proven","unchecked_entries":1},{"status":"proven","unchecked_entries":0})"),
+      (Texts{"in span,,", "exact sum, 1 value unchecked,1,", "proven,,", "unchecked"}));
+}
+
+TEST(ReadableTotals, NeverShowHundredthsAsWholeNumbers) {
+  EXPECT_EQ(named("reported", R"("what","reported","ledger","version")",
+                  R"({"what":"export_certs","reported":500,"ledger":120000,"version":1},
+                     {"what":"export_carats","reported":173000,"ledger":5,"version":1})"),
+            (Texts{"export_certs,5,1,200,1,", "export_carats,1,730.00,0.05,1,"}));
 }
 
 }  // namespace

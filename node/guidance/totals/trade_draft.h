@@ -2,8 +2,9 @@
 // each total that can be published without revealing a single price.
 //
 // A total is held back while its trading partners could subtract their own certificates from it and be left with fewer
-// than kTotalCertificatesMin. It is then carried into the next quarter, and proven for the whole span. Dollars are
-// never drafted for a part of a span, or by partner or HS code. This is no defence against a coalition.
+// than ledger::kTotalCertificatesMin, or while it would reveal a price together with other totals (price_exposure.h).
+// It is then carried into the next quarter, and proven for the whole span. Dollars are never drafted for a part of a
+// span, or by partner or HS code. A report states dollars only if they belong to exactly the goods that it counts.
 //
 // Thread-safe if the state reader and the callbacks are.
 #pragma once
@@ -13,6 +14,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,9 +28,6 @@
 
 namespace kimberlite::guidance {
 
-/// The number of certificates that a span needs, besides those with the partner that has the most.
-inline constexpr std::size_t kTotalCertificatesMin = 3;
-
 enum class FigureStatus : std::uint8_t { kProven, kReported, kHeldBack };
 
 /// What the draft does with the dollars of the exports or the imports.
@@ -39,6 +38,8 @@ struct FlowDraft {
   std::string period = {};       ///< Its last quarter.
   /// The span's total in cents, or nullopt if it is unknown. It is set even if it is held back.
   std::optional<std::int64_t> cents = {};
+  /// The number of values that the span adds or subtracts, and that no second government can open.
+  std::size_t unchecked_entries{};
   std::string reason = {};  ///< Sentences for the officer; empty if there is nothing to explain.
 };
 
@@ -55,11 +56,13 @@ struct TradeDraftRequest {
   /// The quarter's certificates and carats, as the view `flows` counts them. Their dollars are ignored.
   v1::TradeFigures exports = {};
   v1::TradeFigures imports = {};
-  bool discloses_thin_totals{};  ///< If true, nothing is held back for having too few certificates.
+  bool discloses_thin_totals{};  ///< If true, no total is held back because it could reveal a price.
   /// Opens one of a certificate's values.
   std::function<std::optional<OpenedValue>(const v1::CertificateRecord&, const v1::ConfidentialValue&)> open = {};
-  /// Calls its argument with at least every certificate that the participant has exported or imported.
+  /// Calls its argument with every certificate on the ledger.
   std::function<Result<void>(const std::function<void(const v1::CertificateRecord&)>&)> for_each_certificate = {};
+  /// The flows whose filed figures the view `reported` marks as outdated. The draft restates them without dollars.
+  std::set<v1::TradeFlow> outdated_flows = {};
 };
 
 /// Returns the draft. Fails with NOT_CONFIDENTIAL, BAD_DATES (not a quarter, or before the participant joined),

@@ -1,0 +1,40 @@
+#include "cli/nodes/unchecked_totals.h"
+
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_cat.h>
+
+#include <algorithm>
+#include <cstddef>
+
+#include "cli/nodes/table_queries.h"
+#include "node/tables/dollars/readable_totals.h"
+#include "proto/base/printable.h"
+
+namespace kimberlite::cli {
+
+void print_unchecked_totals(const Context& context, std::string_view key, const std::string& file) {
+  if (!key.starts_with(kProvenTotalKey)) return;
+  const std::string count_column(tables::kUncheckedEntries);
+  const auto totals = query_all_rows(
+      context, {.table = "totals", .conditions = {{count_column, "1", tables::Condition::Kind::kFrom}}}, file);
+  if (!totals) {
+    context.out << "NOTE: A proven total can include values that no second government could open. To see how many, run "
+                   "`kimberlite query published`.\n";
+    return;
+  }
+  bool has_notes = false;
+  for (const auto& row : totals->rows) {
+    const auto text = [&](std::string_view column) -> const std::string& {
+      return row.at(static_cast<std::size_t>(std::ranges::find(totals->columns, column) - totals->columns.begin()))
+          .text;
+    };
+    const std::string id = absl::StrCat(text("participant"), "-", text("flow"), "-", text("quarter"));
+    std::size_t count = 0;
+    if (!id.starts_with(key.substr(kProvenTotalKey.size())) || !absl::SimpleAtoi(text(count_column), &count)) continue;
+    context.out << "NOTE: " << printable(id) << ": " << tables::proven_status(count) << '\n';
+    has_notes = true;
+  }
+  if (has_notes) context.out << tables::kUncheckedFootnote << '\n';
+}
+
+}  // namespace kimberlite::cli

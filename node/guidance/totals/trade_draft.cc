@@ -1,0 +1,397 @@
+#include "node/guidance/totals/trade_draft.h"
+
+#include <absl/strings/str_cat.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "node/guidance/rules_view.h"
+#include "node/guidance/totals/price_exposure.h"
+#include "node/ledger/lookups/confidentiality.h"
+#include "node/ledger/reports/period.h"
+#include "node/ledger/values/booked_values.h"
+#include "node/ledger/values/totals.h"
+#include "proto/base/decimal.h"
+#include "proto/confidential/commitment.h"
+#include "proto/confidential/prices.h"
+#include "proto/event.h"
+#include "proto/text/event_json.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+/// One value that was added to a quarter's total, or subtracted from it.
+struct TotalEntry {
+  std::string quarter;
+  bool is_reversal{};
+  std::string commitment;
+  std::string number;
+  std::string partner;
+  std::optional<OpenedValue> opened;
+};
+
+/// The opening of the totals of a span of quarters.
+struct SpanSum {
+  std::int64_t cents{};
+  std::string blind = std::string(kBlindBytes, '\0');
+  std::string unopened_number;  ///< A certificate whose value is missing from the sum, or "".
+  std::size_t certificates{};
+  std::size_t other_certificates{};  ///< Without those of the partner that has the most.
+};
+
+SpanSum sum_from(const std::vector<TotalEntry>& entries, const std::string& first_quarter) {
+  // A value that was added and subtracted within the span cancels out, even if it does not open.
+  std::map<std::pair<std::string, std::string>, std::pair<int, const TotalEntry*>> balances;
+  for (const TotalEntry& entry : entries) {
+    if (entry.quarter < first_quarter) continue;
+    auto& [times, first] = balances[{entry.number, entry.commitment}];
+    times += entry.is_reversal ? -1 : 1;
+    first = &entry;
+  }
+  SpanSum sum;
+  std::map<std::string, std::set<std::string>> numbers_by_partner;
+  for (const auto& [key, balance] : balances) {
+    const auto& [times, entry] = balance;
+    if (times != 0) numbers_by_partner[entry->partner].insert(entry->number);
+    for (int count = 0; count < std::abs(times); ++count) {
+      const auto cents = entry->opened
+                             ? checked_add(sum.cents, times < 0 ? -entry->opened->cents : entry->opened->cents)
+                             : std::nullopt;
+      if (!cents) {
+        sum.unopened_number = entry->number;
+        break;
+      }
+      sum.cents = *cents;
+      sum.blind = (times < 0 ? subtract_blinds : add_blinds)(sum.blind, entry->opened->blind);
+    }
+  }
+  std::size_t largest = 0;
+  for (const auto& [partner, numbers] : numbers_by_partner) {
+    sum.certificates += numbers.size();
+    largest = std::max(largest, numbers.size());
+  }
+  sum.other_certificates = sum.certificates - largest;
+  return sum;
+}
+
+/// The dollars that participants have published, including the proofs of this draft.
+class PublishedTotals {
+ public:
+  explicit PublishedTotals(const ledger::Context& rules) : rules_(rules) {}
+
+  [[nodiscard]] v1::TotalRecord total_of(const TotalQuarter& total) const {
+    return ledger::load_total(rules_, total.participant, total.flow, total.quarter);
+  }
+
+  /// Returns the dollars in the quarter's current report, or 0 if it states none.
+  [[nodiscard]] std::int64_t reported_cents(const TotalQuarter& total) const {
+    const auto report =
+        rules_.transaction.find<v1::StatisticsRecord>(absl::StrCat(total.participant, "-", total.quarter));
+    if (!report) return 0;
+    return total.flow == v1::TRADE_FLOW_EXPORT ? report->exported_value_cents() : report->imported_value_cents();
+  }
+
+  /// Returns the proof that covers a quarter. A proof's record has the key of its span's last quarter.
+  [[nodiscard]] std::optional<v1::ProvenTotalRecord> proof_covering(const TotalQuarter& total) const {
+    for (const v1::ProvenTotalRecord& proof : drafted_)
+      if (proof.participant() == total.participant && proof.flow() == total.flow &&
+          total.quarter >= proof.from_period() && total.quarter <= proof.period())
+        return proof;
+    if (!total_of(total).proven()) return std::nullopt;
+    std::string last = total.quarter;
+    for (std::size_t count = 0; count < ledger::kProvenQuartersMax; ++count, last = ledger::next_quarter(last))
+      if (auto proof =
+              rules_.transaction.find<v1::ProvenTotalRecord>(ledger::total_id(total.participant, total.flow, last)))
+        return proof;
+    return std::nullopt;
+  }
+
+  /// Implements PublishedQuarters. A reader can subtract a reported quarter from a span, so it is a figure of its own.
+  [[nodiscard]] std::vector<std::string> quarters_with(const TotalQuarter& total) const {
+    if (reported_cents(total) != 0) return {total.quarter};
+    const auto proof = proof_covering(total);
+    if (!proof) return {};
+    std::vector<std::string> quarters;
+    for (std::string quarter = proof->from_period(); quarter <= proof->period();
+         quarter = ledger::next_quarter(quarter))
+      if (reported_cents({total.participant, total.flow, quarter}) == 0) quarters.push_back(quarter);
+    return quarters;
+  }
+
+  void add_drafted(const std::string& participant, const FlowDraft& span) {
+    v1::ProvenTotalRecord& proof = drafted_.emplace_back();
+    proof.set_participant(participant);
+    proof.set_flow(span.flow);
+    proof.set_from_period(span.from_period);
+    proof.set_period(span.period);
+  }
+
+ private:
+  const ledger::Context& rules_;
+  std::vector<v1::ProvenTotalRecord> drafted_;
+};
+
+template <typename... Parts>
+void add_draft_note(FlowDraft& draft, const Parts&... parts) {
+  absl::StrAppend(&draft.reason, draft.reason.empty() ? "" : " ", parts...);
+}
+
+/// Drafts the exports or the imports.
+class FlowDrafter {
+ public:
+  FlowDrafter(const TradeDraftRequest& request, const ledger::Context& rules, PublishedTotals& published,
+              v1::TradeFlow flow)
+      : request_(request), published_(published), flow_(flow), quarters_{request.period} {
+    if (published.total_of(own(request.period)).proven()) quarters_.clear();
+    // Subtracting a reported quarter from a span would reveal the rest, so such a quarter is never part of a longer
+    // one.
+    if (quarters_.empty() || is_reported(request.period)) return;
+    const std::string earliest = ledger::first_provable_quarter(rules, request.participant);
+    while (quarters_.size() < ledger::kProvenQuartersMax && quarters_.front() > earliest) {
+      std::string previous = ledger::previous_quarter(quarters_.front());
+      if (published.total_of(own(previous)).proven() || is_reported(previous)) break;
+      quarters_.insert(quarters_.begin(), std::move(previous));
+    }
+  }
+
+  void add(const v1::CertificateRecord& certificate, const ledger::BookedValue& value) {
+    if (value.flow != flow_ || value.participant != request_.participant) return;
+    const std::string& period = request_.period;
+    if (value.is_late() &&
+        (value.quarter == period || value.reversed_quarter == period || value.goods_quarter == period))
+      late_numbers_.insert(certificate.number());
+    for (const bool is_reversal : {false, true}) {
+      const std::string& quarter = is_reversal ? value.reversed_quarter : value.quarter;
+      if (value.is_unchecked && !quarter.empty()) ++unchecked_by_quarter_[quarter];
+      if (!quarters_.empty() && quarter >= quarters_.front() && quarter <= quarters_.back())
+        entries_.push_back({quarter, is_reversal, value.commitment, certificate.number(), value.partner,
+                            open(certificate, value.commitment)});
+    }
+  }
+
+  /// Adds the proof to `proofs` if there is one, and sets the dollars of `figures` if they belong to its goods.
+  FlowDraft finish(ShipmentLinks& shipments, v1::TradeFigures& figures, std::vector<v1::Event>& proofs) {
+    figures.clear_value_cents();
+    FlowDraft draft = quarters_.empty() ? already_proven() : prove(shipments, proofs);
+    for (const auto& [quarter, count] : unchecked_by_quarter_)
+      if (quarter >= draft.from_period && quarter <= draft.period) draft.unchecked_entries += count;
+    if (draft.status == FigureStatus::kProven) describe_span(draft, figures);
+    return draft;
+  }
+
+ private:
+  [[nodiscard]] TotalQuarter own(const std::string& quarter) const { return {request_.participant, flow_, quarter}; }
+  [[nodiscard]] bool is_reported(const std::string& quarter) const {
+    return published_.reported_cents(own(quarter)) != 0;
+  }
+
+  [[nodiscard]] std::optional<OpenedValue> open(const v1::CertificateRecord& certificate,
+                                                const std::string& commitment) const {
+    for (const v1::ConfidentialValue* value : values_of(certificate))
+      if (value->commitment() == commitment)
+        if (auto opened = request_.open(certificate, *value)) return opened;
+    return std::nullopt;
+  }
+
+  [[nodiscard]] FlowDraft already_proven() const {
+    FlowDraft draft{flow_, FigureStatus::kProven, request_.period, request_.period};
+    if (const auto proof = published_.proof_covering(own(request_.period)))
+      draft = {flow_, FigureStatus::kProven, proof->from_period(), proof->period(), proof->value_cents()};
+    add_draft_note(draft, "This total is already proven.");
+    return draft;
+  }
+
+  FlowDraft prove(ShipmentLinks& shipments, std::vector<v1::Event>& proofs) {
+    FlowDraft draft{flow_, is_reported(request_.period) ? FigureStatus::kReported : FigureStatus::kHeldBack};
+    SpanSum sum = sum_from(entries_, quarters_.front());
+    while (!sum.unopened_number.empty() && quarters_.size() > 1) {
+      draft.reason =
+          absl::StrCat("The span leaves out ", quarters_.front(), " and earlier quarters, because the value of ",
+                       sum.unopened_number, " cannot be decrypted.");
+      quarters_.erase(quarters_.begin());
+      sum = sum_from(entries_, quarters_.front());
+    }
+    draft.from_period = quarters_.front();
+    draft.period = request_.period;
+    if (!sum.unopened_number.empty()) {
+      draft.reason = absl::StrCat("The total cannot be proven, because the value of ", sum.unopened_number,
+                                  " cannot be decrypted. If a viewing key is missing, restore it. Otherwise report the "
+                                  "total from your own records (event stats.trade).");
+      return draft;
+    }
+    draft.cents = sum.cents;
+    if (!may_publish(shipments, sum, draft)) return draft;
+    draft.status = FigureStatus::kProven;
+    published_.add_drafted(request_.participant, draft);
+    proofs.push_back(proof_of(sum));
+    return draft;
+  }
+
+  /// Returns false if the span is held back. Notes in `draft` how it could reveal a price.
+  bool may_publish(ShipmentLinks& shipments, const SpanSum& sum, FlowDraft& draft) const {
+    const char* outcome = draft.status == FigureStatus::kReported ? "not proven." : "carried into the next quarter.";
+    if (sum.certificates != 0 && sum.other_certificates < ledger::kTotalCertificatesMin &&
+        !request_.discloses_thin_totals) {
+      add_draft_note(draft, "A total needs ", ledger::kTotalCertificatesMin,
+                     " certificates besides those with the largest partner, but this one has ", sum.other_certificates,
+                     ". Publishing it could reveal a single price, so it is ", outcome);
+      return false;
+    }
+    PublishedTotals with_span = published_;
+    with_span.add_drafted(request_.participant, draft);
+    const auto exposed = shipments.exposed_price(
+        own(request_.period), [&](const TotalQuarter& total) { return with_span.quarters_with(total); });
+    if (!exposed) return true;
+    add_draft_note(draft, "By adding and subtracting this total and those that are already published, ",
+                   exposed->reader.empty() ? "any reader" : exposed->reader, " could calculate the price of ",
+                   exposed->number, ", or a change to it.");
+    if (!request_.discloses_thin_totals) add_draft_note(draft, "The total is therefore ", outcome);
+    return request_.discloses_thin_totals;
+  }
+
+  [[nodiscard]] v1::Event proof_of(const SpanSum& sum) const {
+    v1::StatsProve proof;
+    proof.set_flow(flow_);
+    if (quarters_.size() > 1) proof.set_from_period(quarters_.front());
+    proof.set_period(request_.period);
+    proof.set_value_cents(sum.cents);
+    proof.set_blind(sum.blind);
+    return make_event(proof);
+  }
+
+  /// Explains what a proven span contains, and copies its total to `figures` if that is exactly the quarter's trade.
+  void describe_span(FlowDraft& draft, v1::TradeFigures& figures) const {
+    std::uint32_t omitted = 0;
+    bool has_other_quarters = false;
+    for (std::string quarter = draft.from_period; quarter <= draft.period; quarter = ledger::next_quarter(quarter)) {
+      const v1::TotalRecord total = published_.total_of(own(quarter));
+      omitted += total.omitted_entries();
+      has_other_quarters = has_other_quarters || (quarter != request_.period && total.entries() != 0);
+    }
+    if (has_other_quarters)
+      add_draft_note(draft, "The total covers several quarters, so the report for ", request_.period,
+                     " gives no dollars.");
+    else if (!late_numbers_.empty())
+      add_draft_note(draft,
+                     "The dollars of late entries and corrections count in the quarter in which they were made. "
+                     "That affects ",
+                     *late_numbers_.begin(),
+                     late_numbers_.size() > 1 ? absl::StrCat(" and ", late_numbers_.size() - 1, " more") : "",
+                     ", so the total does not belong to the carats of ", request_.period,
+                     ", and a new report gives no dollars.");
+    if (omitted != 0)
+      add_draft_note(draft, "The total is partial, because it lacks values that were not encrypted to ",
+                     request_.participant, " (", omitted, ").");
+    if (draft.unchecked_entries != 0)
+      add_draft_note(draft, "It includes values that no second government can open (", draft.unchecked_entries,
+                     "). Readers will see them counted as unchecked.");
+    if (!has_other_quarters && late_numbers_.empty() && omitted == 0)
+      figures.set_value_cents(std::max<std::int64_t>(draft.cents.value_or(0), 0));
+  }
+
+  const TradeDraftRequest& request_;
+  PublishedTotals& published_;
+  const v1::TradeFlow flow_;
+  std::vector<std::string> quarters_;  ///< The quarters that a new proof could cover; empty if the period is proven.
+  std::vector<TotalEntry> entries_;
+  std::map<std::string, std::size_t> unchecked_by_quarter_;
+  std::set<std::string> late_numbers_;  ///< The certificates that separate the period's dollars from its carats.
+};
+
+v1::TradeFigures filed_figures(const v1::StatisticsRecord& filed, v1::TradeFlow flow) {
+  const bool is_export = flow == v1::TRADE_FLOW_EXPORT;
+  v1::TradeFigures figures;
+  figures.set_certificates(is_export ? filed.exported_certificates() : filed.imported_certificates());
+  figures.set_weight_centicarats(is_export ? filed.exported_centicarats() : filed.imported_centicarats());
+  figures.set_value_cents(is_export ? filed.exported_value_cents() : filed.imported_value_cents());
+  return figures;
+}
+
+/// Turns a drafted report into a restatement of the one that is filed. Returns false if there is nothing to restate.
+/// Restated figures have no dollars, because their difference from the earlier dollars would be one price.
+bool restate_report(const TradeDraftRequest& request, const v1::StatisticsRecord& filed, std::vector<FlowDraft>& flows,
+                    v1::StatsTrade& report) {
+  bool restates = false;
+  for (FlowDraft& flow : flows) {
+    v1::TradeFigures& figures =
+        *(flow.flow == v1::TRADE_FLOW_EXPORT ? report.mutable_exports() : report.mutable_imports());
+    const bool is_outdated = request.outdated_flows.contains(flow.flow);
+    // Without its typed dollars, the quarter could join a later span, from which readers could subtract them.
+    if (!is_outdated || flow.status == FigureStatus::kReported) {
+      if (is_outdated)
+        add_draft_note(flow,
+                       "The filed report no longer matches the ledger, but its dollars are not proven. Correct it "
+                       "from your own records (event stats.trade).");
+      figures = filed_figures(filed, flow.flow);
+      continue;
+    }
+    figures.clear_value_cents();
+    add_draft_note(flow, "The filed report no longer matches the ledger. It is restated from ",
+                   format_hundredths(filed_figures(filed, flow.flow).weight_centicarats()), " to ",
+                   format_hundredths(figures.weight_centicarats()), " carats, without dollars.");
+    restates = true;
+  }
+  report.set_cause("late entries or corrections changed the certificates or carats");
+  return restates;
+}
+
+const char* figure_status_name(FigureStatus status) {
+  return status == FigureStatus::kProven ? "proven" : status == FigureStatus::kReported ? "reported" : "held_back";
+}
+
+}  // namespace
+
+Result<TradeDraft> draft_trade_report(const TradeDraftRequest& request) {
+  RulesView view(request.state, request.ledger_time);
+  const ledger::Context& rules = view.context();
+  if (!ledger::has_confidential_values(rules))
+    return fail(Reason::NOT_CONFIDENTIAL, "",
+                "the values on this network are plaintext, so totals need no proof. Report them with stats.trade.");
+  TRY(ledger::provable_quarters(rules, request.participant, "", request.period));
+  PublishedTotals published(rules);
+  FlowDrafter exports(request, rules, published, v1::TRADE_FLOW_EXPORT);
+  FlowDrafter imports(request, rules, published, v1::TRADE_FLOW_IMPORT);
+  ShipmentLinks shipments;
+  TRY(request.for_each_certificate([&](const v1::CertificateRecord& certificate) {
+    const std::vector<ledger::BookedValue> values = ledger::booked_values(certificate);
+    shipments.add(certificate, values);
+    for (const ledger::BookedValue& value : values) {
+      exports.add(certificate, value);
+      imports.add(certificate, value);
+    }
+  }));
+
+  v1::StatsTrade report;
+  report.set_period(request.period);
+  *report.mutable_exports() = request.exports;
+  *report.mutable_imports() = request.imports;
+  TradeDraft draft;
+  draft.flows.push_back(exports.finish(shipments, *report.mutable_exports(), draft.events));
+  draft.flows.push_back(imports.finish(shipments, *report.mutable_imports(), draft.events));
+  const auto filed =
+      rules.transaction.find<v1::StatisticsRecord>(absl::StrCat(request.participant, "-", request.period));
+  if (!filed || filed->version() == 0 || restate_report(request, *filed, draft.flows, report))
+    draft.events.push_back(make_event(report));
+  return draft;
+}
+
+boost::json::object trade_draft_to_json(const TradeDraft& draft) {
+  boost::json::array events;
+  for (const v1::Event& event : draft.events) events.push_back(event_to_json(event));
+  boost::json::array flows;
+  for (const FlowDraft& flow : draft.flows)
+    flows.push_back(boost::json::object{
+        {"flow", value_name(*v1::TradeFlow_descriptor()->FindValueByNumber(flow.flow))},
+        {"status", figure_status_name(flow.status)},
+        {"from_period", flow.from_period},
+        {"period", flow.period},
+        {"usd", flow.cents ? boost::json::value(format_hundredths(*flow.cents)) : boost::json::value()},
+        {"reason", flow.reason},
+        {"unchecked_entries", flow.unchecked_entries}});
+  return {{"events", std::move(events)}, {"flows", std::move(flows)}};
+}
+
+}  // namespace kimberlite::guidance

@@ -1,0 +1,108 @@
+-- Relates confidential dollars to the goods that they belong to. The rules book the dollars of a late entry or correction
+-- in the quarter in which it is made, but statistics count certificates and carats by the date of the goods. The tables
+-- `late_bookings` and `unchecked_values` list what node/ledger/values/booked_values.h finds in each certificate.
+
+-- Each quarter's encrypted total, with the day on which the quarter closes.
+CREATE VIEW closing_totals AS
+SELECT *, date(substr(period, 1, 4) || '-01-01', (3 * substr(period, 6)) || ' months',
+               (SELECT coalesce(late_entry_days, default_late_entry_days) FROM parameters_now, rule_constants) || ' days')
+            AS closes
+FROM encrypted_totals;
+
+-- The events that state the weight of a shipment or a receipt. An acknowledgement counts only if no office confirmed.
+CREATE VIEW stated_weights AS
+SELECT e.number, iif(action GLOB 'cert.*', 'export', 'import') AS flow, at, log_index, position,
+       action = 'receipt.acknowledge' AS is_acknowledgement, coalesce(r.receipt_date, at) AS day,
+       coalesce(i.weight_centicarats, p.weight_centicarats, k.weight_centicarats, r.weight_centicarats,
+                a.weight_centicarats) AS centicarats
+FROM events e
+LEFT JOIN event_cert_issue i USING (log_index, position)
+LEFT JOIN event_cert_replace p USING (log_index, position)
+LEFT JOIN event_cert_correct k USING (log_index, position)
+LEFT JOIN event_receipt_confirm r USING (log_index, position)
+LEFT JOIN event_receipt_acknowledge a USING (log_index, position)
+WHERE action IN ('cert.issue', 'cert.replace', 'cert.correct', 'receipt.confirm', 'receipt.acknowledge');
+
+-- The goods behind each late booking. A certificate's record no longer has the figures of a booking that was reversed,
+-- so they are those that had been stated when its quarter closed. Weights are capped as in the view `counted`.
+CREATE VIEW late_goods AS
+SELECT l.participant, l.flow, booked, reversed, NOT is_supplement AS certificates,
+       coalesce(goods, (SELECT substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) FROM stated_weights s
+                        WHERE s.number = l.key AND s.flow = 'import' AND l.flow = 'import' AND at < closes
+                        ORDER BY is_acknowledgement, log_index DESC, position DESC LIMIT 1), booked) AS goods,
+       min(CASE WHEN is_supplement THEN
+                  (SELECT sum(min(weight_centicarats, 1000000000000))
+                   FROM events e JOIN event_receipt_supplement USING (log_index, position)
+                   WHERE e.number = l.key AND substr(at, 1, 4) || 'Q' || ((substr(at, 6, 2) + 2) / 3) = booked)
+                WHEN reversed <> '' THEN
+                  (SELECT centicarats FROM stated_weights s WHERE s.number = l.key AND s.flow = l.flow AND at < closes
+                   ORDER BY is_acknowledgement, log_index DESC, position DESC LIMIT 1)
+                WHEN l.flow = 'export' THEN c.weight_centicarats
+                ELSE received_centicarats - (SELECT coalesce(sum(s.weight_centicarats), 0) FROM supplements s
+                                             WHERE s.number = l.key) END, 1000000000000) AS centicarats
+FROM late_bookings l CROSS JOIN certificates c USING (key)
+CROSS JOIN closing_totals t ON t.key = l.participant || '-' || l.flow || '-' || booked;
+
+-- The proven totals, each with the number of its values that no second government could open.
+CREATE VIEW checked_totals AS
+SELECT *, (SELECT count(*) FROM unchecked_values u
+           WHERE u.participant = p.participant AND u.flow = p.flow AND quarter BETWEEN from_period AND period)
+            AS unchecked_entries
+FROM proven_totals p;
+
+-- The proven totals, each with the certificates and carats that its dollars belong to. A correction counts as the
+-- difference that it makes, so both can be negative. They are NULL if the total lacks a value.
+CREATE VIEW proven_spans AS
+WITH booked AS (
+  SELECT participant, flow, quarter, sum(certificates) AS certificates, sum(centicarats) AS centicarats
+  FROM (SELECT participant, flow, quarter, certificates, centicarats FROM flows
+        UNION ALL
+        SELECT participant, flow, CASE WHEN sign = 1 THEN booked WHEN reversed = '' THEN goods ELSE reversed END,
+               sign * certificates, sign * centicarats
+        FROM late_goods, (SELECT 1 AS sign UNION ALL SELECT -1))
+  GROUP BY participant, flow, quarter
+)
+SELECT p.*, iif(omitted_entries = 0, coalesce(sum(b.certificates), 0), NULL) AS certificates,
+       iif(omitted_entries = 0, coalesce(sum(b.centicarats), 0), NULL) AS centicarats
+FROM checked_totals p
+LEFT JOIN booked b ON b.participant = p.participant AND b.flow = p.flow AND quarter BETWEEN from_period AND period
+GROUP BY p.key;
+
+-- The proven totals that were exactly the trade of one quarter when it closed. Their spans have no entries in any other
+-- quarter, and no values of another quarter's goods. `is_current` is false if the quarter's goods have changed since.
+CREATE VIEW proven_quarters AS
+SELECT p.key, p.participant, p.flow, p.period, p.value_cents AS proven_cents,
+       NOT EXISTS (SELECT 1 FROM late_bookings l WHERE l.participant = p.participant AND l.flow = p.flow
+                     AND p.period IN (goods, booked)) AS is_current
+FROM proven_totals p JOIN encrypted_totals t ON t.key = p.key
+WHERE t.entries = p.entries AND p.omitted_entries = 0
+  AND (p.participant, p.flow, p.period) NOT IN (
+    SELECT participant, flow, reversed FROM late_bookings
+    UNION SELECT participant, flow, booked FROM late_goods WHERE goods <> booked);
+
+-- The exports and imports whose reported certificates or carats differ from the ledger's, after a late entry or
+-- correction that followed the report. The column `changed` is the time of the latest event of such a certificate. A
+-- receipt that was undone has no date any more, so it can concern any quarter up to the one in which it was booked.
+CREATE VIEW outdated_reports AS
+SELECT * FROM (
+  SELECT s.key, s.participant, s.period, flow, s.reported,
+         iif(flow = 'export', exported_certificates, imported_certificates) AS certificates,
+         iif(flow = 'export', exported_centicarats, imported_centicarats) AS centicarats,
+         (SELECT max(at) FROM certificates_history WHERE key IN (
+            SELECT key FROM late_bookings l WHERE l.participant = s.participant AND l.flow = f.flow AND goods = s.period
+            UNION ALL
+            SELECT key FROM late_bookings l
+            WHERE l.participant = s.participant AND l.flow = f.flow AND goods IS NULL AND booked >= s.period)) AS changed
+  FROM (SELECT DISTINCT participant, flow FROM late_bookings) f JOIN first_days USING (participant)
+  JOIN statistics s ON s.key BETWEEN f.participant || '-' || first_quarter AND f.participant || '-~'
+  WHERE s.version > 0 AND s.period LIKE '%Q%'
+) r
+WHERE CASE WHEN changed >= reported THEN
+  (certificates, centicarats - (SELECT coalesce(sum(centicarats), 0) FROM supplement_shifts m
+                                WHERE r.flow = 'import' AND m.participant = r.participant AND m.period = r.period)) <>
+  (SELECT coalesce(sum(certificates), 0), coalesce(sum(centicarats), 0) FROM sums m
+   WHERE what = r.flow AND m.participant = r.participant AND m.period = r.period) END;
+
+CREATE VIEW duty_restate_report(participant, duty_id, about, due, partner, record, remarks) AS
+SELECT participant, 'report_to_restate', key, NULL, NULL, 'statistics-report', group_concat(flow || 's', ' and ')
+FROM outdated_reports WHERE participant IN connected_participants GROUP BY participant, key;
