@@ -21,6 +21,7 @@ interface Flow {
   period?: string;
   usd?: string|null;
   reason?: string;  ///< in English
+  unchecked_entries?: number;
 }
 interface TradeDraft {
   events: Fields[];
@@ -29,11 +30,14 @@ interface TradeDraft {
 
 const flowFields = ['exports', 'imports'];
 
+const standingOf = ({status, unchecked_entries: unchecked = 0}: Flow) => ({status, unchecked});
+
 function flowTable(flows: Flow[]): HTMLElement {
   const periods = ({from_period: first, period}:
                        Flow) => [...new Set([first, period])].flatMap((one) => one ? periodName(one) : []).join(' … ');
   const value = ({usd, status}: Flow) => usd && status !== 'held_back' ? dollars(String(hundredths(usd))) : '–';
-  const state = ({status, reason}: Flow) => [statusBadge(status), reason ? h('small', {}, h('bdi', {}, reason)) : null];
+  const state =
+      (flow: Flow) => [statusBadge(standingOf(flow)), flow.reason ? h('small', {}, h('bdi', {}, flow.reason)) : null];
   return dataTable(
       [
         {label: capitalized(translate('name_flow')), cell: ({flow}) => translate(`record_${flow}ed_carats`)},
@@ -91,7 +95,7 @@ export async function startTradeReport(
     const report = events.find(({action}) => action === kind.name);
     const isHeldBack = draft.flows.some(({status}) => status === 'held_back');
     const explanations = padded(
-        statusLegend(draft.flows.map(({status}) => status)),
+        statusLegend(draft.flows.map(standingOf)),
         isHeldBack && !discloses ? overrule(() => preview(form.read(), true)) : null);
     const content: Child = [
       card(translate('trade_totals'), [flowTable(draft.flows), explanations]),

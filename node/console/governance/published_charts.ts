@@ -3,7 +3,7 @@
 import {Query, Row, tablePage} from '../api/ledger';
 import {Bar, bars, largestBars, notReported} from '../charts/chart';
 import {isConfidential} from '../parts/confidentiality';
-import {statusLegend} from '../parts/table_cells';
+import {Standing, statusLegend, statusText} from '../parts/table_cells';
 import {csvButton} from '../parts/table_view';
 import {Child, h, link} from '../ui/dom';
 import {card, emptyState} from '../ui/layout';
@@ -13,7 +13,7 @@ import {carats, dollars, language, periodName, translate, translateCount} from '
 import {labelOf} from './cells';
 import {Context} from './context';
 import {certificatesBehind, reportsBehind} from './figure_records';
-import {Figure, figureOf, periodsOf, quantities, Quantity} from './published_figures';
+import {Apart, apartIn, Figure, figureOf, periodsOf, quantities, Quantity} from './published_figures';
 import {selectionName, withSelection} from './selection';
 
 /// A year or a participant within the selection.
@@ -46,11 +46,13 @@ export class PublishedCharts {
     const table = card(selectionName(this.context, this.selection), this.table());
     if (this.rows.length === 0) return table;
     const statuses =
-        this.rows.flatMap((row) => quantities.map((quantity) => this.shownStatus(figureOf([row], quantity))));
+        this.rows.flatMap((row) => quantities.map((quantity) => this.shownStanding(figureOf([row], quantity))));
+    const hasApart = this.rows.some((row) => quantities.some((quantity) => Object.keys(apartIn(row, quantity)).length));
     return [
       participant && year ? null :
                             h('div', {class: 'published-charts'}, quantities.map((quantity) => this.chart(quantity))),
-      table, h('p', {class: 'soft'}, translate('published_legend')), statusLegend(statuses)
+      table, h('p', {class: 'soft'}, translate('published_legend')), statusLegend(statuses),
+      hasApart ? h('p', {class: 'soft'}, translate('total_apart_text')) : null
     ];
   }
 
@@ -128,33 +130,49 @@ export class PublishedCharts {
   }
 
   /// With plaintext values nothing is proven, so only a withheld value needs its status.
-  private shownStatus({status}: Figure): Figure['status'] {
-    return isConfidential(this.context.ledger) || status === 'held_back' ? status : undefined;
+  private shownStanding({status, unchecked}: Figure): Standing {
+    return {status: isConfidential(this.context.ledger) || status === 'held_back' ? status : undefined, unchecked};
+  }
+
+  /// Returns the lines about a figure's value. `row` is its only row, unless the figure adds up several.
+  private valueLines(figure: Figure, quantity: Quantity, row: Row|undefined): string[] {
+    const standing = this.shownStanding(figure);
+    const {value, reportedCenticarats} = row ? apartIn(row, quantity) : {} as Apart;
+    const withStatus = (text: string) => [text, statusText(standing)].filter(Boolean).join(' · ');
+    if (figure.cents !== undefined) {
+      return [
+        withStatus(dollars(figure.cents)),
+        reportedCenticarats === undefined ? '' : translate('published_restated', {carats: carats(reportedCenticarats)})
+      ];
+    }
+    if (value) {
+      const amounts = {usd: dollars(value.cents), carats: carats(value.centicarats)};
+      return [withStatus(
+          translate(value.centicarats === undefined ? 'published_apart' : 'published_apart_for', amounts))];
+    }
+    const why = standing.status === 'held_back' || standing.status === 'partial' ? `total_${standing.status}` as const:
+        row ? 'total_not_reported' :
+              'name_incomplete';
+    return [translate('published_value', {status: translate(why)})];
   }
 
   /// Renders the weight, and below it the value and the figure's limits. Without `participant`, the figure is a total.
   private figureCell(rows: Row[], quantity: Quantity, participant?: string|number, address?: string): Child {
     const figure = figureOf(rows, quantity);
-    const {centicarats, cents, reporters, isIncomplete} = figure;
+    const {centicarats, reporters, isIncomplete} = figure;
     if (reporters === 0) {
       const role = this.context.participants.find(({code}) => code === participant)?.['role'];
       return quantity === 'mined' && role === 'trader' ? h('span', {class: 'soft'}, translate('no_mines')) :
                                                          notReported();
     }
-    const status = this.shownStatus(figure);
-    const statusText = status && translate(`total_${status}`);
-    const value = cents === undefined ?
-        translate(
-            'published_value',
-            {status: statusText ?? translate(participant ? 'total_not_reported' : 'name_incomplete')}) :
-        [dollars(cents), statusText].filter(Boolean).join(' · ');
+    const value = this.valueLines(figure, quantity, participant ? rows[0] : undefined);
     const limits = [
       participant ? '' : translateCount('published_reporters', reporters),
       isIncomplete ? translate('published_part') : ''
     ];
     const weight = centicarats === undefined ? notReported() : carats(centicarats);
     return [
-      address ? link(address, weight) : weight, [value, ...limits].map((text) => text ? h('small', {}, text) : null)
+      address ? link(address, weight) : weight, [...value, ...limits].map((text) => text ? h('small', {}, text) : null)
     ];
   }
 

@@ -1,15 +1,15 @@
 // Adds up rows of the table `published`, and tells a missing or incomplete figure from a real one.
 import {Row} from '../api/ledger';
-import {asStatus, Status} from '../parts/table_cells';
+import {asStatus, Standing, standingIn} from '../parts/table_cells';
 
 /// The prefixes of the table's columns.
 export const quantities = ['mined', 'exported', 'imported'] as const;
 export type Quantity = typeof quantities[number];
 
-export interface Figure {
+/// The status is that of the value, if all rows agree on it.
+export interface Figure extends Standing {
   centicarats: number|undefined;  ///< undefined if no row reports the quantity
   cents: number|undefined;        ///< undefined unless every row that reports the quantity has its value
-  status: Status|undefined;       ///< the status of the value, if all rows agree on it
   reporters: number;              ///< the number of rows that report the quantity
   isIncomplete: boolean;          ///< true if a weight or a value covers only a part of its year
 }
@@ -51,7 +51,26 @@ export function figureOf(rows: Row[], quantity: Quantity): Figure {
     centicarats: sumOf(valuesOf(weight)),
     cents: valuesOf(value).length === reporting.length ? sumOf(valuesOf(value)) : undefined,
     status: statuses.size === 1 ? asStatus([...statuses][0]) : undefined,
+    unchecked: sumOf(reporting.map((row) => standingIn(row, `${quantity}_`).unchecked)) ?? 0,
     reporters: reporting.length,
     isIncomplete: reporting.some((row) => !coversYear(row, quantity))
+  };
+}
+
+/// What a row shows apart from its figure, because it describes other shipments.
+export interface Apart {
+  /// A public value that does not belong to the figure's weight, with the weight that it belongs to if that is known.
+  value?: {cents: number, centicarats: number|undefined};
+  reportedCenticarats?: number;  ///< the weight in the latest reports, if the value belongs to another
+}
+
+export function apartIn(row: Row, quantity: Quantity): Apart {
+  const numberIn = (column: string) => row[column] === undefined ? undefined : Number(row[column]);
+  const cents = numberIn(`${quantity}_part_cents`);
+  const reportedCenticarats = numberIn(`reported_${quantity.replace(/ed$/, '')}_centicarats`);
+  const isComplete = ['proven', 'reported'].includes(String(row[`${quantity}_status`]));
+  return {
+    ...cents !== undefined && isComplete ? {value: {cents, centicarats: numberIn(`${quantity}_part_centicarats`)}} : {},
+    ...reportedCenticarats === undefined ? {} : {reportedCenticarats}
   };
 }

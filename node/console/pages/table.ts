@@ -64,6 +64,10 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   if (!isBook) page.classList.add('broad');
   replace(
       page, pageHead(titleOf(name), {lead, actions}),
-      rows.some(isPartial) ? alertBox('attention', translate('partial_rows')) : null, content,
-      style.missing && tableLegend(rows, columns, style.missing), signs ? officerField(ledger, page) : null);
+      rows.some(isPartial) ? alertBox('attention', translate('partial_rows')) : null,
+      name === 'proven_totals' ?
+          alertBox(
+              'attention', [translate('total_records_note'), ' ', link('/table/totals', translate('table_totals'))]) :
+          null,
+      content, style.missing && tableLegend(rows, columns, style.missing), signs ? officerField(ledger, page) : null);
 }

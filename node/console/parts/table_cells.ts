@@ -3,7 +3,7 @@
 import {Row} from '../api/ledger';
 import {Child, h} from '../ui/dom';
 import {tag, Tone} from '../ui/status';
-import {translate} from '../words/words';
+import {amount, count, translate, translateCount} from '../words/words';
 
 /// "partial" is a proven total that lacks some values.
 const statuses = ['proven', 'reported', 'held_back', 'partial'] as const;
@@ -20,14 +20,53 @@ const tones: Record<Status, Tone> = {
   partial: 'attention'
 };
 
-export function statusBadge(status: Status): HTMLElement {
-  return tag(tones[status], translate(`total_${status}`), status === 'reported' ? 'info' : undefined);
+/// What is known about a total's dollars.
+export interface Standing {
+  status: Status|undefined;
+  unchecked: number;  ///< the number of its values that no second government could open
 }
 
-/// Renders one line of explanation for each status that occurs in `used`.
-export function statusLegend(used: unknown[]): Child {
-  return statuses.filter((status) => used.includes(status))
-      .map((status) => h('p', {class: 'soft'}, translate(`total_${status}_text`)));
+/// Returns the words for a total. One with unchecked values is never plainly "proven".
+export function statusText({status, unchecked}: Standing): string {
+  const word = status && translate(status === 'proven' && unchecked > 0 ? 'total_exact' : `total_${status}`);
+  return [word, unchecked > 0 && translateCount('total_unchecked', unchecked)].filter(Boolean).join(' · ');
+}
+
+export function statusBadge(standing: Standing&{status: Status}): HTMLElement {
+  const {status, unchecked} = standing;
+  return unchecked > 0 ? tag('attention', statusText(standing)) :
+                         tag(tones[status], statusText(standing), status === 'reported' ? 'info' : undefined);
+}
+
+/// Renders one line of explanation for each kind of total in `used`.
+export function statusLegend(used: Standing[]): Child {
+  const isUsed = (one: Status) =>
+      used.some(({status, unchecked}) => status === one && (one !== 'proven' || !unchecked));
+  const kinds = [...statuses.filter(isUsed), ...used.some(({unchecked}) => unchecked) ? ['unchecked' as const] : []];
+  return kinds.map((kind) => h('p', {class: 'soft'}, translate(`total_${kind}_text`)));
+}
+
+/// Returns the standing of the total whose columns start with `prefix`, such as "exported_" or "".
+export function standingIn(row: Row, prefix: string): Standing {
+  return {status: asStatus(row[`${prefix}status`]), unchecked: Number(row[`${prefix}unchecked_entries`] ?? 0)};
+}
+
+/// Returns true for a row of `totals` that only belongs to a span. The span's last quarter has its total and its count
+/// of unchecked values.
+const isInsideSpan = (row: Row) => row['to_quarter'] !== undefined && row['to_quarter'] !== row['quarter'];
+
+/// Renders a status column's cell, or returns undefined if it has no status of a total.
+export function statusCell(row: Row, column: string): HTMLElement|undefined {
+  const {status, unchecked} = standingIn(row, column.replace(/status$/, ''));
+  if (status === 'proven' && isInsideSpan(row)) return h('span', {class: 'soft'}, translate('total_see_last_quarter'));
+  return status && statusBadge({status, unchecked});
+}
+
+/// Returns a figure of the table `reported` for display, or undefined for any other cell. That table has hundredths of
+/// the quantity that its column `what` names, even if that is a count.
+export function reportedFigure(name: string, row: Row, column: string): string|undefined {
+  if (name !== 'reported' || !['reported', 'ledger'].includes(column)) return undefined;
+  return String(row['what']).endsWith('_certs') ? count(Number(row[column]) / 100) : amount(row[column]);
 }
 
 /// Returns the text that replaces an empty cell, or "" if the cell has a value or none applies.
@@ -59,6 +98,8 @@ export function missingDollars(name: string, columns: string[]): Missing {
     if (!publishedTables.includes(name) || what === 'ledger_') return translate('confidential_short');
     const status = asStatus(row[`${what}status`] ?? 'held_back');
     if (columns.includes(`${what}status`) && !row[`${what}status`]) return translate('total_not_reported');
+    const isApart = row[`${what}part_cents`] !== undefined || (row['from_quarter'] ?? '') === row['to_quarter'];
+    if (isApart && (status === 'proven' || status === 'reported')) return translate('total_apart');
     return translate(
         status === 'held_back'   ? 'total_held_back' :
             status === 'partial' ? 'total_partial' :
@@ -69,10 +110,13 @@ export function missingDollars(name: string, columns: string[]): Missing {
 /// Renders the explanations of the marks and the confidential cells in these rows and columns.
 export function tableLegend(rows: Row[], columns: string[], missing: Missing): Child {
   const texts = new Set(rows.flatMap((row) => columns.map((column) => missing(row, column))));
-  const marks = rows.flatMap((row) => columns.filter(isStatusColumn).map((column) => row[column]));
+  const prefixes = columns.flatMap((column) => /^(\w*?)(?:status|unchecked_entries)$/.exec(column)?.[1] ?? []);
+  const marks = rows.filter((row) => !isInsideSpan(row)).flatMap((row) => prefixes.map((one) => standingIn(row, one)));
+  if (texts.has(translate('total_held_back'))) marks.push({status: 'held_back', unchecked: 0});
   return [
     texts.has(translate('confidential_short')) ? h('p', {class: 'soft'}, translate('confidential_cells')) : null,
-    statusLegend([...marks, texts.has(translate('total_held_back')) && 'held_back'])
+    texts.has(translate('total_apart')) ? h('p', {class: 'soft'}, translate('total_apart_text')) : null,
+    statusLegend(marks)
   ];
 }
 

@@ -13,7 +13,7 @@ import {certificateLink} from './certificate_link';
 import {isConfidential} from './confidentiality';
 import {originNames, originsIn, territoryName} from './origins';
 import {saveFile} from './save_file';
-import {asStatus, isStatusColumn, Missing, missingDollars, statusBadge, unreportedText, withoutPlaceholders} from './table_cells';
+import {isStatusColumn, Missing, missingDollars, reportedFigure, statusCell, unreportedText, withoutPlaceholders} from './table_cells';
 
 const unitOf = (column: string) => /^(?:(.+?)_)??(?:(?:weight|value)_)?(centicarats|cents)$/.exec(column);
 
@@ -49,8 +49,10 @@ export function shownColumns({columns}: Table, rows: Row[], missing: Missing|und
 }
 
 /// The columns in which 1 is shown as "yes", and 0 as an empty cell.
-const flagColumns =
-    ['unconnected', 'frozen', 'contested', 'presented_twice', 'unknown_origin', 'covers_exports', 'covers_unknown'];
+const flagColumns = [
+  'unconnected', 'frozen', 'contested', 'presented_twice', 'unknown_origin', 'covers_exports', 'covers_unknown',
+  'outdated'
+];
 
 /// The columns that hold a participant's code.
 const countryColumns = ['participant', 'exporter', 'importer', 'partner', 'party'];
@@ -85,10 +87,11 @@ function cell(row: Row, column: string, style: CellStyle): Child {
     const why = style.missing?.(row, column) || unreportedText(style.table, row, column);
     return why ? h('span', {class: 'soft'}, why) : null;
   }
-  const status = style.missing && isStatusColumn(column) && asStatus(value);
-  if (status) return statusBadge(status);
+  const status = style.missing && isStatusColumn(column) && statusCell(row, column);
+  if (status) return status;
   if (flagColumns.includes(column)) return value ? translate('yes') : null;
-  if (typeof value === 'number') return unitOf(column) ? amount(value) : String(value);
+  if (typeof value === 'number')
+    return reportedFigure(style.table, row, column) ?? (unitOf(column) ? amount(value) : String(value));
   if (column !== 'origins') return textCell(value, column, style);
   const origins = originNames(originsIn(row), (code) => territoryName(code, style.countries)).join(', ');
   return h('span', {class: origins.length > shortTextMax && 'long'}, origins);

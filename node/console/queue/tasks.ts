@@ -56,6 +56,7 @@ const advice: Partial<Record<string, TextKey>> = {
   key_assigned: 'advice_key_assigned',
   presented_twice: 'advice_presented_twice',
   recovery_key_change: 'advice_recovery_key_change',
+  report_to_restate: 'advice_report_to_restate',
   to_attest: 'advice_to_attest',
   value_does_not_open: 'advice_value_does_not_open',
   viewing_key_to_register: 'advice_viewing_key_to_register',
@@ -70,7 +71,8 @@ const quotingDuties = ['contest_to_answer', 'motion_about_you', 'decision_about_
 function subjectOf(duty: Row, names: Names): string {
   const [about, event, record] = [textOf(duty['about']), textOf(duty['event']), textOf(duty['record'])];
   if (['chair.handover', 'key.viewing', 'participant.merge'].includes(event)) return countryOf(about, names);
-  if (record === 'encrypted-total') return periodName(about.split('-').pop() ?? '');  // such as BW-export-2007Q2
+  // The key of a total or a report ends with its quarter, as in BW-export-2007Q2.
+  if (['encrypted-total', 'statistics-report'].includes(record)) return periodName(about.split('-').pop() ?? '');
   if (event === 'key.approve' || event === 'key.register') return names.companies.ofTrader(duty['remarks']) || about;
   return record || isCertificateId(about) ? about : periodName(about);
 }

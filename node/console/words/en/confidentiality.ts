@@ -52,6 +52,19 @@ export const confidentialityTexts = {
   total_partial_text:
       'Partial: this total has been checked, but it is incomplete. It leaves out confidential values that the ' +
       'reporting participant has no key to read.',
+  total_apart: 'shown separately',
+  total_apart_text:
+      'A late entry or correction changes the US dollars of the quarter in which it is made, but the carats of the ' +
+      'quarter in which the goods moved. A value in US dollars is therefore shown only with the carats that it ' +
+      'belongs to, and other figures are shown separately.',
+  total_see_last_quarter: 'see the total’s last quarter',
+  total_exact: 'exact sum',
+  total_unchecked: '{count} values unchecked',
+  total_unchecked_one: '1 value unchecked',
+  total_unchecked_text:
+      'Unchecked: no second government could read these values, for example because the trading partner is not ' +
+      'connected. The sum is exact, but one wrong value can cancel any amount.',
+  total_records_note: 'These totals can include values that no second government could check. To see how many, open:',
   total_proven: 'proven',
   total_reported: 'reported',
   total_held_back: 'withheld',
@@ -76,7 +89,7 @@ export const confidentialityTexts = {
   trade_nothing: 'There is nothing more to report for this quarter.',
   trade_overrule: 'Publish withheld totals',
   trade_disclose_warning:
-      'These totals cover only a few certificates or trading partners, so other members may be able to work out ' +
+      'From these totals, alone or together with other published totals, other members may be able to work out ' +
       'the price of a single certificate. Publishing them cannot be undone.',
   trade_disclose_agree: 'I accept that prices may become known.',
   trade_disclose: 'Include withheld totals',

@@ -26,6 +26,10 @@ export const dutyTexts = {
       'Your country or organization is about to leave the Kimberley Process. If you did not request this, someone ' +
       'may have stolen your root key (your main key). To stop the withdrawal, replace the root key. To do so, use ' +
       'the recovery key that you keep for emergencies.',
+  advice_report_to_restate:
+      'A late entry or correction has changed this quarter’s certificates or carats. Open the quarter’s trade report ' +
+      'and sign it again. The new report gives no US dollars for the changed figures, because the difference would ' +
+      'reveal a price.',
   advice_to_prove:
       'Your quarterly totals are ready to publish, with proof that they match your certificates. To publish the ' +
       'totals, open the quarter’s trade report and sign it.',
@@ -97,5 +101,6 @@ export const dutyTexts = {
   duty_exports_to_prove: 'quarterly export totals to publish',
   duty_imports_to_prove: 'quarterly import totals to publish',
   duty_duplicate_reported: 'incoming shipments with a reported duplicate',
+  duty_report_to_restate: 'trade reports to update',
   duty_presented_twice: 'certificate numbers presented twice',
 };
