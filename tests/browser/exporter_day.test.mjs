@@ -267,6 +267,7 @@ test('an officer draws a re-export with two HS codes partly from filtered stock'
   assert.match(await textOf(officer, '#goods-total'), /Total: 100\.50 ct, US\$6,030\.00\s+US\$60\.00 per carat/);
   await officer.type('[name=stock_filter]', 'botswana');
   assert.deepEqual(await textsOf(officer, '#stock-picker tbody b'), [ownLot, smallLot, othersLot]);
+  assert.match(await textOf(officer, '#stock-picker tbody'), new RegExp(`${othersLot}[^]*IN-TRADER-02`));
   await officer.click(`[data-source="${smallLot}"]`);
   assert.equal(await textOf(officer, '#source-balance'), 'Take another 60.50 ct from stock');
   await officer.click(`[data-source="${othersLot}"]`);
@@ -282,9 +283,6 @@ test('an officer draws a re-export with two HS codes partly from filtered stock'
       await errorAt(officer, 'sources'), /taken from the lots add up to 99\.50 ct, but the goods weigh 100\.50 ct/);
   await officer.press('Take 1.00 ct more from this lot');
   await officer.press('Continue');
-  assert.match(
-      await textOf(officer, '.review .warnings'),
-      new RegExp(`${othersLot} was imported by another trader \\(IN-TRADER-02\\)`));
   const {origin, value_cents: value, exporter_trader: trader} = await signCertificate('IN-0000003');
   assert.deepEqual([origin, value, trader], ['BW', 603_000, 'IN-TRADER-01']);
   assert.deepEqual(await drawnBy('IN-0000003'), [[smallLot, 4_000], [othersLot, 6_050]]);

@@ -124,10 +124,10 @@ test('a receipt needs a typed weight, and shows the importer’s figures beside 
   await browser.press('Continue');
   await browser.find('.review');
   assert.deepEqual(await weights('.review'), ['1,500.00', '150.00', '1,499.00']);
-  assert.deepEqual((await texts('.review .warnings li')).slice(0, 2), [
-    'The importing trader reports that the seals were broken.',
-    'The importing trader reports 150.00 carats, but you are confirming 1,499.00.'
-  ]);
+  assert.match((await texts('.review'))[0], /The importing trader did not confirm intact seals\./);
+  assert.equal(
+      (await texts('.review .warnings li'))[0],
+      'The importing trader reports 150.00 carats, but you are confirming 1,499.00.');
   assert.deepEqual(
       await texts('.review .fields td'), [number, 'IN-AUTHORITY', '1,499.00 ct', 'US$88,000.00', '2', 'Botswana']);
 });
@@ -169,7 +169,15 @@ test('the most recent trader is suggested first', async () => {
 test('a refusal shows localised advice at its field', async () => {
   await browser.run('localStorage.setItem("kimberlite-language", "fr")');
   await browser.go(`http://${nodes.IN}/new`);
-  await fillCertificate(browser, {number: 'IN-0000501', importer: 'EC', carats: '1', usd: '80', parcels: '1'});
+  await fillCertificate(browser, {
+    number: 'IN-0000501',
+    importer: 'EC',
+    carats: '1',
+    usd: '80',
+    parcels: '1',
+    exporter_trader: 'IN-TRADER-01',
+    importer_trader: 'EC-TRADER-01'
+  });
   await browser.click('form.certificate [type=submit]');
   await browser.find('.error-summary');
   const advice = JSON.parse(readFileSync(new URL('../../node/console/words/reasons/fr.json', import.meta.url)));

@@ -74,6 +74,22 @@ test('a misplaced decimal point causes a warning before signing', async () => {
   await browser.click('[name=importer]');
 });
 
+test('a certificate needs both companies, and a consignee that is not enrolled causes a warning', async () => {
+  const textOf = (selector) => browser.run('return document.querySelector(arguments[0]).innerText', selector);
+  await openNewCertificate();
+  await fillCertificate(browser, {importer: 'IN', carats: '10', usd: '700', parcels: '1'});
+  await browser.press('Continue');
+  await browser.find('.error-summary');
+  assert.match(await textOf('.error-summary ul'), /^Enter the exporter\.[^\n]*\nEnter the consignee’s name\.$/);
+  await browser.type('[name=exporter_trader]', traders.exporter_trader);
+  await browser.type('[name=consignee_name]', 'Example Polishing Pvt Ltd');
+  await browser.press('Continue');
+  await browser.find('.review .warnings');
+  assert.match(await textOf('.review .warnings'), /that company cannot see the shipment/);
+  assert.doesNotMatch(await textOf('.review .warnings'), /does not identify|names no exporter/);
+  await browser.press('Back');
+});
+
 test('a register shows its errors, and its valid rows are signed', async () => {
   const day = new Date().toISOString().slice(0, 10);
   const rows = [
