@@ -11,12 +11,12 @@
 #include "cli/commands/commands.h"
 #include "cli/event/confirmation.h"
 #include "cli/event/event_verbs.h"
+#include "cli/home/access_key.h"
 #include "cli/home/files.h"
 #include "cli/home/token_key.h"
 #include "cli/import/admission_keys.h"
 #include "cli/import/dry_run_ledger.h"
 #include "cli/import/earlier_versions.h"
-#include "cli/import/event_identity.h"
 #include "cli/import/import_check.h"
 #include "cli/import/importer.h"
 #include "cli/import/line_completion.h"
@@ -24,6 +24,7 @@
 #include "cli/import/register_report.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/proven_records.h"
+#include "cli/nodes/trader_messages.h"
 #include "cli/nodes/value_reader.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
@@ -31,6 +32,7 @@
 #include "cli/terminal/table.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/rules_version/rules_version.h"
+#include "node/registers/assigned_ids.h"
 #include "node/registers/failed_rows.h"
 #include "proto/base/printable.h"
 #include "proto/event.h"
@@ -70,6 +72,15 @@ Result<void> parse_line_range(const std::string& text, ImportOptions& options) {
   options.first_line = *first;
   options.last_line = *last;
   return {};
+}
+
+/// Returns the error for a value of --despite, or "" if it is the code of a concern.
+std::string check_concern_code(const std::string& code) {
+  if (guidance::concern_kind(code) != nullptr) return "";
+  std::string codes;
+  for (const guidance::ConcernKind& kind : guidance::concern_kinds())
+    codes.append(codes.empty() ? "" : ", ").append(kind.code);
+  return "\"" + printable(code) + "\" is not the code of a concern. Use the code that the stopped row names: " + codes;
 }
 
 /// Returns the names in quotes, separated by commas: "a", "b".
@@ -277,6 +288,10 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
   if (*admitted > 0 && !arguments.check_only)
     context.err << "New participants in this file whose keys are now in the home folder: " << *admitted << '\n';
   ImportOptions options = with_notices(arguments.options, context, config);
+  options.audience_of = [&](const Signer& signer) {
+    return office_audience(config, context.timeout_ms(),
+                           std::make_shared<const AccessKey>(signer.party, *signer.key, genesis.chain_id));
+  };
   if (has_confidential_values(genesis)) {
     if (auto added = add_confidential_options(options, context, config, genesis, arguments.check_only); !added)
       return {{}, added.error()};
@@ -310,7 +325,8 @@ ExitCode check_import(const Context& context, ImportArguments& arguments, Loaded
                                 "this program does not support the network's rules version. Upgrade kimberlite.");
   auto journal = open_journal(context, arguments, prepared.file, *genesis);
   if (!journal) return context.report(journal.error());
-  assign_ids(prepared.file, arguments.options.default_actor, status->rules(), has_confidential_values(*genesis));
+  registers::assign_ids(prepared.file, arguments.options.default_actor, status->rules(),
+                        has_confidential_values(*genesis));
   NodeClient node(*responding_node, context.timeout_ms());
   DryRunLedger dry_run(node, *genesis, *status);
   arguments.options.pace = 0;
@@ -330,7 +346,8 @@ ExitCode send_all(const Context& context, const ImportArguments& arguments, Load
   if (!journal) return context.report(journal.error());
   const auto status = status_for(context, *config, prepared);
   if (!status) return context.report(status.error());
-  assign_ids(prepared.file, arguments.options.default_actor, status->rules(), has_confidential_values(*genesis));
+  registers::assign_ids(prepared.file, arguments.options.default_actor, status->rules(),
+                        has_confidential_values(*genesis));
   Submitter submitter(*config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor);
   const ImportOutcome outcome = run_import(context, arguments, prepared.file, *genesis, submitter, *config, *journal,
                                            TimeMs{status->ledger_time_ms()});
@@ -485,6 +502,13 @@ void add_import_command(CLI::App& app, Context& context) {
       ->add_option("--as", arguments->options.default_actor,
                    "Party that signs the lines that have no value in the actor column")
       ->type_name("CODE");
+  command
+      ->add_option("--despite", arguments->options.despite,
+                   "Send the rows that this concern stops, such as duplicate_reported; separate several with commas")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->check(check_concern_code)
+      ->type_name("CODE");
   command->add_option("--pace", arguments->options.pace, "Maximum number of lines to submit per second")
       ->check([](const std::string& text) { return check_whole_number(text, 1); })
       ->type_name("N");
@@ -493,7 +517,8 @@ void add_import_command(CLI::App& app, Context& context) {
       "register (an office's own spreadsheet, with one row per certificate) or as statistics. The first time that you "
       "import such a sheet, the command proposes a meaning for each column, and saves that layout in imports/ in the "
       "home folder. It asks about any column, note or sheet that it would not import, and you answer in that "
-      "file.\nLines that fail are listed, and the exit code is 6. You "
+      "file.\nA line is left out if a concern says to stop its goods, unless --despite names that concern. Such lines "
+      "and the lines that fail are listed, and the exit code is 6. You "
       "can safely run the import again, even after correcting or renaming the file: it retries the failed lines and "
       "skips events that are already on the ledger. The signed events and their results are recorded in imports/.\nIf "
       "a participant requires the importer's acknowledgement before it confirms a receipt, the acknowledgement is "

@@ -222,25 +222,6 @@ bool ConfidentialImport::is_price_unknown(const std::string& party, const v1::Ev
   return certificate && (is_receipt ? certificate->received_value_cents() : certificate->value_cents()) == 0;
 }
 
-Result<bool> ConfidentialImport::repeats_correction(const std::string& party, const v1::Event& event) {
-  if (!event.has_certificate_correct()) return false;
-  const v1::CertificateCorrect& correction = event.certificate_correct();
-  const auto certificate = completion_.certificate(party, correction.number());
-  if (!certificate && certificate.error().reason != Reason::UNKNOWN_CERTIFICATE)
-    return std::unexpected(certificate.error());
-  const auto is_same_line = [](const v1::HsLine& a, const v1::HsLine& b) {
-    return a.code() == b.code() && a.weight_centicarats() == b.weight_centicarats() &&
-           a.value_cents() == b.value_cents();
-  };
-  const auto has_cause = [&](const v1::HistoryLine& line) {
-    return line.event() == event_name(event) && line.cause() == correction.cause();
-  };
-  return certificate && certificate->value_cents() != 0 && certificate->value_cents() == correction.value_cents() &&
-         certificate->weight_centicarats() == correction.weight_centicarats() &&
-         std::ranges::equal(certificate->hs_lines(), correction.hs_lines(), is_same_line) &&
-         std::ranges::any_of(certificate->history(), has_cause);
-}
-
 void ConfidentialImport::note_finished(const v1::Event& event) {
   // Only lines that are not about a certificate run alone.
   if (!records_concerned(event).empty()) return;

@@ -69,9 +69,6 @@ class ConfidentialImport {
   /// Returns true if the event states a price that cannot be compared with its certificate, because the value on the
   /// ledger does not open here.
   bool is_price_unknown(const std::string& party, const v1::Event& event);
-  /// Returns true if the completed event is a `cert.correct` that the certificate already reflects. The rules would
-  /// accept it again, with a new seed. Fails with the errors of the nodes.
-  Result<bool> repeats_correction(const std::string& party, const v1::Event& event);
 
   /// Notes that a line which expects to be accepted has finished, with any outcome.
   void note_finished(const v1::Event& event);

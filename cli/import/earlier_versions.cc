@@ -9,6 +9,7 @@
 #include "cli/import/event_identity.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
+#include "node/registers/assigned_ids.h"
 #include "proto/base/formats.h"
 #include "proto/confidential/prices.h"
 #include "proto/event.h"
@@ -28,7 +29,7 @@ bool expects_acceptance(const registers::ImportLine& line) {
 /// Returns a digest that identifies the party's event. It ignores the fields that an import can fill in, so that a
 /// file's line and the event submitted for it have the same digest.
 Digest identity_of(const std::string& party, const v1::Event& event) {
-  return event_identity(party, without_defaults(event));
+  return registers::event_identity(party, without_defaults(event));
 }
 
 /// Brings lines and signed events into the form in which they are compared.
@@ -43,7 +44,7 @@ class PlaintextForm {
     const auto content = open_event(event);
     if (!content || content->kind->price_fields.empty()) return reviews_->restore(event);
     const EventKind& kind = *content->kind;
-    if (kind.encrypted_value_field == nullptr) return without_prices(event);
+    if (kind.encrypted_value_field == nullptr) return registers::without_prices(event);
     const std::unique_ptr<google::protobuf::Message> message(content->message->New());
     message->CopyFrom(*content->message);
     const auto open = [&](const v1::ConfidentialValue& value) { return open_value(value, chain_id_.view(), seed); };

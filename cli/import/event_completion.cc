@@ -10,6 +10,7 @@
 #include "node/guidance/completion.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/parameters.h"
+#include "node/guidance/rows/usual_in_file.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/formats.h"
@@ -42,34 +43,20 @@ Result<v1::Event> EventCompletion::complete(const Signer& signer, TimeMs ledger_
                                 .day = local_civil_day(),
                                 .recorded_day = written,
                                 .party = is_offline_ ? std::string() : signer.party};
-  ledger_time_ = ledger_time;
   const auto fill_in = [&](const StateReader& state) {
     return guidance::complete(state, ledger_time, office, event, typed).event;
   };
   return read(signer.party, fill_in, can_have_prices(event));
 }
 
-std::vector<guidance::EventWarning> EventCompletion::warnings_about(const Signer& signer, const v1::Event& event) {
-  const auto usual = [&](const std::string& exporter) {
-    const auto [known, is_new] = usual_.try_emplace(exporter.empty() ? signer.party : exporter);
-    if (is_new) known->second = usual_of_(known->first);
-    return known->second.transform([](const tables::UsualFigures& figures) {
-      return guidance::Usual{figures.carat_cents, figures.weight_centicarats};
-    });
-  };
-  const auto signing = is_offline_ ? std::nullopt : std::optional(guidance::SigningParty{signer.party, ledger_time_});
-  const auto warn = [&](const StateReader& state) { return guidance::warnings_about(state, event, usual, signing); };
-  auto warnings = read(signer.party, warn, can_have_prices(event));
-  return warnings ? *std::move(warnings) : std::vector<guidance::EventWarning>();
-}
-
 Result<guidance::Advice> EventCompletion::advise(const guidance::SigningParty& signer, const v1::Event& event) {
   const auto usual = [&](const std::string& exporter) {
     const auto [known, is_new] = usual_.try_emplace(exporter.empty() ? signer.party : exporter);
     if (is_new) known->second = usual_of_(known->first);
-    return known->second.transform([](const tables::UsualFigures& figures) {
+    const auto on_ledger = known->second.transform([](const tables::UsualFigures& figures) {
       return guidance::Usual{figures.carat_cents, figures.weight_centicarats};
     });
+    return guidance::usual_or_in_file(on_ledger, usual_in_file_[signer.party]);
   };
   const auto assess = [&](const StateReader& state) {
     return guidance::advise({.state = state, .signer = signer, .usual = usual, .audience = audience_}, event);
@@ -135,14 +122,14 @@ void EventCompletion::note_accepted(const v1::Event& event) {
     const std::string_view number = printed_number_of(record);
     state_.invalidate(std::string(kCertificates).append(number));
     state_.invalidate(std::string(kRecordings).append(number));
+    state_.invalidate(ledger::key_of<v1::IncidentRecord>(number));
+    state_.invalidate(ledger::key_of<v1::LotRecord>(number));
   }
 }
 
-void EventCompletion::invalidate_certificates() {
+void EventCompletion::invalidate_all() {
   invalidated_at_ = std::chrono::steady_clock::now();
-  state_.invalidate(kCertificates);
-  state_.invalidate(kRecordings);
-  state_.invalidate(ledger::key_of<v1::ViewingKeyRecord>());
+  state_.invalidate({});
 }
 
 }  // namespace kimberlite::cli

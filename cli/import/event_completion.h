@@ -25,8 +25,8 @@
 
 namespace kimberlite::cli {
 
-/// How long fetched certificates are cached.
-inline constexpr std::chrono::seconds kCertificateCacheLifetime{5};
+/// How long fetched records are cached.
+inline constexpr std::chrono::seconds kRecordCacheLifetime{5};
 
 class EventCompletion {
  public:
@@ -42,15 +42,14 @@ class EventCompletion {
   void reveal_with(ValueOpener open) { open_ = std::move(open); }
   /// Sets the reader for whom advise() assesses certificates. The default reads no traders' messages.
   void set_audience(guidance::Audience audience) { audience_ = std::move(audience); }
+  /// Sets the medians of an import file by signing party. advise() uses them for an exporter that has no history.
+  void set_usual_in_file(std::map<std::string, guidance::Usual> usual) { usual_in_file_ = std::move(usual); }
 
   /// Returns the event with its defaults filled in for `signer`. `typed` is the JSON from which the event was parsed,
   /// and fields set there are kept. `written` is the date given in the import file, which replaces today's date in
   /// defaults. Fails with the errors of the nodes.
   Result<v1::Event> complete(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
                              const boost::json::object& typed, std::optional<std::int32_t> written = {});
-  /// Returns warnings about the event that complete() has just returned. Returns none if the necessary records cannot
-  /// be read.
-  std::vector<guidance::EventWarning> warnings_about(const Signer& signer, const v1::Event& event);
   /// Returns the warnings and concerns about a completed event. Fails with the errors of the nodes.
   Result<guidance::Advice> advise(const guidance::SigningParty& signer, const v1::Event& event);
   /// Returns the policy that determines who confirms the party's receipts. Fails with the errors of the nodes.
@@ -75,8 +74,8 @@ class EventCompletion {
   void note_accepted(const v1::Event& event);
   /// Drops the cached records whose keys start with `prefix`.
   void invalidate(std::string_view prefix) { state_.invalidate(prefix); }
-  /// Drops all cached certificates and viewing keys, because other clients may have changed them.
-  void invalidate_certificates();
+  /// Drops all cached records, because other clients may have changed them.
+  void invalidate_all();
   /// Returns the result of the callback `use(const StateReader&)`, which reads through the node of `party`. Fails with
   /// the errors of the nodes.
   template <typename Use>
@@ -88,7 +87,7 @@ class EventCompletion {
   /// Opening a value may take a request to a node, so callers that need no price pass `reveals` as false.
   template <typename Read>
   auto read(const std::string& party, const Read& read, bool reveals = true) {
-    if (std::chrono::steady_clock::now() - invalidated_at_ > kCertificateCacheLifetime) invalidate_certificates();
+    if (std::chrono::steady_clock::now() - invalidated_at_ > kRecordCacheLifetime) invalidate_all();
     party_ = party;
     if (!open_ || !reveals) return state_.read(read);
     return state_.read([&](const StateReader& state) { return read(RevealedState(state, open_)); });
@@ -97,13 +96,13 @@ class EventCompletion {
 
   const LedgerBackend& backend_;
   std::string party_;                                          ///< the party whose node serves the current read
-  std::chrono::steady_clock::time_point invalidated_at_ = {};  ///< when the certificate cache was last cleared
-  TimeMs ledger_time_ = {};                                    ///< the time at which the latest event was completed
+  std::chrono::steady_clock::time_point invalidated_at_ = {};  ///< when the cache was last cleared
   bool is_offline_ = false;
   RemoteState state_;
   ValueOpener open_;  ///< empty on a network with plaintext values
   guidance::Audience audience_;
   UsualFiguresLookup usual_of_;
+  std::map<std::string, guidance::Usual> usual_in_file_;
   /// cache of each exporter's typical weight and price
   std::map<std::string, std::optional<tables::UsualFigures>> usual_;
 };

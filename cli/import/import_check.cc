@@ -1,6 +1,7 @@
 #include "cli/import/import_check.h"
 
 #include <optional>
+#include <string_view>
 #include <utility>
 
 #include "cli/import/genesis_line.h"
@@ -12,6 +13,9 @@ namespace kimberlite::cli {
 namespace {
 
 namespace json = boost::json;
+
+/// Takes the place of a reason code for a row that the rules would accept.
+constexpr std::string_view kStoppedReason = "STOPPED";
 
 LineResult result_of(const registers::ImportLine& line, const Error& fault) {
   return {.line = line.number,
@@ -41,13 +45,14 @@ json::object ImportCheck::to_json() const {
                                 {"action", fault.action},
                                 {"reason", fault.reason},
                                 {"field", fault.field},
-                                {"message", fault.message}});
+                                {"message", fault.message},
+                                {"stops", json::value_from(fault.advice.stops)}});
   }
   json::object result{{"can_be_sent", can_be_sent},
                       {"left_out", left_out},
                       {"other_times", time_mismatches},
-                      {"faults", std::move(list)},
-                      {"doubts", line_warnings_to_json(lines_with_warnings)}};
+                      {"faults", std::move(list)}};
+  advice.add_to(result);
   if (confidential) confidential->add_to(result);
   return result;
 }
@@ -61,9 +66,10 @@ void ImportCheck::print(std::ostream& out) const {
   }
   if (time_mismatches > 0) out << time_mismatch_notice(time_mismatches);
   if (confidential) confidential->print_unchecked(out);
-  print_line_warnings(lines_with_warnings, out);
+  advice.print_checks(out);
+  advice.print_rows(out);
   if (faults.empty()) return;
-  if (!lines_with_warnings.empty()) out << "\nRows that cannot be sent:\n";
+  if (!advice.lines.empty()) out << "\nRows that cannot be sent:\n";
   Table table{{">line", "event", "reason", "field", "message"}};
   for (const auto& fault : faults)
     table.add({std::to_string(fault.line), fault.action, fault.reason, fault.field, fault.message});
@@ -75,9 +81,10 @@ ImportCheck summarize_dry_run(ImportReport report) {
                     .left_out = report.left_out,
                     .time_mismatches = report.time_mismatches,
                     .faults = std::move(report.differing),
-                    .lines_with_warnings = std::move(report.lines_with_warnings),
+                    .advice = std::move(report.advice),
                     .confidential = std::move(report.confidential)};
   for (LineResult& fault : check.faults) {
+    if (fault.outcome == LineOutcome::kStopped) fault.reason = kStoppedReason;
     if (fault.reason.empty() && fault.outcome != LineOutcome::kAccepted)
       fault.reason = reason_name(Reason::BAD_REQUEST);
     if (fault.outcome == LineOutcome::kAccepted)

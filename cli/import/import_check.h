@@ -20,7 +20,7 @@ struct ImportCheck {
   std::uint64_t left_out = 0;         ///< skipped lines; see ImportReport::left_out
   std::uint64_t time_mismatches = 0;  ///< see ImportReport::time_mismatches
   std::vector<LineResult> faults;
-  std::vector<LineResult> lines_with_warnings;  ///< valid lines with unusual values
+  ImportAdvice advice;
   std::optional<ConfidentialCounts> confidential = {};
 
   [[nodiscard]] boost::json::object to_json() const;

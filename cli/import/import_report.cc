@@ -1,6 +1,8 @@
 #include "cli/import/import_report.h"
 
+#include <algorithm>
 #include <ranges>
+#include <string_view>
 #include <utility>
 
 #include <absl/strings/str_join.h>
@@ -34,6 +36,8 @@ std::string outcome_text(const LineResult& result) {
       return "no key to sign with";
     case LineOutcome::kHeld:
       return "recorded, on hold";
+    case LineOutcome::kStopped:
+      return "stopped";
   }
   return {};
 }
@@ -67,30 +71,75 @@ void print_failed_lines(const std::vector<LineResult>& failed, bool with_expecta
   print_omitted_count(failed.size(), out);
 }
 
-}  // namespace
-
-json::array line_warnings_to_json(const std::vector<LineResult>& lines_with_warnings) {
-  json::array list;
-  for (const LineResult& result : lines_with_warnings)
-    for (json::value& warning : guidance::warnings_to_json(result.warnings)) {
-      json::object line{{"line", result.line}, {"action", result.action}, {"number", result.subject}};
-      for (auto& [key, value] : warning.get_object()) line[key] = std::move(value);
-      list.push_back(std::move(line));
-    }
-  return list;
+/// Prints a table of the lines for which `texts_of` returns any text. Prints nothing if there are none.
+template <typename TextsOf>
+void print_line_texts(const std::vector<LineResult>& lines, std::string_view title, const std::string& column,
+                      const TextsOf& texts_of, std::ostream& out) {
+  Table table({">line", "event", "number", column});
+  std::size_t count = 0;
+  for (const LineResult& result : lines) {
+    const std::vector<std::string> texts = texts_of(result);
+    if (!texts.empty() && ++count <= kLinesShown)
+      table.add({std::to_string(result.line), result.action, result.subject, absl::StrJoin(texts, " ")});
+  }
+  if (count == 0) return;
+  out << '\n' << title << '\n';
+  table.print(out);
+  print_omitted_count(count, out);
 }
 
-void print_line_warnings(const std::vector<LineResult>& lines_with_warnings, std::ostream& out) {
-  if (lines_with_warnings.empty()) return;
-  out << "\nCheck these rows, which have unusual values:\n";
-  Table table({">line", "event", "number", "warning"});
-  for (const LineResult& result : lines_with_warnings | std::views::take(kLinesShown)) {
-    std::vector<std::string> texts;
-    for (const guidance::EventWarning& warning : result.warnings) texts.push_back(warning.text);
-    table.add({std::to_string(result.line), result.action, result.subject, absl::StrJoin(texts, " ")});
+/// Returns the line's notes, or else its checks and stops. The stops that kept the line out are in its message.
+std::vector<std::string> concern_texts(const LineResult& result, bool wants_notes) {
+  guidance::Concerns selected;
+  for (const guidance::Concern& concern : result.advice.concerns.list) {
+    const bool is_in_message =
+        concern.level == guidance::ConcernLevel::kStop && std::ranges::count(result.advice.stops, concern.code()) > 0;
+    if ((concern.level == guidance::ConcernLevel::kNote) == wants_notes && !is_in_message)
+      selected.list.push_back(concern);
   }
-  table.print(out);
-  print_omitted_count(lines_with_warnings.size(), out);
+  return guidance::concern_lines(selected);
+}
+
+}  // namespace
+
+void ImportAdvice::add(const LineResult& result) {
+  const guidance::Concerns& concerns = result.advice.concerns;
+  unchecked.missing.insert(concerns.missing.begin(), concerns.missing.end());
+  unchecked.hidden.insert(concerns.hidden.begin(), concerns.hidden.end());
+  if (!result.advice.warnings.empty() || !concerns.list.empty()) lines.push_back(result);
+}
+
+void ImportAdvice::add_to(json::object& report) const {
+  guidance::add_to_json(unchecked, report);
+  report["doubts"] = json::array();
+  for (const LineResult& result : lines) {
+    json::object own;
+    guidance::add_to_json(result.advice, own);
+    for (const std::string_view list : {"doubts", "concerns"})
+      for (json::value& entry : own.at(list).get_array()) {
+        json::object line{{"line", result.line}, {"action", result.action}, {"number", result.subject}};
+        for (auto& [key, value] : entry.get_object()) line[key] = std::move(value);
+        report.at(list).get_array().push_back(std::move(line));
+      }
+  }
+}
+
+void ImportAdvice::print_checks(std::ostream& out) const {
+  const auto checks = [](const LineResult& result) { return concern_texts(result, false); };
+  print_line_texts(lines, "Check the goods of these rows:", "concern", checks, out);
+  if (const std::string text = guidance::describe_unchecked(unchecked); !text.empty()) out << '\n' << text << '\n';
+}
+
+void ImportAdvice::print_rows(std::ostream& out) const {
+  const auto warnings = [](const LineResult& result) {
+    std::vector<std::string> texts;
+    texts.reserve(result.advice.warnings.size());
+    for (const guidance::EventWarning& warning : result.advice.warnings) texts.push_back(warning.text);
+    return texts;
+  };
+  const auto notes = [](const LineResult& result) { return concern_texts(result, true); };
+  print_line_texts(lines, "Check these rows, which have unusual values:", "warning", warnings, out);
+  print_line_texts(lines, "Rows with notes:", "note", notes, out);
 }
 
 std::string time_mismatch_notice(std::uint64_t lines) {
@@ -141,10 +190,15 @@ void ImportReport::add(LineResult result) {
     case LineOutcome::kHeld:
       ++held;
       break;
+    case LineOutcome::kStopped:
+      ++stopped;
+      break;
   }
   const bool unsent = result.outcome == LineOutcome::kNotUnderstood || result.outcome == LineOutcome::kNoKey;
   left_out += unsent && !result.differs ? 1 : 0;
-  if (result.outcome == LineOutcome::kAccepted && !result.warnings.empty()) lines_with_warnings.push_back(result);
+  if (result.outcome != LineOutcome::kStopped) result.advice.stops.clear();
+  if (result.outcome == LineOutcome::kAccepted || result.outcome == LineOutcome::kStopped || result.has_recorded)
+    advice.add(result);
   if (result.differs) differing.push_back(std::move(result));
 }
 
@@ -161,7 +215,8 @@ json::object ImportReport::to_json() const {
                                 {"number", result.subject},
                                 {"expected", result.expected},
                                 {"got", outcome_text(result)},
-                                {"message", result.text()}});
+                                {"message", result.text()},
+                                {"stops", json::value_from(result.advice.stops)}});
   }
   json::object report{{"finished", finished},
                       {"accepted", accepted},
@@ -172,6 +227,7 @@ json::object ImportReport::to_json() const {
                       {"acknowledgements", acknowledgements},
                       {"recorded", recorded},
                       {"held", held},
+                      {"stopped", stopped},
                       {"clock_advances", clock_advances},
                       {"other_times", time_mismatches},
                       {"detours", failovers},
@@ -180,8 +236,8 @@ json::object ImportReport::to_json() const {
                       {"not_understood", counts_to_json(not_understood)},
                       {"without_key", counts_to_json(without_key)},
                       {"differing", std::move(list)},
-                      {"doubts", line_warnings_to_json(lines_with_warnings)},
                       {"seconds", seconds}};
+  advice.add_to(report);
   if (confidential) confidential->add_to(report);
   return report;
 }
@@ -193,6 +249,7 @@ void ImportReport::print(std::ostream& out) const {
   fields.add("of these, already on the ledger", count(on_ledger));
   fields.add("rows refused", format_count(refused));
   fields.add("rows recorded but on hold", count(held));
+  fields.add("rows stopped", count(stopped));
   fields.add("printed certificates recorded", count(recorded));
   fields.add("rows already in the genesis document", count(in_genesis));
   fields.add("rows already sent by an earlier run", count(resumed));
@@ -217,8 +274,9 @@ void ImportReport::print(std::ostream& out) const {
   fields.print(out);
   if (time_mismatches > 0) out << '\n' << time_mismatch_notice(time_mismatches);
   if (confidential) confidential->print_unchecked(out);
+  advice.print_checks(out);
   print_failed_lines(differing, has_expectations, out);
-  print_line_warnings(lines_with_warnings, out);
+  advice.print_rows(out);
   if (!finished) out << "\nThe import did not finish. Run the same command again to submit only the remaining rows.\n";
 }
 

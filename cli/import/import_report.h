@@ -11,13 +11,14 @@
 #include <vector>
 
 #include "cli/terminal/exit_code.h"
-#include "node/guidance/warnings.h"
+#include "node/guidance/concerns/advice.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {
 
 /// The outcome of importing one line. kHeld is a register's row whose recorded certificate is on hold.
-enum class LineOutcome { kAccepted, kRefused, kInGenesis, kNotUnderstood, kNoKey, kHeld };
+/// kStopped is a line that the rules would accept, but that was left out because a stop applies to its goods.
+enum class LineOutcome { kAccepted, kRefused, kInGenesis, kNotUnderstood, kNoKey, kHeld, kStopped };
 
 struct LineResult {
   std::uint64_t line{};
@@ -28,21 +29,34 @@ struct LineResult {
   std::string reason;  ///< reason code, if the line was refused
   std::string field;   ///< the invalid field, by its name in the import file
   std::string message;
-  bool resumed = false;    ///< whether the verdict comes from an earlier run's journal
-  bool on_ledger = false;  ///< whether it counts as accepted because it was already on the ledger
-  std::string expected;    ///< "accepted", "refused" or "refused REASON"
-  bool differs = false;    ///< whether the outcome differs from `expected`
-  std::vector<guidance::EventWarning> warnings;
+  bool resumed = false;             ///< whether the verdict comes from an earlier run's journal
+  bool on_ledger = false;           ///< whether it counts as accepted because it was already on the ledger
+  std::string expected;             ///< "accepted", "refused" or "refused REASON"
+  bool differs = false;             ///< whether the outcome differs from `expected`
+  guidance::Advice advice = {};     ///< without the stops that the user has overridden
+  bool has_recorded = false;        ///< whether the row's printed certificate was recorded
   bool is_price_unchecked = false;  ///< whether its price could not be compared with the encrypted one on the ledger
 
   /// Returns "field: message", or only the message if there is no field.
   [[nodiscard]] std::string text() const { return (field.empty() ? "" : field + ": ") + message; }
+  /// Returns a key that is equal for lines with the same party and action on the same certificate.
+  [[nodiscard]] std::string duplicate_key() const { return party + " " + action + " " + subject; }
 };
 
-/// Returns one JSON object per warning, with the keys "line", "action", "number", "doubt", "values" and "text".
-boost::json::array line_warnings_to_json(const std::vector<LineResult>& lines_with_warnings);
-/// Prints an empty line and a table of the warnings. Prints nothing if there are none.
-void print_line_warnings(const std::vector<LineResult>& lines_with_warnings, std::ostream& out);
+/// The warnings and concerns of the lines that an import sent or stopped.
+struct ImportAdvice {
+  std::vector<LineResult> lines;  ///< only those with a warning or a concern
+  guidance::Concerns unchecked;   ///< the facts that were not checked for at least one line; its list is empty
+
+  void add(const LineResult& result);
+  /// Sets "unchecked", and the lists "doubts" and "concerns". Their entries are those of guidance::add_to_json(), each
+  /// with "line", "action" and "number".
+  void add_to(boost::json::object& report) const;
+  /// Prints the checks, the overridden stops, and what was not checked. They belong above all other rows.
+  void print_checks(std::ostream& out) const;
+  /// Prints the rows that have warnings or notes.
+  void print_rows(std::ostream& out) const;
+};
 
 /// Returns a notice for the user that the ledger did not record the time stated in some lines. `lines` is their number.
 std::string time_mismatch_notice(std::uint64_t lines);
@@ -70,6 +84,7 @@ struct ImportReport {
   std::uint64_t acknowledgements{};  ///< accepted receipt.acknowledge events that the import itself added
   std::uint64_t recorded{};          ///< accepted cert.record events that the import added for a register's rows
   std::uint64_t held{};              ///< rows that were not confirmed, because their recorded certificate is on hold
+  std::uint64_t stopped{};           ///< rows that were left out because of a stop
   std::uint64_t clock_advances{};
   std::uint64_t time_mismatches{};  ///< lines whose time `t` differed from the ledger's time
   std::uint64_t failovers{};        ///< envelopes that went through a node other than the party's own
@@ -79,7 +94,7 @@ struct ImportReport {
   /// `expect` value. For other lines, that is a failure.
   std::uint64_t left_out{};
   std::vector<LineResult> differing;
-  std::vector<LineResult> lines_with_warnings;  ///< accepted lines with unusual values
+  ImportAdvice advice;
   std::optional<ConfidentialCounts> confidential;
   std::uint64_t lines{};
   double seconds{};
@@ -87,7 +102,7 @@ struct ImportReport {
   bool finished = false;          ///< false if the import stopped before the last line
 
   void add(LineResult result);
-  [[nodiscard]] std::uint64_t done() const { return accepted + refused + in_genesis + held; }
+  [[nodiscard]] std::uint64_t done() const { return accepted + refused + in_genesis + held + stopped; }
   /// Returns the command's exit code. `stopped_by` is the error that ended the import early, if any.
   [[nodiscard]] ExitCode exit_code(const std::optional<Error>& stopped_by) const;
   [[nodiscard]] boost::json::object to_json() const;

@@ -2,19 +2,19 @@
 
 #include <algorithm>
 #include <chrono>
-#include <iterator>
 #include <thread>
 #include <utility>
 
 #include "cli/home/token_key.h"
 #include "cli/import/admission_keys.h"
-#include "cli/import/event_identity.h"
 #include "cli/import/genesis_line.h"
-#include "cli/import/printed_row.h"
 #include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/on_ledger.h"
+#include "node/guidance/rows/printed_row.h"
+#include "node/registers/assigned_ids.h"
 #include "proto/base/civil_time.h"
 #include "proto/envelope.h"
 #include "proto/event.h"
@@ -27,7 +27,6 @@ namespace kimberlite::cli {
 namespace {
 
 constexpr std::string_view kNonceTag = "kimberlite/v1/import-nonce";
-constexpr std::string_view kNotAskedCause = "refused before the importer was asked";
 
 /// Returns the line's expected outcome as text. The default is "accepted".
 std::string expectation(const registers::ImportLine& line) {
@@ -47,31 +46,26 @@ bool may_be_accepted_now(const registers::ImportLine& line, const Verdict& verdi
 bool differs(const registers::ImportLine& line, const LineResult& result) {
   if (result.outcome == LineOutcome::kNotUnderstood || result.outcome == LineOutcome::kNoKey)
     return line.expect.empty();
-  if (result.outcome == LineOutcome::kHeld) return true;
+  if (result.outcome == LineOutcome::kHeld || result.outcome == LineOutcome::kStopped) return true;
   const bool refused = result.outcome == LineOutcome::kRefused;
   return refused != (line.expect == "refused") || (refused && !line.reason.empty() && line.reason != result.reason);
 }
 
-/// Returns a key that is equal for lines with the same party and action on the same certificate.
-std::string duplicate_key(const LineResult& result) {
-  return result.party + " " + result.action + " " + result.subject;
+/// Returns the median price and weight of each party's certificates in the file.
+std::map<std::string, guidance::Usual> usual_by_party(const ImportFile& file, const std::string& default_actor) {
+  std::map<std::string, std::vector<const v1::Event*>> events;
+  for (const registers::ImportLine& line : file.lines) {
+    const v1::Event* event = line.printed ? line.printed->event.get() : line.event.get();
+    if (event != nullptr) events[line.actor.empty() ? default_actor : line.actor].push_back(event);
+  }
+  std::map<std::string, guidance::Usual> usual;
+  for (const auto& [party, own] : events) usual[party] = guidance::usual_among(own);
+  return usual;
 }
 
-bool can_be_acknowledged(const v1::CertificateRecord& certificate) {
-  return !certificate.has_acknowledgement() &&
-         (certificate.state() == v1::CERTIFICATE_STATE_SHIPPED ||
-          certificate.state() == v1::CERTIFICATE_STATE_ARRIVED || certificate.state() == v1::CERTIFICATE_STATE_HELD);
-}
-
-/// Returns whether the trader has reported the event's figures, now or before a correction.
-bool has_acknowledged(const v1::CertificateRecord& certificate, const v1::ReceiptAcknowledge& event) {
-  const auto is_same = [&](const v1::Acknowledgement& given) {
-    // An acknowledgement has no dollars if the certificate's value is confidential.
-    return given.weight_centicarats() == event.weight_centicarats() &&
-           (certificate.has_declared_value() || given.value_cents() == event.value_cents()) &&
-           given.parcels() == event.parcels() && given.seals_intact() == event.seals_intact();
-  };
-  return is_same(certificate.acknowledgement()) || std::ranges::any_of(certificate.earlier_acknowledgements(), is_same);
+guidance::PrintedRow printed_row_of(const registers::ImportLine& line) {
+  if (!line.printed->event) return {std::unexpected(line.printed->fault.value_or(Error()))};
+  return {*line.printed->event, line.has_declared_weight};
 }
 
 }  // namespace
@@ -106,8 +100,9 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
     confidential_.emplace(*options_.confidential, genesis_.chain_id, completion_, journal_);
     report_.confidential = ConfidentialCounts{count_dropped_prices(file, options_.first_line, options_.last_line)};
   }
-  recorded_ = RecordedLines(file);
-  has_declared_weight_ = file.reading && file.reading->map.has_key("declared_carats");
+  for (const registers::ImportLine& line : file.lines)
+    if (line.event) recorded_.announce(*line.event);
+  completion_.set_usual_in_file(usual_by_party(file, options_.default_actor));
   report_.has_expectations = file.has_expectations;
   progress_ = progress;
   start_ = std::chrono::steady_clock::now();
@@ -129,7 +124,7 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
   report_refused_lines();
   report_.finished = !stopped_by_;
   std::ranges::sort(report_.differing, {}, &LineResult::line);
-  std::ranges::sort(report_.lines_with_warnings, {}, &LineResult::line);
+  std::ranges::sort(report_.advice.lines, {}, &LineResult::line);
   report_.failovers = backend_.failovers();
   report_.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start_).count();
   return std::move(report_);
@@ -196,9 +191,13 @@ Result<void> Importer::start_ready_lines(ImportFile& file) {
   return {};
 }
 
-/// Returns the key that signs the event. The certificate's importing trader signs an acknowledgement or a dispute.
+/// The certificate's importing trader signs an acknowledgement or a dispute.
+bool Importer::is_signed_by_trader(const v1::Event& event) {
+  return event.has_receipt_acknowledge() || event.other().Is<v1::ReceiptDispute>();
+}
+
 Result<Signer> Importer::signer_of(const v1::Event& event, const std::string& party) {
-  if (!event.has_receipt_acknowledge() && !event.other().Is<v1::ReceiptDispute>()) {
+  if (!is_signed_by_trader(event)) {
     TRY_ASSIGN(const bool for_other_side, completion_.signs_for_other_side(party, event));
     return choice_.choose(party, event, {}, kNewestRulesVersion, for_other_side);
   }
@@ -259,20 +258,21 @@ Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& 
 Result<bool> Importer::claim_recording(const ActiveLine& active) {
   const v1::Event& event = *active.line->event;
   const std::string& party = active.result.party;
-  if (!changes_recording(event) || active.line->expect == "refused") return false;
+  if (!guidance::changes_recording(event) || active.line->expect == "refused") return false;
   TRY_ASSIGN(const auto version, completion_.rules_version(party));
   if (!has_feature(version, RulesFeature::kUnconnectedParticipants)) return false;
   return completion_.read_state(party, [&](const StateReader& state) { return recorded_.claim(state, party, event); });
 }
 
 Result<void> Importer::start_printed_row(ActiveLine active) {
-  using Step = PrintedRowPlan::Step;
+  using Step = guidance::PrintedRowPlan::Step;
   LineResult& result = active.result;
   const registers::ImportLine& line = *active.line;
   TRY_ASSIGN(const auto plan, completion_.read_state(result.party, [&](const StateReader& state) {
-    return plan_printed_row(state, ledger_now(), result.party, line, has_declared_weight_);
+    return guidance::plan_printed_row(state, ledger_now(), result.party, line.event->receipt_confirm(),
+                                      printed_row_of(line));
   }));
-  if (plan.step == Step::kConfirm || (plan.step == Step::kRecord && active.has_recorded))
+  if (plan.step == Step::kConfirm || (plan.step == Step::kRecord && result.has_recorded))
     return start_event(std::move(active));
   if (plan.step != Step::kRecord) {
     result.outcome = plan.step == Step::kHold ? LineOutcome::kHeld : LineOutcome::kRefused;
@@ -287,8 +287,8 @@ Result<void> Importer::start_printed_row(ActiveLine active) {
   active.current.step = ImportStep::kRecord;
   TRY_ASSIGN(active.current.event,
              completion_.complete(active.current.signer, ledger_now(), *printed.event, *printed.filled_fields));
-  result.warnings = completion_.warnings_about(active.current.signer, active.current.event);
-  return sign(std::move(active));
+  TRY(add_advice(active, active.current.event));
+  return sign_unless_stopped(std::move(active));
 }
 
 Result<void> Importer::start_event(ActiveLine active) {
@@ -300,14 +300,16 @@ Result<void> Importer::start_event(ActiveLine active) {
   TRY_ASSIGN(auto event, completion_.complete(signer, ledger_now(), *line.event, *line.filled_fields, written));
   TRY_ASSIGN(const bool is_skipped, skip_repeated_acknowledgement(active, event));
   if (is_skipped) return {};
-  if (confidential_ && line.expect != "refused" && journal_.find(line.number, ImportStep::kEvent) == nullptr) {
-    TRY_ASSIGN(result.on_ledger, confidential_->repeats_correction(result.party, event));
+  if (confidential_ && event.has_certificate_correct() && line.expect != "refused" &&
+      journal_.find(line.number, ImportStep::kEvent) == nullptr) {
+    const auto repeats = [&](const StateReader& state) { return guidance::repeats_correction(state, event); };
+    TRY_ASSIGN(result.on_ledger, completion_.read_state(result.party, repeats));
     if (result.on_ledger) {
       finish_line(active, Verdict());
       return {};
     }
   }
-  std::ranges::move(completion_.warnings_about(signer, event), std::back_inserter(result.warnings));
+  TRY(add_advice(active, event));
   TRY_ASSIGN(auto before, acknowledgement_before(line, result.party, event));
   TRY(check_no_pin_rejected());
   if (options_.on_filled_digest && !is_routine_event(event) &&
@@ -318,30 +320,7 @@ Result<void> Importer::start_event(ActiveLine active) {
   if (before) active.following = std::exchange(active.current, *std::move(before));
   if (options_.pace > 0)
     std::this_thread::sleep_until(start_ + std::chrono::microseconds(sent_++ * 1'000'000 / options_.pace));
-  return sign(std::move(active));
-}
-
-Result<bool> Importer::skip_repeated_acknowledgement(ActiveLine& active, const v1::Event& event) {
-  if (!event.has_receipt_acknowledge()) return false;
-  LineResult& result = active.result;
-  TRY_ASSIGN(const auto version, completion_.rules_version(result.party));
-  if (!has_feature(version, RulesFeature::kRestatedAcknowledgements)) return false;
-  TRY_ASSIGN(const auto certificate, completion_.certificate(result.party, event.receipt_acknowledge().number()));
-  if (!certificate.has_acknowledgement()) return false;
-  const bool is_known = has_acknowledged(certificate, event.receipt_acknowledge());
-  if (!is_known && active.line->expect == "accepted") return false;
-  // A line that repeats an accepted line of the same file is a mistake.
-  result.on_ledger = is_known && active.line->expect != "refused" && !accepted_.contains(duplicate_key(result));
-  result.outcome = result.on_ledger ? LineOutcome::kAccepted : LineOutcome::kRefused;
-  if (!result.on_ledger) {
-    result.reason = reason_name(Reason::ALREADY_ACKNOWLEDGED);
-    result.field = "number";
-    result.message =
-        "the importing trader has already acknowledged receipt, and an import does not correct that. To correct it, "
-        "run `kimberlite acknowledge`.";
-  }
-  finish_line(active);
-  return true;
+  return sign_unless_stopped(std::move(active));
 }
 
 Result<void> Importer::sign(ActiveLine active) {
@@ -448,7 +427,7 @@ Result<void> Importer::continue_line(ActiveLine active, const Verdict& verdict) 
   if (!verdict.refusal) completion_.note_accepted(active.current.event);
   if (active.current.step == ImportStep::kRecord && !verdict.refusal) {
     ++report_.recorded;
-    active.has_recorded = true;
+    active.result.has_recorded = true;
     return start_printed_row(std::move(active));
   }
   if (!active.following) {
@@ -470,16 +449,16 @@ void Importer::finish_line(ActiveLine& active, const Verdict& verdict) {
     result.field = json_field_path(verdict.refusal->field);
     result.message = verdict.refusal->message;
     // The rules report a printed number that fits several records as unknown.
-    const auto ambiguous = std::ranges::find(result.warnings, "ambiguous", &guidance::EventWarning::name);
-    if (ambiguous != result.warnings.end()) result.message = ambiguous->text;
-    if (active.has_recorded) result.message.insert(0, "the certificate is recorded, but its receipt was refused: ");
-    if (result.reason == reason_name(Reason::EXISTS_ALREADY) && has_assigned_id(event))
+    const auto ambiguous = std::ranges::find(result.advice.warnings, "ambiguous", &guidance::EventWarning::name);
+    if (ambiguous != result.advice.warnings.end()) result.message = ambiguous->text;
+    if (result.has_recorded) result.message.insert(0, "the certificate is recorded, but its receipt was refused: ");
+    if (result.reason == reason_name(Reason::EXISTS_ALREADY) && registers::has_assigned_id(event))
       result.message += std::string(result.message.ends_with('.') ? "" : ".") +
                         (confidential_ ? " A row that is identical, apart from its price," : " An identical row") +
                         " was imported before. If this row is a separate event, give it a new id in "
                         "the column \"id\".";
   } else {
-    accepted_.insert(duplicate_key(result));
+    accepted_.insert(result.duplicate_key());
   }
   finish_line(active);
 }
@@ -503,18 +482,18 @@ void Importer::finish_line(ActiveLine& active) {
 }
 
 void Importer::report_refused_lines() {
-  completion_.invalidate_certificates();
+  completion_.invalidate_all();
   bool nodes_respond = !stopped_by_;
   for (auto& [line, result] : refused_) {
     // A line that repeats an accepted line of the same file is a mistake, so it stays refused.
-    if (nodes_respond && !accepted_.contains(duplicate_key(result))) {
+    if (nodes_respond && !accepted_.contains(result.duplicate_key())) {
       const auto known = completion_.is_on_ledger(result.party, *line->event);
       nodes_respond = known.has_value();
       result.on_ledger = known.value_or(false);
     }
     if (result.on_ledger) {
       result.outcome = LineOutcome::kAccepted;
-      result.warnings.clear();
+      result.advice = {};
       result.is_price_unchecked = confidential_ && confidential_->is_price_unknown(result.party, *line->event);
     }
     report_line(*line, std::move(result));
@@ -542,36 +521,6 @@ Result<void> Importer::advance_clock(TimeMs to, const std::string& party) {
   ledger_time_ = to;
   ++report_.clock_advances;
   return {};
-}
-
-Result<std::optional<Importer::Submission>> Importer::acknowledgement_before(const registers::ImportLine& line,
-                                                                             const std::string& party,
-                                                                             v1::Event& event) {
-  if (!event.has_receipt_confirm() || !event.receipt_confirm().cause().empty()) return std::nullopt;
-  TRY_ASSIGN(const auto policy, completion_.receipt_policy(party, ledger_now()));
-  if (policy != v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY) return std::nullopt;
-  auto& confirm = *event.mutable_receipt_confirm();
-  if (line.expect == "refused") {
-    // The confirmation is expected to be refused, so do not submit the trader's acknowledgement. It would only put the
-    // goods on hold.
-    if (line.reason != reason_name(Reason::ACKNOWLEDGEMENT_MISSING)) confirm.set_cause(std::string(kNotAskedCause));
-    return std::nullopt;
-  }
-  const auto certificate = completion_.certificate(party, confirm.number());
-  if (!certificate && certificate.error().reason != Reason::UNKNOWN_CERTIFICATE)
-    return std::unexpected(certificate.error());
-  if (!certificate || !can_be_acknowledged(*certificate)) return std::nullopt;
-  const auto trader = wallet_.trader(party, certificate->importer_trader());
-  // Without the trader's key, let the ledger refuse with ACKNOWLEDGEMENT_MISSING, whose message names the trader.
-  if (!trader) return std::nullopt;
-  v1::Event acknowledgement;
-  auto& receipt = *acknowledgement.mutable_receipt_acknowledge();
-  receipt.set_number(confirm.number());
-  receipt.set_weight_centicarats(confirm.weight_centicarats());
-  if (!confidential_) receipt.set_value_cents(confirm.value_cents());
-  receipt.set_parcels(confirm.parcels());
-  receipt.set_seals_intact(true);
-  return Submission{ImportStep::kAcknowledgement, *trader, std::move(acknowledgement)};
 }
 
 }  // namespace kimberlite::cli

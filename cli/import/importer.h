@@ -4,8 +4,9 @@
 // On a replay network, whose time is simulated, the importer first advances the clock to each line's time. Before a
 // receipt confirmation, it submits the importing trader's acknowledgement if the receipt policy requires one. It
 // corrects an acknowledgement only for a line that has new figures and expects to be accepted. A row of a register of
-// imports first records its printed certificate if the exporter does not use the ledger. confidential_import.h has the
-// further steps for a network with confidential values. Not thread-safe.
+// imports first records its printed certificate if the exporter does not use the ledger. A line is
+// left out if a stop applies to its goods. confidential_import.h has the further steps for a network with confidential
+// values. Not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -26,10 +27,10 @@
 #include "cli/import/import_report.h"
 #include "cli/import/journal.h"
 #include "cli/import/line_order.h"
-#include "cli/import/recorded_lines.h"
 #include "cli/import/validator_change.h"
 #include "cli/nodes/submitter.h"
 #include "kimberlite/v1/event.pb.h"
+#include "node/guidance/rows/recorded_lines.h"
 #include "proto/genesis.h"
 
 namespace kimberlite::cli {
@@ -41,7 +42,10 @@ struct ImportOptions {
   std::string default_actor;     ///< the party for lines without an actor
   std::uint64_t first_line = 1;  ///< lines outside [first_line, last_line] are skipped
   std::uint64_t last_line = UINT64_MAX;
-  std::uint64_t pace = 0;  ///< maximum lines per second, sent one at a time; 0 for no limit
+  std::uint64_t pace = 0;                 ///< maximum lines per second, sent one at a time; 0 for no limit
+  std::vector<std::string> despite = {};  ///< the codes of the stops that do not keep a line out
+  /// Optional. Returns the reader for whom the concerns of an office's lines are assessed. Called once for each party.
+  std::function<guidance::Audience(const Signer&)> audience_of = {};
   /// Optional. The import may fill a ledger record's digest into an event, such as the digest of a review's findings.
   /// This callback runs before such an event is signed, and can read the record through its last argument.
   std::function<void(std::uint64_t line, const v1::Event&, const RemoteState::Fetch&)> on_filled_digest = {};
@@ -80,7 +84,6 @@ class Importer {
     std::optional<Submission> following = {};
     bool signed_before = false;   ///< whether an earlier run signed `current`
     bool refused_before = false;  ///< whether `current` was refused in an earlier run
-    bool has_recorded = false;    ///< whether the line's step kRecord was accepted
   };
 
   /// Adds lines to the schedule, starting at index `next` and advancing it. Lines with nothing to send are reported
@@ -101,6 +104,12 @@ class Importer {
   /// Finishes a line without sending it, if the ledger would accept `event` as a correction of an acknowledgement and
   /// the line does not ask for that. Returns whether it did.
   Result<bool> skip_repeated_acknowledgement(ActiveLine& active, const v1::Event& event);
+  /// Adds the warnings about a completed event to the line's result, and replaces its concerns and stops.
+  Result<void> add_advice(ActiveLine& active, const v1::Event& event);
+  /// Calls sign(), unless the line has a stop. Such a line is not sent, but counts as refused if the rules refuse it.
+  Result<void> sign_unless_stopped(ActiveLine active);
+  /// Returns the refusal that the rules would give the line's own event, after any acknowledgement, or nullopt.
+  Result<std::optional<RefusalText>> predict_refusal(const ActiveLine& active);
   /// Signs the line's current event and queues the envelope. If the journal shows that an earlier run signed the event,
   /// reuses that envelope. If the earlier envelope was accepted, sends nothing.
   Result<void> sign(ActiveLine active);
@@ -129,6 +138,7 @@ class Importer {
   /// This runs at the end of the import, when the lookups can be batched.
   void report_refused_lines();
 
+  [[nodiscard]] static bool is_signed_by_trader(const v1::Event& event);
   Result<Signer> signer_of(const v1::Event& event, const std::string& party);
   [[nodiscard]] bool moves_clock(const registers::ImportLine& line) const;
   Result<void> advance_clock(TimeMs to, const std::string& party);
@@ -151,8 +161,8 @@ class Importer {
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   std::optional<ConfidentialImport> confidential_;
   LineOrder order_;
-  RecordedLines recorded_;
-  bool has_declared_weight_ = false;  ///< whether the register has a column for the printed weight
+  guidance::RecordedLines recorded_;
+  std::map<std::string, guidance::Audience> audiences_;  ///< by party
   /// signed envelopes that are not sent yet, each with its party
   std::vector<std::pair<SignedBytes, std::string>> unsent_;
   std::map<Digest, ActiveLine> in_flight_;  ///< lines awaiting a verdict, by envelope id, including unsent ones

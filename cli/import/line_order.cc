@@ -3,6 +3,8 @@
 #include <google/protobuf/message.h>
 
 #include <algorithm>
+#include <array>
+#include <string_view>
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"
@@ -14,6 +16,11 @@ namespace {
 
 using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
+
+/// The events that raise or end a concern about goods that may have been re-exported already.
+constexpr auto kReportEvents = std::to_array<std::string_view>(
+    {"incident.report", "cert.second_paper", "cert.deny", "cert.close_incident", "cert.contest", "cert.answer_contest",
+     "receipt.dispute", "receipt.close_dispute"});
 
 bool names_record(v1::FieldOption::Form form) {
   return form == v1::FieldOption::CERTIFICATE_NUMBER || form == v1::FieldOption::SOURCE_NUMBER ||
@@ -49,12 +56,15 @@ std::vector<std::string> records_concerned(const v1::Event& event) {
 void LineOrder::add(Line line, const v1::Event& event) {
   const auto& records = lines_.emplace(line, records_concerned(event)).first->second;
   for (const std::string& record : records) by_record_[record].push_back(line);
+  (std::ranges::count(kReportEvents, event_name(event)) > 0 ? reports_ : others_).insert(line);
   if (is_first(line)) ready_.insert(line);
 }
 
 std::optional<LineOrder::Line> LineOrder::next() const {
   if (ready_.empty()) return std::nullopt;
   const Line first = *ready_.begin();
+  const std::set<Line>& other_kind = reports_.contains(first) ? others_ : reports_;
+  if (!other_kind.empty() && *other_kind.begin() < first) return std::nullopt;
   const bool waits = !running_.empty() && (is_barrier(first) || is_barrier(*running_.begin()));
   return waits ? std::nullopt : std::optional(first);
 }
@@ -66,6 +76,8 @@ void LineOrder::begin(Line line) {
 
 void LineOrder::end(Line line) {
   running_.erase(line);
+  reports_.erase(line);
+  others_.erase(line);
   const auto records = std::move(lines_.extract(line).mapped());
   std::vector<Line> followers;
   for (const std::string& record : records) {

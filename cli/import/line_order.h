@@ -1,6 +1,8 @@
 // Decides which lines of an import may be in flight together. Lines about the same certificate run in file order,
 // because each depends on the previous one. A line that is not about certificates can affect any other line, so it is a
-// barrier and runs alone. All other lines may be reordered. Not thread-safe.
+// barrier and runs alone. A report about a certificate also affects the concerns of its re-exports, whose
+// lines do not name it, so no report passes a line of another kind, or is passed by one. All other lines may be
+// reordered. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -46,6 +48,8 @@ class LineOrder {
   std::map<std::string, std::deque<Line>> by_record_;  ///< queue of unfinished lines for each record id
   std::set<Line> ready_;  ///< lines that have not started, and wait for no earlier line about the same record
   std::set<Line> running_;
+  std::set<Line> reports_;  ///< the unfinished lines that are reports
+  std::set<Line> others_;   ///< all other unfinished lines
 };
 
 }  // namespace cli

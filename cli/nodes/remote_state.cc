@@ -8,7 +8,10 @@
 namespace kimberlite::cli {
 namespace {
 
-constexpr std::string_view kCertificateNames = "certificate/";
+/// Returns true for the kinds of record whose keys end with a certificate's number.
+bool is_numbered_key(std::string_view key) {
+  return key.starts_with("certificate/") || key.starts_with("incident/") || key.starts_with("recordings/");
+}
 
 }  // namespace
 
@@ -16,7 +19,7 @@ std::optional<std::string> RemoteState::Records::get(std::string_view key) const
   if (const auto changed = changes_.find(key); changed != changes_.end()) return changed->second;
   if (const auto known = cache_.find(key); known != cache_.end()) return known->second;
   const std::string name(key);
-  if (list_ && name.starts_with(kCertificateNames)) prefetch_series(name);
+  if (list_ && is_numbered_key(name)) prefetch_series(name);
   if (const auto known = cache_.find(key); known != cache_.end()) return known->second;
   auto value = fetch_(name);
   if (!value && value.error().reason == Reason::NOT_A_PARTICIPANT)

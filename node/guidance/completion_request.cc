@@ -5,7 +5,6 @@
 #include <memory>
 #include <utility>
 
-#include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/completion.h"
@@ -13,6 +12,8 @@
 #include "node/guidance/dry_run.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/on_ledger.h"
+#include "node/guidance/rows/recorded_lines.h"
+#include "node/guidance/rows/usual_in_file.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
@@ -55,10 +56,40 @@ std::unique_ptr<google::protobuf::Message> copy_of(const EventContent& event) {
   return message;
 }
 
+v1::Event event_without_prices(const EventContent& event) {
+  const auto message = copy_of(event);
+  clear_prices(*event.kind, *message);
+  return make_event(*message);
+}
+
+const PrintedRow* printed_row_in(const TypedEvent& one) {
+  return one.row && one.row->printed ? &*one.row->printed : nullptr;
+}
+
 bool states_a_price(const TypedEvent& one) {
-  if (!one.event) return false;
-  const auto content = open_event(*one.event);
-  return content && !find_plaintext_price(*content->kind, *content->message).empty();
+  const auto has_price = [](const Result<v1::Event>& event) {
+    if (!event) return false;
+    const auto content = open_event(*event);
+    return content && !find_plaintext_price(*content->kind, *content->message).empty();
+  };
+  const PrintedRow* printed = printed_row_in(one);
+  return has_price(one.event) || (printed != nullptr && has_price(printed->record));
+}
+
+/// Adds the details of each row to its event. Fails with BAD_REQUEST.
+Result<void> add_rows(const json::value& rows, CompletionRequest& request) {
+  if (!request.dry_run_key)
+    return fail(Reason::BAD_REQUEST, "rows", R"(the rows of a register need a dry run. Add "try": true.)");
+  if (!rows.is_array() || rows.get_array().size() != request.events.size())
+    return fail(Reason::BAD_REQUEST, "rows", "expected a list with one object for each event");
+  for (std::size_t at = 0; at < request.events.size(); ++at) {
+    TypedEvent& one = request.events[at];
+    const std::string place = "rows[" + std::to_string(at) + "]";
+    TRY_ASSIGN(one.row, parse_row_details(rows.get_array()[at], place));
+    if (printed_row_in(one) != nullptr && one.event && !one.event->has_receipt_confirm())
+      return fail(Reason::BAD_REQUEST, place, "only the row of a receipt.confirm event can have a printed certificate");
+  }
+  return {};
 }
 
 /// Completes the events of one request, in order.
@@ -71,6 +102,14 @@ class RequestCompleter {
         is_confidential_(has_confidential_values(context.state)) {
     if (const auto record = revealed_.get("key/" + request.key)) signer_.ParseFromString(*record);
     party_ = is_party_code(request.key) ? request.key : signer_.party();
+    std::vector<const v1::Event*> events;
+    for (const TypedEvent& one : request.events) {
+      const PrintedRow* printed = printed_row_in(one);
+      if (const Result<v1::Event>& stated = printed != nullptr ? printed->record : one.event)
+        events.push_back(&*stated);
+      if (one.event) recorded_.announce(*one.event);
+    }
+    usual_in_request_ = usual_among(events);
   }
   RequestCompleter(const RequestCompleter&) = delete;
   RequestCompleter& operator=(const RequestCompleter&) = delete;
@@ -81,13 +120,67 @@ class RequestCompleter {
   }
 
   Result<json::object> entry_for(const TypedEvent& one) {
-    if (!one.event) {
-      json::object entry{
-          {"event", one.typed}, {"filled", json::array()}, {"refusal", refusal_to_json(one.event.error())}};
-      add_to_json(Advice{}, entry);
-      return entry;
+    if (!one.row) return entry_for_event(one);
+    if (printed_row_in(one) != nullptr && one.event) return entry_for_printed_row(one);
+    TRY_ASSIGN(json::object entry, one.event ? entry_for_listed_event(one) : entry_for_event(one));
+    entry["plan"] = plan_to_json({});
+    return entry;
+  }
+
+ private:
+  /// Returns the entry for an event that is not completed, because nobody should sign it.
+  [[nodiscard]] json::object unsent_entry(const TypedEvent& one, std::string_view key, json::value why) const {
+    json::object entry{{"event", one.typed}, {"filled", json::array()}, {key, std::move(why)}};
+    if (is_confidential_ && one.event)
+      if (const auto content = open_event(*one.event)) entry["event"] = event_to_json(event_without_prices(*content));
+    add_to_json(Advice{}, entry);
+    return entry;
+  }
+
+  /// Returns the entry for a row of a register of imports. REQUIRES: its event is a receipt.confirm.
+  Result<json::object> entry_for_printed_row(const TypedEvent& one) {
+    using Step = PrintedRowPlan::Step;
+    const PrintedRow& printed = *printed_row_in(one);
+    const auto next_step = [&] {
+      return plan_printed_row(revealed_, now_, party_, one.event->receipt_confirm(), printed);
+    };
+    PrintedRowPlan plan = next_step();
+    std::optional<json::object> record;
+    if (plan.step == Step::kRecord) {
+      TRY_ASSIGN(record, entry_for_event({one.row->typed_record, printed.record}));
+      if (const json::value* refusal = record->if_contains("refusal")) {
+        json::object entry = unsent_entry(one, "refusal", *refusal);
+        entry["plan"] = plan_to_json({Step::kReject});
+        return entry;
+      }
+      if (PrintedRowPlan after = next_step(); after.step != Step::kConfirm) plan = std::move(after);
     }
-    const Office office{.holder = signer_.holder(), .day = request_.day, .party = party_};
+    const bool is_left_out = plan.step == Step::kHold || plan.step == Step::kReject;
+    TRY_ASSIGN(json::object entry,
+               is_left_out ? unsent_entry(one, "refusal", refusal_to_json(plan.cause)) : entry_for_event(one));
+    if (record) entry["record"] = *std::move(record);
+    entry["plan"] = plan_to_json(plan);
+    return entry;
+  }
+
+  /// Returns the entry for any other well-formed row. The rules would accept some events again, so it looks them up.
+  Result<json::object> entry_for_listed_event(TypedEvent one) {
+    const std::string number = event_certificate_number(*one.event);
+    recorded_.bind_number(party_, *one.event);
+    const auto claim = [&] { return changes_recording(*one.event) && recorded_.claim(revealed_, party_, *one.event); };
+    if (claim()) return unsent_entry(one, "on_ledger", true);
+    TRY_ASSIGN(json::object entry, entry_for_event(one));
+    if (!entry.contains("refusal")) claim();
+    if (event_certificate_number(*one.event) != number) entry.at("filled").get_array().emplace_back("number");
+    return entry;
+  }
+
+  Result<json::object> entry_for_event(const TypedEvent& one) {
+    if (!one.event) return unsent_entry(one, "refusal", refusal_to_json(one.event.error()));
+    const Office office{.holder = signer_.holder(),
+                        .day = request_.day,
+                        .recorded_day = one.row ? one.row->day : std::nullopt,
+                        .party = party_};
     const Completed completed = complete(revealed_, now_, office, *one.event, one.typed);
     json::array filled;
     for (const auto& field : completed.filled) filled.emplace_back(field.key());
@@ -106,11 +199,17 @@ class RequestCompleter {
     add_to_json(advice, entry);
 
     const Result<v1::Event> to_sign = is_confidential_ ? encrypt(completed.event, entry) : completed.event;
+    if (one.row && repeats_correction(revealed_, completed.event)) {
+      entry["on_ledger"] = true;
+      return entry;
+    }
+    // A register leaves a stopped row out, so later rows must not see its effects.
+    const bool is_left_out = one.row && !advice.stops.empty();
     Result<void> outcome;
     if (!to_sign)
       outcome = std::unexpected(to_sign.error());
     else if (request_.dry_run_key)
-      outcome = apply(*to_sign, *request_.dry_run_key);
+      outcome = apply(*to_sign, *request_.dry_run_key, is_left_out);
     if (outcome) return entry;
     if (request_.dry_run_key && is_repeated(*one.event, completed.event))
       entry["on_ledger"] = true;
@@ -121,7 +220,6 @@ class RequestCompleter {
     return entry;
   }
 
- private:
   /// Returns a record after the events that the dry run has applied so far.
   [[nodiscard]] std::optional<std::string> pending_record(std::string_view key) const {
     const auto change = changes_.find(key);
@@ -190,15 +288,7 @@ class RequestCompleter {
     const auto [known, is_new] = usual_.try_emplace(exporter);
     std::optional<Usual>& usual = known->second;
     if (!is_new || !context_.usual) return usual;
-    usual = context_.usual(exporter.empty() ? party_ : exporter);
-    if (!usual || usual->carat_cents != 0) return usual;
-    // A new exporter has no price history, so compare the events in this request with each other.
-    std::vector<const v1::Event*> events;
-    for (const TypedEvent& one : request_.events)
-      if (one.event) events.push_back(&*one.event);
-    const Usual among = usual_among(events);
-    usual->carat_cents = among.carat_cents;
-    if (usual->weight_centicarats == 0) usual->weight_centicarats = among.weight_centicarats;
+    usual = usual_or_in_file(context_.usual(exporter.empty() ? party_ : exporter), usual_in_request_);
     return usual;
   }
 
@@ -215,9 +305,7 @@ class RequestCompleter {
     Result<Encrypted> encrypted = encrypt_prices(
         {state, now_, context_.status.chain_id, party_, opener_for(required_record_key(content))}, completed);
     if (!encrypted) {
-      const auto without_prices = copy_of(content);
-      clear_prices(kind, *without_prices);
-      entry["event"] = event_to_json(make_event(*without_prices));
+      entry["event"] = event_to_json(event_without_prices(content));
       return fail(encrypted.error().reason, typed_path(kind, encrypted.error().field), encrypted.error().message);
     }
     entry["event"] = event_to_json(encrypted->event);
@@ -230,23 +318,21 @@ class RequestCompleter {
     return std::move(encrypted->event);
   }
 
-  /// Applies the event in an envelope of its own, as if `key` had signed it. Fails with the refusal.
-  Result<void> apply(const v1::Event& event, const PublicKey& key) {
-    auto envelope = std::make_unique<v1::Envelope>();
-    envelope->set_chain_id(context_.status.chain_id);
-    envelope->set_participant(signer_.party());
-    envelope->set_nonce(std::string(kNonceBytes, '\0'));
-    envelope->set_not_after_ms(ledger::ledger_time(pending_, context_.status.block.time_ms).value);
-    *envelope->add_events() = event;
-    if (const auto shape = check_envelope_shape(*envelope); !shape)
-      return fail(shape.error().reason, json_field_path(shape.error().field), shape.error().message);
-    const OpenedEnvelope opened({}, Digest{}, key, std::move(envelope));
+  /// Applies the event in an envelope of its own, as if `key` had signed it. Fails with the refusal. With
+  /// `discards_changes`, later events do not see its effects.
+  Result<void> apply(const v1::Event& event, const PublicKey& key, bool discards_changes) {
+    const auto envelope = unsigned_envelope(context_.status.chain_id, signer_.party(), key,
+                                            ledger::ledger_time(pending_, context_.status.block.time_ms), event);
+    if (!envelope)
+      return fail(envelope.error().reason, json_field_path(envelope.error().field), envelope.error().message);
+    const OpenedEnvelope& opened = **envelope;
     auto applied = dry_run(pending_, context_.status.block, context_.genesis_time, opened);
     if (!applied) {
       const ledger::Refusal refusal =
           context_.redact_refusal ? context_.redact_refusal(pending_, opened, applied.error()) : applied.error();
       return fail(refusal.reason, json_field_path(refusal.field), refusal.message);
     }
+    if (discards_changes) return {};
     for (auto& [name, value] : applied->changes) changes_.insert_or_assign(name, std::move(value));
     return {};
   }
@@ -270,6 +356,8 @@ class RequestCompleter {
   /// The seeds in the response so far, by commitment. A later event of the request may need their values.
   std::map<std::string, std::string> seeds_;
   std::map<std::string, std::optional<Usual>> usual_;
+  Usual usual_in_request_;
+  RecordedLines recorded_;
   const StateView pending_{[this](std::string_view key) { return pending_record(key); }};
   const StateView revealed_{[this](std::string_view key) { return shown(pending_, key); }};
   v1::KeyRecord signer_;
@@ -312,6 +400,7 @@ Result<CompletionRequest> parse_completion_request(const std::string& body) {
       return fail(event.error().reason, place + "." + event.error().field, event.error().message);
     parsed.events.push_back({std::move(one.get_object()), std::move(event)});
   }
+  if (const json::value* rows = object.if_contains("rows")) TRY(add_rows(*rows, parsed));
   return parsed;
 }
 

@@ -15,6 +15,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/concerns/assessor.h"
 #include "node/guidance/next_block.h"
+#include "node/guidance/rows/row_request.h"
 #include "node/guidance/warnings.h"
 #include "node/ledger/rules.h"
 #include "proto/base/error.h"
@@ -32,6 +33,7 @@ inline constexpr std::size_t kCompletedEventsMax = 1'000;
 struct TypedEvent {
   boost::json::object typed;
   Result<v1::Event> event;  ///< Holds an error only in a dry run, where a malformed event does not fail the others.
+  std::optional<RowDetails> row = {};  ///< Set if the event is a row of a register.
 };
 
 struct CompletionRequest {
@@ -42,8 +44,9 @@ struct CompletionRequest {
 };
 
 /// Parses {"key": KEY, "day": "2007-01-31", "events": [{"action": ...}, ...], "try": true}, where KEY is the signer's
-/// public key in hex or a party code such as BW, and "try" is optional. Fails with BAD_REQUEST, or without "try" with
-/// the error of a malformed event.
+/// public key in hex or a party code such as BW, and "try" is optional. A dry run of a register also has "rows", with
+/// one object for each event (see parse_row_details()). Fails with BAD_REQUEST, or without "try" with the error of a
+/// malformed event.
 Result<CompletionRequest> parse_completion_request(const std::string& body);
 
 /// The parts of a node's status that completion needs.
@@ -92,6 +95,9 @@ struct CompletionContext {
 ///
 /// A dry run applies the events in order. An event that the ledger would refuse then also has "refusal": {"reason":
 /// ..., "field": "carats", "message": ...}. An event that is already on the ledger has "on_ledger": true instead.
+///
+/// A row of a register gets the verdict of `kimberlite import`, and "plan" from plan_to_json(). If its printed
+/// certificate must be recorded first, "record" is the entry for that event. A row with "stops" is not applied.
 ///
 /// On a network with confidential values, "event" never has a plaintext price. An event that can have one also gets:
 /// - "plaintext": the completed event with its dollars;

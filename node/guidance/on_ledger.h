@@ -19,4 +19,8 @@ namespace kimberlite::guidance {
 /// open a value, the result therefore does not depend on the price.
 bool is_on_ledger(const StateReader& state, const v1::Event& event, std::string_view party = {});
 
+/// Returns true if the completed event is a cert.correct that a certificate with a confidential value already reflects.
+/// The rules would accept it again, with a new seed. Returns false unless `state` has the price in plaintext.
+bool repeats_correction(const StateReader& state, const v1::Event& event);
+
 }  // namespace kimberlite::guidance

@@ -36,7 +36,8 @@ struct ImportLine {
   /// In a register of imports: the cert.record that must precede `event` if the exporter does not use the ledger, or
   /// the reason why the row supplies none. Null in other files, and under rules that record no printed certificates.
   std::shared_ptr<ImportLine> printed;
-  bool has_generated_keys = false;  ///< whether the import added keys to the admission in `event`
+  bool has_declared_weight = false;  ///< whether the register lists the printed weight apart from the received one
+  bool has_generated_keys = false;   ///< whether the import added keys to the admission in `event`
 };
 
 /// Sets the line's fault, and replaces its event with the event's fields, so that reports can still name the

@@ -11,6 +11,7 @@ import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {startNetwork} from './support/own_network.mjs';
 import {signedBy} from './support/qr_code.mjs';
+import {assertEqualVerdicts} from './support/register_table.mjs';
 
 const number = 'AO-0000123';
 const [ours, theirs] = [`${number}-IN`, `${number}-AE`];
@@ -149,6 +150,8 @@ test('a register records and confirms, but never confirms goods on hold', async 
   await browser.press('Import spreadsheet');
   await browser.type('#register', file);
   await browser.see('When you sign, both the paper certificate and the receipt of the goods will be recorded.');
+  await browser.see(
+      'NA-0000002, line 3: When you sign, the paper certificate will be recorded, but the receipt will not');
   await browser.press('Sign 2 certificates');
   await browser.see('The certificate is recorded, but the goods are being held.');
   assert.equal((await certificate('NA-0000001-IN')).state, 'confirmed');
@@ -173,9 +176,7 @@ test('a register neither repeats a voided record nor confirms a record that it c
   await open('import');
   await browser.type('#register', file);
   await browser.see('A certificate with the same details (NA-0000003-IN) was recorded earlier and then voided.');
-  await browser.see(
-      'The date of issue or the countries of origin in this row differ from those recorded for ' +
-      'certificate NA-0000004-IN.');
+  await browser.see('The countries of origin in this row differ from those recorded for certificate NA-0000004-IN.');
   assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
 
   const corrected = join(network.home, 'true-import.csv');
@@ -360,4 +361,9 @@ test('an exporter that has connected contests a record, and later attests it', a
   await preview();
   await sign();
   await browser.see('The exporting country has confirmed this certificate.');
+});
+
+test('the console and the command line give every row of a register the same verdict', async () => {
+  await signIn('IN');
+  await assertEqualVerdicts(browser, network.nodes.IN, office.rowsAt);
 });

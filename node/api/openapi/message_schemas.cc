@@ -84,6 +84,7 @@ constexpr std::string_view kOwnSchemas = R"({
       "concerns": {"type": "array", "items": {"$ref": "#/components/schemas/Concern"}},
       "unchecked": {"type": "array", "items": {"type": "string"}}, "stops": {"type": "array", "items": {"type": "string"}},
       "plaintext": {"type": "object", "additionalProperties": true}, "seed": {"type": "string"}, "dropped": {"type": "string"},
+      "plan": {"type": "object", "additionalProperties": true}, "record": {"type": "object", "additionalProperties": true},
       "on_ledger": {"type": "boolean"}, "refusal": {"$ref": "#/components/schemas/RefusalDetail"}}}}}},
   "DryRun": {"type": "object", "required": ["accepted"], "properties": {
     "accepted": {"type": "boolean"},
@@ -107,6 +108,7 @@ constexpr std::string_view kOwnSchemas = R"({
   "NoteId": {"type": "object", "properties": {"id": {"type": "integer", "format": "int64"}}},
   "Typed": {"type": "object", "properties": {
     "key": {"type": "string"}, "day": {"type": "string", "format": "date"}, "try": {"type": "boolean"},
+    "rows": {"type": "array", "items": {"type": "object", "additionalProperties": true}},
     "events": {"type": "array", "items": {"$ref": "#/components/schemas/Event"}}}}
 })";
 

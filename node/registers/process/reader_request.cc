@@ -1,4 +1,6 @@
 #include "node/registers/process/reader_request.h"
+#include "node/registers/assigned_ids.h"
+#include "proto/base/civil_time.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -48,7 +50,9 @@ json::object to_json(const ImportLine& line) {
   json::object object{{"line", line.number}, {"event", line.event ? event_as_typed(line) : line.fields}};
   if (line.last != line.number) object["last"] = line.last;
   if (!line.actor.empty()) object["actor"] = line.actor;
+  if (line.time) object["day"] = format_date(day_of(*line.time));
   if (line.event && line.printed) {
+    if (line.has_declared_weight) object["has_declared_weight"] = true;
     if (line.printed->fault)
       object["record_fault"] = to_json(*line.printed->fault);
     else
@@ -214,6 +218,9 @@ Result<json::object> build_response(const json::object& request, std::string_vie
   }
   json::object response{{"sheet", file.sheet}, {"sheets", json::value_from(file.sheets)}, {"event", ""}};
   skip_reports_of_others(file, options.party);
+  // An id that depends on a confidential price would reveal it, so a request that does not say gets no ids.
+  if (const auto* hides = request.if_contains("confidential_values"); hides != nullptr && hides->is_bool())
+    assign_ids(file, options.party, options.rules_version, hides->get_bool());
   if (file.reading) add_reading(*file.reading, response);
   response["notices"] = json::value_from(file.notices);
   response["lines"] = list_of(file.lines);

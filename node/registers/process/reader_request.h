@@ -17,6 +17,7 @@ namespace kimberlite::registers {
 /// "party" is the participant whose office imports the file. A register of another participant's certificates is read
 /// as arrivals. "rules" is the network's rules version; without it, no column is read as a date of shipment or receipt.
 /// "companies" lets the file name the office's traders by their company names; a node adds it for its officers.
+/// With "confidential_values", true or false as in the node's status, rows get their ids from assign_ids().
 /// "map" is the map from an earlier response with the user's corrections, or a partial map:
 ///
 ///   {"event": "cert.issue",
@@ -52,8 +53,9 @@ namespace kimberlite::registers {
 ///               "first_day": "2026-12-01", "last_day": "2026-12-23", "agrees": 1}}
 ///
 /// If the rules can record printed certificates, each valid line of a register of imports also has "record", a
-/// cert.record event, or "record_fault", the reason why the row supplies none. Both matter only if the exporter does
-/// not use the ledger and the certificate is not recorded yet. Never confirm a recorded certificate that is on hold.
+/// cert.record event, or "record_fault", the reason why the row supplies none. It has "has_declared_weight": true
+/// if the register lists the printed weight apart from the received one. A line with a time has its date in "day".
+/// /v1/complete takes these keys, and decides what the row needs.
 ///
 /// Nothing may be signed while a question with "must" is open. Other open questions only make some rows fail. The
 /// user's answer goes into map[part][name] of the next request, or into its "sheet" or "event" if that is the part.

@@ -269,6 +269,7 @@ class RegisterReader {
       printed_rows_->share_fields(line, printed);
       if (!printed.fault) read_event(printed);
       line.printed = std::make_shared<ImportLine>(std::move(printed));
+      line.has_declared_weight = reading_.map.has_key("declared_carats");
     } else if (printed_rows_) {
       line.printed = printed_rows_->missing_columns();
     }

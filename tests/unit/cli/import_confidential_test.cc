@@ -13,12 +13,12 @@
 #include "cli/home/viewing_keys.h"
 #include "cli/import/admission_keys.h"
 #include "cli/import/earlier_versions.h"
-#include "cli/import/event_identity.h"
 #include "cli/import/importer.h"
 #include "cli/import/line_completion.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/transaction.h"
+#include "node/registers/assigned_ids.h"
 #include "proto/base/decimal.h"
 #include "proto/confidential/prices.h"
 #include "tests/unit/cli/memory_backend.h"
@@ -85,7 +85,7 @@ class ConfidentialImports : public ::testing::Test {
                                         : ImportJournal::open(path, file.digest, genesis_.chain_id).value();
     const ReviewTexts reviews(imported_reviews_folder(folder_.path()), false);
     EXPECT_TRUE(journal_name.empty() || carry_over_accepted(journal, file, "", genesis_.chain_id, reviews));
-    assign_ids(file, "", kNewestRulesVersion, true);
+    registers::assign_ids(file, "", kNewestRulesVersion, true);
     ImportOptions options;
     EXPECT_TRUE(generate_admission_keys(file, options, wallet_, true));
     const PartyOpener open = [this](const std::string& party, const v1::ConfidentialValue& value) {
@@ -178,6 +178,15 @@ class ConfidentialImports : public ::testing::Test {
     return test::document_of(genesis);
   }
 };
+
+TEST_F(ConfidentialImports, SendsNothingForAStoppedReceipt) {
+  const std::string lines = issue(amounts("1234.56")) + step("BW", "cert.ship") +
+                            step("AE", "cert.second_paper", R"(,"found":"in the post")") +
+                            step("IN", "receipt.confirm");
+  EXPECT_EQ(run_import(lines), "3 accepted, 0 known; 4  ");
+  EXPECT_EQ(report_.stopped, 1);
+  EXPECT_EQ(ledger_.received.size(), 3U);
+}
 
 TEST_F(ConfidentialImports, LaterLinesUseTheSeedsOfEarlierOnes) {
   can_open_ = false;
@@ -282,7 +291,7 @@ TEST_F(ConfidentialImports, AssignsIdsThatDoNotDependOnThePrice) {
   const auto id_for = [](const std::string& usd, bool hides_prices) {
     const std::string text = step("IN", "receipt.supplement", R"(,"carats":"1.00","parcels":1,"usd":")" + usd + "\"");
     ImportFile file = parse(text);
-    assign_ids(file, "", kNewestRulesVersion, hides_prices);
+    registers::assign_ids(file, "", kNewestRulesVersion, hides_prices);
     return file.lines.front().event->receipt_supplement().id();
   };
   EXPECT_EQ(id_for("1.00", true), id_for("2.00", true));

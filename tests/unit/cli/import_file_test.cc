@@ -17,6 +17,7 @@
 #include "cli/network/network_template.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "node/registers/assigned_ids.h"
 #include "tests/unit/cli/test_log.h"
 #include "tests/world/must.h"
 
@@ -273,9 +274,9 @@ TEST(ImportJournal, IsFoundByTheContentsOfItsFile) {
 TEST(EventIdentity, AssignsDistinctDeterministicIdsToSupplements) {
   ImportFile file = *registers::read_import(kSupplements, {});
   const ImportFile untouched = *registers::read_import(kSupplements, {});
-  assign_ids(file, "", 1);
+  registers::assign_ids(file, "", 1);
   EXPECT_EQ(file.lines[0].event->receipt_supplement().id(), "") << "rules version 1 has no supplement ids";
-  assign_ids(file, "", 2);
+  registers::assign_ids(file, "", 2);
   std::set<std::string> ids;
   for (std::size_t line = 0; line < file.lines.size(); ++line) {
     const v1::Event& event = *file.lines[line].event;
@@ -285,7 +286,7 @@ TEST(EventIdentity, AssignsDistinctDeterministicIdsToSupplements) {
   }
   EXPECT_EQ(ids.size(), 3U) << "identical lines are separate deliveries";
   ImportFile again = *registers::read_import("\xEF\xBB\xBF" + std::string(kSupplements), {});
-  assign_ids(again, "", 2);
+  registers::assign_ids(again, "", 2);
   EXPECT_EQ(again.lines[1].event->receipt_supplement().id(), file.lines[1].event->receipt_supplement().id())
       << "the ids are deterministic, so the ledger recognizes a repeated import";
 }
@@ -302,7 +303,7 @@ TEST(EventIdentity, CompletedReceiptMatchesItsLine) {
     EXPECT_TRUE(matches_line(accepted, line));
   for (const v1::Event& line : {event(R"(,"carats":"8.00")"), event(R"(,"cause":"late")")})
     EXPECT_FALSE(matches_line(accepted, line));
-  EXPECT_EQ(event_identity("EC", without_defaults(accepted)), event_identity("EC", event("")));
+  EXPECT_EQ(registers::event_identity("EC", without_defaults(accepted)), registers::event_identity("EC", event("")));
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <limits>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -64,7 +65,7 @@ class ImportOfRecordings : public ::testing::Test {
                                         : ImportJournal::open(path, file.digest, genesis_.chain_id).value();
     if (!journal_name.empty()) carried_over_ = carry_over_accepted(journal, file, party, genesis_.chain_id)->events;
     Importer importer(genesis_, wallet_, ledger_, [](const std::string&) { return std::nullopt; }, journal, ledger_.now,
-                      {.default_actor = party});
+                      {.default_actor = party, .despite = despite_});
     report_ = importer.run(file, [](std::uint64_t) {});
     if (importer.stopped_by()) return "stopped";
     std::string result = absl::StrCat(report_.accepted, " accepted, ", report_.on_ledger + report_.resumed, " known, ",
@@ -122,6 +123,7 @@ class ImportOfRecordings : public ::testing::Test {
 
   InterruptedBackend ledger_;
   registers::ReadingOptions reading_;
+  std::vector<std::string> despite_;
   ImportReport report_;
   std::uint64_t carried_over_ = 0;
 
@@ -307,6 +309,44 @@ TEST_F(ImportOfRecordings, RecordsImportConfirmationsFromARegisterOfExports) {
   EXPECT_EQ(run_import(text, "BW"), "1 accepted, 0 known, 0 recorded, 0 held");
   EXPECT_EQ(run_import(text, "BW"), "1 accepted, 1 known, 0 recorded, 0 held");
   EXPECT_EQ(certificates(), "BW-0000001 CONFIRMED_SHORT BW 10.00 9.00\nBW-0000002 SHIPPED BW 10.00 0.00\n");
+}
+
+TEST_F(ImportOfRecordings, LeavesOutARowThatAnEarlierRowStopsUnlessItsConcernIsNamed) {
+  export_from_botswana("BW-0000001", "IN");
+  const std::string lines = line_of("cert.arrive", "BW-0000001") +
+                            line_of("cert.second_paper", "BW-0000001", R"(,"found":"in the post")") +
+                            line_of("receipt.confirm", "BW-0000001");
+  despite_ = {"contested"};
+  EXPECT_EQ(run_import(lines, "IN", "week"), "2 accepted, 0 known, 0 recorded, 0 held; 3  ");
+  EXPECT_EQ(report_.exit_code({}), ExitCode::kVerdictsDiffer);
+  EXPECT_EQ(report_.acknowledgements, 0);
+  const boost::json::object json = report_.to_json();
+  EXPECT_EQ(json.at("stopped"), 1);
+  EXPECT_EQ(json.at("differing").at(0).at("stops"), boost::json::array{"duplicate_reported"});
+  EXPECT_EQ(json.at("concerns").at(0).at("line"), 3);
+  EXPECT_EQ(certificates(), "BW-0000001 ARRIVED BW 10.00 0.00\n");
+
+  despite_ = {"duplicate_reported"};
+  EXPECT_EQ(run_import(lines, "IN", "week"), "3 accepted, 2 known, 0 recorded, 0 held");
+  std::ostringstream text;
+  report_.print(text);
+  EXPECT_THAT(text.str(), ::testing::ContainsRegex("Check the goods of these rows:.*STOP: .*in the post"));
+  EXPECT_EQ(certificates(), "BW-0000001 CONFIRMED BW 10.00 10.00\n");
+}
+
+TEST_F(ImportOfRecordings, ReportsAStoppedRowAsRefusedOrKnownIfTheRulesRefuseIt) {
+  const std::string found = R"(,"found":"in the post")";
+  export_from_botswana("BW-0000001", "IN");
+  export_from_botswana("BW-0000002", "IN");
+  ASSERT_EQ(run_import(line_of("receipt.confirm", "BW-0000001") + line_of("cert.second_paper", "BW-0000001", found) +
+                       line_of("cert.second_paper", "BW-0000002", found)),
+            "3 accepted, 0 known, 0 recorded, 0 held");
+  const StateChanges before = ledger_.state;
+  EXPECT_EQ(run_import(line_of("receipt.confirm", "BW-0000001") +
+                       line_of("receipt.confirm", "BW-0000002", R"(,"carats":"20.00")")),
+            "1 accepted, 1 known, 0 recorded, 0 held; 2 EXCESS_OVER_TOLERANCE carats");
+  EXPECT_EQ(report_.stopped, 0);
+  EXPECT_TRUE(ledger_.state == before);
 }
 
 TEST(AdmissionKeysOfRecorder, IncludeTheOfficeAndTraderThatOnlyARecordNames) {

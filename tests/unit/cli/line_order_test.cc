@@ -42,6 +42,24 @@ TEST(LineOrder, LinesOfOneCertificateRunInOrder) {
   EXPECT_EQ(order.size(), 0U);
 }
 
+TEST(LineOrder, ReportsRunTogetherButKeepTheirPlaceAmongOtherLines) {
+  const auto report = [](const std::string& number) {
+    return test::with(R"({"action":"cert.second_paper","found":"in the post"})", {{"number", number}});
+  };
+  LineOrder order;
+  order.add(0, test::confirm("BW-0000001", "EC"));
+  order.add(1, report("BW-0000001"));
+  order.add(2, report("BW-0000002"));
+  order.add(3, test::ship("EC-0000001"));
+  EXPECT_EQ(begin_all(order), "0");
+  order.end(0);
+  EXPECT_EQ(begin_all(order), "1 2");
+  order.end(2);
+  EXPECT_EQ(begin_all(order), "") << "the shipment may draw on the reported certificate";
+  order.end(1);
+  EXPECT_EQ(begin_all(order), "3");
+}
+
 TEST(LineOrder, NonCertificateLineIsBarrier) {
   LineOrder order;
   order.add(0, test::ship("BW-0000001"));

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "cli/import/import_file.h"
+#include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "proto/state_reader.h"
 
@@ -20,7 +20,7 @@ namespace v1 {
 class CertificateRecord;
 }
 
-namespace cli {
+namespace guidance {
 
 /// Returns true for cert.record, cert.amend_record and cert.void_record.
 bool changes_recording(const v1::Event& event);
@@ -31,8 +31,8 @@ std::string differing_field(const v1::CertificateRecordPrinted& event, const v1:
 
 class RecordedLines {
  public:
-  RecordedLines() = default;
-  explicit RecordedLines(const ImportFile& file);
+  /// Call this for every event of the file, before the other methods.
+  void announce(const v1::Event& event);
 
   /// Replaces a printed number in the event's field `number` with the id of the record that an earlier line of `party`
   /// made, if that record still stands at this point of the file. The ledger may already be further on.
@@ -53,5 +53,5 @@ class RecordedLines {
   std::set<std::pair<std::string, int>> claimed_amendments_;  ///< id and position in the record's history
 };
 
-}  // namespace cli
+}  // namespace guidance
 }  // namespace kimberlite

@@ -1,20 +1,20 @@
-#include "cli/import/recorded_lines.h"
+#include "node/guidance/rows/recorded_lines.h"
 
 #include <algorithm>
 #include <array>
 #include <string_view>
 
-#include "cli/import/event_identity.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/certificate_ids.h"
+#include "node/guidance/rows/references.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
 #include "proto/base/formats.h"
 #include "proto/event.h"
 #include "proto/text/message_json.h"
 
-namespace kimberlite::cli {
+namespace kimberlite::guidance {
 namespace {
 
 /// The fields of cert.record and cert.amend_record that are not compared with the record's field of the same name.
@@ -48,10 +48,9 @@ std::string differing_field(const v1::CertificateRecordPrinted& event, const v1:
   return omits_origins ? "origin" : first_difference(event, record);
 }
 
-RecordedLines::RecordedLines(const ImportFile& file) {
-  for (const registers::ImportLine& line : file.lines)
-    if (line.event && line.event->other().Is<v1::CertificateAmendRecord>())
-      amended_numbers_.emplace(printed_number_of(event_certificate_number(*line.event)));
+void RecordedLines::announce(const v1::Event& event) {
+  if (event.other().Is<v1::CertificateAmendRecord>())
+    amended_numbers_.emplace(printed_number_of(event_certificate_number(event)));
 }
 
 void RecordedLines::bind_number(const std::string& party, v1::Event& event) const {
@@ -65,7 +64,7 @@ void RecordedLines::bind_number(const std::string& party, v1::Event& event) cons
 bool RecordedLines::claim(const StateReader& state, const std::string& party, const v1::Event& event) {
   if (v1::CertificateRecordPrinted printed; event.other().UnpackTo(&printed))
     return claim_record(state, party, printed);
-  const std::vector<std::string> ids = guidance::resolve_number(state, event_certificate_number(event), party);
+  const std::vector<std::string> ids = resolve_number(state, event_certificate_number(event), party);
   if (ids.size() > 1) return false;
   const std::string& id = ids.front();
   const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(id);
@@ -109,4 +108,4 @@ bool RecordedLines::claim_amendment(const v1::CertificateRecord& record, const v
   return false;
 }
 
-}  // namespace kimberlite::cli
+}  // namespace kimberlite::guidance

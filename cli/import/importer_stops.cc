@@ -1,0 +1,111 @@
+// The steps of Importer that assess a line's goods, and leave the line out if a stop applies.
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
+#include <algorithm>
+#include <iterator>
+#include <string_view>
+#include <utility>
+
+#include "cli/import/importer.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/dry_run.h"
+#include "node/guidance/next_block.h"
+#include "node/ledger/rules_version/rules_version.h"
+#include "node/ledger/transaction.h"
+
+namespace kimberlite::cli {
+namespace {
+
+std::string stop_message(const LineResult& result) {
+  const guidance::Advice& advice = result.advice;
+  std::string message = result.has_recorded ? "The certificate is recorded, but its receipt is not confirmed. " : "";
+  for (const guidance::Concern& concern : advice.concerns.list) {
+    if (concern.level != guidance::ConcernLevel::kStop || std::ranges::count(advice.stops, concern.code()) == 0)
+      continue;
+    const std::string text = guidance::describe(concern);
+    absl::StrAppend(&message, text, text.ends_with('.') ? " " : ". ");
+  }
+  const std::vector<std::string> codes(advice.stops.begin(), advice.stops.end());
+  return absl::StrCat(message, "To send the row anyway, add --despite ", absl::StrJoin(codes, ","), ".");
+}
+
+RefusalText refusal_text_of(const Error& error) {
+  return {std::string(reason_name(error.reason)), error.field, error.message};
+}
+
+/// Returns the changes that the event would make if `signer` signed it, or its refusal.
+std::expected<StateChanges, RefusalText> try_unsigned(const StateReader& state, const GenesisDocument& genesis,
+                                                      TimeMs ledger_time, const Signer& signer,
+                                                      const v1::Event& event) {
+  const auto validators = ledger::Transaction(state).load<v1::ValidatorsRecord>("validators");
+  const ledger::BlockInfo block = guidance::next_block(ledger_time, TimeMs{ledger::newest_rules(state).block_ms()},
+                                                       Epoch{validators ? validators->epoch() : 0});
+  const auto envelope =
+      guidance::unsigned_envelope(std::string(genesis.chain_id.view()), signer.party, signer.key->public_key(),
+                                  ledger::ledger_time(state, block.time_ms), event);
+  if (!envelope) return std::unexpected(refusal_text_of(envelope.error()));
+  auto applied = guidance::dry_run(state, block, TimeMs{genesis.genesis->genesis_time_ms()}, **envelope);
+  if (applied) return std::move(applied->changes);
+  const ledger::Refusal& refusal = applied.error();
+  return std::unexpected(refusal_text_of({refusal.reason, refusal.field, refusal.message}));
+}
+
+}  // namespace
+
+Result<void> Importer::add_advice(ActiveLine& active, const v1::Event& event) {
+  const Signer& signer = active.current.signer;
+  const bool is_office = options_.audience_of && !is_signed_by_trader(event);
+  if (is_office && !audiences_.contains(signer.party)) audiences_[signer.party] = options_.audience_of(signer);
+  completion_.set_audience(is_office ? audiences_.at(signer.party) : guidance::Audience());
+  TRY_ASSIGN(guidance::Advice advice, completion_.advise({signer.party, ledger_now()}, event));
+  std::erase_if(advice.stops, [&](std::string_view code) { return std::ranges::count(options_.despite, code) > 0; });
+  std::vector<guidance::EventWarning>& earlier = active.result.advice.warnings;
+  advice.warnings.insert(advice.warnings.begin(), std::make_move_iterator(earlier.begin()),
+                         std::make_move_iterator(earlier.end()));
+  active.result.advice = std::move(advice);
+  return {};
+}
+
+Result<void> Importer::sign_unless_stopped(ActiveLine active) {
+  LineResult& result = active.result;
+  if (result.advice.stops.empty()) return sign(std::move(active));
+  Verdict verdict;
+  TRY_ASSIGN(verdict.refusal, predict_refusal(active));
+  if (verdict.refusal) {
+    // A file that expects a refusal tests the nodes, so they must give the verdict.
+    if (active.line->expect == "refused") return sign(std::move(active));
+    TRY(backend_.check_records_current());
+    finish_line(active, verdict);
+    return {};
+  }
+  result.outcome = LineOutcome::kStopped;
+  result.message = stop_message(result);
+  release_line(active);
+  report_line(*active.line, std::move(result));
+  return {};
+}
+
+Result<std::optional<RefusalText>> Importer::predict_refusal(const ActiveLine& active) {
+  std::vector<const Submission*> steps{&active.current};
+  if (active.following) steps.push_back(&*active.following);
+  RemoteState state([&](const std::string& key) { return completion_.stored_record(active.result.party, key); });
+  std::optional<RefusalText> refusal;
+  for (const Submission* step : steps) {
+    using Prepared = Result<Result<guidance::Encrypted>>;
+    TRY_ASSIGN(const auto to_sign, confidential_ ? confidential_->prepare(step->signer, ledger_now(), step->event)
+                                                 : Prepared(std::in_place, guidance::Encrypted{step->event}));
+    if (!to_sign) return refusal_text_of(to_sign.error());
+    const auto applied = state.read([&](const StateReader& records) {
+      return try_unsigned(records, genesis_, ledger_now(), step->signer, to_sign->event);
+    });
+    // A trader may not read all records that the rules read.
+    if (!applied && applied.error().reason == Reason::NOT_A_PARTICIPANT) return std::nullopt;
+    TRY(applied);
+    if (*applied) state.apply(**applied);
+    refusal = *applied ? std::nullopt : std::optional(applied->error());
+  }
+  return refusal;
+}
+
+}  // namespace kimberlite::cli

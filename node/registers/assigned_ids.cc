@@ -1,0 +1,81 @@
+#include "node/registers/assigned_ids.h"
+
+#include <google/protobuf/message.h>
+
+#include <map>
+#include <memory>
+#include <string_view>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/options.pb.h"
+#include "proto/confidential/prices.h"
+#include "proto/event.h"
+#include "proto/strict.h"
+
+namespace kimberlite::registers {
+namespace {
+
+constexpr std::string_view kIdPrefix = "import-";
+constexpr std::size_t kIdDigits = 24;  // With the prefix, the id fits the limit of 32 characters.
+
+/// Returns the descriptor of the event's optional `id` field, which makes resubmission idempotent. Returns null if this
+/// kind of event has no such field, or requires it.
+const google::protobuf::FieldDescriptor* optional_id(const EventContent& event) {
+  const auto* field = event.kind->type->FindFieldByName("id");
+  if (field == nullptr) return nullptr;
+  const v1::FieldOption& option = field_option(*field);
+  return option.form() == v1::FieldOption::RECORD_ID && option.optional() ? field : nullptr;
+}
+
+std::string id_of(const v1::Event& event) {
+  const auto content = open_event(event);
+  const auto* field = content ? optional_id(*content) : nullptr;
+  return field == nullptr ? std::string() : content->message->GetReflection()->GetString(*content->message, field);
+}
+
+v1::Event with_id(const v1::Event& event, const std::string& id) {
+  const auto content = open_event(event);
+  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
+  message->CopyFrom(*content->message);
+  message->GetReflection()->SetString(message.get(), optional_id(*content), id);
+  return make_event(*message);
+}
+
+}  // namespace
+
+Digest event_identity(const std::string& party, const v1::Event& event) {
+  return sha256(party, "\n", serialize_canonical(event));
+}
+
+v1::Event without_prices(const v1::Event& event) {
+  const auto content = open_event(event);
+  if (!content) return event;
+  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
+  message->CopyFrom(*content->message);
+  clear_prices(*content->kind, *message);
+  return make_event(*message);
+}
+
+void assign_ids(ImportFile& file, const std::string& default_actor, std::uint32_t rules_version, bool hides_prices) {
+  std::map<Digest, std::uint64_t> occurrences;  // number of lines so far with each identity
+  for (ImportLine& line : file.lines) {
+    if (!line.event || line.fault) continue;
+    const auto content = open_event(*line.event);
+    const auto* field = content ? optional_id(*content) : nullptr;
+    if (field == nullptr || field_option(*field).since() > rules_version || !id_of(*line.event).empty()) continue;
+    const Digest same = event_identity(line.actor.empty() ? default_actor : line.actor,
+                                       hides_prices ? without_prices(*line.event) : *line.event);
+    const Digest own = sha256(same.view(), std::to_string(++occurrences[same]));
+    *line.event = with_id(*line.event, std::string(kIdPrefix) + own.hex().substr(0, kIdDigits));
+  }
+}
+
+bool has_assigned_id(const v1::Event& event) {
+  return id_of(event).starts_with(kIdPrefix);
+}
+
+v1::Event without_assigned_id(const v1::Event& event) {
+  return has_assigned_id(event) ? with_id(event, {}) : event;
+}
+
+}  // namespace kimberlite::registers

@@ -1,0 +1,224 @@
+// A table of registers, and the verdict that each row must get from `kimberlite import` and from the web console. Each
+// client imports its own copy, with other certificate numbers. India imports, and Namibia must not be connected.
+import assert from 'node:assert/strict';
+import {spawnSync} from 'node:child_process';
+import {writeFileSync} from 'node:fs';
+import {join} from 'node:path';
+
+const goods = (carats, hs = '710231') => ({carats, usd: '9000.00', parcels: 1, hs: [{hs, carats, usd: '9000.00'}]});
+const by = (actor, action, more) => ({actor, action, ...more});
+const shipped = [
+  by('BW', 'cert.issue', {importer: 'IN', basis: 'production', origin: 'BW', ...goods('100.00')}), by('BW', 'cert.ship')
+];
+const duplicate = by('AE', 'cert.second_paper', {found: 'at the airport'});
+const confirmed = by('IN', 'receipt.confirm');
+const voided = by('IN', 'cert.void_record', {cause: 'typing error'});
+
+/// Returns the registers. A case has the events that precede the import (`before`), its `rows` without the number, the
+/// `verdicts` of those rows, and the `states` of India's certificates with that number afterwards. A verdict is "sent",
+/// "known" for a row that is on the ledger already, or the text of a row that is left out: first as the command line
+/// prints it, and then as the console shows it.
+function registers(day) {
+  const recorded = (actor = 'IN', more = {}) =>
+      by(actor, 'cert.record', {issue_date: day, origins: ['NA'], ...goods('100.00'), ...more});
+  const arrival = ({issued = day, declared = '100.00', origin = 'NA'} = {}) =>
+      `${issued},${declared},100.00,9000.00,1,710231,${origin},IN-TRADER-01`;
+  const arrivals = [
+    {rows: [arrival()], verdicts: ['sent'], states: 'confirmed'},
+    {before: [recorded()], rows: [arrival()], verdicts: ['sent'], states: 'confirmed'},
+    {before: [recorded(), confirmed], rows: [arrival()], verdicts: ['known'], states: 'confirmed'},
+    {
+      before: [recorded()],
+      rows: [arrival({declared: '60.00'})],
+      verdicts: [[/^declared_carats: /, /The declared weight in this row differs/]],
+      states: 'arrived'
+    },
+    {
+      before: [recorded()],
+      rows: [arrival({issued: '2007-02-28'})],
+      verdicts: [[/^issue_date: /, /The date of issue in this row differs/]],
+      states: 'arrived'
+    },
+    {
+      before: [recorded(), confirmed],
+      rows: [arrival({origin: 'AO'})],
+      verdicts: [[/^origin: /, /The countries of origin in this row differ/]],
+      states: 'confirmed'
+    },
+    {
+      before: [recorded(), by('IN', 'receipt.hold', {cause: 'torn seal'}), by('IN', 'cert.note', {text: 'phoned'})],
+      rows: [arrival()],
+      verdicts: [[/on hold \(torn seal\)/, /being held.*torn seal/]],
+      states: 'held'
+    },
+    {
+      before: [recorded('BW')],
+      rows: [arrival()],
+      verdicts: [[/on hold \(another certificate/, /being held.*another certificate/]],
+      states: 'held'
+    },
+    {before: [recorded(), voided], rows: [arrival()], verdicts: [[/was voided/, /then voided/]], states: 'voided'},
+    {
+      before: [recorded('IN', goods('100.00', '710221')), voided],
+      rows: [arrival()],
+      verdicts: ['sent'],
+      states: 'voided confirmed'
+    },
+    {
+      rows: [arrival({origin: ''})],
+      verdicts: [[/does not state the countries/, /does not state the countries/]],
+      states: ''
+    },
+    {prefix: 'BW', rows: [arrival({origin: 'BW'})], verdicts: [[/^number: /, /BW-/]], states: ''},
+    {prefix: 'BW', before: shipped, rows: [arrival({origin: 'BW'})], verdicts: ['sent'], states: 'confirmed'},
+    {
+      prefix: 'BW',
+      before: [...shipped, duplicate],
+      rows: [arrival({origin: 'BW'})],
+      verdicts: [[/at the airport.*--despite duplicate_reported/, /Duplicate reported[^]*at the airport/]],
+      states: 'shipped'
+    },
+    {
+      prefix: 'BW',
+      before: [...shipped, confirmed, duplicate],
+      rows: [arrival({origin: 'BW'})],
+      verdicts: ['known'],
+      states: 'confirmed'
+    },
+    {
+      prefix: 'BW',
+      before: [...shipped, by('IN', 'receipt.hold', {cause: 'wet parcel'})],
+      rows: [arrival({origin: 'BW'})],
+      verdicts: ['sent'],
+      check: 'held',
+      states: 'confirmed'
+    },
+  ];
+  const event = (action, {carats = '', found = '', cause = ''} = {}) =>
+      `${action},${carats},${carats && '900.00'},${carats && 1},${found},${cause}`;
+  const events = [
+    {
+      rows: [event('receipt.confirm'), event('receipt.confirm')],
+      before: [recorded()],
+      verdicts: ['sent', [/confirmed/, /confirmed/]],
+      states: 'confirmed'
+    },
+    {
+      before: [recorded(), voided],
+      rows: [event('cert.void_record', {cause: 'typing error'})],
+      verdicts: ['known'],
+      states: 'voided'
+    },
+    {
+      prefix: 'BW',
+      before: shipped,
+      rows: [
+        event('cert.second_paper', {found: 'in the post'}), event('receipt.confirm'),
+        event('receipt.hold', {cause: 'duplicate'})
+      ],
+      verdicts: ['sent', [/in the post.*--despite/, /Duplicate reported[^]*in the post/], 'sent'],
+      states: 'held'
+    },
+    {
+      prefix: 'BW',
+      before: [...shipped, by('IN', 'receipt.confirm', {carats: '90.00', usd: '8100.00', cause: 'one stone missing'})],
+      rows: [event('receipt.supplement', {carats: '10.00'}).replace(',1,', ',0,')],
+      verdicts: ['sent'],
+      states: 'confirmed'
+    },
+  ];
+  const records = [{
+    before: [recorded(), voided],
+    rows: [`cert.record,${day},NA,100.00,9000.00,1,710231:100.00:9000.00`],
+    verdicts: ['known'],
+    states: 'voided'
+  }];
+  return [
+    {
+      name: 'arrivals',
+      headings:
+          'Date of issue,declared_carats,Carats received,Value (USD),Parcels,HS code,Countries of origin,Importer',
+      cases: arrivals
+    },
+    {name: 'events', headings: 'event,carats,usd,parcels,found,cause', cases: events},
+    {name: 'records', headings: 'event,issue_date,origins,carats,usd,parcels,hs', cases: records},
+  ];
+}
+
+function runImport(...args) {
+  const {stdout, stderr, status} = spawnSync(
+      process.env.KIMBERLITE, ['--home', process.env.HOME_FOLDER, '--json', 'import', ...args], {encoding: 'utf8'});
+  assert.match(stdout, /^\{/, stderr);
+  return {status, ...JSON.parse(stdout)};
+}
+
+/// Imports a file on the command line. Returns the texts of the rows that were left out by line, the number of rows
+/// that were on the ledger, and the codes of the checks.
+async function importByCommand(file) {
+  const {faults} = runImport('--as', 'IN', '--check', file);
+  const {status, differing, on_ledger: known, concerns} = runImport('--as', 'IN', file);
+  assert.deepEqual(faults.map(({line}) => line), differing.map(({line}) => line));
+  assert.equal(status, differing.length > 0 ? 6 : 0);
+  const checks = concerns.filter(({level}) => level === 'check').map(({code}) => code);
+  return {leftOut: new Map(differing.map(({line, message}) => [line, message])), known, checks};
+}
+
+/// Like importByCommand(), in a console that shows the page for imports.
+async function importInConsole(browser, file) {
+  await browser.type('#register', file);
+  await browser.find('.review');
+  const [review, checks, rows] = await browser.run(`const all = (selector) => [...document.querySelectorAll(selector)];
+    return [document.querySelector('.review').innerText, all('.review .concern.check').map((one) => one.dataset.concern),
+            all('.review tbody tr').map((row) => [!!row.querySelector('.check, .stop'), row.innerText])];`);
+  for (const [hasAlert, text] of rows) assert.ok(!hasAlert || !text.includes('Passed'), text);
+  if (rows.length > 0) {
+    await browser.click('.review button.primary');
+    await browser.see('Signed certificates');
+  }
+  const texts = await browser.run(`return [...document.querySelectorAll('.omitted li')].map((one) => one.innerText)`);
+  const leftOut =
+      texts.flatMap((text) => /, line \d+/.test(text) ? [[Number(/, line (\d+)/.exec(text)[1]), text]] : []);
+  return {leftOut: new Map(leftOut), known: Number(/Already recorded: (\d+)/.exec(review)?.[1] ?? 0), checks};
+}
+
+/// Imports every register with both clients, and asserts the verdicts. `browser` is signed in as India's office at
+/// `node`. `rowsAt` is the function of office.mjs.
+export async function assertEqualVerdicts(browser, node, rowsAt) {
+  const day = (await (await fetch(`http://${node}/v1/status`)).json()).ledger_time.slice(0, 10);
+  const inConsole = async (file) => {
+    await browser.go(`http://${node}/import`);
+    return importInConsole(browser, file);
+  };
+  const copies = [importByCommand, inConsole].flatMap((client, side) => registers(day).map((register, at) => {
+    const numberOf = ({prefix = 'NA'}, index) => `${prefix}-0${7 + side}0${at}${String(index).padStart(3, '0')}`;
+    const cases = register.cases.map((one, index) => ({...one, number: numberOf(one, index)}));
+    return {...register, cases, client, side};
+  }));
+  const write = (name, lines) => {
+    writeFileSync(join(process.env.HOME_FOLDER, name), `${lines.join('\n')}\n`);
+    return join(process.env.HOME_FOLDER, name);
+  };
+  const history =
+      copies.flatMap(({cases}) => cases).flatMap(({before = [],
+                                                   number}) => before.map((one) => JSON.stringify({...one, number})));
+  assert.deepEqual(runImport(write('history.ndjson', history)).differing, []);
+
+  for (const {name, headings, cases, client, side} of copies) {
+    const rows = cases.flatMap(({rows, verdicts, number}) => rows.map((row, at) => [`${number},${row}`, verdicts[at]]));
+    const file = write(`${name}-${side}.csv`, [`number,${headings}`, ...rows.map(([text]) => text)]);
+    const {leftOut, known, checks} = await client(file);
+    rows.forEach(([text, verdict], at) => {
+      const found = leftOut.get(at + 2);
+      if (Array.isArray(verdict))
+        assert.match(found ?? `${client.name} did not leave out ${text}`, verdict[side]);
+      else
+        assert.equal(found, undefined, `${client.name}, ${text}: ${found}`);
+    });
+    assert.equal(known, rows.filter(([, verdict]) => verdict === 'known').length, `${client.name}, ${name}`);
+    assert.deepEqual(checks, cases.flatMap(({check}) => check ?? []), `${client.name}, ${name}`);
+    const certificates = await rowsAt(node, 'certificates?importer=IN&order=number&limit=1000');
+    const statesOf = ({number}) => certificates.filter((one) => one.number.startsWith(number)).map(({state}) => state);
+    assert.deepEqual(
+        cases.map((one) => statesOf(one).join(' ')), cases.map(({states}) => states), `${client.name}, ${name}`);
+  }
+}
