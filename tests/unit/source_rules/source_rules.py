@@ -105,7 +105,7 @@ add_layers(
         "cli/local_console": {"node/console", "node/ledger", "node/guidance", "node/registers"},
     },
     {"cli/event": {"node/ledger", "node/guidance"}, "cli/recovery": set()},
-    {"cli/custody": {"node/custody", "node/tables"}},
+    {"cli/custody": {"node/custody", "node/guidance", "node/tables"}},
     {"cli/commands": {"node/custody", "node/ledger", "node/guidance", "node/tables", "node/registers"}},
     {"cli": {"node/registers"}},
 )
