@@ -105,8 +105,6 @@ std::string list_remarks(const google::protobuf::Message& record) {
                                                                            : "only the importer vouches");
   if (certificate->receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY)
     remarks.emplace_back("only the exporter vouches for the receipt");
-  if (certificate->has_contest()) remarks.emplace_back("CONTESTED");
-  if (certificate->presented_twice()) remarks.emplace_back("PRESENTED TWICE");
   return absl::StrJoin(remarks, "; ");
 }
 

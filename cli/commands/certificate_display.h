@@ -24,8 +24,8 @@ void print_history(std::ostream& out, const boost::json::object& record);
 /// Prints one row for each of the records that share a printed number.
 void print_records_of_number(std::ostream& out, const std::vector<v1::CertificateRecord>& records);
 
-/// Returns short remarks for a row of `list`, such as "importer only; contested". They are empty for a certificate that
-/// its exporter issued and its importer received without incident, and for other records.
+/// Returns who vouches for a certificate in a row of `list`, such as "only the importer vouches". It is empty for a
+/// certificate that its exporter issued and its importer received, and for other records.
 std::string list_remarks(const google::protobuf::Message& record);
 
 }  // namespace kimberlite::cli

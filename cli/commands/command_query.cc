@@ -21,6 +21,7 @@
 #include "cli/event/referenced_records.h"
 #include "cli/event/value_display.h"
 #include "cli/nodes/any_node.h"
+#include "cli/nodes/listed_concerns.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/stale_warning.h"
@@ -337,6 +338,52 @@ std::optional<Result<void>> for_each_table_match(
   return Result<void>();
 }
 
+/// Collects the records of `list`, and adds their concerns, for which it asks a node in batches. It prints JSON lines
+/// as it goes, and keeps the rows of text for the caller.
+class ListedRecords {
+ public:
+  explicit ListedRecords(const Context& context) : context_(context), concerns_(context) {}
+
+  /// `id` is empty unless the record is a certificate or a lot. Only `line` or `cells` is used, depending on --json.
+  void add(std::string id, json::object line, std::vector<std::string> cells) {
+    ids_.push_back(std::move(id));
+    waiting_.emplace_back(std::move(line), std::move(cells));
+    if (ids_.size() == kListedConcernsBatchMax) flush();
+  }
+  void flush() {
+    concerns_.fetch(ids_);
+    for (std::size_t index = 0; index < ids_.size(); ++index) {
+      auto& [line, cells] = waiting_[index];
+      if (context_.options.json) {
+        concerns_.add_to_json(ids_[index], line);
+        context_.out << line << '\n';
+      } else {
+        cells.push_back(concerns_.summary(ids_[index]));
+        rows.push_back(std::move(cells));
+      }
+    }
+    ids_.clear();
+    waiting_.clear();
+  }
+
+  std::vector<std::vector<std::string>> rows;  ///< The cells that were added, and a last one for the concerns.
+
+ private:
+  const Context& context_;
+  ListedConcerns concerns_;
+  std::vector<std::string> ids_;
+  std::vector<std::pair<json::object, std::vector<std::string>>> waiting_;
+};
+
+/// Adds `header` if the rows' cell after the last header is filled in any row, and otherwise removes that cell.
+void keep_column_if_filled(std::string header, std::vector<std::string>& headers,
+                           std::vector<std::vector<std::string>>& rows) {
+  const std::size_t column = headers.size();
+  if (std::ranges::any_of(rows, [&](const auto& row) { return !row[column].empty(); }))
+    return headers.push_back(std::move(header));
+  for (auto& row : rows) row.erase(row.begin() + static_cast<std::ptrdiff_t>(column));
+}
+
 ExitCode list(const Context& context, const ListOptions& options) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
@@ -353,9 +400,9 @@ ExitCode list(const Context& context, const ListOptions& options) {
   if (!values) return context.report(values.error(), ExitCode::kUsage);
   std::vector<std::string> headers;
   for (const RecordColumn& column : wanted.columns) headers.push_back(column.header);
-  std::vector<std::vector<std::string>> rows;
+  const bool is_assessed = options.kind == kCertificateList || wanted.kind->type == v1::LotRecord::descriptor();
+  ListedRecords records(context);
   std::uint64_t shown = 0;
-  bool has_remarks = false;
   const auto handle_record = [&](const std::string& key, const std::string& value) {
     const auto message = parse_state_value(key, value);
     json::object record = message ? record_to_json(**message) : json::object{};
@@ -363,16 +410,16 @@ ExitCode list(const Context& context, const ListOptions& options) {
     ++shown;
     const bool is_encrypted = record.contains("declared_value");
     if (is_encrypted) values->reveal(**message);
+    const std::string id = is_assessed ? key.substr(wanted.kind->prefix.size()) : "";
     if (context.options.json) {
       json::object line{{"key", key}, {"record", std::move(record)}};
       if (is_encrypted) values->add_record(**message, line);
-      context.out << line << '\n';
+      records.add(id, std::move(line), {});
     } else {
       if (is_encrypted) record = values->cells(**message);
-      std::ranges::move(rows_of(wanted, key, record), std::back_inserter(rows));
-      if (std::string remarks = message ? list_remarks(**message) : ""; !remarks.empty()) {
-        rows.back().push_back(std::move(remarks));
-        has_remarks = true;
+      for (auto& cells : rows_of(wanted, key, record)) {
+        cells.push_back(message ? list_remarks(**message) : "");
+        records.add(id, {}, std::move(cells));
       }
     }
     return options.limit == 0 || shown < options.limit;
@@ -380,12 +427,14 @@ ExitCode list(const Context& context, const ListOptions& options) {
   const auto named = for_each_table_match(context, *config, options, handle_record);
   const auto listed =
       named ? *named : for_each_record(*config, context.timeout_ms(), std::string(wanted.kind->prefix), handle_record);
+  records.flush();
   if (!listed)
     return context.report(listed.error(), shown > 0 ? ExitCode::kPartlyDone : exit_code_of(listed.error().reason));
   warn_if_stale(context, node_stale_reason(context, *config));
   if (!context.options.json) {
-    if (has_remarks) headers.emplace_back("remarks");
-    for (auto& row : rows) row.resize(headers.size());
+    auto& rows = records.rows;
+    keep_column_if_filled("remarks", headers, rows);
+    keep_column_if_filled("concerns", headers, rows);
     Table table(std::move(headers));
     std::ranges::sort(rows);  // Key order is unhelpful for records that are keyed by a hex string.
     const std::uint64_t entries = rows.size();

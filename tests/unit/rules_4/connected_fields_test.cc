@@ -26,7 +26,7 @@ constexpr UnconnectedRole kUnconnectedRoles[] = {
     {"code", R"({"action":"chair.select_vice","code":"AO"})"},
     {"code", R"({"action":"chair.handover","code":"AO","motion":"MO-1"})"},
     {"chair", R"({"action":"group.appoint","group":"WGM","name":"Monitoring","chair":"AO"})"},
-    {"about", R"({"action":"indication.raise","id":"CI-1","about":"AO","source":"press","text":"stones"})", "BW"},
+    {"about", R"({"action":"indication.raise","id":"IND-1","about":"AO","source":"press","text":"stones"})", "BW"},
     {"target", R"({"action":"notice.nonreporting","target":"AO","periods":["2006Q1"]})"},
     {"code", R"({"action":"participant.merge","code":"AO","into":"EC"})"},
     {"into", R"({"action":"participant.merge","code":"EC","into":"AO"})"},

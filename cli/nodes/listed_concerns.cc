@@ -1,0 +1,93 @@
+#include "cli/nodes/listed_concerns.h"
+
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include "cli/nodes/table_queries.h"
+#include "node/guidance/concerns/title_line.h"
+#include "node/tables/query.h"
+#include "node/tables/schema_views.h"
+#include "proto/base/json_object.h"
+#include "proto/base/printable.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::cli {
+namespace {
+
+/// A row names at most this many concerns, because a re-export can inherit hundreds.
+constexpr std::size_t kTitlesInRowMax = 3;
+
+const boost::json::array& listed_array_at(const boost::json::object& object, std::string_view key) {
+  static const boost::json::array kNone;
+  const boost::json::value* found = object.if_contains(key);
+  return found != nullptr && found->is_array() ? found->get_array() : kNone;
+}
+
+}  // namespace
+
+void ListedConcerns::fetch(const std::vector<std::string>& ids) {
+  records_.clear();
+  std::set<std::string> wanted(ids.begin(), ids.end());
+  wanted.erase("");
+  while (!wanted.empty() && !has_failed_) {
+    std::vector<std::string> batch;
+    while (!wanted.empty() && batch.size() < kListedConcernsBatchMax)
+      batch.push_back(std::move(wanted.extract(wanted.begin()).value()));
+    const auto body = download_from_nodes(context_, "/v1/concerns?number=" + absl::StrJoin(batch, ","));
+    const auto response = body ? parse_object(*body, "concerns") : std::unexpected(body.error());
+    if (!response) {
+      context_.err << "warning: this list does not show concerns, because no node returned them: "
+                   << printable(response.error().message) << '\n';
+      has_failed_ = true;
+      return;
+    }
+    for (const boost::json::value& record : listed_array_at(*response, "records"))
+      if (record.is_object()) records_[text_at(record.get_object(), "number")] = record.get_object();
+  }
+}
+
+void ListedConcerns::add_to_json(const std::string& id, boost::json::object& row) const {
+  const auto record = records_.find(id);
+  if (record == records_.end()) return;
+  for (const char* key : {"concerns", "unchecked"}) row[key] = listed_array_at(record->second, key);
+}
+
+std::string ListedConcerns::summary(const std::string& id) const {
+  const auto record = records_.find(id);
+  if (record == records_.end()) return "";
+  const boost::json::array& concerns = listed_array_at(record->second, "concerns");
+  std::vector<std::string> parts;
+  for (std::size_t index = 0; index < std::min(concerns.size(), kTitlesInRowMax); ++index)
+    if (const boost::json::object* concern = concerns[index].if_object())
+      parts.push_back(
+          guidance::title_line(text_at(*concern, "level"), text_at(*concern, "title"), text_at(*concern, "source")));
+  if (concerns.size() > kTitlesInRowMax) parts.push_back(absl::StrCat(concerns.size() - kTitlesInRowMax, " more"));
+  for (const boost::json::value& facts : listed_array_at(record->second, "unchecked"))
+    if (facts.is_string()) parts.push_back(absl::StrCat(facts.get_string().c_str(), " not checked"));
+  return absl::StrJoin(parts, "; ");
+}
+
+std::vector<std::string> assessed_ids_of(const std::string& table, const tables::QueryResult& result) {
+  std::vector<std::string> ids;
+  ids.reserve(result.rows.size());
+  for (const auto& row : result.rows) {
+    const auto cell = [&](std::string_view name) {
+      const auto column = std::ranges::find(result.columns, name);
+      return column == result.columns.end() ? "" : row.at(column - result.columns.begin()).text;
+    };
+    if (table == "today" || table == "work_queue")
+      ids.push_back(tables::is_duty_about_certificate(cell("record"), cell("about")) ? cell("about") : "");
+    else if (table == "stock")
+      ids.push_back(cell("source"));
+    else
+      ids.push_back(table == "parcels" || table == tables::kSearch ? cell("number") : "");
+  }
+  return ids;
+}
+
+}  // namespace kimberlite::cli

@@ -1,0 +1,41 @@
+// Asks a node for the concerns of the certificates and lots in a list, and adds them to the list's rows. Not
+// thread-safe.
+#pragma once
+
+#include <boost/json.hpp>
+#include <cstddef>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "cli/terminal/context.h"
+#include "node/tables/query_result.h"
+
+namespace kimberlite::cli {
+
+/// The most ids in one request. It is the limit of /v1/concerns.
+inline constexpr std::size_t kListedConcernsBatchMax = 200;
+
+class ListedConcerns {
+ public:
+  explicit ListedConcerns(const Context& context) : context_(context) {}
+
+  /// Fetches the concerns of these ids, apart from empty ones, and forgets all others. If that fails, it prints a
+  /// warning and makes no further request, because the list is useful without them.
+  void fetch(const std::vector<std::string>& ids);
+  /// Sets the keys "concerns" and "unchecked" of `row`, if the id was assessed.
+  void add_to_json(const std::string& id, boost::json::object& row) const;
+  /// Returns the worst concerns by their titles, such as "STOP: Duplicate reported", or "" if there are none.
+  [[nodiscard]] std::string summary(const std::string& id) const;
+
+ private:
+  const Context& context_;
+  std::map<std::string, boost::json::object> records_;
+  bool has_failed_ = false;
+};
+
+/// Returns for each row the id of the certificate or lot that it is about, or "". All are empty unless `table` lists
+/// tasks, stock or certificates for an officer.
+std::vector<std::string> assessed_ids_of(const std::string& table, const tables::QueryResult& result);
+
+}  // namespace kimberlite::cli
