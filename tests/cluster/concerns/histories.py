@@ -1,0 +1,75 @@
+#!/usr/bin/env python3
+"""Plays the histories of tests/data/concerns.json on a running network, so that every case has its concern.
+
+    histories.py CLI HOME [mixed]     HOME is a network from the matching template in tests/data/concerns/.
+"""
+
+import json
+import subprocess
+import sys
+import tomllib
+from pathlib import Path
+
+TESTS = Path(__file__).resolve().parents[2]
+TABLE = json.loads((TESTS / "data/concerns.json").read_text(encoding="utf-8"))
+# The time of the `later` events. Certificates that are valid for one day have expired by then.
+LATER = "2027-01-07T09:00:00Z"
+
+
+class Network:
+    def __init__(self, cli, home, name=None):
+        self.cli, self.home = cli, Path(home)
+        self.cases = [case for case in TABLE["cases"] if case.get("network") == name]
+        settings = tomllib.loads((self.home / "nodes/EC/kimberlited.toml").read_text(encoding="utf-8"))
+        self.url = "http://" + settings["listen"]["http"]
+
+    def run(self, *arguments, exits=(0,)):
+        """Runs the command-line client, and returns the finished process."""
+        command = [self.cli, "--home", self.home, *arguments]
+        done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+        assert done.returncode in exits, f"{arguments} exited with {done.returncode}:\n{done.stdout}{done.stderr}"
+        return done
+
+    def request(self, key, path, body=None):
+        """Returns the response to a request with the access token of one of EC's keys."""
+        command = [TESTS / "cluster/operations/office_request.py", self.url, self.home / "keys/EC" / key, path]
+        return json.loads(subprocess.check_output(command + ([json.dumps(body)] if body else [])))
+
+    def as_officer(self, path, body=None):
+        return self.request("body-EC-AUTHORITY.key", path, body)
+
+    def as_trader(self, path, body=None):
+        return self.request("trader-EC-TRADER-01.key", path, body)
+
+    def write_events(self, name, events):
+        file = self.home / f"{name}.ndjson"
+        lines = (json.dumps({**TABLE["defaults"].get(event["action"], {}), **event}) + "\n" for event in events)
+        file.write_text("".join(lines), encoding="utf-8")
+        return file
+
+    def play(self, phase):
+        events = [event for case in self.cases for event in case.get(phase, [])]
+        # An import does not correct an acknowledgement.
+        corrections = [event for event in events if phase != "steps" and event["action"] == "receipt.acknowledge"]
+        for event in corrections:
+            self.run("acknowledge", event["number"], "--seals-intact", "--yes")
+        if others := [event for event in events if event not in corrections]:
+            self.run("import", self.write_events(phase, others), "--despite", "banned")
+
+    def cause_concerns(self):
+        self.play("steps")
+        self.run("clock", "advance", LATER, "--yes")
+        self.play("later")
+        for case in self.cases:
+            if "message" in case:
+                remark = {"number": case["number"], "kind": "discrepancy", "text": case["message"]}
+                self.as_trader("/v1/office/remarks", remark)
+
+    def end_concerns(self):
+        self.play("ends")
+        for remark in self.as_officer("/v1/office/remarks")["remarks"]:
+            self.as_officer("/v1/office/remarks", {"close": remark["id"], "response": "Inspected again"})
+
+
+if __name__ == "__main__":
+    Network(*sys.argv[1:]).cause_concerns()
