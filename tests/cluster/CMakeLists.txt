@@ -72,6 +72,14 @@ add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_
 set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 120)
 set_tests_properties(connect few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)
 
+# The agreement test must notice a client whose reviews ignore one kind of concern.
+add_executable(kimberlite_ignoring_parcels $<TARGET_OBJECTS:kimberlite>)
+target_link_libraries(kimberlite_ignoring_parcels PRIVATE kimberlite_warnings kimberlite_cli)
+kimberlite_break(kimberlite_ignoring_parcels kimberlite_guidance node/guidance/concerns/advice.cc "  return concerns;"
+  "std::erase_if(concerns.list, [](const Concern& one) { return one.code() == \"importer_parcels\"; }); return concerns;")
+add_test(NAME agreement COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/concerns/agreement_test" "${CMAKE_BINARY_DIR}")
+set_tests_properties(agreement PROPERTIES LABELS cluster TIMEOUT 600)
+
 # Generates proofs with the C++ verifier's verdicts, for comparison with the web console's verifier.
 set(samples "${CMAKE_SOURCE_DIR}/tests/unit/proto")
 add_executable(proof_oracle ../browser/support/proof_oracle.cc "${samples}/sample_proof.cc" "${samples}/sample_recovery.cc"

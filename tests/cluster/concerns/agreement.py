@@ -1,0 +1,265 @@
+#!/usr/bin/env python3
+"""Asks every surface that needs no browser about every kind of concern, before and after the concern ends.
+
+    agreement.py CLI BROKEN_CLI HOME [mixed]
+
+Each cell of the table must show the concern, or be declared as not applicable. BROKEN_CLI is a client whose reviews
+ignore one kind of concern, which this test must notice. The browser tests ask the pages, and the mail tests the e-mails.
+"""
+
+import base64
+import hashlib
+import json
+import re
+import sys
+import urllib.request
+from functools import cache
+
+from histories import TABLE, Network
+
+# What a visitor without a key could learn from the verdict and its columns before there were concerns. The visitor also
+# holds the printed certificate, which shows the expiry date.
+PUBLIC = set(
+    "contested presented_twice duplicate_reported duplicate_answered seized lost refused expired trade_barred held "
+    "disputed short_delivery corrected expired_in_transit".split()
+)
+GOODS = ["--carats", "1.00", "--usd", "100", "--parcels", "1", "--hs", "710231:1.00:100"]
+REEXPORT = {
+    **TABLE["defaults"]["cert.issue"],
+    **{"actor": "EC", "action": "cert.issue", "number": "EC-0000900", "importer": "IN", "basis": "reexport"},
+    **{"exporter_trader": "EC-TRADER-01", "importer_trader": "IN-TRADER-01"},
+}
+# A dry run exits with 1 if the rules refuse the event, and an import with 6 if it leaves a row out.
+DRY_RUN_EXITS, IMPORT_EXITS = (0, 1), (0, 6)
+open_url = urllib.request.build_opener(urllib.request.ProxyHandler({})).open
+
+
+class NotApplicable(Exception):
+    """The surface does not show this case, for the reason given."""
+
+
+def require(condition, reason):
+    if not condition:
+        raise NotApplicable(reason)
+
+
+def concerns_in(value):
+    """Returns all concerns in a JSON value."""
+    if isinstance(value, dict):
+        return [value] if {"code", "level"} <= value.keys() else concerns_in(list(value.values()))
+    return [concern for part in value for concern in concerns_in(part)] if isinstance(value, list) else []
+
+
+class Surfaces:
+    """Each public method returns what one surface shows about a case: text for people, or JSON for programs."""
+
+    def __init__(self, network):
+        self._network = network
+
+    def _text(self, *arguments, exits=(0,)):
+        done = self._network.run(*arguments, exits=exits)
+        return done.stdout + done.stderr
+
+    def _json(self, *arguments, exits=(0,)):
+        return [json.loads(line) for line in self._network.run("--json", *arguments, exits=exits).stdout.splitlines()]
+
+    def _get(self, path, headers=None):
+        return open_url(urllib.request.Request(self._network.url + path, headers=headers or {}), timeout=60).read()
+
+    def _record(self, number):
+        return json.loads(self._get(f"/v1/record/certificate/{number}"))["record"]
+
+    def _certificate(self, case):
+        require(case["stage"] != "lot", "a lot has no certificate")
+        return case["number"]
+
+    def _on_ledger(self, case):
+        require("message" not in case, "a trader's message is not on the ledger")
+        return self._certificate(case)
+
+    def _receipt_token(self, case):
+        require(case["stage"] == "stock", "there is no receipt")
+        record = self._record(case["number"])
+        receipt = next(line for line in record["history"] if line["event"].startswith("receipt."))
+        ids = bytes.fromhex(record["history"][0]["envelope_id"] + receipt["envelope_id"])
+        rest = f"{case['number']} {record['carats'].replace('.', '')}".encode()
+        return hashlib.sha256(b"kimberlite/v1/receipt-token\n" + ids + rest).digest()[:16]
+
+    def _next_event(self, case):
+        """Returns the event that would release the goods, and the command that signs it."""
+        require(case["stage"] not in ("stopped", "chain"), "no event releases these goods")
+        number = case["number"]
+        if case["stage"] == "issued":
+            return {"actor": number[:2], "action": "cert.ship", "number": number}, ["ship", number, "--seal", "S-1"]
+        if case["stage"] == "under_way":
+            importer = self._record(number)["importer"]
+            event = {"actor": importer, "action": "receipt.confirm", "number": number}
+            return event, ["confirm", number, "--carats", "100.00", "--as", importer]
+        require(case["level"] != "note", "a re-export inherits no notes")
+        command = ["issue", "EC-0000900", "--importer", "IN", "--basis", "reexport", "--source", f"{number}:1.00"]
+        traders = ["--exporter-trader", "EC-TRADER-01", "--importer-trader", "IN-TRADER-01"]
+        return {**REEXPORT, "sources": [{"number": number, "carats": "100.00"}]}, command + GOODS + traders
+
+    def public_check(self, case):
+        return self._network.as_officer(f"/v1/check?number={self._certificate(case)}")
+
+    def visitors_check(self, case):
+        require(case["code"] in PUBLIC | {None} and "source" not in case, "a visitor may not read this")
+        return json.loads(self._get(f"/v1/check?number={self._certificate(case)}", {"X-Forwarded-For": "192.0.2.1"}))
+
+    def traders_check(self, case):
+        require("message" not in case, "the message is the trader's own")
+        require(not case["number"].startswith("EC-") or "source" in case, "the source's details are another's")
+        return self._network.as_trader(f"/v1/check?number={self._certificate(case)}")
+
+    def show(self, case):
+        return self._text("show", ("lot/" if case["stage"] == "lot" else "") + case["number"], "--read-as", "EC")
+
+    def show_json(self, case):
+        return self._json("show", ("lot/" if case["stage"] == "lot" else "") + case["number"], "--read-as", "EC")
+
+    def check_of_qr_code(self, case):
+        record = self._record(self._certificate(case))
+        require("printed_number" not in record, "a certificate from paper has no QR code")
+        index = json.loads(self._get(f"/v1/envelope/{record['history'][0]['envelope_id']}"))["log_index"]
+        bundle = self._get(f"/tile/entries/000.p/{index + 1}")
+        for _ in range(index + 1):
+            size = int.from_bytes(bundle[:2], "big")
+            leaf, bundle = bundle[2 : 2 + size], bundle[2 + size :]
+        envelope = re.sub(rb"^\x0a[\x80-\xff]*.", b"", leaf, flags=re.S)
+        return self._text("check", f"{case['number']}.{base64.urlsafe_b64encode(envelope).decode()}", "--read-as", "EC")
+
+    def banks_receipt(self, case):
+        token = base64.urlsafe_b64encode(self._receipt_token(case)).decode()
+        return self._text("check", f"{case['number']}....{token}", "--read-as", "EC")
+
+    def verify(self, case):
+        self._network.run("prove", self._on_ledger(case), "--out", self._network.home / "proof")
+        return self._text("verify", self._network.home / "proof")
+
+    def trace(self, case):
+        return self._text("trace", self._on_ledger(case))
+
+    def evidence_file(self, case):
+        self._network.run("prove", "--custody", self._on_ledger(case), "--out", self._network.home / "evidence")
+        return self._text("verify", self._network.home / "evidence")
+
+    def dry_run(self, case):
+        return self._text(*self._next_event(case)[1], "--dry-run", exits=DRY_RUN_EXITS)
+
+    def completion(self, case):
+        event = {**self._next_event(case)[0]}
+        request = {"key": event.pop("actor"), "day": "2027-01-07", "events": [event]}
+        return self._network.as_officer("/v1/complete", request)
+
+    def import_check(self, case):
+        file = self._network.write_events("row", [self._next_event(case)[0]])
+        done = self._network.run("import", "--check", file, exits=IMPORT_EXITS)
+        if case["level"] == "stop" and case["stage"] in ("issued", "under_way") and not case.get("has_ended"):
+            assert done.returncode == 6, f"an import does not leave out {case['number']}"
+        return done.stdout + done.stderr
+
+    def task_list(self, case):
+        require(case["stage"] in ("issued", "under_way"), "nobody has to act")
+        party = case["number"][:2] if case["stage"] == "issued" else self._record(case["number"])["importer"]
+        return [row for row in self._listed("today", party, "--read-as", "EC") if row["about"] == case["number"]]
+
+    def stock(self, case):
+        require(case["stage"] in ("stock", "lot"), "the goods are not in stock")
+        rows = self._listed("list", "lots" if case["stage"] == "lot" else "certificates", "--read-as", "EC")
+        return [row for row in rows if row["key"].endswith("/" + case["number"])]
+
+    @cache
+    def _listed(self, *arguments):
+        return self._json(*arguments)
+
+
+SURFACES = [name for name in vars(Surfaces) if not name.startswith("_")]
+CHAINS = ("trace", "evidence_file")
+REASSURANCE = re.compile("GENUINE AND VALID")
+
+
+def shows(output, concern):
+    if isinstance(output, str):
+        sentence = concern["text"].removeprefix(f"Source {concern.get('source')}: ")
+        return bool(re.search("(STOP|CHECK|NOTE): .*" + re.escape(sentence), output))
+    return any(found["code"] == concern["code"] for found in concerns_in(output))
+
+
+def has_warning(output):
+    if isinstance(output, str):
+        return bool(re.search("(STOP|CHECK): |Not checked", output))
+    return any(found["level"] != "note" for found in concerns_in(output))
+
+
+def ask(surfaces, name, case):
+    """Returns the surface's output, or None if the cell is not applicable."""
+    try:
+        require(case["stage"] != "chain" or name in CHAINS, "only a chain of custody shows licences")
+        return getattr(surfaces, name)(case)
+    except NotApplicable:
+        return None
+
+
+def concerns_at_node(network, case):
+    number = "licence/BW-L-1" if case["stage"] == "chain" else case["number"]
+    return network.as_officer(f"/v1/concerns?number={number}")["records"][0]["concerns"]
+
+
+def disagreements(network, cases, names=SURFACES):
+    """Yields a line for each cell that lacks its case's concern, reassures beside it, or warns without cause."""
+    surfaces = Surfaces(network)
+    for case in cases:
+        concerns = concerns_at_node(network, case)
+        found = sorted((one["code"], one["level"], one.get("source")) for one in concerns)
+        if case.get("has_ended"):
+            assert case["code"] not in [code for code, _, _ in found], f"{case['number']} still has {case['code']}"
+        else:
+            expected = [(case["code"], case["level"], case.get("source"))] if case["code"] else []
+            assert found == sorted(expected + [(code, "note", None) for code in case.get("also", [])]), (case, found)
+        for name in names:
+            output = ask(surfaces, name, case)
+            if output is None:
+                continue
+            if case["code"] is None or case.get("has_ended"):
+                is_right = not has_warning(output)
+            else:
+                is_right = shows(output, next(one for one in concerns if one["code"] == case["code"]))
+                is_right &= case["level"] == "note" or not REASSURANCE.search(str(output))
+            if not is_right:
+                yield f"{name} disagrees about {case['number']} ({case['code']}):\n{output}"
+
+
+def check_visitor_learns_nothing_new(network):
+    """A visitor must get the same words for a private concern as for none, and no details of a public one."""
+    for case in network.cases:
+        if case["stage"] == "lot":
+            continue
+        response = Surfaces(network).visitors_check({"number": case["number"], "stage": case["stage"], "code": None})
+        assert all(one.get("withheld") and one["code"] in PUBLIC for one in response["concerns"]), response
+        assert response["unchecked"] == ["incidents", "restrictions", "trader_reports", "sources"], response
+        if case["code"] not in PUBLIC and response["rows"][0]["state"] in ("issued", "shipped"):
+            assert response["rows"][0]["title"] == "GENUINE", response
+
+
+def main(cli, broken_cli, home, name=None):
+    network = Network(cli, home, name)
+    network.cause_concerns()
+    problems = list(disagreements(network, network.cases))
+    check_visitor_learns_nothing_new(network)
+
+    ignored = [case for case in network.cases if case["code"] == "importer_parcels"]
+    noticed = list(disagreements(Network(broken_cli, home, name), ignored, ["dry_run", "show"]))
+    assert [line.split()[0] for line in noticed] == ["dry_run"] * len(ignored), noticed
+
+    network.end_concerns()
+    ended = [{**case, "has_ended": True} for case in network.cases if case["code"] and "stays" not in case]
+    # Ending a concern can move the goods on, so that no event is left to try.
+    problems += disagreements(network, ended, ["public_check", "show", "verify", "trace", "task_list", "stock"])
+    if problems:
+        sys.exit("\n\n".join(problems) + f"\n\n{len(problems)} cells disagree")
+    print(f"{len(SURFACES)} surfaces agree about {len(network.cases)} cases")
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
