@@ -27,6 +27,7 @@
 #include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_queries.h"
 #include "cli/nodes/trader_messages.h"
+#include "cli/nodes/unchecked_totals.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
 #include "cli/terminal/record_table.h"
@@ -269,6 +270,7 @@ ExitCode show(const Context& context, const std::string& typed) {
     const json::object fields = values->fields(**message);
     record_fields(fields).print(context.out);
     print_history(context.out, fields);
+    print_unchecked_totals(context, *key);
     if (records.size() > 1) {
       context.out << "\nAll records with this number:\n\n";
       print_records_of_number(context.out, records);
@@ -445,6 +447,7 @@ ExitCode list(const Context& context, const ListOptions& options) {
     context.out << '\n'
                 << format_count(shown) << ' ' << (shown == 1 ? wanted.singular : wanted.plural)
                 << (cut ? " (--limit reached; there may be more)\n" : "\n");
+    if (shown != 0) print_unchecked_totals(context, wanted.kind->prefix);
   }
   return ExitCode::kOk;
 }
