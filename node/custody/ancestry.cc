@@ -123,6 +123,21 @@ class AncestryReader {
   std::size_t draw_count_{};
 };
 
+/// Returns the carats that each step is known to have held. An importer can receive, and then draw, more than was
+/// declared. That does not count for the traced certificate and its replacements, whose declared weight is divided.
+std::vector<std::int64_t> held_centicarats(const Ancestry& steps) {
+  std::vector<std::int64_t> held;
+  held.reserve(steps.size());
+  for (const Step& step : steps) held.push_back(step.goods.weight_centicarats);
+  for (const Step& step : steps) {
+    if (!step.goods.replaced_by.empty()) continue;
+    // A voided certificate's draw is no longer part of its source's total.
+    for (const Step::Draw& draw : step.draws)
+      held[draw.source] = std::max({held[draw.source], steps[draw.source].goods.drawn_centicarats, draw.centicarats});
+  }
+  return held;
+}
+
 /// Visits each step once, after all steps that draw on it, so that its share is complete when it is divided.
 Result<void> divide_among_sources(Ancestry& steps) {
   std::vector<std::size_t> open_draws(steps.size());
@@ -130,6 +145,7 @@ Result<void> divide_among_sources(Ancestry& steps) {
     for (const Step::Draw& draw : step.draws) ++open_draws[draw.source];
   if (open_draws.front() != 0) return impossible_chain(steps.front().goods.name);
   steps.front().share = fine_weight(steps.front().goods.weight_centicarats);
+  const std::vector<std::int64_t> held = held_centicarats(steps);
   std::vector<std::size_t> ready{0};
   for (std::size_t next = 0; next < ready.size(); ++next) {
     Step& step = steps[ready[next]];
@@ -139,8 +155,10 @@ Result<void> divide_among_sources(Ancestry& steps) {
       if (!sum || draw.centicarats <= 0) return impossible_chain(step.goods.name);
       total = *sum;
     }
+    const std::int64_t whole = step.goods.replaced_by.empty() ? std::max(total, held[ready[next]]) : total;
+    step.uncovered = step.draws.empty() ? step.share : fraction_of(step.share, whole - total, whole);
     for (Step::Draw& draw : step.draws) {
-      draw.share = fraction_of(step.share, draw.centicarats, total);
+      draw.share = fraction_of(step.share, draw.centicarats, whole);
       steps[draw.source].share += draw.share;
       if (--open_draws[draw.source] == 0) ready.push_back(draw.source);
     }
@@ -149,19 +167,23 @@ Result<void> divide_among_sources(Ancestry& steps) {
   return {};
 }
 
+Result<Ancestry> read_and_divide(RecordSource& source, const std::string& id, const ChainLimits& limits,
+                                 bool reads_all_origins) {
+  TRY_ASSIGN(Ancestry ancestry, AncestryReader(source, limits, reads_all_origins).read(id));
+  const std::int64_t weight = ancestry.front().goods.weight_centicarats;
+  if (weight <= 0 || weight > ledger::kWeightMaxCenticarats) return impossible_chain(id);
+  TRY(divide_among_sources(ancestry));
+  return ancestry;
+}
+
 }  // namespace
 
 Result<Ancestry> read_ancestry(RecordSource& source, const std::string& id, const ChainLimits& limits) {
-  Result<Ancestry> ancestry = AncestryReader(source, limits, /*reads_all_origins=*/false).read(id);
-  // The origins of re-exports are long lists, and are needed only for the sources that are not traced.
-  const auto lacks_origins = [](const Step& step) { return step.is_entry && step.goods.origins.empty(); };
-  if (ancestry && std::ranges::any_of(*ancestry, lacks_origins))
-    ancestry = AncestryReader(source, limits, /*reads_all_origins=*/true).read(id);
-  TRY(ancestry);
-  const std::int64_t weight = ancestry->front().goods.weight_centicarats;
-  if (weight <= 0 || weight > ledger::kWeightMaxCenticarats) return impossible_chain(id);
-  TRY(divide_among_sources(*ancestry));
-  return ancestry;
+  TRY_ASSIGN(Ancestry ancestry, read_and_divide(source, id, limits, /*reads_all_origins=*/false));
+  // The origins of re-exports are long lists, and are needed only for carats that cannot be followed further.
+  const auto lacks_origins = [](const Step& step) { return step.brings_goods() && step.goods.origins.empty(); };
+  if (std::ranges::none_of(ancestry, lacks_origins)) return ancestry;
+  return read_and_divide(source, id, limits, /*reads_all_origins=*/true);
 }
 
 }  // namespace kimberlite::custody

@@ -19,13 +19,22 @@ struct ShareGroup {
 /// Ordered by name, which decides ties in rounding.
 using ShareGroups = std::map<std::string, ShareGroup>;
 
+FineWeight share_brought_by(const Step& step) {
+  return step.is_entry ? step.share : step.uncovered;
+}
+
+/// Returns true if some of the step's carats cannot be followed to an earlier record.
+bool ends_at(const Step& step) {
+  return step.draws.empty() || step.uncovered != 0;
+}
+
 // A declared set stays one group, such as "BW or NA", because the ledger does not record how it divides.
 ShareGroups shares_by_origin(const Ancestry& ancestry) {
   ShareGroups groups;
   for (const Step& step : ancestry) {
-    if (!step.is_entry) continue;
+    if (!step.brings_goods()) continue;
     ShareGroup& group = groups[absl::StrReplaceAll(step.goods.origins, {{"; ", " or "}})];
-    group.share += step.share;
+    group.share += share_brought_by(step);
     group.origins = step.goods.origins;
   }
   // The certificate's set can hold more than the entries do: it counts mixed goods of older rules versions as unknown.
@@ -39,15 +48,15 @@ ShareGroups shares_by_origin(const Ancestry& ancestry) {
 ShareGroups shares_by_voucher(const Ancestry& ancestry) {
   ShareGroups groups;
   for (const Step& step : ancestry)
-    if (step.is_entry) groups[step.goods.vouched_by].share += step.share;
+    if (step.brings_goods()) groups[step.goods.vouched_by].share += share_brought_by(step);
   return groups;
 }
 
 ShareGroups shares_by_zone(const Ancestry& ancestry) {
   ShareGroups groups;
   for (const Step& step : ancestry)
-    if (step.draws.empty())
-      groups[step.goods.zone.empty() ? std::string(kUnknownShare) : step.goods.zone].share += step.share;
+    if (ends_at(step))
+      groups[step.goods.zone.empty() ? std::string(kUnknownShare) : step.goods.zone].share += step.uncovered;
   return groups;
 }
 
@@ -55,11 +64,11 @@ ShareGroups shares_by_zone(const Ancestry& ancestry) {
 ShareGroups shares_by_reach(const Ancestry& ancestry) {
   ShareGroups groups;
   for (const Step& step : ancestry) {
-    if (!step.draws.empty()) continue;
+    if (!ends_at(step)) continue;
     const std::string_view reach = step.note.kind == "production"                ? "mine"
                                    : step.goods.origins.ends_with(kUnknownShare) ? kUnknownShare
                                                                                  : "country";
-    groups[std::string(reach)].share += step.share;
+    groups[std::string(reach)].share += step.uncovered;
   }
   return groups;
 }

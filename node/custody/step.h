@@ -43,6 +43,12 @@ struct Step {
   /// The sources of a re-export or purchase, the export note of production, or the successor of a replaced certificate.
   std::vector<Draw> draws = {};
   FineWeight share = 0;  ///< The part of the traced certificate's weight that moved through this record.
+  /// In an ancestry, the part of `share` that no source covers: all of it if there are no draws, and otherwise the
+  /// carats that a correction or a heavier receipt has added.
+  FineWeight uncovered = 0;
+
+  /// Returns true if carats entered international trade here: at an entry, or as the excess of a re-export.
+  [[nodiscard]] bool brings_goods() const { return is_entry || (note_depth == 0 && uncovered != 0); }
 };
 
 /// Returns the BAD_REQUEST error for records that the rules cannot have written, such as a cycle.

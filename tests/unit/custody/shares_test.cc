@@ -97,7 +97,8 @@ class SharesTest : public HandmadeTablesTest {
       GraphNode node{test::certificate_number("BW", seed * kNodes + index)};
       std::vector<test::Draw> draws;
       for (std::uint64_t count = index < kEntries ? 0 : 1 + random() % 4; count > 0; --count) {
-        node.draws.emplace_back(random() % index, 1 + random() % drawn_max);
+        const std::size_t source = random() % index;
+        node.draws.emplace_back(source, 1 + random() % std::min<std::uint64_t>(drawn_max, graph[source].weight));
         draws.push_back({graph[node.draws.back().first].number, node.draws.back().second});
         node.weight += node.draws.back().second;
       }

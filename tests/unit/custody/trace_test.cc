@@ -202,8 +202,9 @@ TEST_F(TraceTest, FollowsReplacementsAndCorrections) {
      test::ship("BW-0000004"));
   by("EC", test::arrive("BW-0000004"), test::hold("BW-0000004"));
   by("BW", test::correct("BW-0000004", 30'100));
-  EXPECT_THAT(shares("BW-0000004"), ElementsAre("origin|BW|30100", "voucher|exporter|30100", "zone|BW-ORAPA|20067",
-                                                "zone|BW-TULI|10033", "reach|mine|30100"));
+  EXPECT_THAT(shares("BW-0000004"),
+              ElementsAre("origin|BW|30100", "voucher|exporter|30100", "zone|BW-ORAPA|20000", "zone|BW-TULI|10000",
+                          "zone|unknown|100", "reach|mine|30000", "reach|country|100"));
 }
 
 TEST_F(TraceTest, LinksLeadBackToTheMineAndForwardToEveryReexport) {
