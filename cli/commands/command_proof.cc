@@ -1,6 +1,7 @@
 // The commands `prove` and `verify`, which write and check an offline proof of one ledger record, or the
 // evidence for a chain of custody.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <boost/json.hpp>
 #include <filesystem>
 #include <memory>
@@ -22,11 +23,11 @@
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/concerns/proven_records.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
 #include "proto/binary_file.h"
-#include "proto/schema.h"
 #include "proto/state_proof.h"
 #include "proto/strict.h"
 #include "proto/text/message_json.h"
@@ -39,12 +40,14 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::string_view kProvenCertificate = "certificate/";
+constexpr std::string_view kProvenIncident = "incident/";
 constexpr std::string_view kProvenRecordings = "recordings/";
 
 struct ProveOptions {
   std::string key;
   std::string out;
   bool custody{};
+  bool no_related{};
 };
 
 struct VerifyOptions {
@@ -75,23 +78,9 @@ std::string limits_of_absence(const ProvenState& proven, const GenesisDocument& 
 /// another kind of record, or is inconclusive.
 std::optional<guidance::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,
                                                                          const GenesisDocument& genesis) {
-  v1::CertificateRecord certificate;
-  const RecordKind* kind = record_kind_of_key(proven.key);
-  if (kind == nullptr || kind->type != v1::CertificateRecord::descriptor()) return std::nullopt;
-  if (!limits_of_absence(proven, genesis).empty()) return std::nullopt;
-  if (!proven.value || !certificate.ParseFromString(*proven.value))
-    return guidance::assessment_with(v1::PAPER_VERDICT_NOT_ISSUED);
-  // A replay network runs on simulated time, which block records do not contain. Use the time of the certificate's last
-  // event instead.
-  const auto& history = certificate.history();
-  const bool replays = genesis.genesis->clock() == v1::CLOCK_REPLAY && !history.empty();
-  struct NoOtherRecords : StateReader {
-    [[nodiscard]] std::optional<std::string> get(std::string_view) const override {
-      throw guidance::RecordUnavailable{};
-    }
-  };
-  return guidance::assess_certificate(NoOtherRecords(),
-                                      replays ? TimeMs{history.rbegin()->at_ms()} : proven.block_time_ms, certificate);
+  if (!proven.key.starts_with(kProvenCertificate) || !limits_of_absence(proven, genesis).empty()) return std::nullopt;
+  if (!proven.value) return guidance::assessment_with(v1::PAPER_VERDICT_NOT_ISSUED);
+  return guidance::assess_proof(proven, genesis.genesis->clock() == v1::CLOCK_REPLAY);
 }
 
 json::object proven_to_json(const ProvenState& proven, const GenesisDocument& genesis, ValueDisplay& values) {
@@ -134,6 +123,10 @@ void print_proven(const Context& context, const ProvenState& proven, const Genes
   links.add({"state", "yes",
              proven.key + (proven.value ? " has the value below" : " does not exist") +
                  " in the ledger state at block " + std::to_string(proven.height.value)});
+  if (!proven.related.empty())
+    links.add({"related", "yes",
+               "the " + format_count(proven.related.size()) +
+                   " records that were read to find concerns are from the same state"});
   links.add({"record", "yes",
              "the record of block " + std::to_string(proven.height.value) + " (" + format_time(proven.block_time_ms) +
                  ") contains the hash of that state"});
@@ -273,7 +266,8 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   const auto typed = state_key_of(options.key);
   const auto key = typed ? key_to_prove(context, *config, *typed) : typed;
   if (!key) return context.report(key.error(), ExitCode::kUsage);
-  const auto proof = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.prove(*key); });
+  const auto proof = call_any_node(*config, context.timeout_ms(),
+                                   [&](NodeClient& node) { return node.prove(*key, !options.no_related); });
   if (!proof) return context.report(proof.error());
   if (proof->key() != *key) {
     return context.report(Error{Reason::PROOF_INVALID, "key",
@@ -284,6 +278,13 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   const std::string file = options.out.empty() ? default_file(*key) : options.out;
   if (const ExitCode checked = check_proof(context, bytes, file, *genesis, *config); checked != ExitCode::kOk)
     return checked;
+  const auto is_confidential = [](const v1::ProvenRecord& record) {
+    return !record.value().empty() &&
+           (record.key().starts_with(kProvenCertificate) || record.key().starts_with(kProvenIncident));
+  };
+  if (std::ranges::any_of(proof->related(), is_confidential))
+    context.err << "The proof also contains source certificates or incident reports, with their traders and any "
+                   "prices that are not encrypted. To leave them out, use --no-related.\n";
   return write_proof(context, file, bytes);
 }
 
@@ -294,7 +295,7 @@ ExitCode prove_custody(const Context& context, const ProveOptions& options) {
                                 "only a certificate has a chain of custody. Give its number, such as BW-0002601."},
                           ExitCode::kUsage);
   const std::string number = key->substr(kProvenCertificate.size());
-  const auto bytes = fetch_evidence(context, number);
+  const auto bytes = fetch_evidence(context, number, !options.no_related);
   if (!bytes) return context.report(bytes.error());
   const auto evidence = custody::verify_evidence(*bytes);
   const std::string id = evidence ? evidence->ancestry.front().goods.name : number;
@@ -341,6 +342,9 @@ void add_proof_commands(CLI::App& app, Context& context) {
   prove_command->add_flag("--custody", prove_options->custody,
                           "Write one evidence file for the certificate's whole chain of custody, back to the mine and "
                           "forward to every re-export, such as BW-0002601.kimberlite-evidence");
+  prove_command->add_flag("--no-related", prove_options->no_related,
+                          "Omit the records in which a verifier looks for concerns, such as a re-export's sources. "
+                          "The file then reveals less, and release 0.4.0 can read it, but it is not fully checked");
   prove_command->callback([&context, prove_options] {
     context.action = [&context, prove_options] {
       return (prove_options->custody ? prove_custody : prove)(context, *prove_options);

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "cli/commands/commands.h"
+#include "cli/custody/chain_concerns.h"
 #include "cli/custody/trace_text.h"
 #include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_queries.h"
@@ -276,7 +277,22 @@ void print_root_key_uses(const Context& context, const TableOptions& options) {
               << options.subject << '\n';
 }
 
-/// Prints the text output of `trace`. The first page of steps is followed by the shares and the records of mining.
+void print_chain_concerns(const Context& context, const TableOptions& options) {
+  if (!options.file.empty()) {
+    context.err << "Concerns were not checked, because that needs a node. To check them, omit --tables.\n";
+    return;
+  }
+  const auto concerns = ChainConcerns::from_node(context, options.subject);
+  if (concerns) return concerns->print(context.out);
+  // A node of an older release takes the path for the name of a table.
+  const std::string cause = concerns.error().field == "table"
+                                ? "the node runs an older release. Choose another one with --node."
+                                : printable(concerns.error().message);
+  context.out << "Concerns were not checked: " << cause << "\n\n";
+}
+
+/// Prints the text output of `trace`. The first page of steps comes after the concerns, and is followed by the shares
+/// and the records of mining.
 Result<void> print_trace(const Context& context, const TableOptions& options, const QueryResult& result) {
   const auto print_mining = [&](const QueryResult& rows) {
     print(context, tables::kMiningTrace, readable_mining_trace(rows), "No export note links these goods to a mine.");
@@ -284,6 +300,7 @@ Result<void> print_trace(const Context& context, const TableOptions& options, co
   if (options.table == tables::kShares) print_shares(context.out, result);
   if (options.table == tables::kMiningTrace) print_mining(result);
   if (options.table != tables::kTrace) return {};
+  if (!options.offset) print_chain_concerns(context, options);
   print(context, tables::kTrace, readable_trace(result), "");
   if (options.offset || !has_vouchers(result)) return {};
   Query query{.table = std::string(tables::kShares), .conditions = {{"number", options.subject}}};

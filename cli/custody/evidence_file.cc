@@ -11,8 +11,8 @@
 
 namespace kimberlite::cli {
 
-Result<std::string> fetch_evidence(const Context& context, const std::string& number) {
-  auto file = download_from_nodes(context, "/v1/custody/" + number);
+Result<std::string> fetch_evidence(const Context& context, const std::string& number, bool with_related) {
+  auto file = download_from_nodes(context, "/v1/custody/" + number + (with_related ? "?related=1" : ""));
   // A node of an older release takes the path for the name of a table.
   if (!file && file.error().field == "table")
     return fail(Reason::NOT_FOUND, "--custody",

@@ -9,8 +9,9 @@
 
 namespace kimberlite::cli {
 
-/// Returns the unverified evidence file for a certificate's id or printed number. Fails like download_from_nodes().
-Result<std::string> fetch_evidence(const Context& context, const std::string& number);
+/// Returns the unverified evidence file for a certificate's id or printed number. `with_related` requests the records
+/// in which a verifier looks for concerns. Fails like download_from_nodes().
+Result<std::string> fetch_evidence(const Context& context, const std::string& number, bool with_related);
 
 /// What the user has given to identify the real network.
 struct TrustedNetwork {

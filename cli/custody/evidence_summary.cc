@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "cli/custody/chain_concerns.h"
 #include "cli/custody/trace_text.h"
 #include "cli/network/genesis_review.h"
 #include "cli/recovery/recovery_report.h"
@@ -126,8 +127,8 @@ void print_evidence_checks(std::ostream& out, const custody::VerifiedEvidence& e
              absl::StrCat(absl::StrJoin(evidence_signers(proven), ", "), " (", proven.validators.weak_quorum_size(),
                           " of ", proven.validators.size(), " validators required)"));
   for (const Recovery& recovery : proven.recoveries) fields.add("recovery", describe_recovery(recovery));
-  fields.add("records", format_count(evidence.record_count) + ", all unaltered; no source is omitted");
-  fields.add("prices", evidence.has_prices ? "the file contains prices in US dollars" : "the file reveals no price");
+  fields.add("records", format_count(evidence.record_count()) + ", all unaltered; no source is omitted");
+  fields.add("prices", evidence.has_prices() ? "the file contains prices in US dollars" : "the file reveals no price");
   fields.print(out);
   if (trusted_by.empty())
     out << "\nAnyone can create a network with this name. Before you rely on this file, get the fingerprint of the "
@@ -137,6 +138,30 @@ void print_evidence_checks(std::ostream& out, const custody::VerifiedEvidence& e
     out << "\nThis is a replay network. Its clock shows simulated time, not the current time.\n";
 }
 
+struct EvidenceHeadline {
+  std::string_view code;
+  std::string_view text;
+};
+
+/// Returns every reservation about an unaltered file, worst first, or else the one headline that states none.
+std::vector<EvidenceHeadline> evidence_headlines(const custody::VerifiedEvidence& evidence,
+                                                 const ChainConcerns& concerns) {
+  std::vector<EvidenceHeadline> headlines;
+  if (concerns.level() == guidance::ConcernLevel::kStop)
+    headlines.push_back({"stop", "GOODS MUST BE STOPPED: Read the concerns below before you rely on this chain."});
+  if (concerns.level() == guidance::ConcernLevel::kCheck)
+    headlines.push_back({"check", "CONCERNS: Look into each concern below before you rely on this chain."});
+  if (evidence.omits_reexports)
+    headlines.push_back(
+        {"incomplete", "INCOMPLETE: The file omits the re-exports of these goods, and their concerns."});
+  if (!concerns.is_fully_checked())
+    headlines.push_back(
+        {"incomplete",
+         "NOT FULLY CHECKED: The file lacks records that could show further concerns. Get a new file from a node."});
+  if (headlines.empty()) headlines.push_back({"clear", "No record in this chain has a concern that needs a check."});
+  return headlines;
+}
+
 }  // namespace
 
 void print_evidence_summary(std::ostream& out, const custody::VerifiedEvidence& evidence, std::string_view trusted_by) {
@@ -144,6 +169,10 @@ void print_evidence_summary(std::ostream& out, const custody::VerifiedEvidence& 
   out << "Chain of custody of " << printable(subject.goods.name) << ": "
       << format_hundredths_grouped(subject.goods.weight_centicarats) << " ct, " << printable(describe_step(subject))
       << "\n\n";
+  const ChainConcerns concerns = ChainConcerns::of_evidence(evidence);
+  for (const EvidenceHeadline& headline : evidence_headlines(evidence, concerns)) out << headline.text << '\n';
+  out << '\n';
+  concerns.print(out);
   print_evidence_checks(out, evidence, trusted_by);
   out << '\n';
   print_shares(out, as_query_result(custody::share_rows(evidence.ancestry)));
@@ -154,24 +183,28 @@ void print_evidence_summary(std::ostream& out, const custody::VerifiedEvidence& 
 
 boost::json::object evidence_to_json(const custody::VerifiedEvidence& evidence, std::string_view trusted_by) {
   const ProvenState& proven = evidence.certificate;
-  return {{"verified", true},
-          {"number", evidence.ancestry.front().goods.name},
-          {"network_name", evidence.genesis.genesis->network_name()},
-          {"chain_id", evidence.genesis.chain_id.hex()},
-          {"chain_id_compared", !trusted_by.empty()},
-          {"clock", evidence.genesis.genesis->clock() == v1::CLOCK_REPLAY ? "replay" : "wall"},
-          {"height", proven.height.value},
-          {"block_time", format_time(proven.block_time_ms)},
-          {"epoch", proven.epoch.value},
-          {"checkpoint_size", proven.checkpoint.checkpoint.size.value},
-          {"checkpoint_root", proven.checkpoint.checkpoint.root.hex()},
-          {"signers", boost::json::value_from(evidence_signers(proven))},
-          {"recoveries", recoveries_to_json(proven.recoveries)},
-          {"records", evidence.record_count},
-          {"has_prices", evidence.has_prices},
-          {"omits_reexports", evidence.omits_reexports},
-          {"shares", chain_rows_to_json(custody::share_rows(evidence.ancestry))},
-          {"links", chain_rows_to_json(custody::link_rows(evidence.ancestry, evidence.reexports))}};
+  const ChainConcerns concerns = ChainConcerns::of_evidence(evidence);
+  boost::json::object summary{{"verified", true},
+                              {"headline", evidence_headlines(evidence, concerns).front().code},
+                              {"number", evidence.ancestry.front().goods.name},
+                              {"network_name", evidence.genesis.genesis->network_name()},
+                              {"chain_id", evidence.genesis.chain_id.hex()},
+                              {"chain_id_compared", !trusted_by.empty()},
+                              {"clock", evidence.genesis.genesis->clock() == v1::CLOCK_REPLAY ? "replay" : "wall"},
+                              {"height", proven.height.value},
+                              {"block_time", format_time(proven.block_time_ms)},
+                              {"epoch", proven.epoch.value},
+                              {"checkpoint_size", proven.checkpoint.checkpoint.size.value},
+                              {"checkpoint_root", proven.checkpoint.checkpoint.root.hex()},
+                              {"signers", boost::json::value_from(evidence_signers(proven))},
+                              {"recoveries", recoveries_to_json(proven.recoveries)},
+                              {"records", evidence.record_count()},
+                              {"has_prices", evidence.has_prices()},
+                              {"omits_reexports", evidence.omits_reexports},
+                              {"shares", chain_rows_to_json(custody::share_rows(evidence.ancestry))},
+                              {"links", chain_rows_to_json(custody::link_rows(evidence.ancestry, evidence.reexports))}};
+  concerns.add_to_json(summary);
+  return summary;
 }
 
 }  // namespace kimberlite::cli

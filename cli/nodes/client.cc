@@ -214,9 +214,10 @@ Result<v1::ListStateResponse> NodeClient::list(const std::string& prefix, const 
                                              address_);
 }
 
-Result<v1::StateProof> NodeClient::prove(const std::string& key) {
+Result<v1::StateProof> NodeClient::prove(const std::string& key, bool with_related) {
   v1::ProveRequest request;
   request.set_key(key);
+  request.set_with_related(with_related);
   TRY_ASSIGN(auto response, stubs_->call<v1::ProveResponse>(*stubs_->ledger, &v1::Ledger::Stub::Prove, request,
                                                             timeout_ms_, address_));
   return std::move(*response.mutable_proof());

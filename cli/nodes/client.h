@@ -44,7 +44,8 @@ class NodeClient {
   /// Returns all serialized records whose keys start with `prefix`.
   Result<StateChanges> values(const std::string& prefix);
   Result<v1::ListStateResponse> list(const std::string& prefix, const std::string& page_token, std::uint32_t page_size);
-  Result<v1::StateProof> prove(const std::string& key);
+  /// `with_related` requests StateProof.related, which a node of an older release never adds.
+  Result<v1::StateProof> prove(const std::string& key, bool with_related = false);
   Result<v1::GetStatusResponse> status();
   /// Requests the status asynchronously. Calls `completion` as the asynchronous submit() does.
   void status(std::function<void(Result<v1::GetStatusResponse>)> completion);

@@ -4,6 +4,7 @@
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/api/epoch_links.h"
+#include "node/guidance/concerns/related_records.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/printable.h"
 #include "proto/merkle_log.h"
@@ -163,6 +164,22 @@ Result<v1::StateProof> state_proof(const storage::Snapshot& at, const storage::S
   out.set_checkpoint(note.bytes);
   add_epoch_links(newest, note.size, *out.mutable_epochs());
   return out;
+}
+
+void add_related(const storage::Snapshot& at, const std::set<std::string>& keys, v1::StateProof& proof) {
+  for (const std::string& key : keys) {
+    v1::ProvenRecord& record = *proof.add_related();
+    record.set_key(key);
+    record.set_value(at.get(key).value_or(""));
+    *record.mutable_map() = map_proof(at, key);
+  }
+}
+
+void add_related(const storage::Snapshot& at, const access::Reader& reader, v1::StateProof& proof) {
+  const auto may_prove = [&](const std::string& key, const std::optional<std::string>& value) {
+    return access::may_read_record(reader, key, value).has_value();
+  };
+  add_related(at, guidance::related_to_certificate(at, at.tip().block_time_ms, proof.key(), may_prove), proof);
 }
 
 }  // namespace kimberlite::api

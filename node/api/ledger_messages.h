@@ -2,9 +2,11 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include "kimberlite/v1/service.pb.h"
+#include "node/access/reader.h"
 #include "node/runtime/daemon/node.h"
 #include "node/runtime/peers/checkpoints.h"
 #include "proto/base/error.h"
@@ -35,5 +37,10 @@ v1::MapProof map_proof(const storage::Snapshot& at, const std::string& key);
 /// snapshot, so log hashes are read from the snapshot `newest`. Fails with STORE_CORRUPT.
 Result<v1::StateProof> state_proof(const storage::Snapshot& at, const storage::Snapshot& newest,
                                    const runtime::Checkpoints::Note& note, const std::string& key);
+
+/// Adds the values of `keys` to `proof` as its related records. REQUIRES: `proof` was built from the snapshot `at`.
+void add_related(const storage::Snapshot& at, const std::set<std::string>& keys, v1::StateProof& proof);
+/// If `proof` is that of a certificate, adds the records that its assessment reads and that `reader` may read whole.
+void add_related(const storage::Snapshot& at, const access::Reader& reader, v1::StateProof& proof);
 
 }  // namespace kimberlite::api

@@ -166,7 +166,8 @@ grpc::ServerUnaryReactor* LedgerService::Prove(grpc::CallbackServerContext* cont
   const auto may = [&](const access::Reader& reader) {
     return may_read_record(reader, request->key(), at->get(request->key()));
   };
-  if (const auto reader = node_.reader(caller_of(*context), may); !reader) return refuse(*context, reader.error());
+  const auto caller = node_.reader(caller_of(*context), may);
+  if (!caller) return refuse(*context, caller.error());
   if (request->key().empty() || request->key().size() > kKeyBytesMax)
     return refuse(*context, {Reason::BAD_REQUEST, "key", kKeyLengthMessage});
   if (at->tip().height.value == 0)
@@ -175,10 +176,11 @@ grpc::ServerUnaryReactor* LedgerService::Prove(grpc::CallbackServerContext* cont
         {Reason::UNAVAILABLE, "checkpoint",
          "no proof is available because the network has no final block yet. Try again after the first block."});
   auto* reactor = new CountedResponse(*context, response_slots_);
-  const auto prove = [this, response, reactor, at, key = request->key()](const runtime::Checkpoints::Note& note) {
+  const auto prove = [this, response, reactor, at, caller, wanted = *request](const runtime::Checkpoints::Note& note) {
     runtime::lower_thread_priority();
-    auto proof = state_proof(*at, *node_.snapshot(), note, key);
+    auto proof = state_proof(*at, *node_.snapshot(), note, wanted.key());
     if (!proof) return reactor->refuse(proof.error());
+    if (wanted.with_related()) add_related(*at, *caller, *proof);
     *response->mutable_proof() = *std::move(proof);
     reactor->respond(*response);
   };

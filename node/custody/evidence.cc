@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/decimal.h"
@@ -24,9 +25,6 @@ constexpr std::string_view kEvidenceFormat = "kimberlite/custody-evidence/1";
 constexpr std::size_t kFormatOffset = 2;
 /// A file never has a source that is not traced. The limit on its records bounds the traversal instead.
 constexpr ChainLimits kWholeChain{std::numeric_limits<std::size_t>::max(), std::numeric_limits<std::size_t>::max()};
-
-/// State values by key. A key that is proven absent has no value.
-using ChainValues = std::map<std::string, std::optional<std::string>>;
 
 /// Returns the index of a step whose re-exports are not all listed, or nullopt if there is none.
 std::optional<std::size_t> first_incomplete(const Reexports& reexports) {
@@ -87,18 +85,9 @@ Result<void> parse_evidence(std::string_view file, v1::CustodyEvidence& evidence
 }
 
 /// Verifies the proof of each record, and returns all values, including the certificate's.
-Result<ChainValues> proven_values(const v1::CustodyEvidence& evidence, const ProvenState& certificate) {
-  ChainValues values;
-  for (const v1::ProvenRecord& record : evidence.records()) {
-    if (!record.has_map()) return invalid_record(record.key(), "this record has no proof");
-    if (!verify_map_proof(certificate.state_root, record.key(), record.value(), record.map()))
-      return invalid_record(record.key(),
-                            "this record or its proof was altered, so it does not match the signed ledger");
-    if (record.key() == certificate.key || (!values.empty() && record.key() <= values.rbegin()->first))
-      return invalid_record(record.key(), "this record is repeated or out of order");
-    values.emplace_hint(values.end(), record.key(),
-                        record.value().empty() ? std::nullopt : std::optional(record.value()));
-  }
+Result<ProvenValues> proven_values(const v1::CustodyEvidence& evidence, const ProvenState& certificate) {
+  ProvenValues values;
+  for (const v1::ProvenRecord& record : evidence.records()) TRY(append_proven_record(certificate, record, values));
   values.emplace(certificate.key, certificate.value);
   return values;
 }
@@ -106,14 +95,12 @@ Result<ChainValues> proven_values(const v1::CustodyEvidence& evidence, const Pro
 /// What the certificates in a file say about each other.
 struct CertificateIndex {
   std::multimap<std::string, std::string> reexports_by_source;
-  bool has_prices{};
 
-  explicit CertificateIndex(const ChainValues& values) {
+  explicit CertificateIndex(const ProvenValues& values) {
     const std::string prefix = ledger::key_of<v1::CertificateRecord>();
     v1::CertificateRecord record;
     for (const auto& [key, value] : values) {
       if (!key.starts_with(prefix) || !value || !record.ParseFromString(*value)) continue;
-      has_prices = has_prices || record.value_cents() != 0 || record.received_value_cents() != 0;
       if (!keeps_its_draws(record)) continue;
       for (const v1::Source& source : record.sources())
         reexports_by_source.emplace(source.number(), key.substr(prefix.size()));
@@ -140,8 +127,9 @@ Result<void> check_reexports(const VerifiedEvidence& verified) {
                                      " ct from this certificate"));
 }
 
-/// Recomputes the chain, and checks that it consists of exactly these values.
-Result<void> recompute_chain(const ChainValues& values, const std::string& id, VerifiedEvidence& verified) {
+/// Recomputes the chain, and checks that it consists of exactly the file's records.
+Result<void> recompute_chain(const std::string& id, VerifiedEvidence& verified) {
+  const ProvenValues& values = verified.records;
   std::set<std::string_view> used;
   const auto read_value = [&](const std::string& key) -> Result<std::optional<std::string>> {
     const auto found = values.find(key);
@@ -154,7 +142,6 @@ Result<void> recompute_chain(const ChainValues& values, const std::string& id, V
   StateRecords records(read_value, [&](const auto& names, std::size_t) -> Result<std::vector<std::string>> {
     return verified.omits_reexports ? std::vector<std::string>() : index.reexports_of(names);
   });
-  verified.has_prices = index.has_prices;
   TRY_ASSIGN(verified.ancestry, read_ancestry(records, id, kWholeChain));
   TRY_ASSIGN(verified.reexports, read_reexports(records, verified.ancestry, kWholeChain));
   if (count_links(verified.ancestry) + count_links(verified.reexports.steps) > kEvidenceLinksMax)
@@ -166,11 +153,24 @@ Result<void> recompute_chain(const ChainValues& values, const std::string& id, V
   return {};
 }
 
+bool any_has_price(const ProvenValues& values) {
+  return std::ranges::any_of(values, [](const auto& entry) {
+    const auto& [key, value] = entry;
+    if (!value) return false;
+    v1::CertificateRecord certificate;
+    if (key.starts_with(ledger::key_of<v1::CertificateRecord>()) && certificate.ParseFromString(*value))
+      return certificate.value_cents() != 0 || certificate.received_value_cents() != 0;
+    v1::IncidentRecord incident;
+    return key.starts_with(ledger::key_of<v1::IncidentRecord>()) && incident.ParseFromString(*value) &&
+           std::ranges::any_of(incident.reports(), [](const auto& report) { return report.value_cents() != 0; });
+  });
+}
+
 }  // namespace
 
 Result<v1::CustodyEvidence> select_evidence(const StateReader& state, const FindReexports& find, const std::string& id,
                                             std::size_t records_max) {
-  ChainValues values;
+  ProvenValues values;
   const auto is_over_limit = [&] { return values.size() > records_max + 1; };
   const auto read_value = [&](const std::string& key) -> Result<std::optional<std::string>> {
     const auto [entry, is_new] = values.try_emplace(key);
@@ -181,7 +181,7 @@ Result<v1::CustodyEvidence> select_evidence(const StateReader& state, const Find
   StateRecords records(read_value, restricted_to(state, find, records_max));
   TRY_ASSIGN(const Ancestry ancestry, read_ancestry(records, id, kWholeChain));
   if (count_links(ancestry) > kEvidenceLinksMax) return too_many_sources(id, kEvidenceLinksMax, "links");
-  ChainValues sources = values;
+  ProvenValues sources = values;
   const Result<Reexports> reexports = read_reexports(records, ancestry, kWholeChain);
   v1::CustodyEvidence evidence;
   evidence.set_format(std::string(kEvidenceFormat));
@@ -204,6 +204,23 @@ Result<v1::CustodyEvidence> select_evidence(const StateReader& state, const Find
   return evidence;
 }
 
+bool VerifiedEvidence::has_prices() const {
+  return any_has_price(records) || any_has_price(certificate.related);
+}
+
+std::vector<std::string> VerifiedEvidence::assessed_keys() const {
+  std::vector<std::string> keys;
+  std::set<std::string> listed;
+  for (const std::vector<Step>* steps : {&ancestry, &reexports.steps})
+    for (const Step& step : *steps) {
+      std::string key = step.note_depth > 0        ? ledger::key_of<v1::LicenceRecord>(step.note.licence)
+                        : step.goods.state.empty() ? ledger::key_of<v1::LotRecord>(step.goods.name)
+                                                   : ledger::key_of<v1::CertificateRecord>(step.goods.name);
+      if (listed.insert(key).second) keys.push_back(std::move(key));
+    }
+  return keys;
+}
+
 bool is_evidence_file(std::string_view file) {
   // Either sign is enough, so that a file with a damaged start is still reported as a damaged evidence file.
   constexpr char kTagAndLength[] = {'\n', static_cast<char>(kEvidenceFormat.size()), '\0'};
@@ -221,13 +238,13 @@ Result<VerifiedEvidence> verify_evidence(std::string_view file) {
   const std::string prefix = ledger::key_of<v1::CertificateRecord>();
   if (!certificate.key.starts_with(prefix) || !certificate.value)
     return invalid_record(certificate.key, "the file must begin with the proof of an existing certificate");
-  TRY_ASSIGN(const ChainValues values, proven_values(evidence, certificate));
+  TRY_ASSIGN(ProvenValues values, proven_values(evidence, certificate));
   const std::string id = certificate.key.substr(prefix.size());
   VerifiedEvidence verified{.genesis = *std::move(genesis),
                             .certificate = std::move(certificate),
-                            .record_count = values.size(),
+                            .records = std::move(values),
                             .omits_reexports = evidence.omits_reexports()};
-  TRY(recompute_chain(values, id, verified));
+  TRY(recompute_chain(id, verified));
   return verified;
 }
 

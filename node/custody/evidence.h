@@ -6,6 +6,7 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "kimberlite/v1/custody.pb.h"
 #include "node/custody/reexports.h"
@@ -34,11 +35,16 @@ Result<v1::CustodyEvidence> select_evidence(const StateReader& state, const Find
 struct VerifiedEvidence {
   GenesisDocument genesis;
   ProvenState certificate;
+  ProvenValues records;  ///< Those of the chain, including the certificate and the proofs of absence.
   Ancestry ancestry = {};
   Reexports reexports = {};
-  std::size_t record_count{};  ///< Includes the certificate, and the proofs of absence.
   bool omits_reexports{};
-  bool has_prices{};  ///< True if any certificate in the file has a plaintext value in dollars.
+
+  [[nodiscard]] std::size_t record_count() const { return records.size() + certificate.related.size(); }
+  /// Returns true if any certificate or incident report in the file has a plaintext value in dollars.
+  [[nodiscard]] bool has_prices() const;
+  /// Returns the state keys of the chain's certificates, lots and licences, with the traced certificate first.
+  [[nodiscard]] std::vector<std::string> assessed_keys() const;
 };
 
 /// Returns true if the bytes begin like an evidence file of any format.

@@ -1,11 +1,13 @@
 // Fuzzes evidence files. The input is used as a whole file and as edits to a valid file, which must then be rejected.
-// It also edits the records before they are signed, so that the verifier meets chains that the rules cannot write.
+// It also edits the records before they are signed, so that the verifier and the assessment meet records that the rules
+// cannot write.
 #include "node/custody/evidence.h"
 
 #include <boost/json.hpp>
 
 #include "edits.h"
 #include "node/custody/chain_rows.h"
+#include "node/guidance/concerns/proven_records.h"
 #include "proto/base/assert.h"
 #include "proto/strict.h"
 #include "tests/unit/custody/sample_evidence.h"
@@ -40,6 +42,44 @@ test::StateValues sample_chain() {
   return state;
 }
 
+/// Returns the records that the assessment of sample_chain() reads, with an embargo, a merger and an incident.
+ProvenValues sample_related() {
+  v1::NetworkRecord network;
+  network.mutable_rules()->set_number(4);
+  v1::ParameterChange& change = *network.add_parameter_changes();
+  change.set_parameter("tolerance_basis_points");
+  change.set_value(10);
+  v1::MeasureIndex index;
+  index.add_measures("M");
+  v1::MeasureRecord measure;
+  measure.set_kind(v1::MEASURE_KIND_EMBARGO_ORIGIN);
+  v1::ParticipantRecord merged;
+  merged.set_successor("BW");
+  v1::IncidentRecord incident;
+  incident.add_reports()->set_reporter("IN");
+  ProvenValues related{{"network", serialize_canonical(network)},
+                       {"measures-on/BW", serialize_canonical(index)},
+                       {"measure/M", serialize_canonical(measure)},
+                       {"participant/", serialize_canonical(merged)},
+                       {std::string("incident/") + kSubject, serialize_canonical(incident)}};
+  for (const char* absent : {"participant/BW", "ban/BW-BW", "ban/BW-", "measures-on/"}) related[absent] = std::nullopt;
+  return related;
+}
+
+/// Assesses a verified chain with one edited related record. The assessment must end without an assertion.
+void assess_with_edits(const custody::VerifiedEvidence& verified, const std::uint8_t* data, std::size_t size) {
+  ProvenState proven = verified.certificate;
+  proven.related = sample_related();
+  auto& value = std::next(proven.related.begin(), data[size - 1] % std::ssize(proven.related))->second;
+  value = fuzz::apply_edits(value.value_or(""), data, size - 1);
+  if (value->empty()) value.reset();
+  const std::vector<std::string> keys = verified.assessed_keys();
+  for (const guidance::Concerns& concerns : guidance::assess_proven_chain(proven, false, verified.records, keys))
+    guidance::concern_lines(concerns);
+  proven.related.insert(verified.records.begin(), verified.records.end());
+  guidance::assess_proof(proven, size % 2 == 0);
+}
+
 void check_signed_edits(test::StateValues state, const std::uint8_t* data, std::size_t size) {
   if (size == 0) return;
   std::string& value = std::next(state.begin(), data[0] % std::ssize(state))->second;
@@ -48,6 +88,7 @@ void check_signed_edits(test::StateValues state, const std::uint8_t* data, std::
   const auto verified =
       evidence ? custody::verify_evidence(serialize_canonical(*evidence)) : std::unexpected(evidence.error());
   if (!verified) return;
+  assess_with_edits(*verified, data, size);
   std::int64_t total = 0;
   const custody::ChainRows shares = custody::share_rows(verified->ancestry);
   for (const boost::json::value& row : shares.rows)

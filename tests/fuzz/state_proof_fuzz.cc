@@ -21,6 +21,9 @@ void check(const std::string& file) {
   KIMBERLITE_ASSERT(proven->value.has_value() == (found != state.end()),
                     "a key is proven present only if it is in the state, and absent only if it is not");
   KIMBERLITE_ASSERT(!proven->value || *proven->value == found->second, "the proven value is the value in the state");
+  for (const auto& [key, value] : proven->related)
+    KIMBERLITE_ASSERT(value == (state.contains(key) ? std::optional(state.at(key)) : std::nullopt),
+                      "a related record is as in the state");
   KIMBERLITE_ASSERT(proven->height == test::sample_header().height, "the record is the one that was signed");
   KIMBERLITE_ASSERT(proven->checkpoint.signers.size() >= 2, "at least f + 1 validators signed");
 }
@@ -28,7 +31,10 @@ void check(const std::string& file) {
 std::string valid_proof(const std::string& key) {
   test::SampleProof sample;
   sample.key = key;
-  return serialize_canonical(test::make_proof(sample));
+  v1::StateProof proof = test::make_proof(sample);
+  for (const char* related : {"certificate/BW-2620", "incident/BW-2601"})
+    *proof.add_related() = test::make_proven_record(test::sample_state(), related);
+  return serialize_canonical(proof);
 }
 
 }  // namespace

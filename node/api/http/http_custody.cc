@@ -2,15 +2,18 @@
 
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/http_tables.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/api/ledger_messages.h"
 #include "node/custody/evidence.h"
+#include "node/guidance/concerns/related_records.h"
 #include "node/ledger/state_key.h"
 #include "node/tables/custody/custody_tables.h"
 #include "node/tables/custody/table_records.h"
+#include "node/tables/query.h"
 #include "proto/base/formats.h"
 #include "proto/strict.h"
 
@@ -33,13 +36,18 @@ Result<std::pair<std::string, v1::CustodyEvidence>> select_from_tables(const Htt
   return std::pair(id, std::move(evidence));
 }
 
-Result<ApiResponse> evidence_response(const HttpBackend& backend, const std::string& number) {
+Result<ApiResponse> evidence_response(const HttpBackend& backend, const std::string& number, bool with_related) {
   const auto at = backend.snapshot();
   TRY_ASSIGN(auto selected, select_from_tables(backend, *at, number));
   auto& [id, evidence] = selected;
   TRY_ASSIGN(*evidence.mutable_certificate(), backend.prove(*at, ledger::key_of<v1::CertificateRecord>(id)));
   evidence.set_genesis(backend.genesis());
   for (v1::ProvenRecord& record : *evidence.mutable_records()) *record.mutable_map() = map_proof(*at, record.key());
+  if (with_related) {
+    std::vector<std::string> keys{evidence.certificate().key()};
+    for (const v1::ProvenRecord& record : evidence.records()) keys.push_back(record.key());
+    add_related(*at, guidance::related_to_chain(*at, at->tip().block_time_ms, keys), *evidence.mutable_certificate());
+  }
   ApiResponse response{200, "application/octet-stream", kCacheRevalidate, false, serialize_canonical(evidence)};
   response.headers = {
       {"Content-Disposition", "attachment; filename=\"" + id + std::string(custody::kEvidenceExtension) + "\""}};
@@ -48,14 +56,28 @@ Result<ApiResponse> evidence_response(const HttpBackend& backend, const std::str
 
 }  // namespace
 
+Result<bool> wants_related_records(const ApiRequest& request) {
+  const tables::Query query = tables::parse_query(request.target).value_or(tables::Query());
+  for (const tables::Condition& condition : query.conditions) {
+    if (condition.column != "related") continue;
+    if (condition.value == "0" || condition.value == "1") return condition.value == "1";
+    return fail(Reason::BAD_REQUEST, "related",
+                "expected 0 or 1. Use related=1 to add the records that a verifier needs to find the concerns.");
+  }
+  return false;
+}
+
 ApiResponse handle_custody(const HttpBackend& backend, const ApiRequest& request, std::string_view number) {
   if (const auto reader = backend.authorize(request.caller, access::may_read_log); !reader)
     return error_response(reader.error());
   if (!is_certificate_id(number))
     return error_response(
         {Reason::BAD_REQUEST, "number", "expected a certificate's number or id, as in /v1/custody/BW-0002601"});
-  return respond_blocking<kEvidenceRequestsMax>([&] { return evidence_response(backend, std::string(number)); },
-                                                [](const ApiResponse& response) { return response; });
+  const Result<bool> with_related = wants_related_records(request);
+  if (!with_related) return error_response(with_related.error());
+  return respond_blocking<kEvidenceRequestsMax>(
+      [&] { return evidence_response(backend, std::string(number), *with_related); },
+      [](const ApiResponse& response) { return response; });
 }
 
 }  // namespace kimberlite::api

@@ -12,6 +12,10 @@ inline constexpr std::string_view kCustodyPrefix = "/v1/custody/";
 /// The most evidence files that a node builds at a time. The largest take seconds of processor time.
 inline constexpr int kEvidenceRequestsMax = 2;
 
+/// Returns true if a request for a proof or an evidence file has "?related=1". Other parameters are ignored, as they
+/// were in earlier releases. Fails with BAD_REQUEST if `related` is neither 0 nor 1.
+Result<bool> wants_related_records(const ApiRequest& request);
+
 /// Responds with the file. `number` is an id or a printed number. The reader must be allowed to read the log, because
 /// the file holds whole records of other parties.
 ApiResponse handle_custody(const HttpBackend& backend, const ApiRequest& request, std::string_view number);

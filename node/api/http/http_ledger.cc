@@ -78,13 +78,17 @@ ApiResponse handle_record(const HttpBackend& backend, const ApiRequest& request,
 ApiResponse handle_proof(const HttpBackend& backend, const ApiRequest& request, const std::string& key) {
   const auto at = backend.snapshot();
   const auto check_access = [&](const access::Reader& reader) { return may_read_record(reader, key, at->get(key)); };
-  if (const auto reader = backend.authorize(request.caller, check_access); !reader)
-    return error_response(reader.error());
-  return respond_blocking([&] { return backend.prove(*at, key); },
-                          [](const v1::StateProof& proof) {
-                            return ApiResponse{200, "application/octet-stream", kCacheRevalidate, false,
-                                               serialize_canonical(proof)};
-                          });
+  const auto reader = backend.authorize(request.caller, check_access);
+  if (!reader) return error_response(reader.error());
+  const auto prove = [&]() -> Result<v1::StateProof> {
+    TRY_ASSIGN(const bool with_related, wants_related_records(request));
+    TRY_ASSIGN(v1::StateProof proof, backend.prove(*at, key));
+    if (with_related) add_related(*at, *reader, proof);
+    return proof;
+  };
+  return respond_blocking(prove, [](const v1::StateProof& proof) {
+    return ApiResponse{200, "application/octet-stream", kCacheRevalidate, false, serialize_canonical(proof)};
+  });
 }
 
 const auto kAsJson = [](const auto& message) { return json_response(message_to_json(message)); };

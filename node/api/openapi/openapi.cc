@@ -68,10 +68,13 @@ constexpr std::array kOperations{
               "recordings/AO-0000123 lists the ids for a printed number",
               "", "", "RecordAnswer"},
     Operation{"getProof", "get", "/v1/proof/{kind}/{id}",
-              "Get the proof of a ledger record, as a StateProof protobuf message", "", "", kAnyBytes},
+              "Get the proof of a ledger record, as a StateProof protobuf message. With related=1, the proof of a "
+              "certificate also has the records that a verifier needs to find its concerns",
+              "related#", "", kAnyBytes},
     Operation{"getCustodyEvidence", "get", "/v1/custody/{number}",
-              "Get the evidence file for a certificate's chain of custody, as a CustodyEvidence protobuf message", "",
-              "", kAnyBytes},
+              "Get the evidence file for a certificate's chain of custody, as a CustodyEvidence protobuf message. With "
+              "related=1, it also has the records that a verifier needs to find the concerns",
+              "related#", "", kAnyBytes},
     Operation{"getOpening", "get", "/v1/opening/{number}",
               "Get the decrypted values of a certificate and their seeds, on a network with confidential values; only "
               "for the node's own government, and for its traders whom the certificate names",

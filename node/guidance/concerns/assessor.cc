@@ -53,14 +53,14 @@ class Assessor::Search {
   Search(const StateReader& state, TimeMs now, Audience audience)
       : state_(state), now_(now), audience_(std::move(audience)) {}
 
-  Concerns of_certificate(const v1::CertificateRecord& certificate, bool with_sources = true) {
+  Concerns of_certificate(const v1::CertificateRecord& certificate, bool inherits = true) {
     Concerns result = own_concerns(certificate);
     if (!may_read(key_of(certificate))) {
       // The same for every certificate, because a shorter list would tell the reader something about this one.
       result.hidden = {Facts::kIncidents, Facts::kRestrictions, Facts::kTraderReports, Facts::kSources};
-    } else if (with_sources && ledger::is_in_use(certificate) &&
-               certificate.state() != v1::CERTIFICATE_STATE_REPLACED) {
-      add_sources(certificate, false, result);
+    } else if (ledger::is_in_use(certificate) && certificate.state() != v1::CERTIFICATE_STATE_REPLACED) {
+      if (inherits) add_sources(certificate, false, result);
+      check_mixed_sources(certificate, result);
     }
     return sorted(std::move(result));
   }
@@ -71,6 +71,7 @@ class Assessor::Search {
     attempt(Facts::kRestrictions, result, [&] { find_ban(rules(), draft, findings); });
     admit(findings, true, result);
     add_sources(draft, true, result);
+    check_mixed_sources(draft, result);
     return sorted(std::move(result));
   }
 
@@ -182,6 +183,9 @@ class Assessor::Search {
     for (const v1::Source& source : certificate.sources())
       if (is_holder_code(source.number()) && seen.insert(source.number()).second)
         attempt(Facts::kSources, result, [&] { inherit(source.number(), is_draft, result); });
+  }
+
+  void check_mixed_sources(const v1::CertificateRecord& certificate, Concerns& result) {
     if (ledger::origins_of(certificate).has_unknown && is_subject_to_restrictions(certificate) &&
         !result.hidden.contains(Facts::kSources))
       attempt(Facts::kSources, result, [&] { add_hidden_origins(certificate, result); });

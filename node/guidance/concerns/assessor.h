@@ -55,7 +55,7 @@ class Assessor {
 
   /// Returns the certificate's own concerns, and the stops and checks of its direct sources, all as checks.
   Concerns of(const v1::CertificateRecord& certificate);
-  /// Like of(), but reads no source. It is for a chain of custody, which assesses the sources themselves.
+  /// Like of(), but inherits nothing. It is for a chain of custody, which assesses the sources themselves.
   Concerns own(const v1::CertificateRecord& certificate);
   Concerns of(const v1::LotRecord& lot);
   Concerns of(const v1::LicenceRecord& licence);

@@ -128,6 +128,11 @@ const ConcernKind* concern_kind(std::string_view code) {
   return found == kConcernKinds.end() ? nullptr : found;
 }
 
+std::optional<Facts> facts_named(std::string_view name) {
+  const auto* const found = std::ranges::find(kFactsNames, name, &FactsName::code);
+  return found == kFactsNames.end() ? std::nullopt : std::optional(static_cast<Facts>(found - kFactsNames.begin()));
+}
+
 std::optional<ConcernLevel> Concerns::level() const {
   if (list.empty()) return std::nullopt;
   return list.front().level;

@@ -61,6 +61,9 @@ enum class Facts : std::uint8_t {
   kMessages,
 };
 
+/// Returns the group with this name in the JSON list "unchecked", or nullopt if there is none.
+std::optional<Facts> facts_named(std::string_view name);
+
 /// The result of an assessment.
 struct Concerns {
   std::vector<Concern> list;  ///< Stops first, then checks, then notes.

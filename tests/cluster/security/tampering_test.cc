@@ -140,7 +140,19 @@ TEST_F(Tampering, MirrorKeepsBothCheckpointsOfAFork) {
 TEST_F(Tampering, AlteredOrTruncatedProofIsRejected) {
   const auto file = network_.folder() / "certificate.proof";
   run_cli_checked(network_, {"prove", "BW-0000005", "--out", file.string()});
+  const std::string with_related = read(file);
+  run_cli_checked(network_, {"prove", "BW-0000005", "--no-related", "--out", file.string()});
   network_.kill_all();
+  // Related records can be cut off, and one proof of absence fits many keys. Either only makes the file prove less.
+  const ProvenValues related = verify_state_proof(with_related, network_.genesis()).value().related;
+  ASSERT_FALSE(related.empty());
+  for (std::size_t position = 0; position < with_related.size(); position += 7) {
+    const auto proven = verify_state_proof(flipped(with_related, position), network_.genesis());
+    if (!proven) continue;
+    EXPECT_NE(proven->related, related) << "byte " << position;
+    for (const auto& [key, value] : proven->related)
+      EXPECT_EQ(value, related.contains(key) ? related.at(key) : std::nullopt) << "byte " << position;
+  }
   run_cli_checked(network_, {"verify", file.string()});
 
   const std::string bytes = read(file);

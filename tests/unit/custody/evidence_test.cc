@@ -9,6 +9,7 @@
 #include "cli/run.h"
 #include "kimberlite/v1/controls.pb.h"
 #include "node/custody/chain_rows.h"
+#include "node/guidance/concerns/related_records.h"
 #include "proto/strict.h"
 #include "tests/unit/custody/custody_ledger.h"
 #include "tests/unit/custody/sample_evidence.h"
@@ -34,10 +35,25 @@ class EvidenceTest : public CustodyLedgerTest {
   }
 
   [[nodiscard]] test::StateValues state() const {
-    return {world_.state().records().begin(), world_.state().records().end()};
+    test::StateValues values{world_.state().records().begin(), world_.state().records().end()};
+    // The network that signs the files simulates its clock.
+    v1::ClockRecord clock;
+    clock.set_now_ms(world_.now().value);
+    values["clock"] = serialize_canonical(clock);
+    return values;
   }
   [[nodiscard]] v1::CustodyEvidence evidence_for(const std::string& id) const {
     return test::make_evidence(state(), id).value();
+  }
+  /// Returns the file that a node writes on a request for the related records.
+  [[nodiscard]] v1::CustodyEvidence with_related(v1::CustodyEvidence evidence) const {
+    Lines keys = keys_of(evidence);
+    keys.push_back(evidence.certificate().key());
+    std::set<std::string> related = guidance::related_to_chain(world_.state(), world_.now(), keys);
+    related.insert("clock");
+    for (const std::string& key : related)
+      *evidence.mutable_certificate()->add_related() = test::make_proven_record(state(), key);
+    return evidence;
   }
   /// Returns a correctly signed file with the records of `genuine`, for a state in which `forge` changed one record.
   template <typename Record>
@@ -241,6 +257,85 @@ TEST_F(EvidenceTest, TheSummaryNamesEveryStep) {
         "OPEN-EC-ZA +EC-0000001 +50.00 +opening stock +opening stock of EC, origin ZA",
         "IN-0000004 +EC-0000001 +3.33 +exporter +IN to EC"})
     EXPECT_THAT(printed.text, testing::ContainsRegex(line));
+}
+
+TEST_F(EvidenceTest, TheSummaryListsTheConcernsOfAllRecordsOnce) {
+  mine_and_trade();
+  by("IN", R"({"action":"cert.second_paper","number":"BW-0000003","found":"at the border"})");
+  by("AE", test::seize("IN-0000002"));
+  test::accept(world_, test::root("BW"), R"({"action":"area.close","zone":"BW-ORAPA","cause":"rebels"})");
+  const std::string file = serialize_canonical(with_related(evidence_for("EC-0000001")));
+  const Printed printed = verify_command(file);
+  EXPECT_EQ(printed.status, 0);
+  for (const char* line :
+       {"\nGOODS MUST BE STOPPED: ", "\nSTOP: BW-0000003: IN reported a second printed certificate",
+        "\nSTOP: IN-0000002: .* seized the goods", "\nCHECK: licence/L-1: BW has closed the mining area",
+        "\nCHECK: licence/L-2: BW revoked the licence"})
+    EXPECT_THAT(printed.text, testing::ContainsRegex(line));
+  EXPECT_THAT(printed.text, testing::Not(testing::ContainsRegex("Source BW-0000003|NOT FULLY CHECKED|Not checked")));
+
+  const boost::json::value summary = boost::json::parse(verify_command(file, {"--json"}).text);
+  EXPECT_EQ(summary.at("headline"), "stop");
+  Lines listed;
+  for (const boost::json::value& concern : summary.at("concerns").as_array())
+    listed.push_back(serialize(concern.at("record")) + serialize(concern.at("code")));
+  EXPECT_THAT(listed, ElementsAre(R"("BW-0000003""duplicate_reported")", R"("IN-0000002""seized")",
+                                  R"("licence/L-1""area_closed")", R"("licence/L-2""licence_revoked")"));
+}
+
+TEST_F(EvidenceTest, TheHeadlineIsClearOnlyIfTheFileIsComplete) {
+  deliver(test::production(world_, "BW-0000001", "EC"));
+  by("EC", test::reexport(world_, "EC-0000001", "IN", {{"BW-0000001", 300}}, "BW"));
+  const auto headline = [&](const v1::CustodyEvidence& evidence) {
+    return boost::json::parse(verify_command(serialize_canonical(evidence), {"--json"}).text).at("headline");
+  };
+  const v1::CustodyEvidence whole = with_related(evidence_for("BW-0000001"));
+  EXPECT_EQ(headline(whole), "clear");
+  for (int index = 0; index < whole.certificate().related_size(); ++index) {
+    v1::CustodyEvidence evidence = whole;
+    evidence.mutable_certificate()->mutable_related()->DeleteSubrange(index, 1);
+    EXPECT_EQ(headline(evidence), "incomplete") << whole.certificate().related(index).key();
+  }
+  EXPECT_THAT(verify_command(serialize_canonical(evidence_for("BW-0000001"))).text,
+              testing::ContainsRegex("NOT FULLY CHECKED: .*Not checked: incident reports; measures"));
+  const v1::CustodyEvidence omitting = with_related(test::make_evidence(state(), "BW-0000001", 1).value());
+  EXPECT_EQ(headline(omitting), "incomplete");
+  EXPECT_THAT(verify_command(serialize_canonical(omitting)).text,
+              HasSubstr("INCOMPLETE: The file omits the re-exports"));
+
+  v1::CustodyEvidence twice = evidence_for("BW-0000001");
+  *twice.mutable_certificate()->add_related() = twice.records(0);
+  EXPECT_THAT(verdict_on(twice), HasSubstr("repeated or out of order"));
+}
+
+TEST_F(EvidenceTest, CaratsBeyondTheProductionNotesAreTracedToACountryOnly) {
+  mine();
+  by("BW", test::production(world_, "BW-0000010", "EC", 10'000),
+     R"({"action":"export.note","number":"BW-0000010","sources":[{"note":"P-1","carats":"100.00"}]})",
+     test::ship("BW-0000010"));
+  by("EC", test::hold("BW-0000010"));
+  by("BW", test::correct("BW-0000010", 11'000));
+  EXPECT_THAT(shares("BW-0000010"), ElementsAre("origin|BW|11000", "voucher|exporter|11000", "zone|BW-ORAPA|10000",
+                                                "zone|unknown|1000", "reach|mine|10000", "reach|country|1000"));
+  EXPECT_THAT(lines("mining_trace?number=BW-0000010", {"record", "share_centicarats"}),
+              ElementsAre("BW-0000010|11000", "P-1|10000"));
+  EXPECT_THAT(verify_command(serialize_canonical(evidence_for("BW-0000010"))).text,
+              testing::ContainsRegex("NOTE: BW-0000010: .* corrected the certificate"));
+  expect_every_chain_to_match_the_tables();
+}
+
+TEST_F(EvidenceTest, AHeavierReceiptAddsNoCaratsToItsSources) {
+  mine();
+  by("EC", test::ship("EC-0000001"));
+  receive("EC-0000001", "IN", 25'100);
+  by("IN", test::reexport(world_, "IN-0000001", "AE", {{"EC-0000001", 25'100}}));
+  const auto expected = testing::IsSupersetOf(
+      {"origin|BW|20000", "origin|ZA|5000", "origin|BW or ZA|100", "reach|mine|20000", "reach|country|5100"});
+  EXPECT_THAT(shares("IN-0000001"), expected);
+  EXPECT_THAT(shares("EC-0000001"), testing::Contains("reach|mine|20000")) << "its own declared weight is covered";
+  by("IN", test::void_certificate("IN-0000001"));
+  EXPECT_THAT(shares("IN-0000001"), expected);
+  expect_every_chain_to_match_the_tables();
 }
 
 TEST_F(EvidenceTest, TheCommandComparesTheNetwork) {

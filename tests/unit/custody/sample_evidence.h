@@ -13,11 +13,7 @@ namespace kimberlite::test {
 
 /// Adds a record with its proof at the end of the file.
 inline void add_proven_record(v1::CustodyEvidence& evidence, const StateValues& state, const std::string& key) {
-  const v1::StateProof proof = make_proof_in(state, key);
-  v1::ProvenRecord& record = *evidence.add_records();
-  record.set_key(key);
-  record.set_value(proof.value());
-  *record.mutable_map() = proof.map();
+  *evidence.add_records() = make_proven_record(state, key);
 }
 
 /// Returns every certificate that names one of the records as a source, whatever its state.

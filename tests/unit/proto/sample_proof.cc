@@ -58,4 +58,13 @@ v1::StateProof make_proof_in(const StateValues& state, const std::string& key) {
                sample_checkpoint_note(sample_log_checkpoint(sample.header, sample.origin), sample.signers));
 }
 
+v1::ProvenRecord make_proven_record(const StateValues& state, const std::string& key) {
+  const v1::StateProof proof = make_proof_in(state, key);
+  v1::ProvenRecord record;
+  record.set_key(key);
+  record.set_value(proof.value());
+  *record.mutable_map() = proof.map();
+  return record;
+}
+
 }  // namespace kimberlite::test

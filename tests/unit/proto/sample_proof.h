@@ -37,5 +37,7 @@ struct SampleProof {
 v1::StateProof make_proof(const SampleProof& sample = {});
 /// Builds the proof of `key` in another state of the sample network.
 v1::StateProof make_proof_in(const StateValues& state, const std::string& key);
+/// Returns the value of `key`, or its absence, with its proof against the root of `state`.
+v1::ProvenRecord make_proven_record(const StateValues& state, const std::string& key);
 
 }  // namespace kimberlite::test

@@ -72,6 +72,30 @@ TEST(StateProof, ProvesAbsenceByEmptySubtreeAndByAnotherLeaf) {
   EXPECT_TRUE(seen[0] && seen[1]);
 }
 
+TEST(StateProof, ProvesRelatedRecordsAgainstTheSameRoot) {
+  const auto with_related = [](const test::StateValues& state, const std::vector<std::string>& keys) {
+    v1::StateProof proof = make_proof();
+    for (const std::string& key : keys) *proof.add_related() = test::make_proven_record(state, key);
+    return proof;
+  };
+  const test::StateValues state = test::sample_state();
+  v1::StateProof proof = with_related(state, {"certificate/BW-2620", "incident/BW-2601"});
+  const ProvenValues expected{{"certificate/BW-2620", "record 20"}, {"incident/BW-2601", std::nullopt}};
+  EXPECT_EQ(test::must(verify_state_proof(serialize_canonical(proof), genesis())).related, expected);
+
+  proof.mutable_related(0)->clear_value();
+  EXPECT_EQ(refusal(proof).field, "related.certificate/BW-2620") << "a false absence";
+  proof.mutable_related(0)->clear_map();
+  EXPECT_THAT(refusal(proof).message, testing::HasSubstr("has no proof"));
+  test::StateValues later = state;
+  later["incident/BW-2601"] = "a report";
+  EXPECT_THAT(refusal(with_related(later, {"certificate/BW-2620"})).message, testing::HasSubstr("was altered"));
+  for (const auto& keys : std::vector<std::vector<std::string>>{{"b", "a"}, {"a", "a"}, {proof.key()}})
+    EXPECT_THAT(refusal(with_related(state, keys)).message, testing::HasSubstr("repeated or out of order"));
+  while (std::cmp_less_equal(proof.related_size(), kRelatedRecordsMax)) proof.add_related();
+  EXPECT_EQ(refusal(proof).reason, Reason::FIELD_OUT_OF_RANGE);
+}
+
 TEST(StateProof, EveryFlippedBitIsRefused) {
   std::vector<v1::StateProof> proofs = {make_proof()};
   Sample all;

@@ -1,0 +1,153 @@
+#include "cli/custody/chain_concerns.h"
+
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
+#include <algorithm>
+#include <boost/json.hpp>
+#include <exception>
+#include <map>
+#include <set>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "cli/nodes/listed_concerns.h"
+#include "cli/nodes/table_queries.h"
+#include "kimberlite/v1/genesis.pb.h"
+#include "node/guidance/concerns/proven_records.h"
+#include "proto/base/json_object.h"
+#include "proto/base/printable.h"
+
+namespace kimberlite::cli {
+namespace {
+
+using guidance::ConcernLevel;
+
+constexpr std::string_view kLicenceKeyPrefix = "licence/";
+/// One line names at most this many of the records that share a concern.
+constexpr std::size_t kNamedRecordsMax = 12;
+
+/// A level of a newer release counts as a stop, so that it is never overlooked.
+ConcernLevel concern_level_named(std::string_view name) {
+  for (const ConcernLevel level : {ConcernLevel::kNote, ConcernLevel::kCheck})
+    if (name == guidance::level_name(level)) return level;
+  return ConcernLevel::kStop;
+}
+
+struct ChainIds {
+  std::vector<std::string> ordered;
+  std::set<std::string> all;
+  std::set<std::string> reexports;
+};
+
+/// Returns the ids under which /v1/concerns assesses the records in the table `custody_links`.
+ChainIds assessed_ids_in(const tables::QueryResult& links) {
+  ChainIds ids;
+  for (const auto& row : links.rows) {
+    const auto cell = [&](std::string_view name) {
+      const auto column = static_cast<std::size_t>(std::ranges::find(links.columns, name) - links.columns.begin());
+      return column < row.size() ? row[column].text : std::string();
+    };
+    const bool is_goods = cell("kind") == "certificate" || cell("kind") == "lot";
+    if (!is_goods && cell("licence").empty()) continue;
+    const std::string id = is_goods ? cell("record") : std::string(kLicenceKeyPrefix) + cell("licence");
+    if (ids.all.insert(id).second) ids.ordered.push_back(id);
+    if (cell("side") == "reexport") ids.reexports.insert(id);
+  }
+  return ids;
+}
+
+std::string name_records(std::span<const std::string> records) {
+  const std::size_t named = std::min(records.size(), kNamedRecordsMax);
+  return absl::StrCat(absl::StrJoin(records.first(named), ", "),
+                      named == records.size() ? "" : absl::StrCat(" and ", records.size() - named, " more"));
+}
+
+}  // namespace
+
+void ChainConcerns::add(const boost::json::object& record) {
+  const auto text_of = [](const boost::json::value& value) { return std::string(value.as_string()); };
+  const std::string id = text_of(record.at("number"));
+  for (const boost::json::value& entry : record.at("concerns").as_array()) {
+    boost::json::object concern = entry.as_object();
+    const std::string source = concern.contains("source") ? text_of(concern.at("source")) : "";
+    concern["record"] = id;
+    concerns_.push_back(
+        {concern_level_named(text_of(concern.at("level"))), id, source, text_of(concern.at("text")), concern});
+  }
+  for (const boost::json::value& name : record.at("unchecked").as_array())
+    unchecked_.missing.insert(guidance::facts_named(text_of(name)).value_or(guidance::Facts::kSources));
+}
+
+void ChainConcerns::sort() {
+  concerns_.sort([](const Listed& one, const Listed& other) { return one.level > other.level; });
+}
+
+ChainConcerns ChainConcerns::of_evidence(const custody::VerifiedEvidence& evidence) {
+  const std::vector<std::string> keys = evidence.assessed_keys();
+  const std::vector<guidance::Concerns> assessed = guidance::assess_proven_chain(
+      evidence.certificate, evidence.genesis.genesis->clock() == v1::CLOCK_REPLAY, evidence.records, keys);
+  ChainConcerns chain;
+  for (std::size_t index = 0; index < keys.size(); ++index) {
+    const std::string& key = keys[index];
+    boost::json::object record{{"number", key.starts_with(kLicenceKeyPrefix) ? key : key.substr(key.find('/') + 1)}};
+    guidance::add_to_json(assessed[index], record);
+    chain.add(record);
+  }
+  chain.sort();
+  return chain;
+}
+
+Result<ChainConcerns> ChainConcerns::from_node(const Context& context, const std::string& number) {
+  TRY_ASSIGN(const auto links, query_all_rows(context, {.table = std::string(tables::kCustodyLinks),
+                                                        .conditions = {{"number", number}}}));
+  const ChainIds ids = assessed_ids_in(links);
+  ChainConcerns chain;
+  if (links.more) chain.unchecked_.missing.insert(guidance::Facts::kSources);
+  for (std::span<const std::string> rest = ids.ordered; !rest.empty();) {
+    const std::span<const std::string> batch = rest.first(std::min(rest.size(), kListedConcernsBatchMax));
+    rest = rest.subspan(batch.size());
+    TRY_ASSIGN(const std::string body,
+               download_from_nodes(context, "/v1/concerns?number=" + absl::StrJoin(batch, ",")));
+    TRY_ASSIGN(const boost::json::object response, parse_object(body, "concerns"));
+    try {
+      for (const boost::json::value& record : response.at("records").as_array()) chain.add(record.as_object());
+    } catch (const std::exception&) {
+      return fail(Reason::MALFORMED, "concerns",
+                  "the node's list of concerns is damaged. Choose another node with --node.");
+    }
+  }
+  // An inherited concern stays only if it comes from a source of these goods that the reader may not see.
+  std::erase_if(chain.concerns_, [&](const Listed& one) {
+    return !one.source.empty() && (ids.all.contains(one.source) || ids.reexports.contains(one.record));
+  });
+  chain.sort();
+  return chain;
+}
+
+std::optional<ConcernLevel> ChainConcerns::level() const {
+  return concerns_.empty() ? std::nullopt : std::optional(concerns_.front().level);
+}
+
+void ChainConcerns::print(std::ostream& out) const {
+  if (concerns_.empty() && is_fully_checked()) return;
+  using Line = std::pair<ConcernLevel, std::string>;
+  std::map<Line, std::vector<std::string>> records;
+  for (const Listed& concern : concerns_) records[{concern.level, concern.text}].push_back(concern.record);
+  for (const Listed& concern : concerns_)
+    if (const auto sharing = records.extract({concern.level, concern.text}))
+      out << absl::AsciiStrToUpper(std::string(guidance::level_name(concern.level))) << ": "
+          << printable(name_records(sharing.mapped())) << ": " << printable(concern.text) << '\n';
+  if (!is_fully_checked()) out << guidance::describe_unchecked(unchecked_) << '\n';
+  out << '\n';
+}
+
+void ChainConcerns::add_to_json(boost::json::object& object) const {
+  guidance::add_to_json(unchecked_, object);
+  boost::json::array& list = object["concerns"].as_array();
+  for (const Listed& concern : concerns_) list.emplace_back(concern.json);
+}
+
+}  // namespace kimberlite::cli
