@@ -5,7 +5,6 @@
 #include <memory>
 #include <utility>
 
-#include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/concerns/advice.h"
@@ -14,6 +13,8 @@
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rows/usual_in_file.h"
+#include "node/guidance/warnings/quorum_warning.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
@@ -185,16 +186,12 @@ class RequestCompleter {
     json::array filled;
     for (const auto& field : completed.filled) filled.emplace_back(field.key());
     Advice advice = advise({.state = revealed_,
-                            .signer = {party_, now_},
+                            .signer = {party_, now_, request_.keeps_consignee_name},
                             .usual = [this](const std::string& exporter) { return usual_for(exporter); },
                             .audience = audience(),
                             .whole_state = &pending_},
                            completed.event);
-    if (is_confidential_ && cannot_repeat_declared_value(completed.event))
-      advice.warnings.push_back({"unopened",
-                                 {},
-                                 "The declared value cannot be decrypted, so this receipt states a new value. Check it "
-                                 "against the printed certificate."});
+    if (auto warning = warning_about_quorum(completed.event)) advice.warnings.push_back(*std::move(warning));
     json::object entry{{"event", event_to_json(completed.event)}, {"filled", std::move(filled)}};
     add_to_json(advice, entry);
 
@@ -272,16 +269,18 @@ class RequestCompleter {
     };
   }
 
-  /// Returns true for a receipt whose declared value does not open, although the sender may open it.
-  [[nodiscard]] bool cannot_repeat_declared_value(const v1::Event& event) const {
-    if (!event.has_receipt_confirm() && !event.other().Is<v1::ReceiptRecordPrinted>()) return false;
-    const auto content = open_event(event);
-    if (!content || encrypted_value_of(*content->kind, *content->message) != nullptr) return false;
-    const std::string key = required_record_key(*content);
-    v1::CertificateRecord certificate;
-    const auto stored = revealed_.get(key);
-    return stored && certificate.ParseFromString(*stored) && certificate.value_cents() == 0 &&
-           may_open(key, certificate.declared_value());
+  /// Only a member's root key or node key can change the validators, and a party's code names no key.
+  [[nodiscard]] std::optional<EventWarning> warning_about_quorum(const v1::Event& event) const {
+    if ((signer_.kind() != v1::KEY_KIND_ROOT && signer_.kind() != v1::KEY_KIND_NODE) ||
+        !ledger::is_member_at(ledger::Transaction(pending_), party_, now_))
+      return std::nullopt;
+    const auto key = PublicKey::from_bytes(signer_.public_key());
+    if (!key) return std::nullopt;
+    const TimeMs time = context_.status.block.time_ms;
+    const auto envelope =
+        unsigned_envelope(context_.status.chain_id, party_, *key, ledger::ledger_time(pending_, time), event);
+    const auto change = envelope ? validator_change_by(pending_, time, **envelope) : std::nullopt;
+    return change ? quorum_warning(*change, context_.status.offline) : std::nullopt;
   }
 
   std::optional<Usual> usual_for(const std::string& exporter) {
@@ -377,6 +376,11 @@ Result<CompletionRequest> parse_completion_request(const std::string& body) {
     parsed.dry_run_key = key ? PublicKey::from_bytes(*key) : std::nullopt;
     if (!parsed.dry_run_key)
       return fail(Reason::BAD_REQUEST, "key", "a dry run requires the signer's public key (64 hex digits)");
+  }
+  if (const auto* named = object.if_contains("consignee_named")) {
+    if (!named->is_bool())
+      return fail(Reason::BAD_REQUEST, "consignee_named", "expected true or false, without quotes");
+    parsed.keeps_consignee_name = named->get_bool();
   }
   if (key && key->size() == PublicKey::kSize)
     parsed.key = to_hex(*key);

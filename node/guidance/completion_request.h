@@ -41,12 +41,13 @@ struct CompletionRequest {
   std::optional<PublicKey> dry_run_key;  ///< The signing key. Set only for a dry run.
   std::int32_t day{};                    ///< The signer's local date, in days since 1970-01-01.
   std::vector<TypedEvent> events;
+  bool keeps_consignee_name = false;  ///< As in SigningParty, for every event.
 };
 
 /// Parses {"key": KEY, "day": "2007-01-31", "events": [{"action": ...}, ...], "try": true}, where KEY is the signer's
-/// public key in hex or a party code such as BW, and "try" is optional. A dry run of a register also has "rows", with
-/// one object for each event (see parse_row_details()). Fails with BAD_REQUEST, or without "try" with the error of a
-/// malformed event.
+/// public key in hex or a party code such as BW, and "try" is optional, as is "consignee_named": true. A dry run of a
+/// register also has "rows", with one object for each event (see parse_row_details()). Fails with BAD_REQUEST, or
+/// without "try" with the error of a malformed event.
 Result<CompletionRequest> parse_completion_request(const std::string& body);
 
 /// The parts of a node's status that completion needs.
@@ -58,13 +59,15 @@ struct LedgerStatus {
         block(next_block(ledger_time, TimeMs{status.block_time_ms()}, Epoch{status.epoch()})),
         chain_id(status.chain_id()),
         is_progressing(status.progressing()),
-        why(status.why()) {}
+        why(status.why()),
+        offline(status.away().begin(), status.away().end()) {}
 
   TimeMs ledger_time;
   ledger::BlockInfo block;  ///< The next block.
   std::string chain_id;
   bool is_progressing;
-  std::string why;  ///< The reason why the node is not progressing.
+  std::string why;                   ///< The reason why the node is not progressing.
+  std::vector<std::string> offline;  ///< The codes of the validators that are offline.
 };
 
 /// The ledger, and what the sender of the request may learn from it.

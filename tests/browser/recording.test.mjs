@@ -198,7 +198,9 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
   await browser.see('Signed and recorded');
   await signIn('IN');
   await open('new');
-  await fillCertificate(browser, {importer: 'EC', basis: 'reexport', carats: '100', usd: '9000', parcels: '1'});
+  await fillCertificate(
+      browser,
+      {importer: 'EC', basis: 'reexport', carats: '100', usd: '9000', parcels: '1', exporter_trader: 'IN-TRADER-01'});
   for (const [at, [source, carats]] of [[number, '75'], ['OPEN-IN-01', '25']].entries()) {
     await browser.click('#add-source');
     await fill({[`sources[${at}].number`]: source, [`sources[${at}].weight_centicarats`]: carats});

@@ -108,6 +108,7 @@ constexpr std::string_view kOwnSchemas = R"({
   "NoteId": {"type": "object", "properties": {"id": {"type": "integer", "format": "int64"}}},
   "Typed": {"type": "object", "properties": {
     "key": {"type": "string"}, "day": {"type": "string", "format": "date"}, "try": {"type": "boolean"},
+    "consignee_named": {"type": "boolean"},
     "rows": {"type": "array", "items": {"type": "object", "additionalProperties": true}},
     "events": {"type": "array", "items": {"$ref": "#/components/schemas/Event"}}}}
 })";

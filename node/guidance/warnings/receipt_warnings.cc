@@ -92,7 +92,7 @@ template <typename Receipt>
 void compare_confirmation(const v1::CertificateRecord& certificate, const Receipt& receipt,
                           std::vector<EventWarning>& warnings) {
   compare_shipment(certificate, received_in(receipt), warnings);
-  if (certificate.has_declared_value() && certificate.value_cents() == 0 && !receipt.has_encrypted_value())
+  if (certificate.has_declared_value() && certificate.value_cents() == 0 && receipt.value_cents() != 0)
     warnings.push_back({"unopened",
                         {},
                         "The declared value cannot be decrypted, so this receipt states a new value. Check it against "

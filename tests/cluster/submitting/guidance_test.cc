@@ -143,6 +143,10 @@ std::vector<std::string> command_of(const EventKind& kind, const json::object& e
   for (const cli::EventOption& option : verb->options) {
     const auto* value = event.if_contains(json_name(*option.field));
     if (value == nullptr) continue;
+    if (value->is_bool()) {
+      command.push_back(option.flag);
+      continue;
+    }
     std::string text;
     if (const auto* entries = value->if_array())
       for (const auto& [name, part] : entries->front().as_object()) text += (text.empty() ? "" : ":") + json_text(part);
@@ -237,6 +241,16 @@ TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
   const auto receipt = [&](const char* action, const char* carats) {
     return json::object{{"action", action}, {"number", parcel}, {"carats", carats}};
   };
+  const auto changed = [](json::object event, const json::object& fields) {
+    for (const auto& [name, value] : fields)
+      if (value.is_null())
+        event.erase(name);
+      else
+        event[name] = value;
+    return event;
+  };
+  const json::object confirmation = receipt("receipt.confirm", "100.00");
+  const json::object acknowledgement = receipt("receipt.acknowledge", "100.00");
   struct Case {
     json::object event;
     std::string party;
@@ -247,8 +261,12 @@ TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
       {issue("10000.00", "10000.00"), "BW", "price weight "},
       {issue("10.00", "10000.00"), "BW", "price "},
       {receipt("receipt.confirm", "99.00"), "IN", "less value "},
-      {receipt("receipt.acknowledge", "9.90"), "IN", "less value "},
-      {receipt("receipt.acknowledge", "100.00"), "IN", ""},
+      {receipt("receipt.acknowledge", "9.90"), "IN", "less value seals_unconfirmed "},
+      {changed(acknowledgement, {{"seals_intact", true}}), "IN", ""},
+      {changed(acknowledgement, {{"seals_intact", true}, {"usd", "100.00"}}), "IN", "value_differs "},
+      {changed(confirmation, {{"usd", "1000000.00"}, {"parcels", 2}}), "IN", "value_differs parcels "},
+      {changed(issue("100.00", "10000.00"), {{"exporter_trader", nullptr}, {"importer_trader", nullptr}}), "BW",
+       "no_exporter no_importer importer_not_enrolled "},
   };
   const auto names = [](const json::value& warnings) {
     std::string all;

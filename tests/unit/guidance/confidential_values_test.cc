@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,7 @@ struct WorldStatus {
   [[nodiscard]] static std::string chain_id() { return std::string(world_chain_id().view()); }
   [[nodiscard]] static bool progressing() { return true; }
   [[nodiscard]] static std::string why() { return {}; }
+  [[nodiscard]] static std::span<const std::string> away() { return {}; }
 };
 
 class ConfidentialCompletion : public testing::Test {
@@ -87,7 +89,8 @@ TEST_F(ConfidentialCompletion, AsksForAValueThatItCannotOpen) {
   EXPECT_EQ(bare.at("doubts").as_array().size(), 1U) << "only the weight differs: " << bare;
   const json::object typed = entry(office_key("IN"), receipt({{"usd", "1000000.00"}}), false);
   EXPECT_NE(commitment_in(typed), declared_commitment());
-  EXPECT_EQ(typed.at("doubts"), json::array());
+  ASSERT_EQ(typed.at("doubts").as_array().size(), 1U) << typed;
+  EXPECT_EQ(typed.at("doubts").at(0).at("doubt"), "unopened") << "the value could not be compared";
 
   json::object correction{{"action", "cert.correct"}, {"number", kNumber}, {"cause", "a typing error"}};
   EXPECT_EQ(entry(office_key("BW"), correction, false).at("doubts"), json::array()) << "unknown is not US$ 0";
@@ -95,6 +98,19 @@ TEST_F(ConfidentialCompletion, AsksForAValueThatItCannotOpen) {
   const json::object corrected = entry(office_key("BW"), correction, false);
   EXPECT_EQ(corrected.at("plaintext").at("hs").at(0).at("usd"), "5.00");
   EXPECT_EQ(corrected.at("doubts").at(0).at("doubt"), "price");
+}
+
+TEST_F(ConfidentialCompletion, WarnsOfAReceivedValueFarFromTheDeclaredOne) {
+  const json::object mistyped = entry(office_key("IN"), receipt({{"usd", "100000000.00"}}));
+  ASSERT_EQ(mistyped.at("doubts").as_array().size(), 1U) << mistyped;
+  EXPECT_EQ(mistyped.at("doubts").at(0).at("values"), json::parse(R"({"usd":"100000000.00","declared":"1000000.00"})"));
+  EXPECT_EQ(entry(office_key("IN"), receipt({{"usd", "1100000.00"}})).at("doubts"), json::array());
+
+  const json::array results =
+      completed(office_key("IN"),
+                {receipt({{"carats", "5000.00"}, {"usd", "500000.00"}, {"parcels", 1}}),
+                 event_to_json(with(supplement(kNumber, kWeight / 2), {{"usd", "5000000.00"}, {"id", "S-1"}}))});
+  EXPECT_THAT(json::serialize(results.at(1).at("doubts")), testing::HasSubstr("The received value is US$ 5500000.00"));
 }
 
 TEST_F(ConfidentialCompletion, NeverReturnsAPlaintextPriceToSign) {

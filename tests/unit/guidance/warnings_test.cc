@@ -1,9 +1,14 @@
 // Tests the warnings about unusual events. tests/cluster/submitting/guidance_test.cc checks that all clients show them.
 #include "node/guidance/warnings.h"
 
+#include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
 #include <gtest/gtest.h>
 
+#include "kimberlite/v1/motions.pb.h"
+#include "kimberlite/v1/roll.pb.h"
+#include "node/ledger/voting_set.h"
+#include "tests/unit/rules_4/partial_world.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::guidance {
@@ -69,22 +74,137 @@ TEST(Warnings, TellTheOfficeWhatTheImporterReported) {
   EXPECT_EQ(before_confirming(light, test::kWeight).at(0).text,
             "The importing trader reports 80.00 ct, but you are confirming 10000.00 ct.");
   EXPECT_EQ(names(before_confirming(light, 80'00)), "less value");
+  EXPECT_EQ(before_confirming(test::with(test::acknowledge(test::kNumber), {{"parcels", 1}}), test::kWeight).at(0).text,
+            "The importing trader reports 1 as the number of parcels, but you are confirming 2.");
+}
+
+TEST(Warnings, FlagValueOrParcelsFarFromTheDeclarationInEveryReceipt) {
+  test::World world = ledger::partial_world();
+  test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  for (const v1::Event& receipt : {test::confirm(test::kNumber, "EC"), test::acknowledge(test::kNumber),
+                                   ledger::record_receipt(world, test::kNumber)}) {
+    const auto warned = [&](const boost::json::object& fields) {
+      return warning_names(world, test::with(receipt, fields));
+    };
+    EXPECT_EQ(warned({}), "");
+    EXPECT_EQ(warned({{"usd", "1290000.00"}}), "") << "valuers disagree";
+    EXPECT_EQ(warned({{"usd", "710000.00"}}), "");
+    EXPECT_EQ(warned({{"usd", "1310000.00"}}), "value_differs");
+    EXPECT_EQ(warned({{"usd", "690000.00"}}), "value_differs");
+    EXPECT_EQ(warned({{"usd", "100000.00"}, {"carats", "1000.00"}}), "less") << "the value follows the weight";
+    EXPECT_EQ(warned({{"usd", "10000.00"}, {"carats", "1000.00"}}), "less value_differs");
+    EXPECT_EQ(warned({{"parcels", 1}}), "parcels");
+    EXPECT_EQ(warned({{"parcels", 3}}), "parcels");
+  }
+}
+
+TEST(Warnings, FlagAnAcknowledgementThatDoesNotConfirmTheSeals) {
+  test::World world = test::new_world();
+  const v1::Event silent = test::with(test::acknowledge(test::kNumber), {{"seals_intact", nullptr}});
+  EXPECT_EQ(warning_names(world, silent), "seals_unconfirmed") << "also when it is signed offline";
+  test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  EXPECT_EQ(warning_names(world, silent), "seals_unconfirmed");
 }
 
 TEST(Warnings, AddSupplementToEarlierReceipt) {
   test::World world = test::new_world();
-  test::certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
-  const v1::CertificateRecord short_one = world.state().certificate("BW-0000001");
-  const std::int64_t rest = short_one.weight_centicarats() - short_one.received_centicarats();
-  EXPECT_EQ(warning_names(world, test::supplement("BW-0000001", rest)), "");
-  EXPECT_EQ(warning_names(world, test::supplement("BW-0000001", rest - 1)), "less");
-  EXPECT_EQ(warning_names(world, test::supplement("BW-0000001", 10 * rest)), "more");
+  test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  constexpr std::int64_t kHalf = test::kWeight / 2;
+  test::accept(world, test::office_key("EC"),
+               test::with(ledger::confirm_alone(test::kNumber, "EC", kHalf), {{"usd", "500000.00"}, {"parcels", 1}}));
+  const auto warned = [&](std::int64_t weight, const char* usd = "500000.00", int parcels = 1) {
+    return warning_names(world,
+                         test::with(test::supplement(test::kNumber, weight), {{"usd", usd}, {"parcels", parcels}}));
+  };
+  EXPECT_EQ(warned(kHalf), "");
+  EXPECT_EQ(warned(kHalf - 1), "less");
+  EXPECT_EQ(warned(10 * kHalf), "more");
+  EXPECT_EQ(warned(kHalf, "5000000.00"), "value_differs");
+  EXPECT_EQ(warned(kHalf, "500000.00", 2), "parcels");
+}
+
+std::vector<EventWarning> warnings_for(const test::World& world, const std::string& party, const test::AnyEvent& input,
+                                       bool keeps_consignee_name = false) {
+  return warnings_about(
+      world.state(), input.event, [](const auto&...) { return std::nullopt; },
+      SigningParty{party, world.now(), keeps_consignee_name});
+}
+
+TEST(Warnings, SayWhichCompaniesACertificateLacks) {
+  test::World world = ledger::partial_world();
+  const auto issue = [&](const char* importer, const boost::json::object& fields) {
+    return test::with(test::production(world, test::kNumber, importer), fields);
+  };
+  const v1::Event unenrolled = issue("EC", {{"importer_trader", nullptr}});
+  const v1::Event unconnected = issue("AO", {{"importer_trader", nullptr}});
+  const v1::Event nameless = test::with(unenrolled, {{"exporter_trader", nullptr}});
+  EXPECT_EQ(names(warnings_for(world, "BW", issue("EC", {}))), "");
+  EXPECT_EQ(names(warnings_for(world, "BW", nameless)), "no_exporter no_importer importer_not_enrolled");
+  EXPECT_EQ(names(warnings_for(world, "BW", unenrolled, true)), "importer_not_enrolled");
+  EXPECT_EQ(names(warnings_for(world, "BW", unconnected)), "no_importer");
+  EXPECT_EQ(names(warnings_for(world, "BW", unconnected, true)), "");
+
+  const v1::Event record = ledger::record_printed(world, "AO-0000123", "IN");
+  EXPECT_EQ(names(warnings_for(world, "IN", record)), "");
+  EXPECT_EQ(names(warnings_for(world, "IN", test::with(record, {{"importer_trader", nullptr}}))),
+            "importer_not_enrolled");
+
+  test::accept(world, test::office_key("BW"), nameless, test::ship(test::kNumber), test::lost(test::kNumber));
+  EXPECT_EQ(names(warnings_for(world, "BW", test::replace(world.today(), "BW-0000002", test::kNumber, "EC"))),
+            "no_exporter no_importer importer_not_enrolled");
+}
+
+TEST(Warnings, SayWhatTheOfficeOfAnUnenrolledImporterMustGive) {
+  for (const v1::ReceiptPolicy policy : {v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY, v1::RECEIPT_POLICY_AUTHORITY_ONLY,
+                                         v1::RECEIPT_POLICY_IMPORTER_SUFFICES}) {
+    test::World world = ledger::partial_world([&](v1::Genesis& genesis) {
+      for (v1::GenesisParticipant& participant : *genesis.mutable_participants()) {
+        if (participant.code() != "EC") continue;
+        participant.clear_receipt_policies();
+        participant.add_receipt_policies()->set_policy(policy);
+      }
+    });
+    const v1::Event issue = test::with(test::production(world, test::kNumber, "EC"), {{"importer_trader", nullptr}});
+    const EventWarning warning = warnings_for(world, "BW", issue, true).at(0);
+    test::accept(world, test::office_key("BW"), issue, test::ship(test::kNumber));
+    const v1::Event receipt = test::confirm(test::kNumber, "EC");
+    EXPECT_EQ(warning.text.contains("give a reason"), warning.values.at("needs_reason").as_bool());
+    if (warning.values.at("needs_reason").as_bool())
+      test::expect_refused(world, test::office_key("EC"), receipt, Reason::ACKNOWLEDGEMENT_MISSING);
+    else
+      test::accept(world, test::office_key("EC"), receipt);
+  }
+}
+
+TEST(Warnings, FlagSlipsInMembership) {
+  test::World world = ledger::partial_world();
+  const auto warned = [&](const test::AnyEvent& event) { return names(warnings_for(world, "EC", event)); };
+  const std::string address = ledger::voting_set(world.state()).addresses.at("BW");
+  EXPECT_EQ(warned(test::admit("LR")), "");
+  EXPECT_EQ(warned(test::with(test::admit("LR"), {{"node_address", absl::AsciiStrToUpper(address)}})), "address_used");
+  EXPECT_EQ(warned(test::register_node("second", address)), "address_used");
+  EXPECT_EQ(names(warnings_for(world, "BW", test::register_node("second", address))), "") << "it is BW's own";
+
+  const v1::Event connection = test::with(test::admit("AO"), {{"member_states", 3}});
+  v1::MotionOpen motion;
+  motion.set_event(connection.SerializeAsString());
+  EXPECT_EQ(warned(connection), "member_states");
+  EXPECT_EQ(warned(motion), "member_states");
+  EXPECT_EQ(warned(test::with(connection, {{"member_states", 1}})), "");
+
+  v1::RollApply application;
+  EXPECT_EQ(warned(application), "");
+  application.set_root_key(std::string(PublicKey::kSize, 'k'));
+  EXPECT_EQ(warned(application), "no_proof");
+
+  EXPECT_EQ(warned(test::revoke(test::trader("EC"))), "last_key");
+  EXPECT_EQ(warned(test::revoke(test::office_key("EC"))), "");
 }
 
 TEST(Warnings, AreSentencesWithTheirFigures) {
   test::World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
-  const v1::Event receipt = test::with(test::acknowledge("BW-0000001", test::kWeight - 1234), {{"usd", "5.00"}});
+  const v1::Event receipt = test::with(test::acknowledge("BW-0000001", test::kWeight - 1234), {{"usd", "998766.00"}});
   const auto warnings = warnings_about(world.state(), receipt, [](const std::string&) { return std::nullopt; });
   EXPECT_EQ(
       boost::json::serialize(warnings_to_json(warnings)),
