@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "proto/base/civil_time.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
 #include "tests/world/events.h"
