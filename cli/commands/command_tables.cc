@@ -6,6 +6,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <boost/json.hpp>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,6 +17,7 @@
 #include "cli/commands/commands.h"
 #include "cli/custody/chain_concerns.h"
 #include "cli/custody/trace_text.h"
+#include "cli/nodes/listed_concerns.h"
 #include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_queries.h"
 #include "cli/nodes/unchecked_totals.h"
@@ -30,6 +32,7 @@
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
 #include "proto/base/formats.h"
+#include "proto/base/json_object.h"
 #include "proto/base/printable.h"
 
 namespace kimberlite::cli {
@@ -244,8 +247,7 @@ bool values_are_confidential(const Context& context, const TableOptions& options
 /// Prints a result as text. On a network with confidential values, it explains the dollars that are missing.
 void print_explained(const Context& context, const TableOptions& options, const std::string& table,
                      const QueryResult& result, std::string_view empty_message) {
-  QueryResult shown =
-      table == tables::kSearch ? without_search_details(result) : tables::without_anomaly_figures(result);
+  QueryResult shown = tables::without_anomaly_figures(result);
   QueryResult named = shown;
   std::vector<std::string_view> footnotes = tables::name_unknown_dollars(table, named);
   if (table == "anomalies")
@@ -261,6 +263,33 @@ void print_explained(const Context& context, const TableOptions& options, const 
   print(context, table, without_unused_columns(std::move(shown)), empty_message);
   for (const std::string_view footnote : footnotes) context.out << footnote << '\n';
   if (table == "proven_totals" && !result.rows.empty()) print_unchecked_totals(context, kProvenTotalKey, options.file);
+}
+
+/// Prints a result as JSON lines or text. Rows about certificates and lots get their concerns, unless they come from a
+/// file, which lacks the records for an assessment.
+void print_with_concerns(const Context& context, const TableOptions& options, const std::string& table,
+                         QueryResult result, std::string_view empty_message) {
+  const std::vector<std::string> ids = assessed_ids_of(table, result);
+  ListedConcerns concerns(context);
+  if (options.file.empty()) concerns.fetch(ids);
+  if (context.options.json) {
+    const std::vector<std::string> lines = tables::to_json_lines(result);
+    for (std::size_t row = 0; row < lines.size(); ++row) {
+      // A file can hold text that is not valid in JSON. Its row is printed as it is.
+      auto line = parse_object(lines[row], "row");
+      if (line) concerns.add_to_json(ids[row], *line);
+      context.out << (line ? boost::json::serialize(*line) : lines[row]) << '\n';
+    }
+    return;
+  }
+  if (table == tables::kSearch) result = without_search_details(std::move(result));
+  if (std::ranges::any_of(ids, [&](const std::string& id) { return !concerns.summary(id).empty(); })) {
+    result.columns.emplace_back("concerns");
+    for (std::size_t row = 0; row < ids.size(); ++row) result.rows[row].push_back({concerns.summary(ids[row])});
+  }
+  print_explained(context, options, table, result, empty_message);
+  if (!options.file.empty() && std::ranges::any_of(ids, [](const std::string& id) { return !id.empty(); }))
+    context.out << "This list does not show concerns, because it was read from a file.\n";
 }
 
 /// Prints what the participant's root key signed in the last 30 days, so that its owner notices a stolen key.
@@ -348,10 +377,8 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   }
   if (options.csv)
     context.out << tables::to_csv(*result);
-  else if (context.options.json)
-    for (const std::string& row : tables::to_json_lines(*result)) context.out << row << '\n';
   else
-    print_explained(context, options, query->table, *result, options.offset ? "" : empty_message);
+    print_with_concerns(context, options, query->table, *result, options.offset ? "" : empty_message);
   if (options.table == "today" && column == "participant" && !options.subject.empty() && options.office.empty() &&
       !options.csv && !context.options.json)
     print_root_key_uses(context, options);

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "node/api/http/html_page.h"
+#include "node/tables/schema_views.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/printable.h"
 
@@ -73,18 +74,24 @@ std::string feed_identity(const FeedNetwork& network, std::vector<tables::Condit
          xml_element("title", absl::StrCat("To do: ", network.name, selection));
 }
 
-std::string feed_entry(const std::string& network, const FeedDuty& duty) {
+std::string feed_entry(const std::string& network, const FeedDuty& duty, const FeedConcerns& concerns_of) {
+  const guidance::Concerns concerns =
+      tables::is_duty_about_certificate(duty.record, duty.about) ? concerns_of(duty.about) : guidance::Concerns();
+  const std::string stop = concerns.level() == guidance::ConcernLevel::kStop ? "STOP: " : "";
+  std::string summary;
+  for (const std::string& line : guidance::concern_lines(concerns)) absl::StrAppend(&summary, line, " ");
   const std::string due = duty.due.empty() ? "" : ", due " + duty.due;
   const std::string partner = duty.partner.empty() ? "" : absl::StrCat(" Other party: ", duty.partner, ".");
   return absl::StrCat("<entry>", atom_id(absl::StrCat(network, duty.participant, duty.duty, duty.about)),
-                      xml_element("title", absl::StrCat(duty.participant, " ", duty.duty, ": ", duty.about, due)),
+                      xml_element("title", absl::StrCat(stop, duty.participant, " ", duty.duty, ": ", duty.about, due)),
                       xml_element("updated", format_time(duty.updated)), "<link href=\"", xml_text(duty.page), "\"/>",
-                      xml_element("summary", absl::StrCat(duty.next, ".", partner)), "</entry>\n");
+                      xml_element("summary", absl::StrCat(summary, duty.next, ".", partner)), "</entry>\n");
 }
 
 }  // namespace
 
-FeedPage atom_feed(const FeedNetwork& network, const tables::Query& query, std::vector<FeedDuty> duties) {
+FeedPage atom_feed(const FeedNetwork& network, const tables::Query& query, std::vector<FeedDuty> duties,
+                   const FeedConcerns& concerns_of) {
   std::vector<FeedDuty> entries = without_repeated_entries(std::move(duties));
   if (query.order.empty()) std::ranges::sort(entries, is_newer_duty);
   TimeMs updated = network.began;
@@ -116,7 +123,8 @@ FeedPage atom_feed(const FeedNetwork& network, const tables::Query& query, std::
     }
   }
   page.xml += '\n';
-  for (std::size_t index = begin; index < end; ++index) page.xml += feed_entry(network.name, entries[index]);
+  for (std::size_t index = begin; index < end; ++index)
+    page.xml += feed_entry(network.name, entries[index], concerns_of);
   page.xml += "</feed>\n";
   return page;
 }

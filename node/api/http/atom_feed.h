@@ -3,10 +3,12 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "node/guidance/concerns/concern.h"
 #include "node/tables/query.h"
 #include "proto/base/types.h"
 #include "proto/digest.h"
@@ -31,6 +33,9 @@ struct FeedDuty {
   TimeMs updated;  ///< When the duty arose, or when its subject last changed.
 };
 
+/// Returns the concerns of the certificate with this id, as the feed's reader may see them.
+using FeedConcerns = std::function<guidance::Concerns(const std::string& id)>;
+
 struct FeedNetwork {
   std::string name;
   Digest chain_id;
@@ -48,6 +53,10 @@ struct FeedPage {
 /// The feed's id depends only on the network and the conditions. An entry's id depends only on the network's name and
 /// the duty's participant, name and subject. Rows with the same id, such as the steps of one plan, become one entry
 /// with the earliest deadline. All links are relative, so that they also work through a proxy.
-FeedPage atom_feed(const FeedNetwork& network, const tables::Query& query, std::vector<FeedDuty> duties);
+///
+/// An entry about a certificate lists the concerns from `concerns_of`, and its title starts with "STOP" if one is a
+/// stop.
+FeedPage atom_feed(const FeedNetwork& network, const tables::Query& query, std::vector<FeedDuty> duties,
+                   const FeedConcerns& concerns_of);
 
 }  // namespace kimberlite::api

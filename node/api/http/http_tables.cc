@@ -19,6 +19,7 @@
 #include "node/api/http/check_rate_limiter.h"
 #include "node/api/http/company_names.h"
 #include "node/api/http/html_page.h"
+#include "node/api/http/http_concerns.h"
 #include "node/api/http/http_guidance.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/guidance/encryption.h"
@@ -160,11 +161,16 @@ Result<ApiResponse> feed_of(const HttpBackend& backend, tables::Database& databa
                     " duties. Add a condition such as participant=BW.");
   TRY_ASSIGN(const TimeMs began, ledger_start(database));
   TRY_ASSIGN(auto duties, dated_duties(database, result, began));
-  FeedPage feed = atom_feed({network_name(backend), backend.chain_id, began}, query, std::move(duties));
+  const auto snapshot = backend.snapshot();
+  const guidance::Audience audience = audience_of(backend, *snapshot, reader);
+  guidance::Assessor assessor(*snapshot, ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms), audience);
+  FeedPage feed = atom_feed({network_name(backend), backend.chain_id, began}, query, std::move(duties),
+                            [&](const std::string& id) { return assessor.of_id(id); });
   result.next = std::move(feed.next);
   result.stale_reason = std::move(stale_reason);
   ApiResponse page = response_with_headers(result, "application/atom+xml; charset=utf-8");
   page.body = std::move(feed.xml);
+  if (audience.messages) page.cache_control = kCacheNoStore;
   return page;
 }
 

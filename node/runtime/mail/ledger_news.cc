@@ -1,6 +1,7 @@
 #include "node/runtime/mail/ledger_news.h"
 
 #include <algorithm>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -32,6 +33,10 @@ SELECT 'issued', exporter_trader, c.key, private_digest, height, log_index, posi
 FROM recent e CROSS JOIN certificates c ON c.key = e.number
 WHERE action = 'cert.issue' AND exporter = ?1 AND private_digest IS NOT NULL
 UNION ALL
+SELECT 'voided', exporter_trader, c.key, NULL, height, log_index, position
+FROM recent e CROSS JOIN certificates c ON c.key = e.number
+WHERE action = 'cert.void' AND exporter = ?1
+UNION ALL
 SELECT iif(EXISTS (SELECT 1 FROM keys o WHERE o.key <> k.key AND o.party = k.party AND o.kind = k.kind
                      AND o.holder = k.holder AND o.awaits_approval IS NOT 1), 'further key', 'key'),
        k.holder, NULL, NULL, height, e.log_index, e.position
@@ -48,8 +53,33 @@ constexpr std::pair<std::string_view, NewsKind> kTopics[] = {{"shipped", NewsKin
                                                              {"confirmed", NewsKind::kConfirmed},
                                                              {"confirmed_short", NewsKind::kShort},
                                                              {"issued", NewsKind::kApplicationApproved},
+                                                             {"voided", NewsKind::kVoided},
                                                              {"key", NewsKind::kKeyApproved},
                                                              {"further key", NewsKind::kKeyReplaced}};
+
+/// Selects the certificates and duties for which an event in the log entries from ?1 to before ?2 may have started a
+/// task. Its conditions only spare the slower kTasksQuery after ordinary events.
+constexpr std::string_view kTaskCausesQuery = R"(
+WITH recent AS NOT MATERIALIZED (SELECT * FROM events WHERE log_index >= ?1 AND log_index < ?2),
+causes(action, duty_id) AS (
+  VALUES ('receipt.acknowledge', 'discrepancy'), ('cert.correct', 'discrepancy'), ('receipt.dispute', 'dispute'),
+         ('cert.second_paper', 'incident_to_answer'), ('cert.second_paper', 'duplicate_reported'),
+         ('cert.ship', 'duplicate_reported'), ('cert.contest', 'contest_to_answer'))
+SELECT c.key, duty_id, height FROM recent e CROSS JOIN causes USING (action) CROSS JOIN certificates c ON c.key = e.number
+WHERE CASE duty_id WHEN 'discrepancy' THEN c.key IN (SELECT number FROM importer_reports)
+                   WHEN 'duplicate_reported' THEN second_papers > 0 ELSE 1 END
+UNION ALL
+SELECT c.key, 'presented_twice', height
+FROM recent e CROSS JOIN certificates c ON c.key = e.number OR printed_number = e.number
+WHERE action IN ('cert.record', 'cert.issue') AND presented_twice)";
+
+constexpr std::string_view kTasksQuery =
+    "SELECT about, duty_id, page FROM today WHERE participant = ? ORDER BY about, duty_id";
+
+constexpr std::pair<std::string_view, NewsKind> kMailedDuties[] = {
+    {"discrepancy", NewsKind::kImporterReport},     {"dispute", NewsKind::kDispute},
+    {"incident_to_answer", NewsKind::kDuplicate},   {"duplicate_reported", NewsKind::kDuplicate},
+    {"presented_twice", NewsKind::kPresentedTwice}, {"contest_to_answer", NewsKind::kContested}};
 
 /// Returns the id of the trader's application that a certificate was issued for, or 0. The store marks an application
 /// as approved only at its next request, so the number may still be a reservation.
@@ -75,6 +105,28 @@ Result<void> add_news(office::Store& store, const tables::Statement& row, std::v
   return {};
 }
 
+/// Adds the participant's open tasks that the log entries from `first_index` to the end of the batch have started.
+Result<void> add_task_news(tables::Database& ledger, const std::string& participant, std::uint64_t first_index,
+                           const std::function<bool(Height)>& is_recent, NewsBatch& batch) {
+  TRY_ASSIGN(auto causes, ledger.prepare_cached(kTaskCausesQuery));
+  causes.bind(0, static_cast<std::int64_t>(first_index)).bind(1, static_cast<std::int64_t>(batch.next_index));
+  std::set<std::pair<std::string, std::string>> started;
+  auto more = causes.step();
+  for (; more && *more; more = causes.step())
+    if (is_recent(Height{static_cast<std::uint64_t>(causes.number(2))}))
+      started.emplace(causes.text(0), causes.text(1));
+  TRY(more);
+  if (started.empty()) return {};
+  TRY_ASSIGN(auto tasks, ledger.prepare_cached(kTasksQuery));
+  for (more = tasks.bind(0, std::string_view(participant)).step(); more && *more; more = tasks.step()) {
+    if (started.erase({tasks.text(0), tasks.text(1)}) == 0) continue;
+    const auto* duty = std::ranges::find(kMailedDuties, tasks.text(1), &std::pair<std::string_view, NewsKind>::first);
+    batch.news.push_back({.kind = duty->second, .company = {}, .number = tasks.text(0), .page = tasks.text(2)});
+  }
+  TRY(more);
+  return {};
+}
+
 }  // namespace
 
 Result<NewsBatch> read_news(tables::Database& ledger, office::Store& store, const std::string& participant,
@@ -91,6 +143,7 @@ Result<NewsBatch> read_news(tables::Database& ledger, office::Store& store, cons
   for (; more && *more; more = rows.step())
     if (is_recent(Height{static_cast<std::uint64_t>(rows.number(4))})) TRY(add_news(store, rows, batch.news));
   TRY(more);
+  TRY(add_task_news(ledger, participant, first_index, is_recent, batch));
   return batch;
 }
 

@@ -1,4 +1,4 @@
-// Finds the events in the query tables about which a participant's traders are notified. Not thread-safe.
+// Finds the events in the query tables about which a participant's traders and office are notified. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -18,13 +18,13 @@ namespace kimberlite::runtime::mail {
 inline constexpr std::uint64_t kNewsEntriesMax = 1'000;
 
 struct NewsBatch {
-  std::vector<LedgerNews> news;  ///< in the order of the log
+  std::vector<LedgerNews> news;  ///< the traders' news in the order of the log, and then the office's
   std::uint64_t next_index{};    ///< the first log entry that the batch does not cover
 };
 
-/// Returns the news from log entry `first_index` to before `end_index`, for the companies that `store` knows. It stops
-/// at the end of the tables, and skips the blocks for which `is_recent` returns false. Fails like
-/// tables::Statement::step() and office::Store.
+/// Returns the news from log entry `first_index` to before `end_index`, for the office and for the companies that
+/// `store` knows. It stops at the end of the tables, and skips the blocks for which `is_recent` returns false. Fails
+/// like tables::Statement::step() and office::Store.
 Result<NewsBatch> read_news(tables::Database& ledger, office::Store& store, const std::string& participant,
                             std::uint64_t first_index, std::uint64_t end_index,
                             const std::function<bool(Height)>& is_recent);

@@ -21,8 +21,13 @@ constexpr std::chrono::seconds kIdleInterval{1};
 constexpr std::int64_t kBlockTimeSlackMs = 60'000;
 constexpr std::size_t kMessageIdBytes = 16;
 
-bool is_about_shipment(const LedgerNews& news) {
-  return !news.number.empty() && news.kind != LedgerNews::Kind::kApplicationApproved;
+/// Returns false if the recipient has had this news already. A trader hears of each change of a shipment once. The
+/// office hears of a task at most once a day, so that repeated reports cannot fill the outbox.
+Result<bool> is_unannounced(Outbox& outbox, const LedgerNews& news) {
+  if (news.number.empty() || news.kind == LedgerNews::Kind::kApplicationApproved) return true;
+  const TimeMs now = wall_now_ms();
+  if (news.page.empty()) return outbox.announce(news.number, std::to_underlying(news.kind), now);
+  return outbox.announce(news.number + " " + std::to_string(std::to_underlying(news.kind)), day_of(now), now);
 }
 
 }  // namespace
@@ -44,7 +49,7 @@ Mailer::~Mailer() {
 }
 
 bool Mailer::send(const office::Notice& notice) {
-  const std::optional<Mail> mail = mail_about(notice, sender());
+  const std::optional<Mail> mail = mail_about(notice, sender(), parts_.concerns);
   if (!mail) return false;
   const Result<void> stored = with_outbox([&](Outbox& outbox) { return store(outbox, *mail); });
   if (!stored) {
@@ -116,12 +121,10 @@ Result<bool> Mailer::follow_log() {
 Result<void> Mailer::store_news(Outbox& outbox, const NewsBatch& batch) {
   const Sender office = sender();
   for (const LedgerNews& news : batch.news) {
-    const std::optional<Mail> mail = mail_about(news, office);
+    const std::optional<Mail> mail = mail_about(news, office, parts_.concerns);
     if (!mail) continue;
-    if (is_about_shipment(news)) {
-      TRY_ASSIGN(const bool is_new, outbox.announce(news.number, std::to_underlying(news.kind), wall_now_ms()));
-      if (!is_new) continue;
-    }
+    TRY_ASSIGN(const bool is_new, is_unannounced(outbox, news));
+    if (!is_new) continue;
     const Result<void> stored = store(outbox, *mail);
     if (!stored && stored.error().reason != Reason::RECORD_FULL) return stored;
     if (!stored) drop(1, stored.error().message);

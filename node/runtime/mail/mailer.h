@@ -33,6 +33,7 @@ struct MailerParts {
   std::function<std::string()> participant_name;
   std::function<LogSize()> log_size;         ///< returns the size of the final log
   std::function<TimeMs(Height)> block_time;  ///< returns when a final block was made
+  ConcernLookup concerns;
 };
 
 struct MailCounts {

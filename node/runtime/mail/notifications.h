@@ -1,11 +1,14 @@
 // Decides who gets a notification, and writes it in English. A notification never quotes an amount, a remark or a
-// reason, because any of them could reveal a price. Thread-safe: pure.
+// reason, because any of them could reveal a price. It therefore names a certificate's concerns only by their titles.
+// Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 
+#include "node/guidance/concerns/concern.h"
 #include "node/office/records.h"
 #include "node/runtime/mail/message.h"
 
@@ -18,17 +21,39 @@ struct Sender {
   std::string site;            ///< the public URL of the web console; empty if it has none
 };
 
-/// Something on the ledger that concerns one of the participant's traders.
+/// Something on the ledger that concerns one of the participant's traders, or its office.
 struct LedgerNews {
-  enum class Kind { kKeyApproved, kKeyReplaced, kApplicationApproved, kShipped, kArrived, kHeld, kConfirmed, kShort };
+  /// The outbox stores these values, so add a new kind at the end.
+  enum class Kind {
+    kKeyApproved,
+    kKeyReplaced,
+    kApplicationApproved,
+    kShipped,
+    kArrived,
+    kHeld,
+    kConfirmed,
+    kShort,
+    kVoided,
+    kImporterReport,
+    kDispute,
+    kDuplicate,
+    kPresentedTwice,
+    kContested,
+  };
   Kind kind{};
-  office::Company company;
+  office::Company company;     ///< empty if the news is a task of the office
   std::string number = {};     ///< the certificate, if the news is about one
   std::int64_t application{};  ///< the id of an approved application
+  std::string page = {};       ///< the page of a task, from the view `today`; empty for a trader's news
 };
 
+/// Returns the open concerns of a certificate as the trader with this pseudonym may see them, or as the office may if
+/// `trader` is empty.
+using ConcernLookup = std::function<guidance::Concerns(const std::string& number, const std::string& trader)>;
+
 /// Return nullopt if the recipient has no address or wants no mail, and for an invitation if there is no site to link.
-std::optional<Mail> mail_about(const office::Notice& notice, const Sender& sender);
-std::optional<Mail> mail_about(const LedgerNews& news, const Sender& sender);
+/// `concerns_of` is called only for a message about a certificate.
+std::optional<Mail> mail_about(const office::Notice& notice, const Sender& sender, const ConcernLookup& concerns_of);
+std::optional<Mail> mail_about(const LedgerNews& news, const Sender& sender, const ConcernLookup& concerns_of);
 
 }  // namespace kimberlite::runtime::mail

@@ -230,6 +230,18 @@ TEST_F(OfficeMail, CoversEnrolmentsApplicationsAndDiscrepanciesWithoutPrices) {
   post(office_, "remarks", {{"close", 1}, {"response", price}});
   EXPECT_EQ(new_subjects(12),
             (Texts{"Discrepancy reported for EC-0000001", "The office has answered your report on EC-0000001"}));
+
+  submit(foreign_, test::with(R"({"action":"cert.second_paper"})", {{"number", number}, {"found", price}}));
+  EXPECT_EQ(new_subjects(13), Texts{"STOP: A duplicate of EC-0000001 was reported"});
+  submit(office_, test::arrive(number));
+  EXPECT_EQ(new_subjects(14), Texts{"STOP: Shipment EC-0000001 has arrived"});
+  EXPECT_THAT(mails_, testing::HasSubstr("- STOP: Duplicate reported\n"));
+  EXPECT_THAT(request(&office_, "/v1/today?participant=BW&format=atom").body,
+              testing::HasSubstr("<title>STOP: BW to confirm: EC-0000001"));
+  EXPECT_THAT(network_.run_cli({"today", "BW"}).output, testing::HasSubstr("STOP: Duplicate reported"));
+  EXPECT_THAT(network_.run_cli({"list", "--json"}).output, testing::HasSubstr(R"("code":"duplicate_reported")"));
+  submit(office_, test::with(R"({"action":"cert.void","cause":"a typing error"})", {{"number", "BW-0000001"}}));
+  EXPECT_EQ(new_subjects(15), Texts{"Certificate BW-0000001 is void"});
   EXPECT_THAT(read(program_ + ".out"), testing::Not(testing::ContainsRegex("987,654|987654\\.")));
 }
 

@@ -19,7 +19,13 @@ FeedDuty shipping_duty(const std::string& number, std::int64_t second) {
 
 FeedPage feed_page(const std::string& parameters, std::vector<FeedDuty> duties, const std::string& genesis = "one") {
   return atom_feed({"network", sha256(genesis), TimeMs{1000}}, tables::parse_query("today?" + parameters).value(),
-                   std::move(duties));
+                   std::move(duties), [](const std::string& id) {
+                     guidance::Concerns concerns;
+                     if (id == "BW-0000002")
+                       concerns.list.push_back(
+                           {.kind = guidance::concern_kind("presented_twice"), .level = guidance::ConcernLevel::kStop});
+                     return concerns;
+                   });
 }
 
 /// Returns every text that stands between `before` and `after`.
@@ -30,6 +36,17 @@ std::vector<std::string> texts_between(const std::string& xml, const std::string
     texts.push_back(xml.substr(at, xml.find(after, at) - at));
   }
   return texts;
+}
+
+TEST(AtomFeed, AnEntryStartsWithTheConcernsOfItsCertificate) {
+  FeedDuty motion = shipping_duty("BW-0000002", 3);
+  motion.duty = motion.record = "motion";
+  const std::string xml =
+      feed_page("format=atom", {shipping_duty("BW-0000001", 5), shipping_duty("BW-0000002", 4), motion}).xml;
+  EXPECT_THAT(texts_between(xml, "<title>STOP: ", ","), ElementsAre("BW to ship: BW-0000002"));
+  EXPECT_THAT(texts_between(xml, "<summary>", "<"),
+              ElementsAre("Ship it. Other party: IN.", testing::StartsWith("STOP: More than one certificate"),
+                          "Ship it. Other party: IN."));
 }
 
 TEST(AtomFeed, ListsNewestFirstUnlessTheQueryHasAnOrder) {

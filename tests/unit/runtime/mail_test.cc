@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <iterator>
 #include <string>
+#include <vector>
 
 #include "node/runtime/daemon/configuration.h"
 #include "node/runtime/mail/ledger_news.h"
@@ -14,11 +16,15 @@
 #include "node/runtime/mail/sendmail.h"
 #include "node/tables/ledger_tables.h"
 #include "proto/base/encoding.h"
+#include "proto/rules_features.h"
+#include "tests/unit/rules_4/partial_world.h"
+#include "tests/unit/tables/ledger_with_tables.h"
 #include "tests/world/temporary_folder.h"
 
 namespace kimberlite::runtime::mail {
 namespace {
 
+using testing::ElementsAre;
 using testing::HasSubstr;
 
 const office::Company kCompany{
@@ -52,14 +58,35 @@ TEST(MailMessage, KeepsAnyTextInsideItsHeader) {
 TEST(MailNotifications, NeedARecipientAndForAnInvitationASite) {
   office::Notice notice{.kind = office::Notice::Kind::kInvitation, .company = kCompany, .token = "secret"};
   const Sender sender{"Botswana", "", "https://kp.example.org/"};
-  EXPECT_THAT(mail_about(notice, sender).value().body, HasSubstr("\nhttps://kp.example.org/enrol#secret\n"));
-  EXPECT_THAT(mail_about(notice, sender).value().body, testing::StartsWith("Dear Sample {token},"));
-  EXPECT_FALSE(mail_about(notice, {"Botswana", "", ""}));
+  EXPECT_THAT(mail_about(notice, sender, {}).value().body, HasSubstr("\nhttps://kp.example.org/enrol#secret\n"));
+  EXPECT_THAT(mail_about(notice, sender, {}).value().body, testing::StartsWith("Dear Sample {token},"));
+  EXPECT_FALSE(mail_about(notice, {"Botswana", "", ""}, {}));
   notice.company.email = "-oQ@example.org";
-  EXPECT_FALSE(mail_about(notice, sender));
+  EXPECT_FALSE(mail_about(notice, sender, {}));
   notice.kind = office::Notice::Kind::kKeySubmitted;
-  EXPECT_FALSE(mail_about(notice, sender));
-  EXPECT_EQ(mail_about(notice, {"Botswana", "o@example.org", ""}).value().to, "o@example.org");
+  EXPECT_FALSE(mail_about(notice, sender, {}));
+  EXPECT_EQ(mail_about(notice, {"Botswana", "o@example.org", ""}, {}).value().to, "o@example.org");
+}
+
+TEST(MailNotifications, ListConcernsByTitleAndNeverReassureAgainstAStop) {
+  const auto arrival = [](guidance::ConcernLevel level) {
+    const guidance::Concern dispute{
+        .kind = guidance::concern_kind("disputed"), .level = level, .values = {{"cause", "worth US$ 987"}}};
+    const auto lookup = [&](const std::string& number, const std::string& trader) {
+      EXPECT_EQ(number + " " + trader, "EC-0000001 BW-TRADER-01");
+      return guidance::Concerns{{dispute}, {}, {}};
+    };
+    const LedgerNews news{.kind = LedgerNews::Kind::kArrived, .company = kCompany, .number = "EC-0000001"};
+    return mail_about(news, {"Botswana", "", ""}, lookup).value();
+  };
+  const Mail checked = arrival(guidance::ConcernLevel::kCheck);
+  EXPECT_EQ(checked.subject, "Shipment EC-0000001 has arrived");
+  EXPECT_THAT(checked.body,
+              testing::AllOf(HasSubstr("Confirm the delivery"), HasSubstr("- CHECK: Receipt disputed\n")));
+  const Mail stopped = arrival(guidance::ConcernLevel::kStop);
+  EXPECT_EQ(stopped.subject, "STOP: Shipment EC-0000001 has arrived");
+  EXPECT_THAT(stopped.body, HasSubstr("Do not release, confirm or re-export"));
+  EXPECT_THAT(stopped.body, testing::Not(testing::ContainsRegex("Confirm the delivery|987")));
 }
 
 TEST(MailSettings, NeedASenderAndPlainAddresses) {
@@ -135,9 +162,51 @@ TEST_F(MailFilesTest, ADamagedOutboxIsReplaced) {
                  .office_file = {},
                  .participant_name = [] { return "Botswana"; },
                  .log_size = [] { return LogSize{}; },
-                 .block_time = {}});
+                 .block_time = {},
+                 .concerns = {}});
   EXPECT_TRUE(mailer.send({.kind = office::Notice::Kind::kApplicationRejected, .company = kCompany}));
   EXPECT_EQ(mailer.counts().waiting, 1U);
+}
+
+TEST_F(MailFilesTest, TheOfficeHearsOfEveryDiscrepancyThatIsItsTask) {
+  using enum LedgerNews::Kind;
+  using namespace kimberlite::test;
+  v1::Genesis genesis = small_genesis(kNewestRulesVersion);
+  ledger::add_unconnected_participants(genesis);
+  tables::LedgerWithTables played(genesis);
+  auto database = tables::Database::open(played.file(), tables::Database::Mode::kRead).value();
+  auto store = office::Store::open(folder_.path() / "office.sqlite").value();
+  std::uint64_t next_index = 0;
+  const auto kinds_for = [&](const std::string& participant) {
+    const NewsBatch batch =
+        read_news(database, store, participant, next_index, 999, [](Height) { return true; }).value();
+    next_index = batch.next_index;
+    std::vector<LedgerNews::Kind> kinds;
+    std::ranges::transform(batch.news, std::back_inserter(kinds), &LedgerNews::kind);
+    return kinds;
+  };
+  World& world = played.world;
+  const auto about_it = [](const char* event) { return with(event, {{"number", kNumber}}); };
+  accept(world, office_key("BW"), production(world, kNumber, "EC"), ship(kNumber));
+  accept(world, trader("EC"), acknowledge(kNumber, kWeight));
+  EXPECT_THAT(kinds_for("EC"), ElementsAre());
+  accept(world, trader("EC"), with(acknowledge(kNumber, kWeight), {{"seals_intact", false}}));
+  EXPECT_THAT(kinds_for("EC"), ElementsAre(kImporterReport));
+  for (const char* participant : {"BW", "EC"}) {
+    accept(world, root("IN"), about_it(R"({"action":"cert.second_paper","found":"at the airport"})"));
+    EXPECT_THAT(kinds_for(participant), ElementsAre(kDuplicate));
+  }
+  accept(world, office_key("EC"), confirm(kNumber, "EC"));
+  accept(world, trader("EC"), about_it(R"({"action":"receipt.dispute","cause":"stones are missing"})"));
+  EXPECT_THAT(kinds_for("EC"), ElementsAre(kDispute));
+
+  accept(world, office_key("EC"), ledger::record_printed(world, "AO-0000123", "EC"));
+  accept(world, office_key("IN"),
+         with(ledger::record_printed(world, "AO-0000123", "IN"), {{"duplicate_cause", "a copy"}}));
+  EXPECT_THAT(kinds_for("EC"), ElementsAre(kPresentedTwice));
+  ledger::connect(world, "AO");
+  accept(world, office_key("AO"), ledger::contest("AO-0000123-EC"));
+  EXPECT_THAT(kinds_for("EC"), ElementsAre(kContested));
 }
 
 TEST_F(MailFilesTest, NewsConcernsOnlyOwnTradersAndRecentBlocks) {
