@@ -30,7 +30,7 @@ WITH lines(participant, flow, quarter, certificates, centicarats, cents, is_repo
          max(is_reported) AS is_reported, max(reported_cents) AS reported_cents
   FROM lines GROUP BY participant, flow, quarter
 )
-SELECT q.participant, q.flow, substr(quarter, 1, 4) AS year, quarter, certificates, centicarats,
+SELECT q.participant, q.flow, substr(quarter, 1, 4) AS year, quarter, q.certificates, q.centicarats,
        iif(span.key IS NULL, reported_cents, alone.proven_cents) AS cents,
        CASE WHEN span.omitted_entries > 0 THEN 'partial' WHEN span.key IS NOT NULL THEN 'proven' WHEN NOT is_reported THEN NULL
             WHEN is_confidential AND reported_cents IS NULL THEN 'held_back' ELSE 'reported' END AS status,
