@@ -2,10 +2,10 @@
 // client imports its own copy, with other certificate numbers. India imports, and Namibia must not be connected.
 import assert from 'node:assert/strict';
 import {spawnSync} from 'node:child_process';
-import {writeFileSync} from 'node:fs';
+import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 
-const goods = (carats, hs = '710231') => ({carats, usd: '9000.00', parcels: 1, hs: [{hs, carats, usd: '9000.00'}]});
+const goods = (carats, hs = '710231') => ({carats, usd: '9000.00', parcels: 2, hs: [{hs, carats, usd: '9000.00'}]});
 const by = (actor, action, more) => ({actor, action, ...more});
 const shipped = [
   by('BW', 'cert.issue', {importer: 'IN', basis: 'production', origin: 'BW', ...goods('100.00')}), by('BW', 'cert.ship')
@@ -20,9 +20,10 @@ const voided = by('IN', 'cert.void_record', {cause: 'typing error'});
 /// prints it, and then as the console shows it.
 function registers(day) {
   const recorded = (actor = 'IN', more = {}) =>
-      by(actor, 'cert.record', {issue_date: day, origins: ['NA'], ...goods('100.00'), ...more});
+      by(actor, 'cert.record',
+         {issue_date: day, origins: ['NA'], importer_trader: `${actor}-TRADER-01`, ...goods('100.00'), ...more});
   const arrival = ({issued = day, declared = '100.00', origin = 'NA'} = {}) =>
-      `${issued},${declared},100.00,9000.00,1,710231,${origin},IN-TRADER-01`;
+      `${issued},${declared},100.00,9000.00,2,710231,${origin},IN-TRADER-01`;
   const arrivals = [
     {rows: [arrival()], verdicts: ['sent'], states: 'confirmed'},
     {before: [recorded()], rows: [arrival()], verdicts: ['sent'], states: 'confirmed'},
@@ -121,15 +122,18 @@ function registers(day) {
     },
     {
       prefix: 'BW',
-      before: [...shipped, by('IN', 'receipt.confirm', {carats: '90.00', usd: '8100.00', cause: 'one stone missing'})],
-      rows: [event('receipt.supplement', {carats: '10.00'}).replace(',1,', ',0,')],
+      before: [
+        ...shipped,
+        by('IN', 'receipt.confirm', {carats: '90.00', usd: '8100.00', parcels: 1, cause: 'one parcel missing'})
+      ],
+      rows: [event('receipt.supplement', {carats: '10.00'})],
       verdicts: ['sent'],
       states: 'confirmed'
     },
   ];
   const records = [{
     before: [recorded(), voided],
-    rows: [`cert.record,${day},NA,100.00,9000.00,1,710231:100.00:9000.00`],
+    rows: [`cert.record,${day},NA,100.00,9000.00,2,710231:100.00:9000.00`],
     verdicts: ['known'],
     states: 'voided'
   }];
@@ -137,7 +141,11 @@ function registers(day) {
     {
       name: 'arrivals',
       headings:
-          'Date of issue,declared_carats,Carats received,Value (USD),Parcels,HS code,Countries of origin,Importer',
+          'Date of issue,Declared carats,Carats received,Value (USD),Parcels,HS code,Countries of origin,Importer',
+      answers: {
+        'Declared carats': ['declared_carats', 'carats on the certificate'],
+        'Carats received': ['carats', 'carats']
+      },
       cases: arrivals
     },
     {name: 'events', headings: 'event,carats,usd,parcels,found,cause', cases: events},
@@ -145,16 +153,24 @@ function registers(day) {
   ];
 }
 
+const spawnImport = (...args) => spawnSync(
+    process.env.KIMBERLITE, ['--home', process.env.HOME_FOLDER, '--json', 'import', ...args], {encoding: 'utf8'});
+
 function runImport(...args) {
-  const {stdout, stderr, status} = spawnSync(
-      process.env.KIMBERLITE, ['--home', process.env.HOME_FOLDER, '--json', 'import', ...args], {encoding: 'utf8'});
+  const {stdout, stderr, status} = spawnImport(...args);
   assert.match(stdout, /^\{/, stderr);
   return {status, ...JSON.parse(stdout)};
 }
 
 /// Imports a file on the command line. Returns the texts of the rows that were left out by line, the number of rows
-/// that were on the ledger, and the codes of the checks.
-async function importByCommand(file) {
+/// that were on the ledger, and the codes of the checks. `answers` gives each ambiguous column's field, and that
+/// field's label in the console.
+async function importByCommand(file, answers) {
+  if (answers) {
+    const [, layout] = /by editing (.*):$/m.exec(spawnImport('--as', 'IN', '--check', file).stderr);
+    const answer = (_, name) => `"${name}" = "${answers[name][0]}"`;
+    writeFileSync(layout, readFileSync(layout, 'utf8').replace(/^"(.*)" = "\?"/gm, answer));
+  }
   const {faults} = runImport('--as', 'IN', '--check', file);
   const {status, differing, on_ledger: known, concerns} = runImport('--as', 'IN', file);
   assert.deepEqual(faults.map(({line}) => line), differing.map(({line}) => line));
@@ -164,8 +180,17 @@ async function importByCommand(file) {
 }
 
 /// Like importByCommand(), in a console that shows the page for imports.
-async function importInConsole(browser, file) {
+async function importInConsole(browser, file, answers) {
   await browser.type('#register', file);
+  if (answers) {
+    await browser.find('form.questions');
+    await browser.run(
+        `document.querySelectorAll('form.questions select').forEach((one, at) => {
+      one.selectedIndex = [...one.options].findIndex(({text}) => text === arguments[0][at][1]);
+    });`,
+        Object.values(answers));
+    await browser.click('form.questions button[type=submit]');
+  }
   await browser.find('.review');
   const [review, checks, rows] = await browser.run(`const all = (selector) => [...document.querySelectorAll(selector)];
     return [document.querySelector('.review').innerText, all('.review .concern.check').map((one) => one.dataset.concern),
@@ -185,9 +210,9 @@ async function importInConsole(browser, file) {
 /// `node`. `rowsAt` is the function of office.mjs.
 export async function assertEqualVerdicts(browser, node, rowsAt) {
   const day = (await (await fetch(`http://${node}/v1/status`)).json()).ledger_time.slice(0, 10);
-  const inConsole = async (file) => {
+  const inConsole = async (file, answers) => {
     await browser.go(`http://${node}/import`);
-    return importInConsole(browser, file);
+    return importInConsole(browser, file, answers);
   };
   const copies = [importByCommand, inConsole].flatMap((client, side) => registers(day).map((register, at) => {
     const numberOf = ({prefix = 'NA'}, index) => `${prefix}-0${7 + side}0${at}${String(index).padStart(3, '0')}`;
@@ -203,10 +228,10 @@ export async function assertEqualVerdicts(browser, node, rowsAt) {
                                                    number}) => before.map((one) => JSON.stringify({...one, number})));
   assert.deepEqual(runImport(write('history.ndjson', history)).differing, []);
 
-  for (const {name, headings, cases, client, side} of copies) {
+  for (const {name, headings, answers, cases, client, side} of copies) {
     const rows = cases.flatMap(({rows, verdicts, number}) => rows.map((row, at) => [`${number},${row}`, verdicts[at]]));
     const file = write(`${name}-${side}.csv`, [`number,${headings}`, ...rows.map(([text]) => text)]);
-    const {leftOut, known, checks} = await client(file);
+    const {leftOut, known, checks} = await client(file, answers);
     rows.forEach(([text, verdict], at) => {
       const found = leftOut.get(at + 2);
       if (Array.isArray(verdict))

@@ -19,6 +19,7 @@
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/transaction.h"
 #include "node/registers/assigned_ids.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/confidential/prices.h"
 #include "tests/unit/cli/memory_backend.h"
