@@ -281,6 +281,7 @@ for (const language of ['en', 'ar']) {
     // The second language finds the input of the first.
     if (language !== 'en') await browser.click('.step button.primary');
     await browser.type('[name=weight_centicarats]', '1499');
+    await browser.type('[name=parcels]', '2');
     await submit();
     await inspect('.review .compare');
     assert.deepEqual(all, []);

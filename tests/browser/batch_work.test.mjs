@@ -38,6 +38,7 @@ test('a batch prefills nothing, and lists all errors', async () => {
   await browser.press('Continue');
   assert.deepEqual(await texts('.error-summary li'), [
     'BW-0009105: much is not a valid amount. Use only digits and a decimal point, such as 1234.50.',
+    'How many parcels of BW-0009105 did you count? Enter the number.',
     'Are the seals of BW-0009105 intact? Select an answer.'
   ]);
   assert.deepEqual(await texts('.review'), [], 'a row with an error must prevent signing');
@@ -67,7 +68,7 @@ test('a tenfold typo and an overweight are on the screen when the review opens, 
       await texts('.omitted button'), ['Change weight', 'Record a shortfall', 'Change weight', 'Hold these goods']);
   assert.deepEqual(
       (await texts('.review tfoot td')).filter(Boolean),
-      ['Total of included shipments', '12,000.00', '11,899.78', '−100.22', '704,000.00']);
+      ['Total of included shipments', '12,000.00', '11,899.78', '−100.22', '16', '704,000.00']);
   assert.ok(browser.clicks + 1 <= 12, `${browser.clicks} clicks before the signature`);
 
   await browser.press('Change BW-0009104');
@@ -80,7 +81,7 @@ test('a tenfold typo and an overweight are on the screen when the review opens, 
   assert.deepEqual(arrivals.map((number) => Number(record(number).received_carats ?? 0)), received);
   assert.equal(record(arrivals[3]).received_usd, '82000.00');
   await browser.setWidth(1100);
-  await browser.press('Print certificates (8)');
+  await browser.press('Print import receipts (8)');
   await browser.until('each has a sheet', () => browser.run('return document.querySelectorAll(".sheet").length === 8'));
   const pages = (await browser.print()).toString('latin1').match(/\/Type\s*\/Page\b/g);
   assert.equal(pages.length, 8, 'each on a page of its own');
@@ -92,21 +93,28 @@ test('the officer holds goods with broken seals and records a shortfall from the
   await weigh(short, '150');
   await weigh(broken, '1500');
   await browser.choose(`seals-${broken}`, 'no');
+  await browser.type(`[name="parcels-${short}"]`, '1');
   await browser.press('All seals are intact');
   await browser.press('Continue');
   await browser.see(`${broken} has broken seals`);
+  await browser.see(`${short} has a different number of parcels`);
   assert.deepEqual(await texts('.review button.primary'), []);
-  await browser.press('Hold these goods');
-  await browser.type('form.event [name=cause]', 'The seal is cut.');
+  await browser.click('.omitted li:last-child button:last-child');
+  await browser.find('form.event');
   await browser.press('Continue');
   await sign();
   await browser.see('1 shipment will not be signed now');
   await browser.press('Record a shortfall');
-  await browser.type('form.event [name=weight_centicarats]', '150');
+  await browser.find('form.event');
   await browser.press('Continue');
   await sign();
   await browser.until('the queue opens', () => browser.run('return location.pathname === "/today"'));
   assert.deepEqual([record(broken).state, record(short).state], ['held', 'confirmed_short']);
+  assert.deepEqual([record(short).received_carats, record(short).received_parcels], ['150.00', 1]);
+  await browser.go(`http://${nodes.AE}/certificate/${broken}`);
+  await browser.find('#hold-reason');
+  assert.deepEqual(
+      await texts('#hold-reason q'), ['Weighed by the office: 1,500.00 ct. Parcels counted: 2. Seals broken.']);
 });
 
 test('shipments and arrivals are signed in batches, and a reason goes only where it is needed', async () => {

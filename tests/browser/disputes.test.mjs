@@ -31,6 +31,7 @@ async function sign() {
 
 async function reportDelivery(carats) {
   await browser.type('[name=carats]', carats);
+  await browser.type('[name=parcels]', '2');
   await browser.click('[name=seals][value=no]');
   await sign();
 }
@@ -45,7 +46,8 @@ test('a trader reports a broken seal, and corrects the weight', async () => {
   await reportDelivery('1400');
   await openCertificate();
   await browser.see('Earlier versions of the importer’s report');
-  assert.match(await textOf('#earlier-reports li'), /140\.00 ct with seals broken \(number of parcels: 2\)/);
+  assert.match(
+      await textOf('#earlier-reports li'), /140\.00 ct, and did not confirm intact seals \(number of parcels: 2\)/);
 });
 
 test('the office sees the report, and is warned before it confirms', async () => {
@@ -61,20 +63,23 @@ test('the office sees the report, and is warned before it confirms', async () =>
   assert.match(await textOf('.review'), /reports 1,400\.00 carats, but you are confirming 1,500\.00/);
 
   await openCertificate();
-  await browser.see('The importer reported a weight of 1,400.00 ct, but the declared weight is 1,500.00 ct.');
+  await browser.see('The importing trader reports 1,400.00 ct, but 1,500.00 ct were declared.');
   assert.match(
-      await textOf('.compare tbody'), /1,500\.00\s+1,400\.00\s+100\.00 less\s+Not reported[^]*S-71\s+Sealed\s+Broken/);
+      await textOf('.compare tbody'),
+      /1,500\.00\s+1,400\.00\s+100\.00 less\s+Not reported[^]*S-71\s+Sealed\s+Did not confirm intact seals/);
   await browser.act('receipt.confirm');
   await browser.find('[name=late_cause]');
   assert.equal(await browser.run('return document.querySelector("[name=weight_centicarats]").value'), '');
   await browser.type('[name=weight_centicarats]', '1500');
+  await browser.type('[name=parcels]', '2');
   await browser.choose('receipt_day', today);
   await browser.press('Continue');
   await browser.find('.review');
-  assert.match(
-      await textOf('.review .warnings'), /seals were broken[^]*reports 1,400\.00 carats, but you are confirming/);
+  assert.match(await textOf('.review .concerns'), /did not confirm intact seals/);
+  assert.match(await textOf('.review .warnings'), /reports 1,400\.00 carats, but you are confirming/);
   await browser.click('.review button.primary');
-  await browser.see('The importer reported a weight of 1,400.00 ct, but the office measured 1,500.00 ct.');
+  await browser.find('.concern.note[data-concern=importer_declared]');
+  assert.match(await textOf('.compare tbody'), /1,500\.00\s+1,400\.00\s+100\.00 less\s+1,500\.00/);
 });
 
 test('the trader disputes the receipt, and the office closes the dispute', async () => {
@@ -87,7 +92,7 @@ test('the trader disputes the receipt, and the office closes the dispute', async
   await browser.type('[name=cause]', '100 carats are missing');
   await sign();
   await openCertificate();
-  await browser.see('The receipt is disputed');
+  await browser.see('The importing trader disputes the receipt. Reason: 100 carats are missing');
   assert.ok((await duties()).includes('dispute'));
 
   await signIn('body-BW-AUTHORITY');

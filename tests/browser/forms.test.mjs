@@ -114,10 +114,13 @@ test('a receipt needs a typed weight, and shows the importer’s figures beside 
   kimberlite('send', JSON.stringify(report), '--as', 'IN', '--office', 'IN-TRADER-02');
   await rowsAt(nodes.IN, 'tables');
   await openForm(`/certificate/${number}`, 'receipt.confirm');
-  assert.deepEqual(await values('[name=weight_centicarats]'), ['']);
+  assert.deepEqual(await values('[name=weight_centicarats], [name=parcels]'), ['', '']);
   await browser.press('Continue');
   assert.equal(await errorAt('weight_centicarats'), 'Fill in “Measured weight”.');
+  assert.equal(await errorAt('parcels'), 'Fill in “Number of parcels received”.');
   await browser.type('[name=weight_centicarats]', '1499');
+  assert.equal((await texts('.step .compare tbody tr:last-child td')).pop(), 'Not reported');
+  await browser.type('[name=parcels]', '2');
   const weights = async (within) =>
       (await texts(`${within} .compare tbody tr:first-child td`)).map((text) => text.split('\n')[0]);
   assert.deepEqual(await weights('.step'), ['1,500.00', '150.00', '1,499.00']);

@@ -125,10 +125,12 @@ test('an importer who has only a link enrols, is notified, and confirms a receip
   await phone.find('[name=carats]');
   assert.deepEqual(
       await phone.run(
-          'return [document.querySelector("[name=carats]").value, document.querySelector("input:checked")]'),
-      ['', null]);
+          `return [...[...document.querySelectorAll('[name=carats], [name=parcels]')].map(({value}) => value),
+                   document.querySelector('input:checked')]`),
+      ['', '', null]);
   await phone.type('[name=carats]', '1499.90');
   await phone.click('[name=seals][value=yes]');
+  await phone.type('[name=parcels]', '2');
   await phone.press('Continue');
   assert.match(await textOf(phone, '.review .compare'), /1,500\.00\s+1,499\.90/);
   await sign();
@@ -175,6 +177,7 @@ test('the importer reports a discrepancy, reads the response, and disputes the r
   await phone.click('[name=arrived][value=yes]');
   await phone.type('[name=carats]', '1300');
   await phone.click('[name=seals][value=no]');
+  await phone.type('[name=parcels]', '2');
   await phone.type('[name=description]', 'One parcel was open');
   // The trader leaves the form and resumes it. The review below shows that nothing was lost.
   await phone.press('My shipments');
@@ -202,7 +205,7 @@ test('the importer reports a discrepancy, reads the response, and disputes the r
   await phone.type('[name=cause]', '80 carats too many');
   await phone.press('Continue');
   await sign();
-  await phone.see('Disputed');
+  await phone.see('Receipt disputed');
   await phone.press('Download receipt');
   await assertVerdict(
       await scanPrint(), 'amber', /with warnings[^]*quantity received was less[^]*disputes[^]*1,380\.00 ct/);
@@ -269,6 +272,7 @@ test('a receipt that only the importer has confirmed says so', async () => {
   await phone.signIn(network.nodes.IN, office.keyFile('IN', 'trader-IN-TRADER-01'));
   await phone.press('Confirm receipt');
   await phone.type('[name=carats]', '1500');
+  await phone.type('[name=parcels]', '2');
   await phone.click('[name=seals][value=yes]');
   await phone.press('Continue');
   await sign();

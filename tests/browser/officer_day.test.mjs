@@ -130,8 +130,10 @@ test('a discrepancy that the importer reports reaches the open queue', async () 
     parcels: 2,
     seals_intact: false
   });
-  await browser.see(`A new discrepancy has been reported for certificate ${
-      short}. The importer reported a broken seal. The importer reported a shortfall of 75.71 ct.`);
+  await browser.see(
+      `A new discrepancy has been reported for certificate ${
+          short}. The importing trader did not confirm intact seals. ` +
+      'The importing trader reports 724.29 ct, but 800.00 ct were declared.');
   assert.match(await rowOf(short), / Discrepancy /);
   await browser.click('.tabs a[href*="list=discrepancies"]');
   await browser.click(`a.btn[href="/certificate/${short}"]`);

@@ -87,7 +87,7 @@ test('an importing officer goes from the check to the record, and on to the rece
   assert.match(await preview(), /Record printed certificate\s+New status\s+Arrived/);
   await sign();
   await browser.find('[name=receipt_day]');
-  await fill({weight_centicarats: '300'});
+  await fill({weight_centicarats: '300', parcels: '1'});
   assert.match(await preview(), /Confirm receipt\s+New status\s+Received and confirmed/);
   await sign();
   await browser.see('The importing country has confirmed receipt.');
@@ -115,9 +115,9 @@ test('a second record of the number is held, and its receipt needs a cause', asy
   await fillRecord();
   assert.match(await preview(), new RegExp(`already been presented: ${ours}[^]*New status\\s+Held`));
   await sign();
-  assert.match(await textOf('#presented-twice'), new RegExp(`${ours}[^]*${theirs}`));
+  assert.match(await textOf('[data-concern=presented_twice]'), new RegExp(`${ours}[^]*${theirs}`));
   await browser.act('receipt.confirm');
-  await fill({weight_centicarats: '300'});
+  await fill({weight_centicarats: '300', parcels: '1'});
   await browser.press('Continue');
   await browser.find('[name=cause][aria-invalid]');
   await fill({cause: 'Angola says that ours is genuine'});

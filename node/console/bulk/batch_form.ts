@@ -163,15 +163,11 @@ export class BatchForm {
     const allIntact =
         h('button', {type: 'button', id: 'all-seals', click: () => this.answerAllIntact()}, icon('check'),
           translate('batch_all_intact'));
-    const allParcels =
-        h('button', {type: 'button', id: 'all-parcels', click: () => this.answerAllParcels()}, icon('check'),
-          translate('batch_all_parcels'));
     const more =
         h('details', {}, h('summary', {}, translate('batch_more_details')),
           h('div', {class: 'stack'}, [...shared.values()].map(({element}) => element)));
     const content = [
-      dataTable(this.columns(), this.lines),
-      batch.kind.noun === 'receipts' ? h('div', {class: 'row'}, allIntact, allParcels) : null,
+      dataTable(this.columns(), this.lines), batch.kind.noun === 'receipts' ? h('div', {}, allIntact) : null,
       shared.size > 0 ? more : null
     ];
     this.element = formCard(content, translate('go_on'), () => this.submit(), translate('check_follows'));
@@ -216,18 +212,14 @@ export class BatchForm {
     ];
   }
 
-  /// Answers "intact" in every row that has no answer yet, so that an answer "broken" is never overwritten.
+  /// Answers "intact" and the declared number of parcels wherever there is no answer yet, so that a finding is never
+  /// overwritten.
   private answerAllIntact(): void {
-    for (const {seals} of this.lines) {
+    for (const {seals, parcels, parcel} of this.lines) {
       const intact = seals.element.querySelector('input');
       if (intact && !seals.value()) intact.checked = true;
+      if (parcels.value.trim() === '') parcels.value = String(parcel['parcels']);
     }
-  }
-
-  /// Enters the declared number of parcels in every weighed row that has none yet.
-  private answerAllParcels(): void {
-    for (const {input, parcels, parcel} of this.lines)
-      if (input.value.trim() !== '' && parcels.value.trim() === '') parcels.value = String(parcel['parcels']);
   }
 
   /// Scales and barcode readers end their input with Enter, so Enter moves to the next row.

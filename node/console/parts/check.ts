@@ -81,7 +81,7 @@ export async function showChecked(
         null;
     const list = concernList(concerns, known);
     // Goods that were imported as they should be have a red verdict too, because they must not travel again.
-    const isSound = verdict.colour !== 'red' || (verdict.name === 'used' && !hasStop(assessment));
+    const isSound = !hasStop(assessment) && (verdict.colour !== 'red' || verdict.name === 'used');
     replace(
         place, showVerdict(verdict, rescan, report, contacts, receiptHint(result), ...more),
         list && h('section', {class: 'card'}, h('h2', {class: 'sr'}, translate('concerns')), list),

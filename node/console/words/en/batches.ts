@@ -27,9 +27,8 @@ export const batchTexts = {
   batch_parcels_of: 'Number of parcels of {number}',
   batch_parcels_counted: '{counted} of {declared}',
   batch_parcels_missing: 'How many parcels of {number} did you count? Enter the number.',
-  batch_all_parcels: 'I counted the declared number of parcels',
   batch_seals_missing: 'Are the seals of {number} intact? Select an answer.',
-  batch_all_intact: 'All seals are intact',
+  batch_all_intact: 'All seals are intact, and I counted all parcels',
   batch_more_details: 'Add a date or a reason',
 
   batch_back_receipts: 'Back to weights',
