@@ -1,5 +1,6 @@
 // Builds a ledger with ten years of trade, and measures how its node serves it.
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
 #include <signal.h>
 
 #include <algorithm>
@@ -37,7 +38,8 @@ constexpr std::size_t kParcelsTogether = 100;  ///< Certificates per consignment
 constexpr double kEventsOfACertificate = 3;    ///< Issue, shipment and receipt.
 constexpr std::size_t kNeverReceived = 1'001;  ///< One in this many consignments is never received.
 constexpr std::size_t kConsignmentsBeforeKill = 50;
-constexpr double kAtOnce = 100'000;  ///< Envelopes per second; high enough to saturate the node.
+constexpr std::size_t kReexportSources = 256;  ///< The most that a certificate can have.
+constexpr double kAtOnce = 100'000;            ///< Envelopes per second; high enough to saturate the node.
 constexpr std::int64_t kStartTimeoutMs = 60'000;
 constexpr std::int64_t kTablesMs = 3'600'000;
 constexpr std::int64_t kResponseTimeoutMs = 600'000;
@@ -74,6 +76,16 @@ class Trade {
       const auto response = client.submit(envelope, kResponseTimeoutMs);
       return response && response->outcome() == v1::OUTCOME_FINAL;
     });
+  }
+
+  /// Issues a re-export that draws one carat from each source. Returns false if it does not become final.
+  bool reexport(TimeMs now, const std::string& number, const std::string& importer,
+                const std::vector<std::string>& sources) {
+    std::vector<test::Draw> draws;
+    draws.reserve(sources.size());
+    for (const std::string& source : sources) draws.push_back({source, 100});
+    const v1::Event issue = test::event_of(test::reexport(day_of(now), number, importer, draws));
+    return load_.open_loop({sign(office(number.substr(0, 2)), {issue}, now)}, kAtOnce).final_count == 1;
   }
 
  private:
@@ -241,6 +253,45 @@ Result<void> time_explorer(cluster::DaemonNetwork& network, const std::string& c
   return {};
 }
 
+/// Returns one column of a query's rows.
+Result<std::vector<std::string>> column_of(cli::HttpGet& http, const std::string& target, std::string_view column) {
+  TRY_ASSIGN(const std::string body, http.get(target));
+  const boost::json::value response = boost::json::parse(body);
+  std::vector<std::string> cells;
+  for (const boost::json::value& row : response.at("rows").as_array()) cells.emplace_back(row.at(column).as_string());
+  return cells;
+}
+
+/// Reports how long an officer of the node's own government waits for concerns, which include the traders' messages.
+Result<void> time_concerns(cluster::DaemonNetwork& network, Trade& trade, TimeMs now, ReportText& text) {
+  const std::string code = network.codes().front();
+  cli::HttpGet officer(
+      network.address(code).http, kResponseTimeoutMs,
+      std::make_shared<const cli::AccessKey>(
+          code, network.folder() / "keys" / code / ("body-" + code + "-AUTHORITY.key"), network.genesis().chain_id));
+  const std::string imports = "/v1/certificates?importer=" + code;
+  TRY_ASSIGN(const auto stock,
+             column_of(officer, absl::StrCat(imports, "&state=confirmed&limit=", kReexportSources), "number"));
+  const std::string reexport = code + "-9999999";
+  if (!trade.reexport(now, reexport, network.codes().back(), stock))
+    return fail(Reason::BAD_REQUEST, "certificates", "the re-export was refused. Use more certificates.");
+  const std::string page = imports + "&state=shipped&limit=100";
+  TRY_ASSIGN(const auto arrivals, column_of(officer, page, "number"));
+  const std::vector<std::pair<std::string, std::string>> queries{
+      {"the check of a certificate", "/v1/check?number=" + stock.front()},
+      {absl::StrCat("a queue page of ", arrivals.size(), " rows"), page},
+      {"the concerns of those rows", "/v1/concerns?number=" + absl::StrJoin(arrivals, ",")},
+      {absl::StrCat("the check of a re-export with ", stock.size(), " sources"), "/v1/check?number=" + reexport}};
+  text.line("| an officer's request: median ms (slowest of %d) | ms |", kQueryRepeats);
+  text.line("|---|---:|");
+  for (const auto& [name, target] : queries) {
+    TRY_ASSIGN(const ResponseTimes times, response_times(officer, target));
+    text.line("| %s | %.1f (%.1f) |", name.c_str(), times[kMedian], times.back());
+  }
+  text.line("");
+  return {};
+}
+
 bool read_all(cluster::DaemonNetwork& network, const std::string& code, const char* format, ReportText& text) {
   cli::HttpGet http(network.address(code).http, kResponseTimeoutMs);
   const std::uint64_t before = cluster::memory_of(network.pid(code)).resident_bytes;
@@ -319,6 +370,10 @@ bool study_years(const YearsStudy& study, ReportText& text) {
   text.line("");
   if (const auto timed = time_explorer(network, code, text); !timed) {
     text.line("an explorer query failed: %s", timed.error().to_string().c_str());
+    return false;
+  }
+  if (const auto timed = time_concerns(network, trade, TimeMs{begin.value + (kRounds + 1) * kRoundMs}, text); !timed) {
+    text.line("a query for concerns failed: %s", timed.error().to_string().c_str());
     return false;
   }
   return read_all(network, code, "csv", text) && read_all(network, code, "sheet", text);

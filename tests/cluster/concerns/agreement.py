@@ -29,8 +29,8 @@ REEXPORT = {
     **{"actor": "EC", "action": "cert.issue", "number": "EC-0000900", "importer": "IN", "basis": "reexport"},
     **{"exporter_trader": "EC-TRADER-01", "importer_trader": "IN-TRADER-01"},
 }
-# A dry run exits with 1 if the rules refuse the event, and an import with 6 if it leaves a row out.
-DRY_RUN_EXITS, IMPORT_EXITS = (0, 1), (0, 6)
+# The rules refuse some of the events that the test tries, which must show their concerns all the same.
+DRY_RUN_EXITS, CHECK_EXITS = (0, 1), (0, 2, 6)
 open_url = urllib.request.build_opener(urllib.request.ProxyHandler({})).open
 
 
@@ -121,7 +121,7 @@ class Surfaces:
     def check_of_qr_code(self, case):
         record = self._record(self._certificate(case))
         require("printed_number" not in record, "a certificate from paper has no QR code")
-        index = json.loads(self._get(f"/v1/envelope/{record['history'][0]['envelope_id']}"))["log_index"]
+        index = json.loads(self._get(f"/v1/envelope/{record['history'][0]['envelope_id']}")).get("log_index", 0)
         bundle = self._get(f"/tile/entries/000.p/{index + 1}")
         for _ in range(index + 1):
             size = int.from_bytes(bundle[:2], "big")
@@ -154,10 +154,11 @@ class Surfaces:
 
     def import_check(self, case):
         file = self._network.write_events("row", [self._next_event(case)[0]])
-        done = self._network.run("import", "--check", file, exits=IMPORT_EXITS)
-        if case["level"] == "stop" and case["stage"] in ("issued", "under_way") and not case.get("has_ended"):
-            assert done.returncode == 6, f"an import does not leave out {case['number']}"
-        return done.stdout + done.stderr
+        return self._text("import", "--check", file, exits=CHECK_EXITS)
+
+    def import_of_stopped_row(self, case):
+        require(case["level"] == "stop" and case["stage"] in ("issued", "under_way"), "it would release the goods")
+        return self._text("import", self._network.write_events("row", [self._next_event(case)[0]]), exits=(6,))
 
     def task_list(self, case):
         require(case["stage"] in ("issued", "under_way"), "nobody has to act")
@@ -176,7 +177,6 @@ class Surfaces:
 
 SURFACES = [name for name in vars(Surfaces) if not name.startswith("_")]
 CHAINS = ("trace", "evidence_file")
-REASSURANCE = re.compile("GENUINE AND VALID")
 
 
 def shows(output, concern):
@@ -225,7 +225,7 @@ def disagreements(network, cases, names=SURFACES):
                 is_right = not has_warning(output)
             else:
                 is_right = shows(output, next(one for one in concerns if one["code"] == case["code"]))
-                is_right &= case["level"] == "note" or not REASSURANCE.search(str(output))
+                is_right &= case["level"] == "note" or "GENUINE AND VALID" not in str(output)
             if not is_right:
                 yield f"{name} disagrees about {case['number']} ({case['code']}):\n{output}"
 

@@ -1,0 +1,160 @@
+// Tests the assessment's edge cases. tests/cluster/concerns/ tests every kind of concern on every surface.
+#include <gtest/gtest.h>
+
+#include <fstream>
+#include <set>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "node/guidance/concerns/advice.h"
+#include "node/guidance/printed_certificate.h"
+#include "tests/world/ledger.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+using test::accept;
+using test::kNumber;
+using test::office_key;
+using ConcernCodes = std::vector<std::string>;
+
+ConcernCodes concern_codes(const Concerns& concerns) {
+  ConcernCodes codes;
+  for (const Concern& concern : concerns.list)
+    codes.push_back(std::string(level_name(concern.level)) + " " + std::string(concern.code()) +
+                    (concern.source.empty() ? "" : " from " + concern.source) +
+                    (concern.is_withheld ? " withheld" : ""));
+  return codes;
+}
+
+void report_duplicate_of(test::World& world, const std::string& number, const std::string& found = "Mumbai") {
+  accept(world, office_key("IN"),
+         test::with(R"({"action":"cert.second_paper"})", {{"number", number}, {"found", found}}));
+}
+
+Advice advice_for(const test::World& world, const std::string& party, const test::AnyEvent& event) {
+  return advise({.state = world.state(), .signer = {party, world.now()}, .usual = [](auto&) { return std::nullopt; }},
+                event.event);
+}
+
+CertificateAssessment assessment_for(const test::World& world, const std::string& number, Audience audience = {}) {
+  return assess_printed_certificate(world.state(), world.now(),
+                                    {.number = number, .stated_centicarats = {}, .audience = std::move(audience)});
+}
+
+std::string source_file(const std::string& path) {
+  std::ostringstream text;
+  text << std::ifstream(KIMBERLITE_SOURCE_DIR "/" + path).rdbuf();
+  return text.str();
+}
+
+TEST(Concerns, EveryKindIsInTheManualAndInTheAgreementTest) {
+  const std::string manual = source_file("deploy/manual/concepts/concerns.md");
+  const std::string histories = source_file("tests/data/concerns.json");
+  for (const ConcernKind& kind : concern_kinds()) {
+    const std::string code(kind.code);
+    EXPECT_TRUE(manual.contains("| `" + code + "` |")) << code;
+    // No history causes this kind, which stands in for a record that the reader lacks.
+    if (code != "duplicate_unverified") EXPECT_TRUE(histories.contains("{\"code\": \"" + code + "\"")) << code;
+  }
+}
+
+TEST(Concerns, AStopOnASourceBecomesACheckUnlessTheRulesRefuseTheDraw) {
+  test::World world = test::new_world(4);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED);
+  report_duplicate_of(world, kNumber);
+  const auto reexport = test::reexport(world, "EC-0000001", "IN", {{kNumber, 100}}, "BW");
+  EXPECT_EQ(concern_codes(advice_for(world, "EC", reexport).concerns),
+            ConcernCodes{"check duplicate_reported from BW-0000001"});
+  EXPECT_TRUE(advice_for(world, "EC", reexport).stops.empty());
+
+  world.impose("M-BW", "BW", v1::MEASURE_KIND_EMBARGO_ORIGIN);
+  EXPECT_EQ(advice_for(world, "EC", reexport).stops, std::vector<std::string_view>{"stock_embargoed"});
+  test::expect_refused(world, office_key("EC"), reexport, Reason::ORIGIN_EMBARGOED);
+}
+
+TEST(Concerns, AStopDoesNotKeepAnOfficeFromHoldingTheGoods) {
+  test::World world = test::new_world(4);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  report_duplicate_of(world, kNumber);
+  EXPECT_EQ(advice_for(world, "EC", test::confirm(kNumber, "EC")).stops.size(), 1U);
+  const Advice hold = advice_for(world, "EC", test::hold(kNumber));
+  EXPECT_EQ(concern_codes(hold.concerns), ConcernCodes{"stop duplicate_reported"});
+  EXPECT_TRUE(hold.stops.empty());
+}
+
+TEST(Concerns, AnEventThatIsEnteredLateIsAssessedOnItsOwnDate) {
+  test::World world = test::new_world(4);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  const std::int32_t expiry_day = world.state().certificate(kNumber).expiry_day();
+  world.advance_days(test::kValidityDays + 10);
+  const auto on = [&](std::int32_t day) {
+    return concern_codes(
+        advice_for(world, "EC", test::with(test::confirm(kNumber, "EC"), {{"receipt_day", day}})).concerns);
+  };
+  EXPECT_EQ(on(expiry_day), ConcernCodes{});
+  EXPECT_EQ(on(expiry_day + 1), ConcernCodes{"check expired_in_transit"});
+}
+
+TEST(Concerns, AnOutsiderCannotTellAPrivateConcernFromNone) {
+  test::World world = test::new_world(4);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  const Audience outsider{.may_read = [](const std::string&) { return false; }};
+  const CertificateAssessment clean = assessment_for(world, kNumber, outsider);
+  EXPECT_EQ(clean.headline(), v1::PAPER_VERDICT_GENUINE);
+
+  accept(world, test::trader("EC"), test::with(test::acknowledge(kNumber), {{"seals_intact", false}}));
+  EXPECT_EQ(assessment_for(world, kNumber).headline(), v1::PAPER_VERDICT_CONCERNS);
+  const CertificateAssessment reported = assessment_for(world, kNumber, outsider);
+  EXPECT_EQ(reported.headline(), clean.headline());
+  EXPECT_EQ(concern_lines(reported.concerns), concern_lines(clean.concerns));
+
+  report_duplicate_of(world, kNumber);
+  const CertificateAssessment stopped = assessment_for(world, kNumber, outsider);
+  EXPECT_EQ(stopped.verdict, v1::PAPER_VERDICT_SECOND_PAPER);
+  EXPECT_EQ(boost::json::serialize(to_json(stopped.concerns.list.at(0))),
+            R"({"code":"duplicate_reported","level":"stop","title":"Duplicate reported","text":"Duplicate reported.",)"
+            R"("values":{},"withheld":true})");
+}
+
+TEST(Concerns, RecordsThatAreNotAtHandAreNamed) {
+  struct NoRecords : StateReader {
+    [[nodiscard]] std::optional<std::string> get(std::string_view /*key*/) const override { throw RecordUnavailable{}; }
+  };
+  test::World world = test::new_world(4);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  const auto assess_alone = [&] {
+    return assess_certificate(NoRecords(), world.now(), world.state().certificate(kNumber));
+  };
+  EXPECT_EQ(assess_alone().headline(), v1::PAPER_VERDICT_PARTLY_CHECKED);
+  EXPECT_EQ(describe_unchecked(assess_alone().concerns),
+            "Not checked: incident reports; measures, bans and closed areas.");
+  report_duplicate_of(world, kNumber);
+  EXPECT_EQ(assess_alone().verdict, v1::PAPER_VERDICT_VALID);
+  EXPECT_EQ(concern_codes(assess_alone().concerns), ConcernCodes{"check duplicate_unverified"});
+
+  const Audience failing{.messages = [](const auto&) { return fail(Reason::UNAVAILABLE, "office", "locked"); }};
+  EXPECT_EQ(assessment_for(world, kNumber, failing).concerns.missing, std::set{Facts::kMessages});
+}
+
+TEST(Concerns, BracesInAUsersTextStayText) {
+  test::World world = test::new_world(4);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  report_duplicate_of(world, kNumber, "{reporter} {cause}");
+  EXPECT_TRUE(describe(assessment_for(world, kNumber).concerns.list.at(0)).ends_with("Report: {reporter} {cause}"));
+}
+
+TEST(Concerns, ARestrictedOriginIsFoundThroughOldMixedGoods) {
+  test::World world = test::new_world(3);
+  accept(world, office_key("EC"), test::reexport(world, "EC-0000001", "AE", {{"OPEN-EC-ZA", 499}, {"OPEN-EC-2007", 1}}),
+         test::ship("EC-0000001"));
+  accept(world, office_key("AE"), test::confirm("EC-0000001", "AE", 500));
+  accept(world, office_key("AE"), test::reexport(world, "AE-0000001", "IN", {{"EC-0000001", 500}}));
+  EXPECT_EQ(concern_codes(assessment_for(world, "AE-0000001").concerns), ConcernCodes{});
+  world.impose("M-ZA", "ZA", v1::MEASURE_KIND_EMBARGO_ORIGIN);
+  EXPECT_EQ(concern_codes(assessment_for(world, "AE-0000001").concerns), ConcernCodes{"check hidden_origin"});
+}
+
+}  // namespace
+}  // namespace kimberlite::guidance
