@@ -9,8 +9,9 @@ import {holdOffer} from './concerns_card';
 import {Contents} from './contents';
 
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
-async function saveProof(ledger: Ledger, number: Row[string]): Promise<void> {
-  const proof = await ledger.bytes(`/v1/proof/certificate/${number}`);
+/// A re-export's proof has no related records, because they would give its suppliers and their prices to the receiver.
+async function saveProof(ledger: Ledger, {number, basis}: Row): Promise<void> {
+  const proof = await ledger.bytes(`/v1/proof/certificate/${number}?related=${basis === 'reexport' ? 0 : 1}`);
   saveFile(`${number}.kimberlite-proof`, [proof], 'application/octet-stream');
 }
 
@@ -47,7 +48,7 @@ export function certificateActions(
   const {number} = certificate;
   // Beside a stop, the page's primary button holds the goods, and the usual next step moves into the menu.
   const actions = holdOffer(contents) ? {...contents.actions, next: []} : contents.actions;
-  const download = () => void saveProof(ledger, number);
+  const download = () => void saveProof(ledger, certificate);
   return actionButtons(ledger, withCorrectionLabel(actions, certificate), done, {
     addresses: {
       'receipt.acknowledge': `/my/${number}${certificate['acknowledgement_at'] ? '?form=correct' : ''}`,

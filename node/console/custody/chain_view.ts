@@ -4,6 +4,7 @@ import {Child, h, replace} from '../ui/dom';
 import {card} from '../ui/layout';
 import {translate} from '../words/words';
 
+import {concernCards} from './concern_card';
 import {flowDiagram} from './flow_diagram';
 import {legendCard} from './legend';
 import {chainTable, csvButton} from './link_table';
@@ -27,13 +28,14 @@ function flowCard(indexed: IndexedChain, options: ChainOptions): HTMLElement {
 /// Renders the sections of a chain as children for a `.stack`. A page can show only one chain. Throws if the chain has
 /// no steps.
 export function chainSections(chain: Chain, options: ChainOptions): Child {
-  const indexed = new IndexedChain(chain, options.hidesNotes);
+  const indexed = new IndexedChain(chain, options.concerns, options.hidesNotes);
   const {shares, steps} = chain;
   const sharesBy = (kind: 'origin'|'voucher'|'zone') =>
       card(translate(`shares_by_${kind}`), shareTable(shares, kind, options.names));
   const hasZones = shares.some(({kind, name}) => kind === 'zone' && name !== 'unknown');
   const legend = legendCard(steps.some((step) => voucherOf(step) === 'not_traced'));
   return [
+    concernCards(options),
     options.hidesNotes ? h('p', {class: 'soft'}, translate('reach_hidden')) : reachFigures(shares),
     flowCard(indexed, options),
     h('div', {id: 'shares', class: 'cols'},

@@ -1,5 +1,6 @@
 // The page of a chain of custody. It shows the node's tables at once, and then checks them against the evidence file.
 import {Ledger, Refusal, tablePage} from '../api/ledger';
+import {loadConcerns} from '../concerns/load';
 import {certificateId} from '../formats/codes';
 import {idsOf} from '../parts/border_check';
 import {namesByCode} from '../parts/check';
@@ -13,6 +14,7 @@ import {backLink, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {carats, day, TextKey, translate} from '../words/words';
 
+import {assessedIds, ChainConcerns, provenConcerns, reportedConcerns, withProvenConcerns} from './chain_concerns';
 import {chainSections} from './chain_view';
 import {isSameChain} from './comparison';
 import {loadChain} from './load_chain';
@@ -54,7 +56,7 @@ class CustodyPage {
 
   constructor(
       private readonly ledger: Ledger, private readonly files: EvidenceFiles, private chain: Chain,
-      private readonly names: Map<string, string>) {
+      private concerns: ChainConcerns, private readonly names: Map<string, string>) {
     this.id = chain.steps[0]?.name ?? '';
   }
 
@@ -80,7 +82,8 @@ class CustodyPage {
     this.chain = chain;
     const {key, status} = this.ledger;
     const hidesNotes = key?.kind === 'trader' && status.log_readers !== 'public';
-    replace(this.sections, chainSections(chain, {names: this.names, hasLinks: true, hidesNotes}));
+    replace(
+        this.sections, chainSections(chain, {names: this.names, concerns: this.concerns, hasLinks: true, hidesNotes}));
     const [subject] = chain.steps;
     if (!subject) return;
     const issued = subject.issueDate ? translate('chain_issued', {date: day(subject.issueDate)}) : '';
@@ -103,12 +106,13 @@ class CustodyPage {
     const evidence = await this.files.fetchEvidence(this.ledger, this.id);
     const {verified} = evidence;
     const {chain, omitsReexports, hasPrices, fingerprint} = verified;
-    if (!isSameChain(this.chain, chain, omitsReexports)) {
-      this.display(chain);
-      if (!await this.tablesCatchUpWith(verified)) {
-        const title = h('b', {}, translate('custody_differs_title'));
-        replace(this.warning, alertBox('blocked', title, h('p', {}, translate('custody_differs'))));
-      }
+    const reported = this.concerns;
+    this.concerns = withProvenConcerns(reported, provenConcerns(verified.concerns));
+    const isSame = isSameChain(this.chain, chain, omitsReexports);
+    if (!isSame || this.concerns !== reported) this.display(isSame ? this.chain : chain);
+    if (!isSame && !await this.tablesCatchUpWith(verified)) {
+      const title = h('b', {}, translate('custody_differs_title'));
+      replace(this.warning, alertBox('blocked', title, h('p', {}, translate('custody_differs'))));
     }
     const hasUnverifiedSteps = omitsReexports && this.chain !== chain;
     replace(
@@ -173,7 +177,8 @@ export async function showCustodyPage(
   const number = certificateId(typed).number ?? typed;
   try {
     const [chain, participants] = await Promise.all([loadChain(ledger, number), ledger.query('participants')]);
-    new CustodyPage(ledger, files, chain, namesByCode(participants)).show(page);
+    const concerns = reportedConcerns(chain, await loadConcerns(ledger, assessedIds(chain)));
+    new CustodyPage(ledger, files, chain, concerns, namesByCode(participants)).show(page);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     replace(page, pageHead(translate('custody'), {lead: number}), await whyNoChain(ledger, number, error));

@@ -4,9 +4,10 @@ import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {capitalized, carats, count, translate, translateName} from '../words/words';
 
+import {worstFirst} from './chain_concerns';
 import {Box} from './grouping';
-import {ChainOptions, detailTexts, Mark, markLine, marksOf, stepLink, stepName, summaryTexts, voucherMark} from './step_texts';
-import {IndexedChain, isFlagged, voucherOf, vouchers} from './steps';
+import {ChainOptions, concernMark, detailTexts, Mark, markLine, marksOf, stepLink, stepName, summaryTexts, voucherMark} from './step_texts';
+import {IndexedChain, voucherOf, vouchers} from './steps';
 
 /// A box names a certificate's state only if it is none of these.
 const usualStates = ['issued', 'shipped', 'arrived', 'confirmed'];
@@ -15,6 +16,9 @@ export function boxName({steps}: Box): string {
   const [step] = steps;
   return step && steps.length === 1 ? stepName(step) : translate('flow_group', {count: count(steps.length)});
 }
+
+const worstIn = ({steps}: Box, indexed: IndexedChain) =>
+    steps.flatMap((step) => indexed.warningsOf(step)).sort(worstFirst)[0];
 
 const weightOf = (box: Box) => h('span', {class: 'weight'}, carats(box.centicarats));
 
@@ -29,8 +33,10 @@ function stepContents(box: Box, step: Step, indexed: IndexedChain, options: Chai
   ];
 }
 
-/// Counts a group's steps by voucher and by warning, so that collapsing hides neither.
-function groupMarks({steps}: Box, indexed: IndexedChain): Mark[] {
+/// Counts a group's steps by voucher and by concern, and names the worst concern, so that collapsing hides neither.
+function groupMarks(box: Box, indexed: IndexedChain): Mark[] {
+  const {steps} = box;
+  const worst = worstIn(box, indexed);
   const counted = (applies: (step: Step) => boolean, markFor: (count: string) => Mark) => {
     const {length} = steps.filter(applies);
     return length > 0 ? [markFor(count(length))] : [];
@@ -45,7 +51,10 @@ function groupMarks({steps}: Box, indexed: IndexedChain): Mark[] {
     ...counted(
         (step) => indexed.lacksMineRecord(step),
         (count) => ({text: translate('flow_group_no_mine', {count}), icon: 'info', style: 'soft'})),
-    ...counted(isFlagged, (count) => ({text: translate('flow_group_flagged', {count}), icon: 'warn', style: 'bad'})),
+    ...counted(
+        (step) => indexed.warningsOf(step).length > 0,
+        (count) => ({text: translate('flow_group_flagged', {count}), icon: 'warn', style: 'warn'})),
+    ...worst ? [concernMark(worst)] : [],
   ];
 }
 
@@ -53,7 +62,8 @@ function groupMarks({steps}: Box, indexed: IndexedChain): Mark[] {
 export function boxElement(box: Box, indexed: IndexedChain, options: ChainOptions, expand: () => void): HTMLElement {
   const {group, steps, id} = box;
   const [step = indexed.subject] = steps;
-  const flagged = steps.some(isFlagged) ? ' flagged' : '';
+  const worst = worstIn(box, indexed);
+  const flagged = worst ? ` flagged flagged-${worst.level}` : '';
   if (!group) {
     const style = `flow-box${step === indexed.subject ? ' subject' : ''}${flagged}`;
     const title = [stepName(step), ...detailTexts(step, options.names)].join('\n');

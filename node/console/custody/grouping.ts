@@ -6,7 +6,7 @@
 // of a stage from some level on. Goods therefore still flow in one direction between the boxes, and no carat is lost.
 import {Step} from '../proof/chain';
 
-import {Connection, IndexedChain, isFlagged, Voucher, voucherOf} from './steps';
+import {Connection, IndexedChain, Voucher, voucherOf} from './steps';
 
 /// The stages, in the order in which goods pass through them. "earlier" and "later" are re-exports.
 const stages = ['mine', 'purchase', 'entry', 'earlier', 'subject', 'later'] as const;
@@ -91,12 +91,14 @@ const bySize = (one: Step, other: Step) =>
 const ownBox = (step: Step): Box => ({id: step.id, steps: [step], centicarats: step.shareCenticarats});
 
 /// Returns the boxes of one level. The steps that do not fit form the group `id`, whose carats are not yet set.
-function boxesOf(level: Step[], id: string, expansions: Expansions): Box[] {
+function boxesOf(indexed: IndexedChain, level: Step[], id: string, expansions: Expansions): Box[] {
   const room = Math.min(boxesMin + boxesAdded * (expansions.get(id) ?? 0), boxesMax);
   const sorted = [...level].sort(bySize);
   if (sorted.length <= room) return sorted.map(ownBox);
   const others = sorted.slice(largestKept);
-  const ranked = [...sorted.slice(0, largestKept), ...others.filter(isFlagged), ...others.filter((s) => !isFlagged(s))];
+  const whoseWorstIs = (worst?: string) => others.filter((step) => indexed.warningsOf(step)[0]?.level === worst);
+  const ranked =
+      [...sorted.slice(0, largestKept), ...whoseWorstIs('stop'), ...whoseWorstIs('check'), ...whoseWorstIs()];
   const group = {reason: 'small', canExpand: room < boxesMax} as const;
   return [
     ...ranked.slice(0, room - 1).sort(bySize).map(ownBox), {id, steps: ranked.slice(room - 1), centicarats: 0, group}
@@ -104,7 +106,8 @@ function boxesOf(level: Step[], id: string, expansions: Expansions): Box[] {
 }
 
 /// Returns the columns of one stage, the nearest first. `roomAtFirst` is their maximum number before any expansion.
-function columnsOf(stage: Stage, levels: Step[][], roomAtFirst: number, expansions: Expansions): BoxColumn[] {
+function columnsOf(
+    indexed: IndexedChain, stage: Stage, levels: Step[][], roomAtFirst: number, expansions: Expansions): BoxColumn[] {
   const distantId = `distant:${stage}`;
   const room = Math.min(roomAtFirst + (expansions.get(distantId) ?? 0), levelsMax);
   const shown = levels.length <= room ? levels : levels.slice(0, room - 1);
@@ -112,7 +115,7 @@ function columnsOf(stage: Stage, levels: Step[][], roomAtFirst: number, expansio
     const id = `small:${stage}:${at}`;
     const isRevealed = expansions.has(distantId) && at === shown.length - 1;
     const expandedGroup = expansions.has(id) ? id : isRevealed ? distantId : undefined;
-    return {stage, boxes: boxesOf(level, id, expansions), expandedGroup};
+    return {stage, boxes: boxesOf(indexed, level, id, expansions), expandedGroup};
   });
   if (shown === levels) return columns;
   const group = {reason: 'distant', canExpand: room < levelsMax} as const;
@@ -153,7 +156,7 @@ export function groupChain(indexed: IndexedChain, expansions: Expansions): Group
   let room = levelsMin;
   while (room < columnsWanted && columnCount(room + 1) <= columnsWanted) ++room;
   const columns = staged.flatMap(({stage, levels}) => {
-    const nearestFirst = columnsOf(stage, levels, room, expansions);
+    const nearestFirst = columnsOf(indexed, stage, levels, room, expansions);
     return stage === 'later' ? nearestFirst : nearestFirst.reverse();
   });
   return {columns, flows: connect(indexed, columns)};

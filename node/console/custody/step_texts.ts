@@ -1,15 +1,19 @@
 // Describes a step of a chain of custody in words, for the diagram and for the table.
+import {Concern, concernTitle} from '../concerns/concern';
+import {levelName} from '../concerns/panel';
 import {Step} from '../proof/chain';
 import {h} from '../ui/dom';
 import {icon, IconName} from '../ui/icons';
 import {capitalized, carats, day, participantName, regionName, TextKey, translate} from '../words/words';
 
+import {ChainConcerns} from './chain_concerns';
 import {IndexedChain, Voucher, voucherOf} from './steps';
 
 export interface ChainOptions {
   names: Map<string, string>;  ///< the participants' names by code
-  hasLinks: boolean;           ///< false if there is no node whose pages a link could open
-  hidesNotes?: boolean;        ///< true if the reader may not see all production and purchase notes
+  concerns: ChainConcerns;
+  hasLinks: boolean;     ///< false if there is no node whose pages a link could open
+  hidesNotes?: boolean;  ///< true if the reader may not see all production and purchase notes
 }
 
 /// A short statement on how far a step can be trusted. `style` is the class that colours it.
@@ -121,19 +125,25 @@ export function voucherMark(voucher: Voucher): Mark {
   return {text: translate(`voucher_${voucher}`), ...voucherLooks[voucher]};
 }
 
+/// Returns the mark of a stop or a check.
+export function concernMark(concern: Concern): Mark {
+  const text = translate('concern_chip', {level: levelName(concern.level), title: concernTitle(concern)});
+  return concern.level === 'stop' ? {text, icon: 'stop', style: 'bad'} : {text, icon: 'warn', style: 'warn'};
+}
+
 /// Returns who vouches for a step, followed by everything that a reader should know before relying on it.
 export function marksOf(step: Step, indexed: IndexedChain): Mark[] {
-  const mark = (applies: unknown, text: TextKey, icon: IconName, style: Mark['style']): Mark[] =>
-      applies ? [{text: capitalized(translate(text, {weight: carats(step.unlistedCenticarats)})), icon, style}] : [];
+  const mark = (applies: unknown, text: TextKey, icon: IconName, style: Mark['style'], weight?: number): Mark[] =>
+      applies ? [{text: capitalized(translate(text, {weight: carats(weight)})), icon, style}] : [];
+  const excess = indexed.excessCenticarats(step);
   return [
     voucherMark(voucherOf(step)),
     ...mark(step.isSignedByBuyer, 'chain_buyer_signed', 'check', 'ok'),
     ...mark(step.receiptVouchedBy === 'exporter_only', 'chain_receipt_one_sided', 'pen', 'warn'),
     ...mark(indexed.lacksMineRecord(step), 'chain_no_mine', 'info', 'soft'),
-    ...mark(step.unlistedCenticarats, 'chain_unlisted', 'lock', 'soft'),
-    ...mark(step.isContested, 'chain_contested', 'warn', 'bad'),
-    ...mark(step.isPresentedTwice, 'chain_presented_twice', 'warn', 'bad'),
-    ...mark(step.isLicenceRevoked, 'mining_revoked', 'stop', 'bad'),
+    ...mark(excess, 'chain_excess', 'warn', 'warn', excess),
+    ...mark(step.unlistedCenticarats, 'chain_unlisted', 'lock', 'soft', step.unlistedCenticarats),
+    ...indexed.warningsOf(step).map(concernMark),
   ];
 }
 

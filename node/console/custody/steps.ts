@@ -1,5 +1,8 @@
 // Looks up the steps and links of a chain of custody, and classifies them.
+import {Concern} from '../concerns/concern';
 import {Chain, Link, Step} from '../proof/chain';
+
+import {assessedId, ChainConcerns} from './chain_concerns';
 
 /// The parties that can vouch for a step, in the order of the legend.
 export const vouchers = ['exporter', 'importer_only', 'opening_stock', 'not_traced'] as const;
@@ -8,11 +11,6 @@ export type Voucher = typeof vouchers[number];
 /// Returns who vouches for a step. A value of a newer release counts as not traced, so that it never looks signed.
 export function voucherOf({vouchedBy = 'exporter'}: Pick<Step, 'vouchedBy'>): Voucher {
   return vouchers.find((voucher) => voucher === vouchedBy) ?? 'not_traced';
-}
-
-/// Returns true if the step is contested, was presented twice, or has a revoked licence.
-export function isFlagged(step: Step): boolean {
-  return Boolean(step.isContested || step.isPresentedTwice || step.isLicenceRevoked);
 }
 
 /// A link with its two steps. `near` is the one that is nearer to the subject.
@@ -27,10 +25,13 @@ export class IndexedChain {
   readonly subject: Step;
   /// In the order of the chain's links. A link that names an unknown step is omitted.
   readonly connections: Connection[];
-  private readonly withSources: Set<string>;
+  /// The carats that each step drew from its sources, by its id. It is Infinity for a replaced certificate.
+  private readonly covered = new Map<string, number>();
 
   /// `hidesNotes` means that the chain may lack notes that exist. Throws if the chain has no steps.
-  constructor(readonly chain: Chain, private readonly hidesNotes = false) {
+  constructor(
+      readonly chain: Chain, private readonly concerns: ChainConcerns = new Map(),
+      private readonly hidesNotes = false) {
     const [subject] = chain.steps;
     if (!subject) throw new Error('A chain of custody must start with its certificate.');
     this.subject = subject;
@@ -40,11 +41,24 @@ export class IndexedChain {
       if (!from || !to) return [];
       return to.side === 'reexport' ? {link, near: from, far: to} : {link, near: to, far: from};
     });
-    this.withSources = new Set(chain.links.map(({to}) => to));
+    for (const {to, drawnCenticarats = Infinity} of chain.links)
+      this.covered.set(to, (this.covered.get(to) ?? 0) + drawnCenticarats);
+  }
+
+  /// Returns a step's stops and checks, worst first.
+  warningsOf(step: Step): Concern[] {
+    return this.concerns.get(assessedId(step))?.concerns.filter(({level}) => level !== 'note') ?? [];
+  }
+
+  /// Returns the part of a certificate's weight that exceeds its sources or its export note, as after a correction.
+  excessCenticarats({id, kind, side, weightCenticarats = 0}: Step): number {
+    // The chain has only those sources of a later re-export that carry the subject's goods.
+    if (kind !== 'certificate' || side === 'reexport') return 0;
+    return Math.max(weightCenticarats - (this.covered.get(id) ?? Infinity), 0);
   }
 
   /// Returns true for a certificate that is known to have neither sources nor an export note.
   lacksMineRecord(step: Step): boolean {
-    return !this.hidesNotes && step.kind === 'certificate' && !this.withSources.has(step.id);
+    return !this.hidesNotes && step.kind === 'certificate' && !this.covered.has(step.id);
   }
 }

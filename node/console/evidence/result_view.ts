@@ -1,4 +1,6 @@
 // Shows a verified evidence file: the verdict, the network's fingerprint with its comparison, and the chain of custody.
+import {Assessment} from '../concerns/concern';
+import {provenConcerns, wholeAssessment} from '../custody/chain_concerns';
 import {chainSections} from '../custody/chain_view';
 import {whereText} from '../custody/step_texts';
 import {Step} from '../proof/chain';
@@ -57,21 +59,40 @@ function verdictOf(comparison: Comparison, fingerprint: string, own: string|unde
   return own === fingerprint ? 'own' : 'foreign';
 }
 
+/// Returns what keeps an unaltered file from being called genuine without qualification, worst first.
+function reservationsOf({concerns, unchecked}: Assessment, omitsReexports: boolean) {
+  const level = concerns[0]?.level;
+  return [
+    ...level === 'stop' || level === 'check' ? [level] : [], ...omitsReexports ? ['omits'] as const: [],
+    ...unchecked.length > 0 ? ['lacks'] as const: []
+  ];
+}
+
+/// Renders the headline. The doubt about a network outranks every reservation about the records.
+function headline(
+    name: keyof typeof verdictColours, number: string, reservations: ReturnType<typeof reservationsOf>): HTMLElement {
+  const text = h('p', {}, translate(`evidence_${name}_text`, {number}));
+  const [worst] = reservations;
+  if (!worst || name === 'mismatch') return verdictBox(verdictColours[name], translate(`evidence_${name}`), text);
+  return verdictBox(
+      worst === 'stop' ? 'red' : 'amber',
+      translate(verdictColours[name] === 'green' ? `evidence_reserved_${worst}` : `evidence_${name}`),
+      reservations.map((one) => h('p', {class: 'order'}, translate(`evidence_reserved_${one}_text`))), text);
+}
+
 function namesOf(codes: string[], {names}: VerifiedEvidence): string {
   return codes.map((code) => participantName(code, names.get(code) ?? regionName(code))).join(', ');
 }
 
 const momentAt = (timeMs: number) => moment(new Date(timeMs).toISOString());
 
-/// A genuine file can be about a void or contested certificate, so the summary gives the certificate's status.
+/// A genuine file can be about a void certificate, so the summary gives the certificate's status.
 function subjectSummary(subject: Step, names: Map<string, string>): Child {
-  const {name, weightCenticarats, state = '', isContested, isPresentedTwice} = subject;
+  const {name, weightCenticarats, state = ''} = subject;
   return [
     h('b', {}, h('bdi', {}, name)),
     h('small', {}, carats(weightCenticarats), ' · ', whereText(subject, names)),
     h('small', {}, capitalized(translateName(state))),
-    isContested ? tag('blocked', translate('chain_contested')) : null,
-    isPresentedTwice ? tag('blocked', translate('chain_presented_twice')) : null,
   ];
 }
 
@@ -80,9 +101,8 @@ function factsCard(fileName: string, evidence: VerifiedEvidence): HTMLElement {
   const recoveryNotes = recoveries.map(
       (recovery) =>
           translate('trust_recovery', {time: momentAt(recovery.time), who: namesOf(recovery.signers, evidence)}));
-  const warnings = [...recoveryNotes, ...evidence.omitsReexports ? [translate('evidence_omits')] : []];
   return card(translate('evidence_facts'), [
-    warnings.map((text) => alertBox('attention', text)),
+    recoveryNotes.map((text) => alertBox('attention', text)),
     facts([
       [translate('evidence_certificate'), subjectSummary(chain.steps[0] as Step, names)],
       [translate('evidence_time'), translate('evidence_block', {time: momentAt(time), block: count(height)})],
@@ -111,17 +131,18 @@ function fingerprintText(fingerprint: string): HTMLElement {
 /// Renders a verified file. The records are hidden while the typed fingerprint differs from the file's.
 export function resultView(fileName: string, evidence: VerifiedEvidence, trust: Trust): Child {
   const {chain, fingerprint, names, isReplay} = evidence;
+  const concerns = provenConcerns(evidence.concerns);
+  const reservations = reservationsOf(wholeAssessment(concerns), evidence.omitsReexports);
   const verdict = h('div');
   const note = h('p', {role: 'status'});
   const records =
       h('div', {class: 'stack evidence-records'}, factsCard(fileName, evidence),
-        chainSections(chain, {names, hasLinks: false}));
+        chainSections(chain, {names, concerns, hasLinks: false}));
   const update = () => {
     trust.typed = input.value;
     const comparison = compare(trust.typed, fingerprint);
     const name = verdictOf(comparison, fingerprint, trust.own);
-    const text = translate(`evidence_${name}_text`, {number: chain.steps[0]?.name ?? ''});
-    replace(verdict, verdictBox(verdictColours[name], translate(`evidence_${name}`), h('p', {}, text)));
+    replace(verdict, headline(name, chain.steps[0]?.name ?? '', reservations));
     replace(note, comparisonNote(comparison, trust.typed));
     records.hidden = name === 'mismatch';
   };

@@ -69,8 +69,8 @@ const vertexOf = (goods: Goods): Vertex => ({facts: goods.facts, goods, edges: [
 const idOf = ({facts}: Vertex) => `${facts.kind}/${facts.name}`;
 const isEntry = ({goods}: Vertex) => goods !== undefined && goods.sources.length === 0 && !goods.replacedBy;
 const drawnAlong = ({edges}: Vertex) => edges.reduce((sum, {centicarats = 0n}) => sum + centicarats, 0n);
-const baseOf = ({centicarats, drawnCenticarats}: Goods) =>
-    drawnCenticarats > centicarats ? drawnCenticarats : centicarats;
+const largest = (...weights: bigint[]) => weights.reduce((most, weight) => weight > most ? weight : most);
+const baseOf = ({centicarats, drawnCenticarats}: Goods) => largest(centicarats, drawnCenticarats);
 
 /// Returns the notes that an entry's export note draws on. A replacement uses the note of a certificate that it
 /// replaced.
@@ -141,6 +141,15 @@ function findReexports(records: Records, start: Goods): Vertex[] {
   return [...found.values()];
 }
 
+/// Returns a function that gives the carats that a source is known to have held, which can exceed its own sources.
+function heldCarats(sources: Vertex[]): (vertex: Vertex) => bigint {
+  const held = new Map(sources.map((vertex) => [vertex, largest(drawnAlong(vertex), vertex.goods?.centicarats ?? 0n)]));
+  for (const {far, centicarats} of sources.flatMap(({edges}) => edges))
+    if (centicarats !== undefined)
+      held.set(far, largest(held.get(far) ?? 0n, far.goods?.drawnCenticarats ?? 0n, centicarats));
+  return (vertex) => held.get(vertex) ?? 0n;
+}
+
 /// Passes `centicarats` from the first vertex along all edges. Each edge carries its own carats divided by the result
 /// of the callback `wholeOf`. A vertex passes its share on only when the share is complete, because each division
 /// rounds.
@@ -185,15 +194,23 @@ function groupShares(kind: Share['kind'], parts: [string, FineWeight][], weight:
       .sort((one, other) => other.centicarats - one.centicarats);
 }
 
-function sharesOf(subject: Goods, sources: Vertex[]): Share[] {
-  const entries = sources.filter(isEntry);
-  const ends = sources.filter(({edges}) => edges.length === 0);
+function sharesOf(subject: Goods, sources: Vertex[], heldBy: (vertex: Vertex) => bigint): Share[] {
+  // Each of these has only the share that cannot be followed to an earlier record.
+  const ends = sources.flatMap((vertex) => {
+    if (vertex.edges.length === 0) return [vertex];
+    const held = heldBy(vertex);
+    const share = vertex.goods?.replacedBy ? 0n : fractionOf(vertex.share, held - drawnAlong(vertex), held);
+    return share === 0n ? [] : [{...vertex, share}];
+  });
+  const entries = [...sources.filter(isEntry), ...ends.filter((vertex) => vertex.goods && !isEntry(vertex))];
   const by = (vertices: Vertex[], groupOf: (vertex: Vertex) => string | undefined) =>
       vertices.map((vertex): [string, FineWeight] => [groupOf(vertex) ?? 'unknown', vertex.share]);
   const entryOrigins = new Set(entries.flatMap(({goods}) => goods?.origins ?? []));
   const unsourced =
       subject.origins.filter((origin) => !entryOrigins.has(origin)).map((origin): [string, FineWeight] => [origin, 0n]);
-  const reachOf = ({goods}: Vertex) => !goods ? 'mine' : goods.origins.includes('unknown') ? 'unknown' : 'country';
+  const reachOf = ({facts, goods}: Vertex) => facts.kind === 'production' ? 'mine' :
+      goods?.origins.includes('unknown')                                  ? 'unknown' :
+                                                                            'country';
   const weight = subject.centicarats;
   return [
     ...groupShares('origin', [...by(entries, ({goods}) => goods?.origins.join(' or ')), ...unsourced], weight),
@@ -233,13 +250,13 @@ function lastReplacement([subject]: Vertex[]): Goods {
 
 /// Computes the chain of the certificate `number`. `values` has the proven records by key, with an empty value for a
 /// proven absence. Throws Rejection unless these are exactly the records that the chain needs.
-export function computeChain(
-    number: string, values: Map<string, Uint8Array>, omitsReexports: boolean): {chain: Chain, hasPrices: boolean} {
+export function computeChain(number: string, values: Map<string, Uint8Array>, omitsReexports: boolean): Chain {
   const records = new Records(values);
   const subject = records.certificate(number);
   const sources = findSources(records, subject);
   checkLinkCount(sources);
-  spread(sources, subject.centicarats, drawnAlong);
+  const heldBy = heldCarats(sources);
+  spread(sources, subject.centicarats, heldBy);
 
   const start = lastReplacement(sources);
   if (omitsReexports && start.drawnCenticarats === 0n)
@@ -257,8 +274,5 @@ export function computeChain(
   ];
   if (omitsReexports) (steps[0] as Step).unlistedCenticarats = Number(start.drawnCenticarats);
   const links = [...linksOf(sources, 'source'), ...linksOf(reexports, 'reexport')];
-  return {
-    chain: {steps, links, shares: sharesOf(subject, sources)},
-    hasPrices: [...records.certificates.values()].some(({hasPrice}) => hasPrice),
-  };
+  return {steps, links, shares: sharesOf(subject, sources, heldBy)};
 }

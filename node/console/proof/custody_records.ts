@@ -23,7 +23,6 @@ export interface Goods {
   isProduction: boolean;
   replaces: string;
   replacedBy: string;
-  hasPrice: boolean;  ///< true if the record contains a value in plaintext
 }
 
 export interface Licence {
@@ -52,11 +51,9 @@ const certificate: Shape = {
   6: ['basis', integer],
   7: ['origin', 'text'],
   8: ['centicarats', integer],
-  9: ['cents', integer],
   12: ['sources', [draw]],
   13: ['issueDay', integer],
   24: ['receivedMs', integer],
-  26: ['receivedCents', integer],
   28: ['drawnCenticarats', integer],
   33: ['replaces', 'text'],
   34: ['replacedBy', 'text'],
@@ -96,7 +93,7 @@ const licence: Shape = {
 };
 
 /// The names of the enums CertificateState and Voucher, from the value 1 on.
-const states = [
+export const states = [
   'pending_coapproval', 'issued', 'voided', 'expired', 'shipped', 'arrived', 'held', 'confirmed', 'confirmed_short',
   'refused', 'returning', 'returned', 'lost', 'replaced', 'seized', 'forfeited', 'closed_by_review'
 ];
@@ -150,7 +147,6 @@ export function readCertificate(value: Uint8Array): Goods {
     isProduction: record['basis'] === productionBasis,
     replaces: record['replaces'],
     replacedBy: record['replacedBy'],
-    hasPrice: record['cents'] !== 0n || record['receivedCents'] !== 0n,
   };
 }
 
@@ -171,8 +167,16 @@ export function readLot(value: Uint8Array): Goods {
     isProduction: false,
     replaces: '',
     replacedBy: '',
-    hasPrice: false,
   };
+}
+
+/// Returns true if the record is a certificate or an incident report with a value in plaintext dollars.
+export function hasPrice(key: string, value: Uint8Array): boolean {
+  if (key.startsWith('certificate/'))
+    return Object.values(readRecordValue(value, {9: ['cents', integer], 26: ['received', integer]})).some(Boolean);
+  if (!key.startsWith('incident/')) return false;
+  const {reports} = readRecordValue(value, {2: ['reports', [{5: ['cents', integer]}]]});
+  return (reports as Message[]).some(({cents}) => cents !== 0n);
 }
 
 /// Returns the production and purchase notes that an export note draws on.

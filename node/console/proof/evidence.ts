@@ -1,7 +1,9 @@
 // Verifies an evidence file (node/custody/README.md) without a node. The file's own genesis document is the root of
 // trust, so the caller must compare the resulting fingerprint with a trusted one, or show it for comparison.
 import {Chain} from './chain';
+import {assessChain, ProvenAssessment} from './concerns';
 import {compareAsBytes, computeChain} from './custody';
+import {hasPrice} from './custody_records';
 import {checkMap, checkStateProof, Genesis, mapProof, ProofError, Proven, readGenesis, Recovery, stateProof} from './proof';
 import {Message, read, Shape} from './reader';
 import {Rejection, RejectionKind} from './rejection';
@@ -9,6 +11,8 @@ import {toHex} from './wire';
 
 export interface VerifiedEvidence {
   chain: Chain;
+  /// The concerns of the chain's certificates and lots by name, and those of its licences by state key.
+  concerns: Map<string, ProvenAssessment>;
   fingerprint: string;  ///< the network's chain id, as 64 hexadecimal digits
   networkName: string;
   names: Map<string, string>;  ///< the founding participants' English names, by code
@@ -30,10 +34,14 @@ const recordsMax = 20_000;
 const sliceMs = 40;
 
 // The records stay bytes here, so that parsing them can be spread over several slices.
+const certificateProof: Shape = {
+  ...stateProof,
+  11: ['related', ['bytes']]
+};
 const evidence: Shape = {
   1: ['format', 'text'],
   2: ['genesis', 'bytes'],
-  3: ['certificate', stateProof],
+  3: ['certificate', certificateProof],
   4: ['records', ['bytes']],
   5: ['omitsReexports', 1n],
 };
@@ -54,7 +62,7 @@ function rejectingAs<T>(kind: RejectionKind, step: () => T, key = ''): T {
 
 function isSingleProof(file: Uint8Array): boolean {
   try {
-    return read(file, stateProof)['checkpoint'] !== '';
+    return read(file, certificateProof)['checkpoint'] !== '';
   } catch {
     return false;
   }
@@ -71,7 +79,8 @@ function parse(file: Uint8Array): Message {
   const message = read(file, evidence);
   if (message['format'] !== format) throw new Error(`the file's format is not ${format}`);
   if (message['certificate']?.['map'] === undefined) throw new Error('the file has no proof of a certificate');
-  if (message['records'].length > recordsMax) throw new Error(`the file has more than ${recordsMax} records`);
+  if (Math.max(message['records'].length, message['certificate']['related'].length) > recordsMax)
+    throw new Error(`the file has more than ${recordsMax} records`);
   // readGenesis() ignores a byte order mark, so the fingerprint would not cover it.
   if (message['genesis'][0] === 0xef) throw new Error('the genesis document starts with a byte order mark');
   return message;
@@ -86,28 +95,33 @@ function checkCertificate(proof: Message, genesis: Genesis): Proven {
   }
 }
 
-/// Returns the values of the certificate and of all other records by key, after checking each against the state root.
+/// Returns the values of `records` by key, after checking each against the state root. None may be in `known`.
 async function checkRecords(
-    records: Uint8Array[], certificate: Proven,
-    onProgress: (done: number, total: number) => void): Promise<Map<string, Uint8Array>> {
-  const values = new Map([[certificate.key, certificate.value as Uint8Array]]);
+    records: Uint8Array[], stateRoot: Uint8Array, known: Map<string, Uint8Array>,
+    onProgress: (done: number) => void): Promise<Map<string, Uint8Array>> {
+  const values = new Map<string, Uint8Array>();
   let previous = '';
   let sliceEnd = performance.now() + sliceMs;
   for (const [done, bytes] of records.entries()) {
     const record = rejectingAs('damaged', () => read(bytes, provenRecord));
     const {key, value, map} = record;
     if (map === undefined) throw new Rejection('damaged', `${key} has no proof`);
-    rejectingAs('altered', () => checkMap(record, certificate.stateRoot), key);
-    if (values.has(key)) throw new Rejection('surplus', `${key} appears twice`, key);
+    rejectingAs('altered', () => checkMap(record, stateRoot), key);
+    if (values.has(key) || known.has(key)) throw new Rejection('surplus', `${key} appears twice`, key);
     if (compareAsBytes(previous, key) >= 0) throw new Rejection('damaged', `${key} is out of order`);
     values.set(key, value);
     previous = key;
     if (performance.now() < sliceEnd) continue;
-    onProgress(done, records.length);
+    onProgress(done);
     await new Promise((resolve) => setTimeout(resolve));
     sliceEnd = performance.now() + sliceMs;
   }
   return values;
+}
+
+/// Returns the state keys of the chain's certificates, lots and licences, the subject first.
+function assessedKeys({steps}: Chain): string[] {
+  return [...new Set(steps.map(({id, licence}) => licence === undefined ? id : `licence/${licence}`))];
 }
 
 /// Verifies a file and recomputes its chain. Throws Rejection. For a large file, it pauses regularly and calls
@@ -119,10 +133,21 @@ export async function verifyEvidence(
   const proven = checkCertificate(message['certificate'], genesis);
   const [, number] = /^certificate\/(.+)$/.exec(proven.key) ?? [];
   if (!number || !proven.value) throw new Rejection('not_evidence', `${proven.key} is not a certificate on the ledger`);
-  const values = await checkRecords(message['records'], proven, onProgress);
+  const [records, relatedRecords] =
+      [message['records'], message['certificate']['related']] as [Uint8Array[], Uint8Array[]];
+  const total = records.length + relatedRecords.length;
+  const subject = new Map([[proven.key, proven.value]]);
+  const others = await checkRecords(records, proven.stateRoot, subject, (done) => onProgress(done, total));
+  const values = new Map([...subject, ...others]);
+  const related =
+      await checkRecords(relatedRecords, proven.stateRoot, values, (done) => onProgress(records.length + done, total));
   const omitsReexports = message['omitsReexports'] === 1n;
+  const chain = rejectingAs('damaged', () => computeChain(number, values, omitsReexports));
+  const ledger = {chain: values, related, blockTimeMs: proven.time, isReplay: genesis.isReplay};
   return {
-    ...rejectingAs('damaged', () => computeChain(number, values, omitsReexports)),
+    chain,
+    concerns: rejectingAs('damaged', () => assessChain(ledger, assessedKeys(chain))),
+    hasPrices: rejectingAs('damaged', () => [...values, ...related].some(([key, value]) => hasPrice(key, value))),
     fingerprint: toHex(genesis.chainId),
     networkName: genesis.networkName,
     names: genesis.names,
@@ -131,7 +156,7 @@ export async function verifyEvidence(
     signers: proven.signers,
     needed: proven.needed,
     recoveries: proven.recoveries,
-    recordCount: values.size,
+    recordCount: values.size + related.size,
     omitsReexports,
     isReplay: genesis.isReplay,
   };

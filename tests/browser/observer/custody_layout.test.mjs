@@ -121,14 +121,18 @@ test('a chain of thousands of steps starts small, and each expansion shows more 
   assert.ok(shown() < 250);
 });
 
-test('a small step with a warning is not collapsed', () => {
+test('a small step with a concern is not collapsed, and a stop comes first', () => {
   const step = (name, shareCenticarats, side = 'source') =>
       ({id: name, name, kind: 'certificate', side, shareCenticarats});
-  const sources = Array.from({length: 20}, (_, at) => ({...step(`S${at}`, 100 - at), isContested: at === 19}));
+  const sources = Array.from({length: 20}, (_, at) => step(`S${at}`, 100 - at));
   const links = sources.map(({id, shareCenticarats}) => ({from: id, to: 'subject', shareCenticarats}));
-  const {columns} =
-      groupChain(new IndexedChain({steps: [step('subject', 0, 'subject'), ...sources], links}), new Map());
-  assert.deepEqual(columns[0].boxes.map(({id}) => id), ['S0', 'S1', 'S2', 'S3', 'S4', 'S19', 'small:entry:0']);
+  const boxesWith = (levels) => {
+    const concerns = new Map(Object.entries(levels).map(([id, level]) => [id, {concerns: [{level}]}]));
+    const indexed = new IndexedChain({steps: [step('subject', 0, 'subject'), ...sources], links}, concerns);
+    return groupChain(indexed, new Map()).columns[0].boxes.map(({id}) => id);
+  };
+  assert.deepEqual(boxesWith({S18: 'note', S19: 'check'}), ['S0', 'S1', 'S2', 'S3', 'S4', 'S19', 'small:entry:0']);
+  assert.deepEqual(boxesWith({S17: 'check', S18: 'check', S19: 'stop'}).slice(4), ['S17', 'S19', 'small:entry:0']);
 });
 
 test('a faulty node’s cycle or unknown step does not prevent the layout', () => {

@@ -129,6 +129,25 @@ test('the diagram leads from the licences to the re-export, and its links are as
   assert.deepEqual(await browser.loggedErrors(), []);
 });
 
+test('the page and the command list each concern of the chain once, with its record', async () => {
+  const listed = await all('.concerns .concern');
+  assert.equal(listed.length, 2);
+  assert.match(listed[0], new RegExp(`^Stop\\s+Number presented twice[^]*Applies to: ${recorded}$`));
+  assert.match(listed[1], /^Check\s+Licence revoked[^]*digging outside the area[^]*Applies to: Licence BW-L-2$/);
+  assert.match(
+      office.kimberlite('trace', subject),
+      new RegExp(`^STOP: ${recorded}: More than one .*\nCHECK: licence/BW-L-2: BW revoked .*\n\nrelation`));
+});
+
+test('a concern that the node leaves out comes from the verified evidence', async () => {
+  proxy.change = (path, body) => path.startsWith('/v1/concerns') ?
+      JSON.stringify({records: JSON.parse(body).records.map((record) => ({...record, concerns: []}))}) :
+      undefined;
+  await open(subject);
+  await browser.see(verified);
+  assert.equal((await all('.concerns .concern')).length, 2);
+});
+
 test('the table and the CSV file have the same links, and the evidence file verifies', async () => {
   await browser.press('View as table');
   const rows = await all('.chain-table tbody tr');
@@ -187,6 +206,12 @@ test('a node of an older release leads to its table', async () => {
 test('a large chain collapses, expands by keyboard and pointer, and is verified only on request', async () => {
   const chain = randomChain(7, 3_000);
   const requested = [];
+  const seized = {code: 'seized', level: 'stop', values: {office: 'AE'}};
+  proxy.intercept = (path, _sent, _content, response) => {
+    if (!path.startsWith('/v1/concerns')) return false;
+    const ids = new URL(path, proxy.address).searchParams.get('number').split(',');
+    return response.end(JSON.stringify({records: ids.map((number) => ({number, concerns: [seized], unchecked: []}))}));
+  };
   proxy.change = (path) => {
     requested.push(path);
     return path.startsWith('/v1/custody_links') ? JSON.stringify({rows: linkRows(chain), more: false}) : undefined;
@@ -197,6 +222,8 @@ test('a large chain collapses, expands by keyboard and pointer, and is verified 
   const focused = () => browser.run('return {...document.activeElement.dataset}');
   const [group, atFirst] = ['small:entry:0', await boxCount()];
   assert.ok(atFirst <= 40 && chain.steps.length > 1_000);
+  assert.match(await box(group), /With warnings: \d+\s+Stop: Goods seized/);
+  assert.match(await textOf('.concerns .concern'), /Applies to: .* and [\d,]+ more/);
   await pressEnterOn(`[data-expand="${group}"]`);
   assert.equal(await boxCount(), atFirst + 10);
   assert.deepEqual(await focused(), {expand: group});
@@ -242,4 +269,5 @@ test('an observer and a trader see the chain, and learn why they get no evidence
   // The trader may not read the notes of BW-0000001, so the page must not claim that there are none.
   assert.doesNotMatch(await browser.text(), /No mine record|Traced to a mine/);
   await browser.see('The goods may have further mine records.');
+  assert.match(await textOf('.concerns'), /Concerns in this chain[^]*Number presented twice/);
 });

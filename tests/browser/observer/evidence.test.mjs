@@ -10,14 +10,16 @@ import {after, before, test} from 'node:test';
 import {Browser} from '../support/browser.mjs';
 import {startNetwork} from '../support/own_network.mjs';
 
-import {decode, encode, inventedEvidence, recordsOf, verifyEvidence, withChangedByte, withRecords} from './evidence_files.mjs';
+import {decode, encode, fieldOf, inventedEvidence, recordsOf, relatedOf, verifyEvidence, withChangedByte, withRecords, withRelated} from './evidence_files.mjs';
 
 const [mined, lost, replacement] = ['BW-0000001', 'BW-0000002', 'BW-0000003'];
 const recorded = 'AO-0000123-IN';
 const [left, right, voided] = ['IN-0000001', 'IN-0000002', 'IN-0000003'];
 const [merged, last] = ['AE-0000001', 'EC-0000001'];
-const numbers = [mined, lost, replacement, recorded, left, right, voided, merged, last];
-const files = {};
+const corrected = 'BW-0000004';
+const numbers = [corrected, mined, lost, replacement, recorded, left, right, voided, merged, last];
+/// The files without related records, as released clients get them, and those with them.
+const [files, whole] = [{}, {}];
 let browser, network, office, node;
 
 const goods = (carats) => ({carats, usd: '9000.00', parcels: 1, hs: [{hs: '710231', carats, usd: '9000.00'}]});
@@ -54,6 +56,13 @@ function trade() {
   send('BW', 'licence.revoke', {id: 'BW-L-2', cause: 'inspection'});
   send('IN', 'cert.record', {number: 'AO-0000123', issue_date: '2007-03-01', origins: ['AO', 'NA'], ...goods('80.00')});
   send('IN', 'receipt.confirm', {number: recorded});
+  office.issue(corrected, 'IN', goods('100.00'));
+  send('BW', 'export.note', {number: corrected, sources: draws('note', {'BW-P-1': '100.00'})});
+  send('BW', 'cert.ship', {number: corrected});
+  send('IN', 'receipt.hold', {number: corrected, cause: 'heavier'});
+  const {carats, usd, hs} = goods('110.00');
+  send('BW', 'cert.correct', {number: corrected, carats, usd, hs, cause: 'weighed again'});
+  send('IN', 'receipt.confirm', {number: corrected});
   reexport(left, 'AE', '100.01', {[replacement]: '70.00', [recorded]: '30.01'});
   reexport(right, 'AE', '77.77', {[replacement]: '33.33', [mined]: '11.11', 'OPEN-IN-01': '33.33'});
   reexport(voided, 'AE', '5.00', {[replacement]: '5.00'});
@@ -81,6 +90,7 @@ before(async () => {
   browser = await Browser.open();
   await browser.until('the node proves the last certificate', () => download(`/v1/custody/${last}`));
   for (const number of numbers) files[number] = await download(`/v1/custody/${number}`);
+  for (const number of [corrected, merged]) whole[number] = await download(`/v1/custody/${number}?related=1`);
 });
 after(async () => {
   await browser?.close();
@@ -260,6 +270,22 @@ test('an added record, an altered weight and other encodings are rejected', asyn
   await assertVerdict(file.subarray(0, -1), 'damaged');
 });
 
+test('related records come only on request, and are verified', async () => {
+  assert.deepEqual(relatedOf(files[merged]), []);
+  const proofs =
+      await Promise.all(['', '?related=1'].map((query) => download(`/v1/proof/certificate/${merged}${query}`)));
+  assert.deepEqual(proofs.map((proof) => fieldOf(proof, 11) !== undefined), [false, true]);
+  assert.equal((await fetch(`http://${node}/v1/custody/${merged}?related=yes`)).status, 400);
+
+  const file = whole[merged];
+  const [first, second, ...rest] = relatedOf(file);
+  await assertVerdict(file, 'valid');
+  const clock = rest.find((record) => String(fieldOf(record, 1)) === 'clock');
+  await assertVerdict(withChangedByte(file, fieldOf(clock, 2), 1), 'altered clock');
+  await assertVerdict(withRelated(file, [second, first, ...rest]), 'damaged');
+  await assertVerdict(withRelated(file, [recordsOf(file)[1].bytes]), `surplus ${recordsOf(file)[1].name}`);
+});
+
 /// Selects a file on the page, and waits for the verdict.
 async function select(file, verdict) {
   await browser.type('#evidence-file', saved(file));
@@ -269,7 +295,7 @@ const showsChain = async () => (await browser.text()).includes('Shares by origin
 
 test('the page compares the fingerprint with the node’s and with a trusted one', async () => {
   await browser.go(`http://${node}/verify`);
-  await select(files[merged], 'The file is genuine for this website’s network');
+  await select(whole[corrected], 'The file is genuine for this website’s network');
   for (const text
            of ['The dates in its records are simulated', 'The file contains prices',
                'Later events are not in the file'])
@@ -285,7 +311,8 @@ test('the page compares the fingerprint with the node’s and with a trusted one
   writeFileSync(pdf, await browser.print());
   const firstPage =
       execFileSync('pdftotext', ['-l', '1', '-layout', pdf, '-'], {encoding: 'utf8'}).replace(/\s+/g, ' ');
-  for (const text of ['The file is genuine', merged, fingerprint.match(/.{4}/g).join(' '), 'proves nothing by itself'])
+  for (const text
+           of ['The file is genuine', corrected, fingerprint.match(/.{4}/g).join(' '), 'proves nothing by itself'])
     assert.ok(firstPage.includes(text), `${text} is not in: ${firstPage}`);
   assert.doesNotMatch(firstPage, /Select another file/);
 
@@ -294,6 +321,30 @@ test('the page compares the fingerprint with the node’s and with a trusted one
   assert.ok(!await showsChain());
   await browser.reload();
   await select(forged, 'The file is intact, but it is not from this website’s network');
+});
+
+test('the headline reassures only if the file is complete, and has no stop and no check', async () => {
+  const colour = () => browser.run('return document.querySelector(".verdict").className');
+  await select(whole[corrected], 'The file is genuine');
+  assert.match(await browser.text(), /Figures corrected[^]*100\.00 ct with a production note[^]*cover: 10\.00 ct/);
+  const omitting = without(whole[merged], `certificate/${last}`, {omitsReexports: true});
+  for (const [file, headline] of [
+           [files[corrected], 'The file is unaltered, but not fully checked'],
+           [whole[merged], 'The file is unaltered, but it shows concerns'],
+           [omitting, 'the file does not show the re-exports'],
+  ]) {
+    await select(file, headline);
+    assert.equal(await colour(), 'verdict amber');
+  }
+  assert.match(await browser.text(), /Licence revoked[^]*Applies to: Licence BW-L-2/);
+
+  office.send('AE', {action: 'cert.second_paper', number: mined, found: 'at the airport'});
+  const reported = await browser.until('the node proves the report', async () => {
+    const file = await download(`/v1/custody/${merged}?related=1`);
+    return file.includes('at the airport') && file;
+  });
+  await select(reported, 'The file is unaltered, but it shows goods that must be stopped');
+  assert.equal(await colour(), 'verdict red');
 });
 
 test('the page explains a rejected file, and shows no chain', async () => {
@@ -319,7 +370,7 @@ test('the page explains a rejected file, and shows no chain', async () => {
        dataTransfer.items.add(new File([Uint8Array.from(arguments[0])], 'dropped'));
        const drop = new DragEvent('drop', {dataTransfer, bubbles: true, cancelable: true});
        document.querySelector('.evidence-drop').dispatchEvent(drop);`,
-      [...file]);
+      [...whole[corrected]]);
   await browser.see('The file is genuine');
   assert.deepEqual(await browser.loggedErrors(), []);
 });

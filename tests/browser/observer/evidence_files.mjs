@@ -78,6 +78,15 @@ export function withRecords(file, records, {omitsReexports = false} = {}) {
   ]);
 }
 
+/// Returns the related records in the proof of the file's certificate, as encoded ProvenRecord messages.
+export const relatedOf = (file) => decode(fieldOf(file, 3)).filter(([field]) => field === 11).map(([, bytes]) => bytes);
+
+/// Returns the file with other related records.
+export function withRelated(file, related) {
+  const proof = [...decode(fieldOf(file, 3)).filter(([field]) => field !== 11), ...related.map((bytes) => [11, bytes])];
+  return encode(decode(file).map(([field, value]) => [field, field === 3 ? proof : value]));
+}
+
 /// Returns a copy of the file in which the bits `mask` of one byte are inverted. `part` must share the file's memory.
 export function withChangedByte(file, part, at, mask = 1) {
   const changed = Buffer.from(file);

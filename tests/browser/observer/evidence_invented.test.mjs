@@ -20,6 +20,15 @@ test('a record may have fields and states of a newer release', async () => {
   assert.deepEqual([chain.steps[0].state, chain.steps[0].weightCenticarats], ['99', 100]);
 });
 
+test('a re-export’s carats beyond its sources keep its own origin, and no source is scaled up', async () => {
+  const heavier = certificate(1, [2], 'NA').map(([field, value]) => [field, field === 8 ? 125 : value]);
+  const {chain, concerns} = await verify([heavier, certificate(2, [])]);
+  assert.deepEqual(
+      chain.shares.filter(({kind}) => kind === 'origin').map((one) => [one.name, one.centicarats]),
+      [['BW', 100], ['NA', 25]]);
+  assert.deepEqual(concerns.get(numberOf(1)), {concerns: [], unchecked: ['incidents', 'restrictions']});
+});
+
 test('equal thirds add up, and the first name gets the remainder', async () => {
   const {chain} = await verify(
       [certificate(1, [2, 3, 4]), ...['ZA', 'AO', 'NA'].map((origin, at) => certificate(at + 2, [], origin))]);

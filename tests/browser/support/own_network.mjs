@@ -1,11 +1,9 @@
 // Starts a separate network for tests that cannot use the shared one. It points HOME_FOLDER and NODES at the new
 // network, so office.mjs must be imported afterwards.
 import {execFileSync} from 'node:child_process';
-import {appendFileSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmdirSync, writeFileSync} from 'node:fs';
+import {appendFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmdirSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {fileURLToPath} from 'node:url';
-
-const codes = ['AE', 'BW', 'EC', 'IN'];
 
 /// The shared network leaves nine blocks of ten ports free above BASE_PORT. Creating a folder claims one of them, also
 /// against test files that run at the same time. The claim ends with the test file, which must stop its network.
@@ -35,6 +33,7 @@ export function startNetwork(change, settings = '') {
   execFileSync(
       process.env.KIMBERLITE,
       ['network', 'create', '--template', `${home}.toml`, '--out', home, '--base-port', String(claimBasePort())]);
+  const codes = readdirSync(join(home, 'nodes')).sort();
   for (const code of codes) appendFileSync(join(home, 'nodes', code, 'kimberlited.toml'), settings);
   bash('start_network "$1"');
   const nodes = Object.fromEntries(codes.map((code) => [code, bash(`node_http "$1" ${code}`).trim()]));

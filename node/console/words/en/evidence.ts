@@ -35,6 +35,18 @@ export const evidenceTexts = {
   evidence_mismatch_text:
       'Its digital fingerprint differs from the one that you entered. Check what you entered. If it is correct, the ' +
       'file proves nothing about your network.',
+  evidence_reserved_stop: 'The file is unaltered, but it shows goods that must be stopped',
+  evidence_reserved_stop_text:
+      'A record in this chain has a concern marked “Stop”. Read the concerns below before you rely on these goods.',
+  evidence_reserved_check: 'The file is unaltered, but it shows concerns',
+  evidence_reserved_check_text:
+      'A record in this chain has a concern marked “Check”. Read the concerns below before you rely on these goods.',
+  evidence_reserved_omits: 'The file is unaltered, but it omits the re-exports',
+  evidence_reserved_omits_text:
+      'These goods were re-exported, but the file does not show the re-exports or their concerns.',
+  evidence_reserved_lacks: 'The file is unaltered, but not fully checked',
+  evidence_reserved_lacks_text:
+      'The file lacks records that could show further concerns. Download a new file from a participant’s website.',
 
   evidence_fingerprint: 'The network’s digital fingerprint',
   evidence_fingerprint_text:
@@ -65,8 +77,6 @@ export const evidenceTexts = {
       'Later events are not in the file. Since that time, a certificate may have been corrected or contested, or ' +
       'its goods may have been re-exported.',
   evidence_scope: 'The file proves what the authorities recorded. It cannot prove that their statements are true.',
-  evidence_omits:
-      'The file lists only the sources of these goods. They were also re-exported, but the file omits the re-exports.',
   evidence_replay: 'This file comes from a ledger that is for practice only. The dates in its records are simulated.',
   trust_recovery:
       'After a major failure, the ledger was restored on {time}. These participants approved the restoration: ' +

@@ -1,0 +1,258 @@
+// Finds the concerns of a chain's certificates, lots and licences in the proven records of a file. It shares no code
+// with node/guidance/concerns/, and a test compares the results of both for every kind of concern.
+import {AssessedRecords, concern, isChecked, isConfirmed, isInUse, isUnderWay, isUnshipped, originsOf, ProvenConcern, unavailable} from './assessed_records';
+import {amountOf} from './decode';
+import {Message} from './reader';
+import {Restrictions} from './restrictions';
+
+/// The concerns of one record, without those that it inherits from its sources.
+export interface ProvenAssessment {
+  concerns: ProvenConcern[];  ///< worst first
+  unchecked: string[];        ///< the groups of facts for which the file lacks records
+}
+
+const dayMs = 86_400_000;
+const levels = ['stop', 'check', 'note'];
+const wholeBasisPoints = 10_000n;
+/// The first rules version in which an answered report is only a check, and parameter changes apply by their dates.
+const answersVersion = 4;
+
+interface StateConcern {
+  code: string;
+  level: ProvenConcern['level'];
+  entering: string[];  ///< the events that lead into the state, and cannot occur in it
+  within?: string[];   ///< the events that can also occur without changing the state
+}
+const stateConcerns: Partial<Record<string, StateConcern>> = {
+  seized: {code: 'seized', level: 'stop', entering: ['cert.seize'], within: ['cert.close']},
+  forfeited: {code: 'seized', level: 'stop', entering: ['seizure.forfeit']},
+  lost: {code: 'lost', level: 'stop', entering: ['cert.lost'], within: ['cert.close']},
+  refused: {code: 'refused', level: 'stop', entering: ['receipt.refuse'], within: ['cert.close']},
+  returning: {code: 'refused', level: 'stop', entering: ['tech.issue']},
+  held: {
+    code: 'held',
+    level: 'check',
+    entering: ['receipt.hold', 'cert.record'],
+    within: ['cert.correct', 'cert.amend_record', 'receipt.acknowledge', 'receipt.confirm']
+  },
+};
+
+const caratsText = (centicarats: number) => amountOf(BigInt(centicarats));
+const dayOf = (timeMs: number) => Math.floor(timeMs / dayMs);
+const newestFirst = (lines: Message[]) => [...lines].reverse();
+
+function concernOfEvent(code: string, level: ProvenConcern['level'], line: Message = {}): ProvenConcern {
+  const {by = '', holder, atMs, cause = ''} = line;
+  return concern(code, level, by, atMs, {office: holder || by, cause});
+}
+
+function findInState(certificate: Message, found: ProvenConcern[]): void {
+  const {state, history, importer, receivedMs} = certificate;
+  if (state === 'confirmed_short')
+    found.push(concern('short_delivery', 'note', importer, receivedMs, {
+      received: caratsText(certificate['receivedCenticarats']),
+      declared: caratsText(certificate['centicarats']),
+      received_parcels: certificate['receivedParcels'],
+      declared_parcels: certificate['parcels'],
+    }));
+  const kind = stateConcerns[state];
+  if (!kind) return;
+  const {code, level, entering, within = []} = kind;
+  const lines = newestFirst(history).filter(({event}) => entering.includes(event) || within.includes(event));
+  const cause = lines.find(({event, atMs}) => entering.includes(event) || (receivedMs !== 0 && atMs === receivedMs));
+  found.push(concernOfEvent(code, level, cause ?? lines[0]));
+}
+
+function findInDates(certificate: Message, nowMs: number, found: ProvenConcern[]): void {
+  const {expiryDay, history, printedNumber, lateCause, exporter, importer, issuedMs} = certificate;
+  const add = (code: string, level: ProvenConcern['level']) => found.push(concern(
+      code, level, '', (expiryDay + 1) * dayMs,
+      {expiry_date: new Date(expiryDay * dayMs).toJSON()?.slice(0, 10) ?? ''}));
+  if (isUnshipped(certificate) && dayOf(nowMs) > expiryDay) add('expired', 'stop');
+  const arrival = (history as Message[]).find(({event}) => event === 'cert.arrive' || event.startsWith('receipt.'));
+  if (isUnderWay(certificate) && !printedNumber && dayOf(arrival?.['atMs'] ?? nowMs) > expiryDay)
+    add('expired_in_transit', 'check');
+  if (lateCause)
+    found.push(concern('entered_late', 'note', printedNumber ? importer : exporter, issuedMs, {cause: lateCause}));
+}
+
+function findInRecord(certificate: Message, nowMs: number, found: ProvenConcern[]): void {
+  const {exporter, importer, contest, dispute, presentedTwice, history} = certificate;
+  if (contest) found.push(concern('contested', 'stop', exporter, contest.atMs, {exporter, cause: contest.cause}));
+  if (!isInUse(certificate)) return;
+  if (presentedTwice) found.push(concern('presented_twice', 'stop'));
+  findInState(certificate, found);
+  findInDates(certificate, nowMs, found);
+  if (dispute?.closedMs === 0) found.push(concern('disputed', 'check', importer, dispute.atMs, {cause: dispute.cause}));
+  const correction = newestFirst(history).find(({event}) => event === 'cert.correct' || event === 'cert.amend_record');
+  if (correction) found.push(concernOfEvent('corrected', 'note', correction));
+}
+
+/// The search for the concerns of one record.
+class Search {
+  private readonly found: ProvenConcern[] = [];
+  private readonly unchecked = new Set<string>();
+
+  constructor(private readonly records: AssessedRecords, private readonly nowMs: number) {}
+
+  assess(kind: 'certificate'|'lot'|'licence', id: string): ProvenAssessment {
+    const isRead = this.attempt('sources', () => this[kind](this.records.require(kind, id)));
+    if (!isRead) ['incidents', 'restrictions', 'trader_reports'].forEach((facts) => this.unchecked.add(facts));
+    return {
+      concerns: this.found.sort((one, other) => levels.indexOf(one.level) - levels.indexOf(other.level)),
+      unchecked: [...this.unchecked],
+    };
+  }
+
+  /// Runs `read`. Returns false, and notes that `facts` were not checked, if a record that it needs is unavailable.
+  private attempt(facts: string, read: () => void): boolean {
+    try {
+      read();
+      return true;
+    } catch (error) {
+      if (error !== unavailable) throw error;
+      this.unchecked.add(facts);
+      return false;
+    }
+  }
+
+  private restrictions(): Restrictions {
+    return new Restrictions(this.records, this.nowMs, this.found);
+  }
+
+  private lot(lot: Message): void {
+    this.attempt(
+        'restrictions', () => this.restrictions().ofOrigins(lot, lot['centicarats'] > lot['drawnCenticarats']));
+  }
+
+  private licence({id, participant, area, revokedMs, cause}: Message): void {
+    if (revokedMs !== 0)
+      this.found.push(concern('licence_revoked', 'check', participant, revokedMs, {participant, licence: id, cause}));
+    this.attempt('restrictions', () => this.restrictions().ofArea(participant, area));
+  }
+
+  private certificate(certificate: Message): void {
+    findInRecord(certificate, this.nowMs, this.found);
+    if (certificate['secondPapers'] > 0 && !this.attempt('incidents', () => this.duplicateReports(certificate)))
+      this.found.push(concern('duplicate_unverified', 'check'));
+    if (!isInUse(certificate)) return;
+    this.attempt('incidents', () => this.numberReports(certificate['printedNumber'] || certificate['number']));
+    const isRestricted = isUnshipped(certificate) || isUnderWay(certificate) || isConfirmed(certificate);
+    if (isRestricted) this.attempt('restrictions', () => this.restrictions().ofCertificate(certificate));
+    if (certificate['acknowledgement'] && certificate['state'] !== 'replaced')
+      this.attempt('trader_reports', () => this.acknowledgement(certificate));
+    if (isRestricted && originsOf(certificate).hasUnknown && certificate['sources'].length > 0)
+      this.attempt('sources', () => this.restrictions().ofUnlistedOrigins(certificate));
+  }
+
+  private openIncident(number: string): Message|undefined {
+    const incident = this.records.find('incident', number);
+    return incident?.['closedMs'] === 0 ? incident : undefined;
+  }
+
+  private addReport(code: string, level: ProvenConcern['level'], {reporter, atMs, goods}: Message): void {
+    this.found.push(concern(code, level, reporter, atMs, {reporter, found: goods}));
+  }
+
+  private duplicateReports({number, exporter}: Message): void {
+    const {reports = [], answers, answeredReporters} = this.openIncident(number) ?? {};
+    const all = newestFirst(reports);
+    if (!all[0]) return;
+    const open = all.filter(({closedMs}) => closedMs === 0);
+    const unmarked = open.filter(({reporter}) => !answeredReporters.includes(reporter));
+    // An answer under an older rules version did not mark the reporter.
+    const hasOlderAnswer = (report: Message) => answeredReporters.length === 0 &&
+        (answers as Message[]).some(({by, atMs}) => by === exporter && atMs >= report['atMs']);
+    if (unmarked.every(hasOlderAnswer) && this.records.rulesVersion() >= answersVersion)
+      this.addReport('duplicate_answered', 'check', open[0] ?? all[0]);
+    else
+      this.addReport('duplicate_reported', 'stop', unmarked[0] ?? all[0]);
+  }
+
+  private numberReports(number: string): void {
+    const reports = newestFirst(this.openIncident(number)?.['reports'] ?? []);
+    const report = reports.find(({closedMs, kind}) => closedMs === 0 && kind !== 'SECOND_PAPER');
+    if (report) this.addReport('number_reported', 'check', report);
+  }
+
+  private toleranceAt(timeMs: number): bigint {
+    const {parameters, changes} = this.records.require('network');
+    const due = (changes as Message[]).filter(({parameter,
+                                                fromMs}) => parameter === 'tolerance_basis_points' && fromMs <= timeMs);
+    if (this.records.rulesVersion() >= answersVersion) due.sort((one, other) => one['fromMs'] - other['fromMs']);
+    return BigInt(due.pop()?.['value'] ?? parameters?.toleranceBasisPoints ?? 0);
+  }
+
+  private earlierAcknowledgements({acknowledgement: report, earlierAcknowledgements, importer}: Message): void {
+    const earlier = earlierAcknowledgements as Message[];
+    const other =
+        earlier.find(({centicarats, parcels}) => centicarats !== report.centicarats || parcels !== report.parcels);
+    if (other)
+      this.found.push(concern(
+          'report_corrected', 'note', importer, report.atMs,
+          {importer: caratsText(other['centicarats']), parcels: other['parcels']}));
+    if (report.sealsIntact && earlier.some(({sealsIntact}) => !sealsIntact))
+      this.found.push(concern('seals_corrected', 'note', importer, report.atMs));
+  }
+
+  private acknowledgement(certificate: Message): void {
+    const {acknowledgement: report, parcels, centicarats, receivedCenticarats} = certificate;
+    const level = isChecked(certificate) ? 'note' : 'check';
+    const add = (code: string, values = {}) =>
+        this.found.push(concern(code, level, certificate['importer'], report.atMs, values));
+    const differsFrom = (weight: number) => {
+      const difference = BigInt(Math.abs(report.centicarats - weight));
+      return difference > 0n && difference * wholeBasisPoints > BigInt(weight) * this.toleranceAt(report.atMs);
+    };
+    this.earlierAcknowledgements(certificate);
+    if (!report.sealsIntact) add('seals');
+    if (report.parcels !== 0 && report.parcels !== parcels)
+      add('importer_parcels', {importer: report.parcels, declared: parcels});
+    const importer = caratsText(report.centicarats);
+    if (differsFrom(centicarats)) add('importer_declared', {importer, declared: caratsText(centicarats)});
+    if (isChecked(certificate) && receivedCenticarats !== centicarats && differsFrom(receivedCenticarats))
+      add('importer_confirmed', {importer, confirmed: caratsText(receivedCenticarats)});
+  }
+}
+
+/// What a file proves about the ledger. The maps have records by key, with an empty value for a proven absence.
+export interface ProvenLedger {
+  chain: Map<string, Uint8Array>;
+  related: Map<string, Uint8Array>;
+  blockTimeMs: number;
+  isReplay: boolean;
+}
+
+/// Returns what `read` returns, or undefined if a record that it needs is unavailable.
+function ifAvailable<T>(read: () => T): T|undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error !== unavailable) throw error;
+    return undefined;
+  }
+}
+
+/// Returns the records to assess, and the ledger's time. Only a record has the simulated time of a replay network. A
+/// file without it shows the time of the certificate's last event, and must not look fully checked.
+function recordsAndTime(
+    {chain, related, blockTimeMs, isReplay}: ProvenLedger, number: string): [AssessedRecords, number] {
+  const all = new AssessedRecords(new Map([...chain, ...related]));
+  const nowMs = isReplay ? ifAvailable(() => all.require('clock')['nowMs']) : blockTimeMs;
+  if (nowMs !== undefined) return [all, nowMs];
+  const own = new AssessedRecords(chain);
+  return [
+    own, ifAvailable(() => newestFirst(own.require('certificate', number)['history'])[0]?.['atMs']) ?? blockTimeMs
+  ];
+}
+
+/// Assesses the certificates, lots and licences with these state keys. The first is the file's own certificate. The
+/// result has them by the ids that /v1/concerns takes: a certificate's or lot's name, and a licence's key.
+export function assessChain(ledger: ProvenLedger, keys: string[]): Map<string, ProvenAssessment> {
+  const idOf = (key = '') => key.slice(key.indexOf('/') + 1);
+  const [records, nowMs] = recordsAndTime(ledger, idOf(keys[0]));
+  return new Map(keys.map((key) => {
+    const kind = key.slice(0, key.indexOf('/')) as 'certificate' | 'lot' | 'licence';
+    return [kind === 'licence' ? key : idOf(key), new Search(records, nowMs).assess(kind, idOf(key))];
+  }));
+}

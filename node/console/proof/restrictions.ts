@@ -1,0 +1,169 @@
+// Finds the concerns that measures, import bans and closed areas cause, in the proven records of a file. Every function
+// may throw `unavailable`. It reads the same records in the same order as node/guidance/concerns/, because a file has
+// no others.
+import {AssessedRecords, concern, isChecked, isConfirmed, isUnshipped, Origins, originsOf, ProvenConcern, unavailable} from './assessed_records';
+import {Message} from './reader';
+
+/// The values of the enum MeasureKind.
+const embargoKinds = [1];
+const tradeBarKinds = [1, 2, 3, 4];
+const partialExportKinds = [6];
+const productionBasis = 1;
+/// The first rules version with import bans, closed areas, mergers and partial exports.
+const restrictionsVersion = 2;
+/// The first rules version in which a ban can cover exports and goods of unknown origin.
+const originSetsVersion = 4;
+/// The most records that the search for unlisted origins reads for one certificate.
+const mixedSourcesMax = 512;
+
+export class Restrictions {
+  private readonly version: number;
+
+  /// The methods append their concerns to `found`.
+  constructor(
+      private readonly records: AssessedRecords, private readonly nowMs: number,
+      private readonly found: ProvenConcern[]) {
+    this.version = records.rulesVersion();
+  }
+
+  ofCertificate(certificate: Message): void {
+    const ban = this.ban(certificate, originsOf(certificate));
+    if (ban) {
+      const {importer, origin, instrument, fromMs} = ban;
+      this.found.push(concern('banned', 'stop', importer, fromMs, {importer, origin, instrument}));
+    }
+    if (isUnshipped(certificate)) {
+      const reason = this.whyBarred(certificate);
+      if (reason) this.found.push(concern('trade_barred', 'stop', '', 0, {reason}));
+      return;
+    }
+    const {exporter, receivedCenticarats, drawnCenticarats, measures, zone} = certificate;
+    if (!isConfirmed(certificate)) this.addMeasure(this.measureOn(exporter, tradeBarKinds), false);
+    this.ofOrigins(certificate, isConfirmed(certificate) && receivedCenticarats > drawnCenticarats);
+    for (const measure of measures as string[])
+      if (!this.lists(measure)) this.found.push(concern('arrived_under_measure', 'note', '', 0, {measure}));
+    this.ofArea(exporter, zone);
+  }
+
+  /// `isStock` is true if the goods could otherwise be re-exported.
+  ofOrigins(goods: Message, isStock: boolean): void {
+    for (const origin of originsOf(goods).known) this.addMeasure(this.measureOn(origin, embargoKinds), isStock);
+  }
+
+  ofArea(participant: string, zone: string): void {
+    if (!zone) return;
+    for (const {cause, fromMs} of this.closures(participant).filter((closure) => closure['zone'] === zone))
+      this.found.push(concern('area_closed', 'check', participant, fromMs, {participant, zone, cause}));
+  }
+
+  /// Follows the sources of unknown origin, and tests the origins that the certificate does not list.
+  ofUnlistedOrigins(certificate: Message): void {
+    const sourcesOf = ({sources = []}: Message) => (sources as Message[]).map(({name}) => name as string);
+    const names = new Set(sourcesOf(certificate));
+    const tested = new Set(originsOf(certificate).known);
+    let visited = 0;
+    // A Set's iterator also visits the entries that are added during the loop.
+    for (const name of names) {
+      if (visited++ === mixedSourcesMax) throw unavailable;
+      const isCertificateId = /^[A-Z]{2}-\d{7,}(-[A-Z]{2}[2-9]?)?$/.test(name);
+      const source = isCertificateId && this.records.find('certificate', name) || this.records.find('lot', name);
+      if (!source) continue;
+      const {known, hasUnknown} = originsOf(source);
+      if (hasUnknown) sourcesOf(source).forEach((next) => names.add(next));
+      for (const origin of known.filter((one) => !tested.has(one))) {
+        tested.add(origin);
+        this.ofUnlistedOrigin(certificate, origin);
+      }
+    }
+  }
+
+  private ofUnlistedOrigin(certificate: Message, origin: string): void {
+    const add = (party: string, atMs: number, restriction: string) =>
+        void this.found.push(concern('hidden_origin', 'check', party, atMs, {origin, restriction}));
+    const embargo = this.measureOn(origin, embargoKinds);
+    if (embargo) return add(embargo['imposedBy'], embargo['fromMs'], embargo['id']);
+    const ban = this.ban(certificate, {known: [origin], hasUnknown: false});
+    if (ban?.['origin'] === origin) add(ban['importer'], ban['fromMs'], ban['instrument']);
+  }
+
+  private lists(measure: string): boolean {
+    return this.found.some(({values}) => values['measure'] === measure);
+  }
+
+  private addMeasure(measure: Message|undefined, isStock: boolean): void {
+    if (!measure || this.lists(measure['id'])) return;
+    const {id, target, imposedBy, fromMs} = measure;
+    this.found.push(concern(
+        isStock ? 'stock_embargoed' : 'measure', isStock ? 'stop' : 'check', imposedBy, fromMs, {measure: id, target}));
+  }
+
+  /// Returns the oldest measure of one of these kinds that is in force.
+  private measureOn(target: string, kinds: number[]): Message|undefined {
+    for (const id of this.records.find('measures-on', target)?.['measures'] ?? []) {
+      const measure = this.records.require('measure', id);
+      const {kind, fromMs, toMs} = measure;
+      if (fromMs <= this.nowMs && (toMs === 0 || this.nowMs < toMs) && kinds.includes(kind)) return measure;
+    }
+    return undefined;
+  }
+
+  private closures(participant: string): Message[] {
+    const closures: Message[] = this.records.find('closed-areas', participant)?.['closures'] ?? [];
+    return closures.filter(({toMs}) => toMs === 0);
+  }
+
+  /// Returns the participant into which `code` has merged, or else `code`. The limit on reading ends a forged cycle.
+  private actingFor(code: string): string {
+    let current = code;
+    while (this.version >= restrictionsVersion) {
+      const successor = this.records.find('participant', current)?.['successor'];
+      if (!successor) break;
+      current = successor;
+    }
+    return current;
+  }
+
+  private isMember(code: string): boolean {
+    const participant = this.records.find('participant', code);
+    if (!participant) return false;
+    const {admittedMs, withdrawnMs, past} = participant;
+    if (admittedMs <= this.nowMs) return withdrawnMs === 0 || this.nowMs < withdrawnMs;
+    return (past as Message[]).some(({fromMs, toMs}) => fromMs <= this.nowMs && this.nowMs < toMs);
+  }
+
+  /// Returns the importer's ban that keeps an office from confirming goods of these origins.
+  private ban(certificate: Message, {known, hasUnknown}: Origins): Message|undefined {
+    if (isChecked(certificate) || this.version < restrictionsVersion) return undefined;
+    const {shippedMs, hsLines, exporter} = certificate;
+    const importer = this.actingFor(certificate['importer']);
+    const firstBanOn = (territories: string[]) => {
+      for (const territory of territories) {
+        const ban = this.records.find('ban', `${importer}-${territory}`);
+        if (!ban || ban['toMs'] !== 0 || (shippedMs !== 0 && ban['fromMs'] > shippedMs)) continue;
+        const {hsCodes} = ban;
+        if (hsCodes.length === 0 || (hsLines as Message[]).some(({code}) => hsCodes.includes(code))) return ban;
+      }
+      return undefined;
+    };
+    const onOrigin = firstBanOn(known);
+    if (onOrigin || this.version < originSetsVersion) return onOrigin;
+    const onExporter = firstBanOn([exporter]);
+    if (onExporter?.['coversExports']) return onExporter;
+    return hasUnknown ? firstBanOn(this.records.find('unknown-origin-bans', importer)?.['origins'] ?? []) : undefined;
+  }
+
+  /// Returns the reason code with which the rules would refuse to ship the goods, or '' if they may leave.
+  private whyBarred(certificate: Message): string {
+    const [exporter, importer] = [this.actingFor(certificate['exporter']), this.actingFor(certificate['importer'])];
+    if (!this.isMember(exporter)) return 'NOT_A_PARTICIPANT';
+    if (this.measureOn(exporter, tradeBarKinds)) return 'EXPORTER_EMBARGOED';
+    if (!this.isMember(importer)) return 'IMPORTER_NOT_PARTICIPANT';
+    if (this.measureOn(importer, tradeBarKinds)) return 'IMPORTER_EMBARGOED';
+    if (originsOf(certificate).known.some((origin) => this.measureOn(origin, embargoKinds))) return 'ORIGIN_EMBARGOED';
+    const {basis, zone} = certificate;
+    if (basis !== productionBasis || this.version < restrictionsVersion) return '';
+    if (this.closures(exporter).some((closure) => !zone || closure['zone'] === zone)) return 'ZONE_NOT_ALLOWED';
+    const limit = this.measureOn(exporter, partialExportKinds);
+    return limit && !limit['zones'].includes(zone) ? 'ZONE_NOT_ALLOWED' : '';
+  }
+}

@@ -1,0 +1,92 @@
+// Holds the console's verifier to the concerns that "kimberlite verify" finds in the same evidence files. The histories
+// of tests/data/concerns.json cause every kind of concern. The files are whole, or lack some of their related records.
+import assert from 'node:assert/strict';
+import {execFileSync} from 'node:child_process';
+import {readFileSync, writeFileSync} from 'node:fs';
+import {join} from 'node:path';
+import {test} from 'node:test';
+
+import {startNetwork} from '../support/own_network.mjs';
+
+import {fieldOf, relatedOf, verifyEvidence, withRelated} from './evidence_files.mjs';
+
+const {cases} = JSON.parse(readFileSync('tests/data/concerns.json', 'utf8'));
+const texts = JSON.parse(readFileSync('node/console/words/concerns/en.json', 'utf8'));
+/// The codes that both verifiers have found.
+const compared = new Set();
+/// The kinds of related record, such as "ban", and the concerns beside which each has been left out.
+const omissions = new Set();
+
+/// The rules' own English message is the cause of "trade_barred". The console's verifier has only its reason code.
+function comparable({record, code, level, party, at, values}) {
+  const stated = Object.entries(values).filter(([name]) => code !== 'trade_barred' || name !== 'cause');
+  return JSON.stringify([record, code, level, party, at, stated.sort()]);
+}
+
+/// Asserts that both verifiers find the same, and returns the command's summary.
+async function compare(home, file, label) {
+  const path = join(home, 'compared.kimberlite-evidence');
+  writeFileSync(path, file);
+  const summary = JSON.parse(execFileSync(process.env.KIMBERLITE, ['--home', home, '--json', 'verify', path]));
+  const {concerns, hasPrices, recordCount} = await verifyEvidence(file);
+  const found = [...concerns].flatMap(([record, own]) => own.concerns.map((concern) => ({record, ...concern})));
+  assert.deepEqual(found.map(comparable).sort(), summary.concerns.map(comparable).sort(), label);
+  const unchecked = new Set([...concerns.values()].flatMap((own) => own.unchecked));
+  assert.deepEqual([...unchecked].sort(), summary.unchecked.sort(), label);
+  assert.deepEqual([hasPrices, recordCount], [summary.has_prices, summary.records], label);
+  for (const {code} of found) compared.add(code);
+  return summary;
+}
+
+async function compareOmissions(home, file, {number, code}) {
+  const related = relatedOf(file);
+  for (const omitted of related) {
+    const key = String(fieldOf(omitted, 1));
+    // Each run starts a process, so a proof of absence is left out only once for each kind of record.
+    const omission = `${key.split('/')[0]} ${fieldOf(omitted, 2) && key.includes('/') ? code : ''}`;
+    if (omissions.has(omission)) continue;
+    omissions.add(omission);
+    const rest = related.filter((record) => record !== omitted);
+    assert.notEqual((await compare(home, withRelated(file, rest), `${number} without ${key}`)).headline, 'clear');
+  }
+}
+
+/// Calls a method of the class Network in histories.py.
+function play(method, home, name) {
+  const script = `import sys, histories; histories.Network(*sys.argv[1:]).${method}()`;
+  const env = {...process.env, PYTHONPATH: 'tests/cluster/concerns'};
+  execFileSync('python3', ['-B', '-c', script, process.env.KIMBERLITE, home, ...name ? [name] : []], {env});
+}
+
+function evidenceOf(home, number) {
+  const path = join(home, 'fetched.kimberlite-evidence');
+  execFileSync(process.env.KIMBERLITE, ['--home', home, 'prove', '--custody', number, '--out', path], {stdio: 'pipe'});
+  return readFileSync(path);
+}
+
+const sharedHome = process.env.HOME_FOLDER;
+for (const [name, template] of [[undefined, 'network'], ['mixed', 'mixed-network']]) {
+  test(`both verifiers find the same concerns on ${template}.toml`, async (context) => {
+    process.env.HOME_FOLDER = sharedHome;  // which holds the claims on ports
+    const {home, bash} = startNetwork(() => readFileSync(`tests/data/concerns/${template}.toml`, 'utf8'));
+    context.after(() => bash('stop_network "$1"'));
+    // A lot has no evidence file, but the chains of re-exports have lots.
+    const own = cases.filter(({network, stage, message}) => network === name && stage !== 'lot' && !message);
+    play('cause_concerns', home, name);
+    for (const one of own) {
+      const file = evidenceOf(home, one.number);
+      const summary = await compare(home, file, one.number);
+      assert.deepEqual(summary.unchecked, [], one.number);
+      if (one.code) assert.ok(summary.concerns.some(({code}) => code === one.code), `${one.number} lacks ${one.code}`);
+      await compareOmissions(home, file, one);
+    }
+    play('end_concerns', home, name);
+    for (const {number} of own.filter(({ends}) => ends))
+      await compare(home, evidenceOf(home, number), `${number} ended`);
+  });
+}
+
+test('the histories cover every kind of concern that a file can show', () => {
+  const codes = Object.keys(texts).flatMap((key) => /^concern_title_(.*)/.exec(key)?.[1] ?? []);
+  assert.deepEqual(codes.filter((code) => !compared.has(code)), ['trader_message']);
+});
