@@ -286,3 +286,34 @@ test('a thin total is held back, and is proven if the officer overrules that', a
   ];
   for (const row of rows) assert.match(totals, row);
 });
+
+test('an unchecked value is counted, and a restated weight stands apart from the proven dollars', async () => {
+  for (const [id, importer] of [['BW-0000101', 'IN'], ['BW-0000102', 'AO']]) {
+    office.issue(id, importer, importer === 'AO' ? {importer_trader: undefined} : {});
+    office.send('BW', {action: 'cert.ship', number: id, seals: ['S1']});
+  }
+  office.kimberlite('clock', 'advance', '2007-11-05T08:00:00Z');
+  office.kimberlite('stats', 'publish', '2007Q3', '--as', 'BW', '--disclose');
+  office.kimberlite('hold', 'BW-0000101', '--cause', 'wrong weight');
+  office.kimberlite(
+      'correct', 'BW-0000101', '--carats', '1400', '--usd', '80000', '--hs', '710231:1400:80000', '--cause', 'a slip');
+
+  await signIn('BW', 'BW', 'root');
+  await catchUp('IN');
+  await open('table/reported?participant=BW&period=2007Q3');
+  const reported = await see('one wrong value can cancel any amount');
+  assert.match(reported, /export certs\s+2\s+2\s/);
+  assert.match(reported, /export carats\s+3,000\.00\s+2,900\.00\s+1\s+yes/);
+  assert.match(reported, /export usd\s+176,000\.00\s+176,000\.00\s+1\s+Exact sum · 1 value unchecked/);
+  await open('events/stats.trade/2007Q3');
+  await browser.press('Continue');
+  await see('restated from 3000.00 to 2900.00 carats');
+  await sign();
+
+  office.kimberlite('clock', 'advance', '2008-06-01T08:00:00Z');
+  await catchUp('EC');
+  await open('figures?list=published&year=2007');
+  assert.match(
+      await see('The latest reports state'),
+      /US\$196,524\.27 · exact sum · 1 value unchecked\s+The latest reports state/);
+});
