@@ -81,7 +81,7 @@ TEST(StateProof, ProvesRelatedRecordsAgainstTheSameRoot) {
   const test::StateValues state = test::sample_state();
   v1::StateProof proof = with_related(state, {"certificate/BW-2620", "incident/BW-2601"});
   const ProvenValues expected{{"certificate/BW-2620", "record 20"}, {"incident/BW-2601", std::nullopt}};
-  EXPECT_EQ(test::must(verify_state_proof(serialize_canonical(proof), genesis())).related, expected);
+  EXPECT_EQ(test::must(verify_state_proof(serialize_canonical(proof), genesis()))->related, expected);
 
   proof.mutable_related(0)->clear_value();
   EXPECT_EQ(refusal(proof).field, "related.certificate/BW-2620") << "a false absence";
