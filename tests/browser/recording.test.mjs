@@ -206,7 +206,7 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
     await fill({[`sources[${at}].number`]: source, [`sources[${at}].weight_centicarats`]: carats});
   }
   await browser.see('the origin as “mixed: Angola, Namibia, unknown origin”');
-  assert.match(await textOf('#source-origins'), /bans these goods.*AO\. Legal basis: Regulation 7/);
+  assert.match(await textOf('#source-origins'), /bans these goods.*Angola\. Legal basis: Regulation 7/);
   await fill({importer: 'Namibia', importer_trader: 'buyer-7'});
   assert.match(await preview(), new RegExp(`${ours}[^]*BUYER-7[^]*Angola\\s+Namibia`));
   await sign();

@@ -77,6 +77,7 @@ test('a misplaced decimal point causes a warning before signing', async () => {
 test('a certificate needs both companies, and a consignee that is not enrolled causes a warning', async () => {
   const textOf = (selector) => browser.run('return document.querySelector(arguments[0]).innerText', selector);
   await openNewCertificate();
+  await browser.press('Start again');
   await fillCertificate(browser, {importer: 'IN', carats: '10', usd: '700', parcels: '1'});
   await browser.press('Continue');
   await browser.find('.error-summary');

@@ -138,24 +138,25 @@ export function partiesSection(context: FormContext, values: Fields, asksExporte
       suggest(name, async () => [...consignees].map(([one, known]) => [one, known['importer'] ?? ''])));
   followDestination();
 
+  const given = (control: HTMLInputElement) => control.value.trim() !== '';
+  const readExporter = (answers: Answers) =>
+      asksExporter ? answers.optional(exporter, (text) => parseExporter(context, text)) : undefined;
+  const readImporter = (answers: Answers) => answers.optional(importer, (text) => plainCode('holder', text));
   const read = async (answers: Answers) => {
-    const given = (control: HTMLInputElement) => control.value.trim() !== '';
-    const parse = (into: Answers, control: HTMLInputElement) => into.optional(
-        control, (text) => control === exporter ? parseExporter(context, text) : plainCode('holder', text));
-    const draft = new Answers();
-    const warnings = await partyWarnings(
-        context, {exporter_trader: parse(draft, exporter), importer_trader: parse(draft, importer)}, given(name));
+    // The errors of this first reading are dropped, so that all errors appear in the order of their fields.
+    const traders = {exporter_trader: readExporter(new Answers()), importer_trader: readImporter(new Answers())};
+    const warnings = await partyWarnings(context, traders, given(name));
     if (asksExporter && warnings.includes('no_exporter') && !given(exporter))
       answers.reject(exporter, translate('exporter_missing'));
     const parties = {
-      exporter_trader: asksExporter ? parse(answers, exporter) : undefined,
+      exporter_trader: readExporter(answers),
       importer: answers.required(destination, 'destination_missing', (text) => parseDestination(context, text)),
     };
     // A website that cannot store the name must still accept a consignee that is not enrolled. Its review warns.
     const needsName = storesNames && (warnings.includes('no_importer') || given(name) || given(address));
     if (needsName) answers.required(name, 'consignee_name_missing', String);
     if (needsName && isTrader) answers.required(address, 'consignee_address_missing', String);
-    return {...parties, importer_trader: parse(answers, importer)};
+    return {...parties, importer_trader: readImporter(answers)};
   };
   return {element, read, typed: () => Object.fromEntries(inputs.map((one) => [one.name, one.value]))};
 }
