@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/commands/commands.h"
-#include "cli/nodes/acting_chair.h"
+#include "cli/event/acting_chair.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/terminal/context.h"

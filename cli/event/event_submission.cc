@@ -7,6 +7,7 @@
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
 
+#include "cli/event/acting_chair.h"
 #include "cli/event/admission_offer.h"
 #include "cli/event/certificate_records.h"
 #include "cli/event/confirmation.h"
@@ -23,7 +24,6 @@
 #include "cli/home/signing.h"
 #include "cli/import/dry_run_ledger.h"
 #include "cli/import/line_completion.h"
-#include "cli/nodes/acting_chair.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/trader_messages.h"

@@ -1,6 +1,6 @@
 // The documents that are reports of reviews: their further readers, and their publication.
+import {actingChair} from '../api/chair';
 import {Ledger} from '../api/ledger';
-import {actingChair} from '../governance/signers';
 import {Json} from '../proof/wire';
 import {h} from '../ui/dom';
 import {choiceField} from '../ui/fields';

@@ -1,5 +1,6 @@
 // Decides which events the signed-in key may sign or propose. The schema names the signers of each event.
-import {Ledger, Refusal} from '../api/ledger';
+import {actingChair} from '../api/chair';
+import {Ledger} from '../api/ledger';
 import {isAccepted} from '../parts/confidentiality';
 import {EventKind, Schema} from '../proof/wire';
 
@@ -12,17 +13,6 @@ const participantEvents = new Set([
   'review.record',    'specimen.publish',    'stats.production',     'stats.trade',
   'stats.unable'
 ]);
-
-/// Returns the code of the participant that acts as Chair, or undefined if none does. Throws if the node cannot be
-/// reached.
-export async function actingChair(ledger: Ledger): Promise<string|undefined> {
-  const code = await ledger.query('presidency').then(([row]) => row?.['presides'], async (error: unknown) => {
-    // The local console may relay to a node of release 0.4.0, which does not serve this view.
-    if (!(error instanceof Refusal) || !['NOT_FOUND', 'NOT_A_PARTICIPANT'].includes(error.reason)) throw error;
-    return (await ledger.query('chair'))[0]?.['chair'];
-  });
-  return code?.toString();
-}
 
 export class Signer {
   private constructor(

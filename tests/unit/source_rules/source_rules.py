@@ -97,8 +97,8 @@ add_layers(
     TEXTS,
     {"cli/terminal": set()},
     {"cli/home": set()},
-    {"cli/nodes": {"node/tables"}, "cli/network": {"node/ledger"}},
-    {"cli/documents": {"node/ledger", "node/tables"}},
+    {"cli/nodes": {"node/guidance", "node/tables"}, "cli/network": {"node/ledger"}},
+    {"cli/documents": {"node/ledger", "node/guidance", "node/tables"}},
     {
         "cli/audit": {"node/ledger", "node/tables"},
         "cli/import": {"node/ledger", "node/guidance", "node/registers"},

@@ -1,4 +1,4 @@
-#include "cli/nodes/acting_chair.h"
+#include "cli/event/acting_chair.h"
 
 #include "cli/event/certificate_records.h"
 #include "kimberlite/v1/state.pb.h"
