@@ -98,7 +98,7 @@ export function missingDollars(name: string, columns: string[]): Missing {
     if (!publishedTables.includes(name) || what === 'ledger_') return translate('confidential_short');
     const status = asStatus(row[`${what}status`] ?? 'held_back');
     if (columns.includes(`${what}status`) && !row[`${what}status`]) return translate('total_not_reported');
-    const isApart = row[`${what}part_cents`] !== undefined || (row['from_quarter'] ?? '') === row['to_quarter'];
+    const isApart = row[`${what}part_cents`] !== undefined || row['proven_cents'] !== undefined;
     if (isApart && (status === 'proven' || status === 'reported')) return translate('total_apart');
     return translate(
         status === 'held_back'   ? 'total_held_back' :

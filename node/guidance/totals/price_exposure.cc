@@ -112,14 +112,7 @@ class ShipmentLinks::Search {
   const TotalQuarter start_;
 };
 
-void ShipmentLinks::add(const v1::CertificateRecord& certificate, const std::vector<ledger::BookedValue>& values) {
-  if (certificate.replaces().empty() && certificate.replaced_by().empty())
-    add_shipment(certificate.number(), values);
-  else
-    chain_parts_[certificate.number()] = {certificate.replaces(), values};
-}
-
-void ShipmentLinks::add_shipment(const std::string& number, const std::vector<ledger::BookedValue>& values) {
+void ShipmentLinks::add(const std::string& number, const std::vector<ledger::BookedValue>& values) {
   Shipment shipment;
   for (const ledger::BookedValue& booked : values) {
     shipment.parties.insert({booked.participant, booked.partner});
@@ -138,22 +131,8 @@ void ShipmentLinks::add_shipment(const std::string& number, const std::vector<le
   for (const Term& term : link->first.terms) links_[term.total].push_back(&*link);
 }
 
-void ShipmentLinks::add_replacement_chains() {
-  std::map<std::string, std::vector<ledger::BookedValue>> chains;
-  for (const auto& [number, part] : chain_parts_) {
-    // A certificate replaces only an older one, so the chain ends.
-    auto first = chain_parts_.find(number);
-    while (chain_parts_.contains(first->second.replaces)) first = chain_parts_.find(first->second.replaces);
-    std::vector<ledger::BookedValue>& values = chains[first->first];
-    values.insert(values.end(), part.values.begin(), part.values.end());
-  }
-  chain_parts_.clear();
-  for (const auto& [number, values] : chains) add_shipment(number, values);
-}
-
 std::optional<ExposedPrice> ShipmentLinks::exposed_price(const TotalQuarter& total,
-                                                         const PublishedQuarters& published) {
-  add_replacement_chains();
+                                                         const PublishedQuarters& published) const {
   Search search(*this, published, total);
   for (const std::string& reader : readers_)
     if (auto number = search.exposed_to(reader)) return ExposedPrice{*std::move(number), reader};

@@ -17,10 +17,10 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "kimberlite/v1/confidential.pb.h"
-#include "kimberlite/v1/state.pb.h"
 #include "node/ledger/values/booked_values.h"
 
 namespace kimberlite::guidance {
@@ -42,16 +42,17 @@ struct ExposedPrice {
   std::string reader;  ///< The government that can calculate the price, or "" if every reader can.
 };
 
-/// All shipments of the ledger, as links between totals. Memory grows with the pairs of partners and quarters, and with
-/// the replaced certificates, but not with the other certificates.
+/// All shipments of the ledger, as links between totals. Memory grows with the pairs of partners and quarters, not with
+/// the number of certificates.
 class ShipmentLinks {
  public:
-  /// REQUIRES: `values` is ledger::booked_values(certificate), and exposed_price() has not been called.
-  void add(const v1::CertificateRecord& certificate, const std::vector<ledger::BookedValue>& values);
+  /// Adds a certificate with its ledger::booked_values().
+  void add(const std::string& number, const std::vector<ledger::BookedValue>& values);
 
   /// Returns a price that the figure which contains `total` would reveal, together with the other published figures.
   /// REQUIRES: `published` treats that figure as published.
-  std::optional<ExposedPrice> exposed_price(const TotalQuarter& total, const PublishedQuarters& published);
+  [[nodiscard]] std::optional<ExposedPrice> exposed_price(const TotalQuarter& total,
+                                                          const PublishedQuarters& published) const;
 
  private:
   class Search;
@@ -77,19 +78,10 @@ class ShipmentLinks {
     std::size_t count{};
   };
   using Link = std::pair<const Shipment, Alike>;
-  /// A certificate that replaces another or was replaced. All certificates of such a chain are one shipment.
-  struct ChainPart {
-    std::string replaces;
-    std::vector<ledger::BookedValue> values;
-  };
-
-  void add_shipment(const std::string& number, const std::vector<ledger::BookedValue>& values);
-  void add_replacement_chains();
 
   std::map<Shipment, Alike> shipments_;
   std::map<TotalQuarter, std::vector<const Link*>> links_;
   std::set<std::string> readers_{""};
-  std::map<std::string, ChainPart> chain_parts_;  ///< by certificate number
 };
 
 }  // namespace kimberlite::guidance

@@ -173,7 +173,7 @@ class FlowDrafter {
   }
 
   /// Adds the proof to `proofs` if there is one, and sets the dollars of `figures` if they belong to its goods.
-  FlowDraft finish(ShipmentLinks& shipments, v1::TradeFigures& figures, std::vector<v1::Event>& proofs) {
+  FlowDraft finish(const ShipmentLinks& shipments, v1::TradeFigures& figures, std::vector<v1::Event>& proofs) {
     figures.clear_value_cents();
     FlowDraft draft = quarters_.empty() ? already_proven() : prove(shipments, proofs);
     for (const auto& [quarter, count] : unchecked_by_quarter_)
@@ -200,11 +200,11 @@ class FlowDrafter {
     FlowDraft draft{flow_, FigureStatus::kProven, request_.period, request_.period};
     if (const auto proof = published_.proof_covering(own(request_.period)))
       draft = {flow_, FigureStatus::kProven, proof->from_period(), proof->period(), proof->value_cents()};
-    add_draft_note(draft, "This total is already proven.");
+    add_draft_note(draft, "This total is already on the ledger.");
     return draft;
   }
 
-  FlowDraft prove(ShipmentLinks& shipments, std::vector<v1::Event>& proofs) {
+  FlowDraft prove(const ShipmentLinks& shipments, std::vector<v1::Event>& proofs) {
     FlowDraft draft{flow_, is_reported(request_.period) ? FigureStatus::kReported : FigureStatus::kHeldBack};
     SpanSum sum = sum_from(entries_, quarters_.front());
     while (!sum.unopened_number.empty() && quarters_.size() > 1) {
@@ -231,7 +231,7 @@ class FlowDrafter {
   }
 
   /// Returns false if the span is held back. Notes in `draft` how it could reveal a price.
-  bool may_publish(ShipmentLinks& shipments, const SpanSum& sum, FlowDraft& draft) const {
+  bool may_publish(const ShipmentLinks& shipments, const SpanSum& sum, FlowDraft& draft) const {
     const char* outcome = draft.status == FigureStatus::kReported ? "not proven." : "carried into the next quarter.";
     if (sum.certificates != 0 && sum.other_certificates < ledger::kTotalCertificatesMin &&
         !request_.discloses_thin_totals) {
@@ -286,8 +286,7 @@ class FlowDrafter {
       add_draft_note(draft, "The total is partial, because it lacks values that were not encrypted to ",
                      request_.participant, " (", omitted, ").");
     if (draft.unchecked_entries != 0)
-      add_draft_note(draft, "It includes values that no second government can open (", draft.unchecked_entries,
-                     "). Readers will see them counted as unchecked.");
+      add_draft_note(draft, "It includes values that no second government can open (", draft.unchecked_entries, ").");
     if (!has_other_quarters && late_numbers_.empty() && omitted == 0)
       figures.set_value_cents(std::max<std::int64_t>(draft.cents.value_or(0), 0));
   }
@@ -357,7 +356,7 @@ Result<TradeDraft> draft_trade_report(const TradeDraftRequest& request) {
   ShipmentLinks shipments;
   TRY(request.for_each_certificate([&](const v1::CertificateRecord& certificate) {
     const std::vector<ledger::BookedValue> values = ledger::booked_values(certificate);
-    shipments.add(certificate, values);
+    shipments.add(certificate.number(), values);
     for (const ledger::BookedValue& value : values) {
       exports.add(certificate, value);
       imports.add(certificate, value);

@@ -69,8 +69,8 @@ const UnknownCause* cause_of_null(std::string_view table, const NamedRow& row, s
   if (!column.ends_with(kSuffix)) return nullptr;
   const std::string_view prefix = column.substr(0, column.size() - kSuffix.size());
   if (const QueryResult::Cell* status = row.find(std::string(prefix).append("status"))) {
-    const bool is_apart = (!row.text("from_quarter").empty() && row.text("from_quarter") == row.text("to_quarter")) ||
-                          !row.text(std::string(prefix).append("part_cents")).empty();
+    const bool is_apart =
+        !row.text("proven_cents").empty() || !row.text(std::string(prefix).append("part_cents")).empty();
     const bool is_complete = status->text == "proven" || status->text == "reported";
     return is_apart && is_complete ? &kApartCause : cause_of_status(status->text);
   }

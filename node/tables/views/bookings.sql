@@ -13,18 +13,17 @@ FROM encrypted_totals;
 CREATE VIEW stated_weights AS
 SELECT e.number, iif(action GLOB 'cert.*', 'export', 'import') AS flow, at, log_index, position,
        action = 'receipt.acknowledge' AS is_acknowledgement, coalesce(r.receipt_date, at) AS day,
-       coalesce(i.weight_centicarats, p.weight_centicarats, k.weight_centicarats, r.weight_centicarats,
-                a.weight_centicarats) AS centicarats
+       coalesce(i.weight_centicarats, k.weight_centicarats, r.weight_centicarats, a.weight_centicarats) AS centicarats
 FROM events e
 LEFT JOIN event_cert_issue i USING (log_index, position)
-LEFT JOIN event_cert_replace p USING (log_index, position)
 LEFT JOIN event_cert_correct k USING (log_index, position)
 LEFT JOIN event_receipt_confirm r USING (log_index, position)
 LEFT JOIN event_receipt_acknowledge a USING (log_index, position)
-WHERE action IN ('cert.issue', 'cert.replace', 'cert.correct', 'receipt.confirm', 'receipt.acknowledge');
+WHERE action IN ('cert.issue', 'cert.correct', 'receipt.confirm', 'receipt.acknowledge');
 
 -- The goods behind each late booking. A certificate's record no longer has the figures of a booking that was reversed,
--- so they are those that had been stated when its quarter closed. Weights are capped as in the view `counted`.
+-- so they are those that had been stated when its quarter closed. A replacement takes over the bookings of the lost
+-- certificate, so it needs that one's events too. Weights are capped as in the view `counted`.
 CREATE VIEW late_goods AS
 SELECT l.participant, l.flow, booked, reversed, NOT is_supplement AS certificates,
        coalesce(goods, (SELECT substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) FROM stated_weights s
@@ -35,7 +34,9 @@ SELECT l.participant, l.flow, booked, reversed, NOT is_supplement AS certificate
                    FROM events e JOIN event_receipt_supplement USING (log_index, position)
                    WHERE e.number = l.key AND substr(at, 1, 4) || 'Q' || ((substr(at, 6, 2) + 2) / 3) = booked)
                 WHEN reversed <> '' THEN
-                  (SELECT centicarats FROM stated_weights s WHERE s.number = l.key AND s.flow = l.flow AND at < closes
+                  (WITH RECURSIVE chain(link) AS (SELECT l.key UNION SELECT o.replaces FROM chain JOIN certificates o ON o.key = link)
+                   SELECT centicarats FROM chain CROSS JOIN stated_weights s
+                   WHERE s.number = link AND s.flow = l.flow AND at < closes
                    ORDER BY is_acknowledgement, log_index DESC, position DESC LIMIT 1)
                 WHEN l.flow = 'export' THEN c.weight_centicarats
                 ELSE received_centicarats - (SELECT coalesce(sum(s.weight_centicarats), 0) FROM supplements s

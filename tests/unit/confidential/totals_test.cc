@@ -165,7 +165,7 @@ TEST(TradeDrafts, CarryAThinTotalForward) {
   EXPECT_EQ(
       guidance::trade_draft_to_json(again).at("flows").at(0),
       boost::json::parse(R"({"flow":"export","status":"proven","from_period":"2007Q1","period":"2007Q2","usd":"7.00",
-              "reason":"This total is already proven. The total covers several quarters, so the report for 2007Q1 gives no dollars.",
+              "reason":"This total is already on the ledger. The total covers several quarters, so the report for 2007Q1 gives no dollars.",
               "unchecked_entries":0})"));
 }
 
@@ -193,7 +193,7 @@ class ClosedCircle : public testing::Test {
     return draft.flows.at(1);
   }
 
-  const std::vector<std::string> circle_{"BW", "GH", "ZA", "EC"};
+  const std::vector<std::string> circle_{"BW", "AE", "ZA", "EC"};
   World world_ = confidential_world();
   std::uint64_t serial_{};
 };
@@ -203,7 +203,7 @@ TEST_F(ClosedCircle, PublishesEveryTotalIfNothingRemains) {
 }
 
 TEST_F(ClosedCircle, HoldsBackTheTotalThatWouldRevealThePriceInTransit) {
-  export_for(world_, "BW-0000777", "ZA", 765);
+  export_for(world_, "BW-0000777", "EC", 765);
   const guidance::FlowDraft held = last_imports();
   EXPECT_EQ(held.status, guidance::FigureStatus::kHeldBack);
   EXPECT_THAT(held.reason, HasSubstr("any reader could calculate the price of BW-0000777"));
@@ -230,23 +230,23 @@ TEST_F(ClosedCircle, HoldsBackTheOnlyDifferenceBetweenDeclaredAndReceived) {
   EXPECT_THAT(last_imports().reason, HasSubstr("BW-0000777"));
 }
 
-TEST(TradeDrafts, DoNotHideAPriceBehindReplacements) {
+TEST(TradeDrafts, DoNotHideAPriceBehindSmallCorrections) {
   World world = confidential_world();
   const std::vector<std::string> importers{"EC", "IN", "AE", "ZA"};
   for (std::size_t index = 0; index < importers.size(); ++index) {
     export_for(world, certificate_number("BW", index + 1), importers[index], 100);
-    accept(world, office_key("BW"), lost(certificate_number("BW", index + 1)));
+    accept(world, office_key(importers[index]), hold(certificate_number("BW", index + 1)));
   }
   go_to(world, "2007-05-01");
   EXPECT_EQ(publish_totals(world, "BW", "2007Q1", false), "400 0");
   for (std::size_t index = 0; index < importers.size(); ++index)
-    accept(world, office_key("BW"),
-           replace(world, certificate_number("BW", index + 11), certificate_number("BW", index + 1), importers[index],
-                   kWeight, 100));
+    accept(world, office_key("BW"), correct(certificate_number("BW", index + 1), kWeight - 1, 100));
   export_for(world, "BW-0000777", "EC", 765);
   go_to(world, "2007-08-01");
-  EXPECT_EQ(draft_of(world, "BW", "2007Q2").value().flows.at(0).cents, 765);
-  EXPECT_EQ(publish_totals(world, "BW", "2007Q2", false), "- 0");
+  const guidance::FlowDraft exports = draft_of(world, "BW", "2007Q2", false).value().flows.at(0);
+  EXPECT_EQ(exports.cents, 765);
+  EXPECT_EQ(exports.status, guidance::FigureStatus::kHeldBack);
+  EXPECT_THAT(exports.reason, HasSubstr("the price of BW-0000777"));
 }
 
 TEST(TradeDrafts, NeverSpanAQuarterWhoseDollarsAreReported) {

@@ -4,13 +4,10 @@
 #include <gtest/gtest.h>
 
 #include <memory>
-#include <random>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "node/guidance/encryption.h"
-#include "node/ledger/reports/period.h"
 #include "node/ledger/values/booked_values.h"
 #include "node/tables/dollars/quarter_trade.h"
 #include "node/tables/rows.h"
@@ -289,77 +286,51 @@ TEST_F(TotalsTest, TypedDollarsAreNeverRestatedByADraft) {
   EXPECT_EQ(duties("report to restate"), Lines{"BW BW-2007Q1 exports"});
 }
 
-/// Returns a random event about one of BW's certificates to EC, and its signer. Each value has as many cents as its
-/// goods have centicarats.
-std::pair<Signer, v1::Event> random_event_at_par(std::mt19937& random, const World& world, std::uint64_t& newest) {
-  const std::string number = certificate_number("BW", newest - random() % 4);
-  const std::int64_t weight = kWeight - static_cast<std::int64_t>(random() % 1'000);
-  const std::int64_t declared =
-      world.state().contains("certificate/" + number) ? world.state().certificate(number).weight_centicarats() : 1;
-  const auto confirmation = [&](std::int64_t received) {
-    return with(ledger::confirm_alone(number, "EC", received), {{"value_cents", received}});
-  };
-  switch (random() % 11) {
-    case 0:
-      return {office_key("BW"),
-              event_of(production(world.today(), certificate_number("BW", ++newest), "EC", weight, weight))};
-    case 1:
-    case 2:
-      return {office_key("BW"), ship(number)};
-    case 3:
-      return {office_key("EC"), hold(number)};
-    case 4:
-      return {office_key("BW"), correct(number, weight, weight)};
-    case 5:
-      return {office_key("EC"), confirmation(declared)};
-    case 6:
-      return {office_key("EC"), confirmation(declared / 2)};
-    case 7:
-      return {office_key("EC"), with(R"({"action":"receipt.withdraw","cause":"a mistake"})", {{"number", number}})};
-    case 8:
-      return {office_key("EC"), with(supplement(number, weight / 100),
-                                     {{"id", "D-" + std::to_string(random())}, {"value_cents", weight / 100}})};
-    case 9:
-      return {office_key("BW"), lost(number)};
-    default:
-      return {office_key("BW"),
-              replace(world.today(), certificate_number("BW", ++newest), number, "EC", declared, declared)};
-  }
-}
-
-// If every carat costs a dollar, dollars stand beside the right carats only if both figures are equal.
-TEST(PublishedTotals, StandBesideTheirCaratsInARandomHistory) {
+// Every carat costs a dollar here, so dollars stand beside the right carats only if both figures are equal.
+TEST(ProvenSpans, StandBesideTheirCaratsAfterLateChanges) {
   v1::Genesis genesis = confidential_genesis();
   genesis.mutable_parameters()->set_receipt_withdrawal_hours(24 * 31);
   genesis.mutable_parameters()->set_late_entry_days(0);
   LedgerWithTables played(genesis);
   World& world = played.world;
-  std::mt19937 random(1);
-  std::uint64_t newest = 4;
-  for (int step = 0; step < 900; ++step) {
-    const auto [signer, event] = random_event_at_par(random, world, newest);
-    (void)world.submit(signer, event);
-    world.advance_days(static_cast<int>(random() % 6));
-  }
+  const auto number = [](unsigned serial) { return certificate_number("BW", serial); };
+  const auto confirmation = [&](unsigned serial, std::int64_t weight) {
+    return with(ledger::confirm_alone(number(serial), "EC", weight), {{"value_cents", weight}});
+  };
+  const auto supplemented = [&](unsigned serial, std::int64_t weight) {
+    return with(supplement(number(serial), weight), {{"id", "D-" + std::to_string(weight)}, {"value_cents", weight}});
+  };
+  const Signer exporter = office_key("BW");
+  const Signer importer = office_key("EC");
+  played.advance_days(day_of(*parse_time("2007-03-30T00:00:00Z")) - world.today());
+  for (unsigned serial = 1; serial <= 4; ++serial)
+    accept(world, exporter, production(world.today(), number(serial), "EC", kWeight, kWeight), ship(number(serial)));
+  accept(world, importer, confirmation(3, 500'000), supplemented(3, 11), supplemented(3, 13), confirmation(4, 400'000));
+
+  played.advance_days(5);
+  accept(world, importer, hold(number(1)));
+  accept(world, exporter, correct(number(1), kWeight - 17, kWeight - 17), lost(number(2)),
+         replace(world.today(), number(6), number(2), "EC", kWeight, kWeight));
+  accept(world, importer, with(R"({"action":"receipt.withdraw","cause":"a mistake"})", {{"number", number(3)}}),
+         confirmation(3, 600'000), supplemented(4, 19));
+  played.advance_days(90);
+  accept(world, importer, hold(number(6)));
+  accept(world, exporter, correct(number(6), kWeight - 29, kWeight - 29));
+
   played.advance_days(100);
-  for (std::string quarter = "2007Q1"; quarter < ledger::quarter_of(world.today());
-       quarter = ledger::next_quarter(quarter))
+  for (const char* quarter : {"2007Q1", "2007Q2", "2007Q3"})
     for (const char* party : {"BW", "EC"})
       for (const v1::Event& event :
            trade_draft_for(world, {world.state(), world.now(), party, quarter, {}, {}, true}).events)
         accept(world, root(party), event);
   played.advance_days(200);
   using Lines = std::vector<std::string>;
-  EXPECT_EQ(played.rows("SELECT flow, is_supplement FROM late_bookings WHERE reversed <> '' GROUP BY 1, 2"),
-            (Lines{"export 0", "import 0", "import 1"}));
-  EXPECT_EQ(played.rows("SELECT count(cents) > 10, total(cents <> centicarats), total(proven_cents <> "
-                        "proven_centicarats) FROM totals"),
-            Lines{"1 0.0 0.0"});
-  EXPECT_EQ(played.rows("SELECT count(*) > 6, total(exported_cents <> exported_centicarats), total(imported_cents <> "
-                        "imported_centicarats), "
-                        "total(exported_part_cents <> exported_part_centicarats), total(imported_part_cents <> "
-                        "imported_part_centicarats) FROM published"),
-            Lines{"1 0.0 0.0 0.0 0.0"});
+  EXPECT_EQ(played.rows("SELECT participant, proven_certificates, proven_centicarats, proven_cents FROM totals WHERE "
+                        "proven_cents <> 0"),
+            (Lines{"BW 4 4000000 4000000", "BW 0 -17 -17", "BW 0 -29 -29", "EC 2 900024 900024", "EC 0 99995 99995"}));
+  EXPECT_EQ(played.rows("SELECT exports, exported_centicarats, exported_cents, imports, imported_centicarats, "
+                        "imported_cents FROM published"),
+            (Lines{"4 3999954 3999954 0 0 0", "0 0 0 2 1000019 1000019"}));
 }
 
 TEST_F(TotalsTest, TheDutyToProveEndsIfTheOfficeHoldsTheTotalBack) {

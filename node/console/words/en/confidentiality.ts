@@ -54,9 +54,9 @@ export const confidentialityTexts = {
       'reporting participant has no key to read.',
   total_apart: 'shown separately',
   total_apart_text:
-      'A late entry or correction changes the US dollars of the quarter in which it is made, but the carats of the ' +
-      'quarter in which the goods moved. A value in US dollars is therefore shown only with the carats that it ' +
-      'belongs to, and other figures are shown separately.',
+      'A total in US dollars can cover several quarters, and includes late entries and corrections in the quarter in ' +
+      'which they were made. It is therefore shown only with the carats that it belongs to. Figures for other ' +
+      'shipments are shown separately.',
   total_see_last_quarter: 'see the total’s last quarter',
   total_exact: 'exact sum',
   total_unchecked: '{count} values unchecked',
