@@ -236,6 +236,37 @@ test('a template can be downloaded, and only one dropped file is read', async ()
   await browser.see('Only one.csv was opened');
 });
 
+test('rows are assessed again at signing: a new check is shown first, and a new stop leaves the row out', async () => {
+  const numbers = ['BW-0000371', 'BW-0000372', 'BW-0000373'];
+  for (const number of numbers) {
+    issue(number, 'IN');
+    send('BW', {action: 'cert.ship', number, seals: ['S-1']});
+  }
+  await drop('changing.csv', ['Certificate,Carats received', ...numbers.map((one) => `${one},1500.00`)].join('\n'));
+  await browser.see('Sign 3 certificates');
+  send('IN', {action: 'receipt.hold', number: numbers[0], cause: 'wet parcel'});
+  await browser.press('Sign 3 certificates');
+  await browser.see('The ledger has changed since these rows were checked.');
+  assert.match(await browser.text(), /BW-0000371, line 2[^]*wet parcel[^]*Sign 3 certificates/);
+  assert.equal((await certificate(numbers[2])).state, 'shipped');
+  send('IN', {action: 'cert.second_paper', number: numbers[1], found: 'at the airport'});
+  await browser.press('Sign 3 certificates');
+  await browser.see('Signed 2 certificates.');
+  assert.match(await browser.text(), /1 row was not recorded[^]*BW-0000372, line 3[^]*at the airport/);
+  assert.equal((await certificate(numbers[1])).state, 'shipped');
+});
+
+test('the rows about one certificate are checked and signed in order, however far apart they are', async () => {
+  const number = 'BW-0000381';
+  issue(number, 'IN');
+  send('BW', {action: 'cert.ship', number, seals: ['S-1']});
+  const unknown = Array.from({length: 250}, (_, at) => `cert.arrive,BW-0990${String(at).padStart(3, '0')},`);
+  const rows = [`cert.second_paper,${number},in the post`, ...unknown, `receipt.confirm,${number},`];
+  await drop('apart.csv', ['event,number,found', ...rows].join('\n'));
+  await browser.see('251 rows will not be signed');
+  await browser.see('Sign 1 certificate');
+});
+
 /// Writes an .xlsx file and returns its path. `sheets` maps each sheet's name to rows of text cells.
 function workbook(sheets) {
   const script = `
@@ -295,35 +326,4 @@ test('an office that only imports confirms its arrivals from its own list', asyn
     await port.close();
   }
   assert.equal((await certificate(number)).received_carats, '1499.50');
-});
-
-test('rows are assessed again at signing: a new check is shown first, and a new stop leaves the row out', async () => {
-  const numbers = ['BW-0000371', 'BW-0000372', 'BW-0000373'];
-  for (const number of numbers) {
-    issue(number, 'IN');
-    send('BW', {action: 'cert.ship', number, seals: ['S-1']});
-  }
-  await drop('changing.csv', ['Certificate,Carats received', ...numbers.map((one) => `${one},1500.00`)].join('\n'));
-  await browser.see('Sign 3 certificates');
-  send('IN', {action: 'receipt.hold', number: numbers[0], cause: 'wet parcel'});
-  await browser.press('Sign 3 certificates');
-  await browser.see('The ledger has changed since these rows were checked.');
-  assert.match(await browser.text(), /BW-0000371, line 2[^]*wet parcel[^]*Sign 3 certificates/);
-  assert.equal((await certificate(numbers[2])).state, 'shipped');
-  send('IN', {action: 'cert.second_paper', number: numbers[1], found: 'at the airport'});
-  await browser.press('Sign 3 certificates');
-  await browser.see('Signed 2 certificates.');
-  assert.match(await browser.text(), /1 row was not recorded[^]*BW-0000372, line 3[^]*at the airport/);
-  assert.equal((await certificate(numbers[1])).state, 'shipped');
-});
-
-test('the rows about one certificate are checked and signed in order, however far apart they are', async () => {
-  const number = 'BW-0000381';
-  issue(number, 'IN');
-  send('BW', {action: 'cert.ship', number, seals: ['S-1']});
-  const unknown = Array.from({length: 250}, (_, at) => `cert.arrive,BW-0990${String(at).padStart(3, '0')},`);
-  const rows = [`cert.second_paper,${number},in the post`, ...unknown, `receipt.confirm,${number},`];
-  await drop('apart.csv', ['event,number,found', ...rows].join('\n'));
-  await browser.see('251 rows will not be signed');
-  await browser.see('Sign 1 certificate');
 });

@@ -180,6 +180,52 @@ std::vector<std::string> offered_events(const World& world, const Signer& signer
   return names;
 }
 
+TEST_F(ConfidentialCompletion, PlansTheRowsOfARegisterInOrder) {
+  const json::object record = event_to_json(ledger::record_printed(world_, "AO-0000123", "IN"));
+  const json::object event = receipt({{"number", "AO-0000123"}, {"usd", record.at("usd")}});
+  json::object lighter = record;
+  lighter["carats"] = "60.00";
+  const json::array rows{json::object{{"record", record}},
+                         json::object{{"record", lighter}, {"has_declared_weight", true}}};
+  const json::object body{{"key", office_key("IN").public_key().hex()},
+                          {"day", format_date(world_.today())},
+                          {"try", true},
+                          {"events", json::array{event, event}},
+                          {"rows", rows}};
+  const CompletionContext context{.state = world_.state(), .status = WorldStatus{world_.now()}, .genesis_time = {}};
+  const json::object response =
+      complete_events(context, parse_completion_request(json::serialize(body)).value()).value();
+  const json::object& first = response.at("events").at(0).as_object();
+  EXPECT_EQ(first.at("plan").at("step"), "record");
+  EXPECT_FALSE(first.contains("refusal")) << first;
+  EXPECT_FALSE(first.at("record").at("event").as_object().contains("usd"));
+  const json::object& second = response.at("events").at(1).as_object();
+  EXPECT_EQ(second.at("plan"), json::parse(R"({"step":"reject","why":"contradicts","values":{"id":"AO-0000123-IN"}})"));
+  EXPECT_EQ(second.at("refusal").at("field"), "declared_carats");
+  EXPECT_FALSE(second.at("event").as_object().contains("usd"));
+}
+
+TEST(RegisterRows, NameTheMalformedFieldOfARequest) {
+  const auto fault = [](const char* rows, const char* action = "receipt.confirm", bool is_dry_run = true) {
+    const json::object body{{"key", office_key("IN").public_key().hex()},
+                            {"day", "2007-01-31"},
+                            {"try", is_dry_run},
+                            {"events", json::array{json::object{{"action", action}, {"number", kNumber}}}},
+                            {"rows", json::parse(rows)}};
+    const auto request = parse_completion_request(json::serialize(body));
+    return request ? std::string() : request.error().field;
+  };
+  EXPECT_EQ(fault(R"([{"line":2}])"), "");
+  EXPECT_EQ(fault("[{}]", "receipt.confirm", false), "rows");
+  EXPECT_EQ(fault("[]"), "rows");
+  EXPECT_EQ(fault("[1]"), "rows[0]");
+  EXPECT_EQ(fault(R"([{"day":"today"}])"), "rows[0].day");
+  EXPECT_EQ(fault(R"([{"has_declared_weight":"yes"}])"), "rows[0].has_declared_weight");
+  EXPECT_EQ(fault(R"([{"record":{"action":"cert.ship"}}])"), "rows[0].record");
+  EXPECT_EQ(fault(R"([{"record_fault":{}}])"), "rows[0].record_fault");
+  EXPECT_EQ(fault(R"([{"record":{"action":"cert.record"}}])", "cert.arrive"), "rows[0]");
+}
+
 TEST(ConfidentialActions, AreThoseOfAPlaintextNetwork) {
   for (const v1::CertificateState state : all_states(4)) {
     World plaintext = ledger::partial_world();
