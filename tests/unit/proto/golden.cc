@@ -93,7 +93,9 @@ void fill(Message& message, int alternative, std::uint64_t seed) {
     const FieldDescriptor& field = *type.field(i);
     const OneofDescriptor* oneof = field.real_containing_oneof();
     if (oneof != nullptr && field.index_in_oneof() != alternative % oneof->field_count()) continue;
-    if (field_option(field).since() > kRulesVersion) continue;
+    // No rules version introduced a proof's related records. The released vector lacks them, and must not change.
+    if (field_option(field).since() > kRulesVersion || field.full_name() == "kimberlite.v1.StateProof.related")
+      continue;
     const int entries = field.is_repeated() ? kEntries : 1;
     for (int entry = 0; entry < entries; ++entry) {
       const std::uint64_t value = seed * 31 + static_cast<std::uint64_t>(field.number() + entry);
