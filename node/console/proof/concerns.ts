@@ -20,15 +20,15 @@ const answersVersion = 4;
 interface StateConcern {
   code: string;
   level: ProvenConcern['level'];
-  entering: string[];  ///< the events that lead into the state, and cannot occur in it
+  entering: string[];  ///< the events that cause the concern
   within?: string[];   ///< the events that can also occur without changing the state
 }
 const stateConcerns: Partial<Record<string, StateConcern>> = {
-  seized: {code: 'seized', level: 'stop', entering: ['cert.seize'], within: ['cert.close']},
-  forfeited: {code: 'seized', level: 'stop', entering: ['seizure.forfeit']},
-  lost: {code: 'lost', level: 'stop', entering: ['cert.lost'], within: ['cert.close']},
-  refused: {code: 'refused', level: 'stop', entering: ['receipt.refuse'], within: ['cert.close']},
-  returning: {code: 'refused', level: 'stop', entering: ['tech.issue']},
+  seized: {code: 'seized', level: 'stop', entering: ['cert.seize']},
+  forfeited: {code: 'seized', level: 'stop', entering: ['cert.seize']},
+  lost: {code: 'lost', level: 'stop', entering: ['cert.lost']},
+  refused: {code: 'refused', level: 'stop', entering: ['receipt.refuse']},
+  returning: {code: 'refused', level: 'stop', entering: ['receipt.refuse']},
   held: {
     code: 'held',
     level: 'check',

@@ -26,23 +26,25 @@ Concern concern_of_step(std::string_view code, ConcernLevel level, const v1::His
 }
 
 void find_in_state(const v1::CertificateRecord& certificate, Findings& findings) {
-  const auto add = [&](std::string_view code, ConcernLevel level) {
-    findings.push_back({concern_of_step(code, level, step_into_state(certificate))});
+  const auto add_stop = [&](std::string_view code, std::string_view event) {
+    const auto newest_first = std::views::reverse(certificate.history());
+    const auto step = std::ranges::find(newest_first, event, &v1::HistoryLine::event);
+    findings.push_back({concern_of_step(code, kStop, step == newest_first.end() ? nullptr : &*step)});
   };
   switch (certificate.state()) {
     case v1::CERTIFICATE_STATE_SEIZED:
     case v1::CERTIFICATE_STATE_FORFEITED:
-      add("seized", kStop);
+      add_stop("seized", "cert.seize");
       break;
     case v1::CERTIFICATE_STATE_LOST:
-      add("lost", kStop);
+      add_stop("lost", "cert.lost");
       break;
     case v1::CERTIFICATE_STATE_REFUSED:
     case v1::CERTIFICATE_STATE_RETURNING:
-      add("refused", kStop);
+      add_stop("refused", "receipt.refuse");
       break;
     case v1::CERTIFICATE_STATE_HELD:
-      add("held", kCheck);
+      findings.push_back({concern_of_step("held", kCheck, step_into_state(certificate))});
       break;
     case v1::CERTIFICATE_STATE_CONFIRMED_SHORT:
       findings.push_back({make_concern("short_delivery", kNote, certificate.importer(), certificate.received_ms(),

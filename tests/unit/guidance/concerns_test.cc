@@ -138,6 +138,27 @@ TEST(Concerns, RecordsThatAreNotAtHandAreNamed) {
   EXPECT_EQ(assessment_for(world, kNumber, failing).concerns.missing, std::set{Facts::kMessages});
 }
 
+TEST(Concerns, GoodsOnTheirWayBackShowWhyTheyWereRefused) {
+  const auto cause_in = [](v1::CertificateState state) {
+    test::World world = test::new_world(4);
+    return assessment_for(world, test::certificate_in(world, state)).concerns.list.at(0).values.at("cause");
+  };
+  EXPECT_EQ(cause_in(v1::CERTIFICATE_STATE_RETURNING), cause_in(v1::CERTIFICATE_STATE_REFUSED));
+  EXPECT_EQ(cause_in(v1::CERTIFICATE_STATE_FORFEITED), cause_in(v1::CERTIFICATE_STATE_SEIZED));
+}
+
+TEST(Concerns, TheTradersReportBecomesANoteOnceAnOfficeHasConfirmedTheReceipt) {
+  test::World world = test::new_world(4);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  // The trader's weight is within the tolerance of the declared one.
+  accept(world, test::trader("EC"),
+         test::with(test::acknowledge(kNumber, test::kWeight - 100), {{"seals_intact", false}}));
+  EXPECT_EQ(concern_codes(assessment_for(world, kNumber).concerns), ConcernCodes{"check seals"});
+  accept(world, office_key("EC"), test::confirm(kNumber, "EC", test::kWeight / 2));
+  EXPECT_EQ(concern_codes(assessment_for(world, kNumber).concerns),
+            (ConcernCodes{"note seals", "note importer_confirmed", "note short_delivery"}));
+}
+
 TEST(Concerns, BracesInAUsersTextStayText) {
   test::World world = test::new_world(4);
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
