@@ -17,7 +17,7 @@ const [clean] = cases.filter(({code, stage}) => !code && stage === 'under_way').
 let browser, network, office, node;
 
 before(async () => {
-  network = startNetwork(() => readFileSync('tests/data/concerns/network.toml', 'utf8'));
+  network = startNetwork(() => readFileSync('tests/data/concerns/network.toml', 'utf8'), '\n[access]\nreaders = []\n');
   node = network.nodes.EC;
   office = await import('./support/office.mjs');
   execFileSync('python3', ['tests/cluster/concerns/histories.py', process.env.KIMBERLITE, network.home]);
@@ -173,6 +173,10 @@ test('the form and the review of a batch of receipts', async () => {
       some.map(({number}) => number));
   await browser.click('#all-seals');
   await browser.press('Continue');
+  const disputed = numberWith('importer_parcels');
+  await browser.see(`How many parcels of ${disputed} did you count?`);
+  await browser.type(`[name="parcels-${disputed}"]`, '2');
+  await browser.press('Continue');
   await assertBatch(some);
 });
 
@@ -298,9 +302,9 @@ test('the importing trader’s lists and pages', async () => {
                  ...notCertificates,
                  trader_message: 'Only the office’s own officers see messages as concerns.'
                }).filter(({source}) => !source);  // that trader exports the re-export, and does not import it
+  await open('/my?all=received', '#received');
+  for (const one of some) assertShown(one, await shownIn('main tbody tr', one.number));
   for (const one of some) {
-    await open(one.code === 'expired' ? '/my?all=ended' : '/my?all=received', '#received');
-    assertShown(one, await shownIn('main tbody tr', one.number));
     await open(`/my/${one.number}`, 'main .card');
     assertShown(one, await shownIn('main'));
   }
@@ -336,7 +340,7 @@ test('a number that was never issued leads to the form that reports it', async (
 
 test('a stop that arises during a review prevents the signature until the officer decides', async () => {
   const report = (number) => office.send('IN', {action: 'cert.second_paper', number, found: 'Presented in Mumbai'});
-  const stateOf = (number) => JSON.parse(office.kimberlite('--json', 'show', number)).record.state;
+  const stateOf = (number) => JSON.parse(office.kimberlite('--json', 'show', number, '--read-as', 'EC')).record.state;
   const inBatch = numberWith('seals_corrected');
   await open(`/several/receipt.confirm?numbers=${inBatch}`, '.several');
   await browser.type(`input[name="${inBatch}"]`, '100');

@@ -118,7 +118,7 @@ test('the importing trader reads the price, and acknowledges the goods without i
   await browser.act('receipt.acknowledge');
   await browser.find('[name=carats]');
   assert.equal(await browser.run('return document.querySelector("[name=usd], [name=value_cents]")'), null);
-  await fill({carats: '330.77'});
+  await fill({carats: '330.77', parcels: '1'});
   await browser.choose('seals', 'yes');
   await preview();
   await sign();
@@ -135,7 +135,7 @@ test('another government’s node gets no price before the user accepts the warn
   assert.equal(await browser.run('return document.querySelector("[name=value_cents]")'), null);
   await browser.press('Use this server');
   await browser.find('[name=value_cents]');
-  await fill({weight_centicarats: '330.77'});
+  await fill({weight_centicarats: '330.77', parcels: '1'});
   await browser.press('Continue');
   await see('cannot be decrypted here');
 

@@ -100,7 +100,7 @@ test('an office sees its own arrivals, and those of other offices only on reques
   await browser.until(
       'the count in the title', () => browser.run('return document.title.startsWith("(12) Work queue")'));
   assert.match(
-      await rowOf(arrivals[1]), /From: Botswana =Échantillon Gems, FZE 800\.00 2 S394021 Waiting In transit \d/);
+      await rowOf(arrivals[1]), /From: Botswana =Échantillon Gems, FZE 800\.00 2 S394021 Waiting None In transit \d/);
   assert.equal(await browser.run(`return document.querySelector('#select-${held}')`), null);
   await browser.press('Show all offices');
   await browser.see('Show only my office');

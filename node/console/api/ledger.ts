@@ -1,6 +1,6 @@
 // Client for the /v1/ API of the node that serves the console (see deploy/manual/reference/http.md).
-import {createAccessToken, Key, signEnvelope} from '../keys/keys';
-import {encodeEnvelope, Fields, Json, Schema} from '../proof/wire';
+import {createAccessToken, Key} from '../keys/keys';
+import {Fields, Json, Schema} from '../proof/wire';
 import {translate, translateRefusal} from '../words/words';
 
 import {nowMs, syncClock} from './clock';
@@ -66,23 +66,12 @@ export interface Status {
   log_readers?: 'public'|'members';  ///< who may read the log; a node of an older release does not report it
 }
 
-const dayMs = 86_400_000;
 /// Maximum number of rows in one response from a node.
 const responseRowsMax = 1_000;
 /// Maximum number of rows that a page loads, because the browser holds them all in memory.
 const rowsMax = 100_000;
 /// Default timeout: a request fails after this long without receiving a byte.
 const defaultTimeoutMs = 20_000;
-/// Maximum number of times that an envelope is sent while its outcome is "pending". On each attempt, the node waits a
-/// few seconds for the envelope to become final.
-const sendsMax = 12;
-
-/// The outcome of a submitted envelope.
-export interface Outcome {
-  outcome: 'final'|'refused'|'pending';
-  log_index?: number;
-  refusal?: RefusalJson;
-}
 
 export class Ledger {
   key: Key|undefined;
@@ -165,18 +154,6 @@ export class Ledger {
     });
   }
 
-  /// GETs `path` and returns the response with its body unread, for streaming. Throws Refusal.
-  async open(path: string, more: Record<string, string> = {}, signal?: AbortSignal): Promise<Response> {
-    return this.authorized(path, async (token) => {
-      const headers = {...more, ...token};
-      const response = await fetch(path, {headers, cache: cacheOf(path), ...signal ? {signal} : {}}).catch(() => {
-        throw noResponse();
-      });
-      if (response.ok) return response;
-      throw refusalOf(response.status, await response.json().catch(() => undefined), headers);
-    });
-  }
-
   /// Returns one page of a table. `query` holds the URL's query parameters.
   async table(table: string, query: Query = {}): Promise<Table> {
     const response = await this.request(withQuery(`/v1/${table}`, query)) as unknown as Table;
@@ -256,29 +233,6 @@ export class Ledger {
     await this.waitForTables(this.status.log_size - 1);
   }
 
-  /// Returns the unsigned payload of one envelope per list of events.
-  private async payloads(all: Fields[][]): Promise<Uint8Array[]> {
-    const {chain_id: chainId} = this.status;
-    // Base the expiry on the ledger's time, because a network that replays historical data has its clock in the past.
-    const notAfterMs = Date.parse((await statusOf()).ledger_time) + dayMs;
-    const schema = await this.schema();
-    const participant = this.key?.party ?? '';
-    return all.map((events) => {
-      const nonce = crypto.getRandomValues(new Uint8Array(16));
-      return encodeEnvelope(schema, {chainId, participant, notAfterMs, nonce, events});
-    });
-  }
-
-  /// Dry-runs the events, and returns the records as they would be afterwards. Signs and stores nothing. Throws
-  /// Refusal.
-  async dryRun(events: Fields[]): Promise<{accepted: boolean, records: Record<string, Fields>}> {
-    // Use the alias of /v1/dry-run, because the local console may relay this request to a node of an older release.
-    const response =
-        await this.request(`/v1/trial?key=${this.key?.publicKey}`, (await this.payloads([events]))[0]) as Fields;
-    if (response['accepted'] !== true) throw refusalFrom(response as unknown as RefusalJson);
-    return response as unknown as {accepted: boolean, records: Record<string, Fields>};
-  }
-
   /// Waits until the tables include the log entry at `logIndex`. Gives up silently after about five seconds.
   async waitForTables(logIndex: number): Promise<void> {
     for (let tries = 1; tries < triesMax; ++tries) {
@@ -292,40 +246,19 @@ export class Ledger {
   async waitForTablesIfReachable(logIndex: number): Promise<void> {
     await this.waitForTables(logIndex).catch(() => undefined);
   }
+}
 
-  /// Signs an envelope for each list of events.
-  async sign(all: Fields[][]): Promise<Uint8Array[]> {
-    const {key} = this;
-    if (!key) throw new Error(translate('key_wanted'));
-    return Promise.all((await this.payloads(all)).map((payload) => signEnvelope(key, payload)));
-  }
-
-  /// Sends signed envelopes until each is final or refused, and returns the outcomes in the same order. If this throws,
-  /// the ledger may hold any of them: send the same bytes again, and never sign the events a second time.
-  async sendAll(envelopes: Uint8Array[]): Promise<Outcome[]> {
-    const body = JSON.stringify({envelopes: envelopes.map((signed) => btoa(String.fromCharCode(...signed)))});
-    return this.untilDecided(
-        async () => (await this.request('/v1/envelopes', body) as unknown as {envelopes: Outcome[]}).envelopes);
-  }
-
-  /// Like sendAll(), for one envelope.
-  async send(envelope: Uint8Array): Promise<Outcome> {
-    const [outcome] =
-        await this.untilDecided(async () => [await this.request('/v1/envelope', envelope) as unknown as Outcome]);
-    return outcome as Outcome;
-  }
-
-  private async untilDecided(send: () => Promise<Outcome[]>): Promise<Outcome[]> {
-    try {
-      for (let sends = 0; sends < sendsMax; ++sends) {
-        const outcomes = await send();
-        if (outcomes.every(({outcome}) => outcome === 'final' || outcome === 'refused')) return outcomes;
-      }
-    } catch (error) {
-      if (!(error instanceof Refusal) || error.reason !== 'UNAVAILABLE') throw error;
-    }
-    throw new Refusal('UNAVAILABLE', '', translate('outcome_unknown'));
-  }
+/// GETs `path` and returns the response with its body unread, for streaming. Throws Refusal.
+export async function openStream(
+    ledger: Ledger, path: string, more: Record<string, string> = {}, signal?: AbortSignal): Promise<Response> {
+  return ledger.authorized(path, async (token) => {
+    const headers = {...more, ...token};
+    const response = await fetch(path, {headers, cache: cacheOf(path), ...signal ? {signal} : {}}).catch(() => {
+      throw noResponse();
+    });
+    if (response.ok) return response;
+    throw refusalOf(response.status, await response.json().catch(() => undefined), headers);
+  });
 }
 
 function withQuery(path: string, query: Query): string {
@@ -416,7 +349,7 @@ async function fetchJson(
   return content;
 }
 
-async function statusOf(): Promise<Status> {
+export async function statusOf(): Promise<Status> {
   const status = await fetchJson('/v1/status') as unknown as Status;
   if (status.clock === 'wall') syncClock(status.ledger_time);
   return status;

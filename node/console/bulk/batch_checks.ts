@@ -26,6 +26,7 @@ export interface Omission {
   title: string;
   text?: string;
   remedies?: Remedy[];
+  input?: 'weight'|'seals'|'parcels';  ///< what the officer may have mistyped
 }
 
 export interface Checked extends Entry {
@@ -48,22 +49,31 @@ const differenceBasisPoints = (entry: Entry) => Math.abs(differenceOf(entry)) * 
 function omissionOf(entry: Entry, {kind}: Batch): Omission|undefined {
   const number = numberOf(entry);
   if (entry.sealsIntact === false)
-    return {title: translate('omitted_seals', {number}), text: translate('omitted_seals_text'), remedies: ['hold']};
-  if (!entry.event)
-    return {title: translate(kind.noun === 'receipts' ? 'omitted_no_weight' : 'omitted_no_seals', {number})};
+    return {
+      title: translate('omitted_seals', {number}),
+      text: translate('omitted_seals_text'),
+      remedies: ['hold'],
+      input: 'seals'
+    };
+  if (!entry.event) {
+    const input = kind.noun === 'receipts' ? 'weight' : 'seals';
+    return {title: translate(`omitted_no_${input}`, {number}), input};
+  }
   const declaredParcels = Number(entry.parcel['parcels']);
   if (entry.parcels !== undefined && entry.parcels !== declaredParcels) {
     return {
       title: translate('omitted_parcels', {number}),
       text: translate('omitted_parcels_text', {counted: count(entry.parcels), declared: count(declaredParcels)}),
-      remedies: ['hold', entry.parcels < declaredParcels ? 'shortfall' : 'single']
+      remedies: ['hold', entry.parcels < declaredParcels ? 'shortfall' : 'single'],
+      input: 'parcels'
     };
   }
   if (differenceOf(entry) >= 0 || differenceBasisPoints(entry) <= shortfallBasisPointsMax) return undefined;
   return {
     title: translate('omitted_short', {number, share: percent(differenceBasisPoints(entry))}),
     text: translate('omitted_short_text', {entered: carats(entry.centicarats), declared: carats(declaredOf(entry))}),
-    remedies: ['shortfall']
+    remedies: ['shortfall'],
+    input: 'weight'
   };
 }
 
@@ -93,7 +103,8 @@ function refusalOf(entry: Entry, row: Row, tolerance: number, names: Names): Omi
     return {
       title: translate('omitted_over', {number, weight: carats(differenceOf(entry))}),
       text: translate('omitted_over_text', {share: percent(differenceBasisPoints(entry)), limit: percent(tolerance)}),
-      remedies: ['hold']
+      remedies: ['hold'],
+      input: 'weight'
     };
   }
   return isUnconfirmed ? {title, text: translate('omitted_unconfirmed_text'), remedies: ['reason']} :

@@ -213,12 +213,14 @@ export class BatchForm {
   }
 
   /// Answers "intact" and the declared number of parcels wherever there is no answer yet, so that a finding is never
-  /// overwritten.
+  /// overwritten. If the trader reported another number of parcels, the officer must type the count.
   private answerAllIntact(): void {
     for (const {seals, parcels, parcel} of this.lines) {
       const intact = seals.element.querySelector('input');
       if (intact && !seals.value()) intact.checked = true;
-      if (parcels.value.trim() === '') parcels.value = String(parcel['parcels']);
+      const isDisputed = this.batch.assessments(numberOf({parcel}))
+                             .concerns.some(({code, source}) => code === 'importer_parcels' && !source);
+      if (parcels.value.trim() === '' && !isDisputed) parcels.value = String(parcel['parcels']);
     }
   }
 

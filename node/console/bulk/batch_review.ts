@@ -64,10 +64,10 @@ function omittedRow({ledger, kind}: Batch, entry: Checked, exits: Exits): Omitte
         start('batch_hold', 'receipt.hold', {cause: holdReason(entry)}, translate('batch_hold')),
     reason: () => changeReason && button(translate('batch_enter_reason'), changeReason),
   };
-  const changeText =
-      kind.noun === 'receipts' && entry.sealsIntact !== false ? 'batch_change_weight' : 'batch_change_seals';
+  const {input} = omission;
   const actions = [
-    change && button(translate(changeText), () => change(number)), omission.remedies?.map((name) => remedies[name]())
+    change && input && button(translate(`batch_change_${input}`), () => change(number)),
+    omission.remedies?.map((name) => remedies[name]())
   ];
   return [{title: omission.title, text: omission.text, actions}];
 }
@@ -91,9 +91,9 @@ function sealsText({parcel, event, sealsIntact}: Checked): Child {
 }
 
 function weightColumns(sum: (value: (entry: Checked) => number) => number): Column<Checked>[] {
-  const difference = (entry: Checked) => entry.centicarats === undefined ?
-      null :
-      h(entry.omission ? 'b' : 'span', {class: entry.omission && 'bad'}, signedAmount(differenceOf(entry)));
+  const difference = (entry: Checked) => entry.centicarats === undefined ? null :
+      entry.omission?.input === 'weight' ? h('b', {class: 'bad'}, signedAmount(differenceOf(entry))) :
+                                           signedAmount(differenceOf(entry));
   return [
     reportedColumn(), {
       label: translate('batch_weighed'),

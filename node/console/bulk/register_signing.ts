@@ -1,5 +1,6 @@
 // Signs and submits the rows of a register. Each certificate gets its own envelope, because its QR code contains that
 // envelope. A refused row therefore does not affect the others.
+import {sendEnvelopes} from '../api/envelopes';
 import {Ledger, refusalMessage} from '../api/ledger';
 import {forEachConcurrently} from '../parts/batches';
 import {signWithoutPrices} from '../parts/encryption';
@@ -41,7 +42,7 @@ export async function signRows(ledger: Ledger, rows: Row[], onProgress: (done: n
     const unsigned = some.filter(({signed}) => !signed);
     const envelopes = await signWithoutPrices(ledger, unsigned.map((row) => [eventToSign(row)]));
     unsigned.forEach((row, at) => row.signed = envelopes[at] as Uint8Array);
-    const outcomes = await ledger.sendAll(some.map(({signed}) => signed as Uint8Array));
+    const outcomes = await sendEnvelopes(ledger, some.map(({signed}) => signed as Uint8Array));
     outcomes.forEach(({outcome, log_index: logIndex = 0, refusal}, at) => {
       const row = some[at] as Row;
       row.onLedger = outcome === 'final';

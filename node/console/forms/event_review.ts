@@ -1,5 +1,6 @@
 // Prepares typed events for the review step, and signs them in one envelope.
 import {loadCompanyNames} from '../api/company_names';
+import {dryRunEnvelope} from '../api/envelopes';
 import {Ledger, Refusal} from '../api/ledger';
 import {Assessment, withCompanies} from '../concerns/concern';
 import {concernPanel} from '../concerns/panel';
@@ -118,7 +119,7 @@ function stateAfter({action, number}: Fields, records: Record<string, Fields>): 
 async function dryRun(ledger: Ledger, all: Prepared[]): Promise<{records: Record<string, Fields>}> {
   const isForbidden = ledger.key?.kind === 'delegate' && ledger.status.log_readers === 'members';
   if (isForbidden && all.every(({kind}) => kind.name === 'document.add')) return {records: {}};
-  return ledger.dryRun(all.map(({signed}) => signed));
+  return dryRunEnvelope(ledger, all.map(({signed}) => signed));
 }
 
 /// Dry-runs the events, and renders a card with the fields of each. Throws Refusal.

@@ -1,6 +1,7 @@
 // Signs one event once, and resends the same signed bytes until the ledger accepts or refuses them. A second signature
 // would have another nonce, so the ledger could accept the event twice. Until its outcome is known, the envelope is
 // stored encrypted in the browser, so that it survives a reload.
+import {sendEnvelope} from '../api/envelopes';
 import {Ledger, refusalFrom} from '../api/ledger';
 import {signWithoutPrices} from '../parts/encryption';
 import {SavedInput} from '../parts/saved_input';
@@ -38,7 +39,7 @@ export class Submission {
 
   private async sendAndRemember(envelope: Uint8Array) {
     await this.remember(envelope);
-    const outcome = await this.ledger.send(envelope);
+    const outcome = await sendEnvelope(this.ledger, envelope);
     await this.remember(undefined);
     return outcome;
   }

@@ -111,7 +111,7 @@ function lotColumns({showsOwner, nowMs, assessments}: StockView, matching: Lot[]
   return [
     {
       label: translate('stock_lot'),
-      cell: (lot) => [lotName(lot, true), isBlocked(lot, assessments) ? frozenTag() : null],
+      cell: (lot) => [lotName(lot, true), lot.isFrozen ? frozenTag() : null],
       total: translateCount('stock_lots_total', matching.length),
       isUnlabelled: true
     },

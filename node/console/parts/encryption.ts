@@ -1,5 +1,6 @@
 // Builds and checks the event to sign on a network with confidential values. The node or the local console encrypts the
 // price. The page takes only the encrypted value from its response, and opens that value again with the returned seed.
+import {signEnvelopes} from '../api/envelopes';
 import {Ledger, Refusal, refusalFrom} from '../api/ledger';
 import {carriesValue, hasPrice, isUnset, kindOf, valueField, withoutPrices} from '../proof/prices';
 import {OpenedValue, openValue} from '../proof/value';
@@ -89,5 +90,5 @@ export async function signWithoutPrices(ledger: Ledger, all: Fields[][]): Promis
   const schema = await ledger.schema();
   if (isConfidential(ledger) && all.flat().some((event) => hasPrice(schema, event)))
     throw new Error(translate('encryption_missing'));
-  return ledger.sign(all);
+  return signEnvelopes(ledger, all);
 }

@@ -1,6 +1,6 @@
 // Follows the ledger's log as server-sent events, so that pages can update live. After a disconnect the stream resumes
 // from the last entry received, so no change is missed.
-import {Ledger, Refusal} from '../api/ledger';
+import {Ledger, openStream, Refusal} from '../api/ledger';
 
 /// Bounds of the exponential backoff between reconnection attempts.
 const pauseMsMin = 1_000;
@@ -67,7 +67,7 @@ class LogStream {
     document.addEventListener('visibilitychange', end, {signal: ended.signal});
     try {
       const last: Record<string, string> = this.last ? {'Last-Event-ID': this.last} : {};
-      const {body} = await this.ledger.open(`/v1/log?from=${this.first}`, last, ended.signal);
+      const {body} = await openStream(this.ledger, `/v1/log?from=${this.first}`, last, ended.signal);
       onConnected();
       const parts = body?.getReader();
       const reader = new ServerEventParser();

@@ -3,6 +3,7 @@ import {CompanyNames, Side} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
 import {Application, Remark} from '../api/office';
 import {chipsIfAny} from '../concerns/chips';
+import {hasStop} from '../concerns/concern';
 import {Assessments} from '../concerns/load';
 import {applicationLink, applicationTag, applicationWeight} from '../parts/applications';
 import {certificateLink, stateTag} from '../parts/certificate_link';
@@ -100,8 +101,9 @@ export function receiptLink({number}: Row, style?: string): HTMLElement {
 }
 
 export function toConfirmList(context: ListContext, rows: Row[]): Child {
+  const first = rows.find((row) => !hasStop(context.assessments(String(row['number']))));
   const confirm = (row: Row) =>
-      h('a', {href: `/my/${row['number']}`, class: row === rows[0] ? 'btn primary' : 'btn'}, translate('my_confirm'));
+      h('a', {href: `/my/${row['number']}`, class: row === first ? 'btn primary' : 'btn'}, translate('my_confirm'));
   const columns = [
     shipmentColumn(context, 'exporter'), weightColumn('my_declared', 'weight_centicarats'), sealsColumn(),
     statusColumn(context), actionColumn(confirm)

@@ -52,6 +52,7 @@ export const batchTexts = {
   batch_partly_checked: 'Not everything could be checked for concerns.',
   batch_change: 'Change',
   batch_change_weight: 'Change weight',
+  batch_change_parcels: 'Change parcels',
   batch_change_seals: 'Change seals',
   batch_enter_reason: 'Enter a reason',
   batch_shortfall: 'Record a shortfall',

@@ -78,10 +78,6 @@ export const publicEnglish = {
   receipt_holder: 'The advice above is for border officers only. Do you have an import receipt?',
   receipt_verify: 'Verify an import receipt',
   receipt_signed: 'What the importing authority signed',
-  key_wanted: 'Sign in to use this page.',
-  outcome_unknown:
-      'It is not known whether your action was recorded. Press the same button again. Nothing will be recorded ' +
-      'twice.',
   yes: 'yes',
   no: 'no',
   table_long: 'There are more than {count} rows. Choose a shorter period.',

@@ -53,7 +53,7 @@ export const queueTexts = {
   queue_select_all: 'Select all rows',
   queue_selected: '{count} selected',
   queue_none_selected:
-      'Select the rows you want to work on. If no row is selected, the buttons apply to all rows below.',
+      'Select the rows you want to work on. If no row is selected, the buttons apply to all rows with a checkbox.',
   queue_clear_selection: 'Clear selection',
   queue_enter_weights: 'Enter weights for {count} shipments',
   queue_enter_weights_one: 'Enter weight for 1 shipment',

@@ -50,4 +50,8 @@ export const signingTexts = {
   import_unsupported:
       'Paper certificates cannot be recorded yet. The participants must first vote to upgrade the ledger (to rules ' +
       'version 4).',
+  key_wanted: 'Sign in to use this page.',
+  outcome_unknown:
+      'It is not known whether your action was recorded. Press the same button again. Nothing will be recorded ' +
+      'twice.',
 };

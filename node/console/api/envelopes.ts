@@ -1,0 +1,75 @@
+// Dry-runs, signs and submits envelopes. These functions are not part of Ledger, so that the public page's bundle can
+// omit them.
+import {signEnvelope} from '../keys/keys';
+import {encodeEnvelope, Fields} from '../proof/wire';
+import {translate} from '../words/words';
+
+import {Ledger, Refusal, refusalFrom, RefusalJson, statusOf} from './ledger';
+
+const dayMs = 86_400_000;
+/// Maximum number of times that an envelope is sent while its outcome is "pending". On each attempt, the node waits a
+/// few seconds for the envelope to become final.
+const sendsMax = 12;
+
+/// The outcome of a submitted envelope.
+export interface Outcome {
+  outcome: 'final'|'refused'|'pending';
+  log_index?: number;
+  refusal?: RefusalJson;
+}
+
+/// Returns the unsigned payload of one envelope per list of events.
+async function payloadsOf(ledger: Ledger, all: Fields[][]): Promise<Uint8Array[]> {
+  const {chain_id: chainId} = ledger.status;
+  // Base the expiry on the ledger's time, because a network that replays historical data has its clock in the past.
+  const notAfterMs = Date.parse((await statusOf()).ledger_time) + dayMs;
+  const schema = await ledger.schema();
+  const participant = ledger.key?.party ?? '';
+  return all.map((events) => {
+    const nonce = crypto.getRandomValues(new Uint8Array(16));
+    return encodeEnvelope(schema, {chainId, participant, notAfterMs, nonce, events});
+  });
+}
+
+/// Dry-runs the events, and returns the records as they would be afterwards. Signs and stores nothing. Throws Refusal.
+export async function dryRunEnvelope(ledger: Ledger, events: Fields[]): Promise<{records: Record<string, Fields>}> {
+  const [payload] = await payloadsOf(ledger, [events]);
+  // Use the alias of /v1/dry-run, because the local console may relay this request to a node of an older release.
+  const response = await ledger.request(`/v1/trial?key=${ledger.key?.publicKey}`, payload) as Fields;
+  if (response['accepted'] !== true) throw refusalFrom(response as unknown as RefusalJson);
+  return response as unknown as {records: Record<string, Fields>};
+}
+
+/// Signs an envelope for each list of events.
+export async function signEnvelopes(ledger: Ledger, all: Fields[][]): Promise<Uint8Array[]> {
+  const {key} = ledger;
+  if (!key) throw new Error(translate('key_wanted'));
+  return Promise.all((await payloadsOf(ledger, all)).map((payload) => signEnvelope(key, payload)));
+}
+
+async function untilDecided(send: () => Promise<Outcome[]>): Promise<Outcome[]> {
+  try {
+    for (let sends = 0; sends < sendsMax; ++sends) {
+      const outcomes = await send();
+      if (outcomes.every(({outcome}) => outcome === 'final' || outcome === 'refused')) return outcomes;
+    }
+  } catch (error) {
+    if (!(error instanceof Refusal) || error.reason !== 'UNAVAILABLE') throw error;
+  }
+  throw new Refusal('UNAVAILABLE', '', translate('outcome_unknown'));
+}
+
+/// Sends signed envelopes until each is final or refused, and returns the outcomes in the same order. If this throws,
+/// the ledger may hold any of them: send the same bytes again, and never sign the events a second time.
+export function sendEnvelopes(ledger: Ledger, envelopes: Uint8Array[]): Promise<Outcome[]> {
+  const body = JSON.stringify({envelopes: envelopes.map((signed) => btoa(String.fromCharCode(...signed)))});
+  return untilDecided(
+      async () => (await ledger.request('/v1/envelopes', body) as unknown as {envelopes: Outcome[]}).envelopes);
+}
+
+/// Like sendEnvelopes(), for one envelope.
+export async function sendEnvelope(ledger: Ledger, envelope: Uint8Array): Promise<Outcome> {
+  const [outcome] =
+      await untilDecided(async () => [await ledger.request('/v1/envelope', envelope) as unknown as Outcome]);
+  return outcome as Outcome;
+}
