@@ -231,7 +231,7 @@ test('the exporter records what an unconnected importer did', async () => {
   await browser.press('Record the import confirmation');
   await browser.find('[name=receipt_day]');
   await browser.choose('receipt_day', '2007-03-05');
-  await fill({weight_centicarats: '100'});
+  await fill({weight_centicarats: '100', parcels: '1'});
   await preview();
   await sign();
   await browser.see(

@@ -176,7 +176,8 @@ TEST_F(Guidance, EveryInterfaceFillsInTheSameDefaults) {
     const json::array response = completed(network_, test::must(signer)->key->public_key().hex(), {event});
     ways["program"] = response.at(0).at("event").as_object();
     const auto file = file_of(event, party);
-    std::ignore = network_.run_cli({"import", file.string()});
+    // The goods were refused, which would keep a receipt from being signed.
+    std::ignore = network_.run_cli({"import", "--despite", "refused", file.string()});
     const Digest digest = registers::read_import(read(file), {.format = registers::ImportFormat::kNdjson})->digest;
     const auto journal = test::must(cli::ImportJournal::open_read_only(
         cli::ImportJournal::path_of(network_.folder() / "imports", file.filename().string(), digest,
