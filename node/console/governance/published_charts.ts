@@ -172,7 +172,8 @@ export class PublishedCharts {
     ];
     const weight = centicarats === undefined ? notReported() : carats(centicarats);
     return [
-      address ? link(address, weight) : weight, [...value, ...limits].map((text) => text ? h('small', {}, text) : null)
+      address ? link(address, weight) : weight,
+      [...value, ...limits].map((text) => text ? h('small', {class: 'figure-note'}, text) : null)
     ];
   }
 

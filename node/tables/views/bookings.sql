@@ -77,9 +77,8 @@ SELECT p.key, p.participant, p.flow, p.period, p.value_cents AS proven_cents,
                      AND p.period IN (goods, booked)) AS is_current
 FROM proven_totals p JOIN encrypted_totals t ON t.key = p.key
 WHERE t.entries = p.entries AND p.omitted_entries = 0
-  AND (p.participant, p.flow, p.period) NOT IN (
-    SELECT participant, flow, reversed FROM late_bookings
-    UNION SELECT participant, flow, booked FROM late_goods WHERE goods <> booked);
+  AND p.key NOT IN (SELECT participant || '-' || flow || '-' || reversed FROM late_bookings
+                    UNION ALL SELECT participant || '-' || flow || '-' || booked FROM late_goods WHERE goods <> booked);
 
 -- The exports and imports whose reported certificates or carats differ from the ledger's, after a late entry or
 -- correction that followed the report. The column `changed` is the time of the latest event of such a certificate. A

@@ -54,9 +54,9 @@ WHERE date(since, iif(length(period) = 4, '0 months', '+6 months')) <= clock
 -- - A production value is withheld if it merely repeats a half-year's export value that is itself withheld.
 CREATE VIEW published AS
 WITH due AS (
-  SELECT r.*, NOT is_confidential AND produced_cents = (
+  SELECT r.*, iif(is_confidential, 0, produced_cents = (
            SELECT sum(cents) FROM sums s WHERE what = 'export' AND s.participant = r.participant
-             AND substr(s.period, 1, 4) || 'H' || ((substr(s.period, 6) + 1) / 2) = r.period) AS repeats_exports
+             AND substr(s.period, 1, 4) || 'H' || ((substr(s.period, 6) + 1) / 2) = r.period)) AS repeats_exports
   FROM public_reports r, value_privacy
 ), years AS (
   SELECT substr(period, 1, 4) AS year, participant, sum(min(produced_centicarats, most)) AS mined_centicarats,
@@ -71,12 +71,12 @@ WITH due AS (
   SELECT participant, substr(quarter, 1, 4) AS year, flow,
          sum(cents) OVER (PARTITION BY participant, flow, substr(quarter, 1, 4) ORDER BY quarter) AS cents
   FROM dollars
-), privacy(is_public) AS (
-  SELECT EXISTS (SELECT 1 FROM network WHERE log_readers = 'public')
+), privacy(hides_nothing) AS (
+  SELECT is_confidential OR EXISTS (SELECT 1 FROM network WHERE log_readers = 'public') FROM value_privacy
 ), shown AS MATERIALIZED (  -- Only as a condition does OR skip its later operands, which compute the view `dollars`.
-  SELECT *, iif(is_public OR NOT repeats_exports OR (participant, year, 'export', mined_cents) IN released, 1, 0) AS shows_mined,
-         iif(is_public OR exported_cents = 0 OR (participant, year, 'export', exported_cents) IN released, 1, 0) AS shows_exported,
-         iif(is_public OR imported_cents = 0 OR (participant, year, 'import', imported_cents) IN released, 1, 0) AS shows_imported
+  SELECT *, iif(hides_nothing OR NOT repeats_exports OR (participant, year, 'export', mined_cents) IN released, 1, 0) AS shows_mined,
+         iif(hides_nothing OR exported_cents = 0 OR (participant, year, 'export', exported_cents) IN released, 1, 0) AS shows_exported,
+         iif(hides_nothing OR imported_cents = 0 OR (participant, year, 'import', imported_cents) IN released, 1, 0) AS shows_imported
   FROM years, privacy
 ), confidential AS MATERIALIZED (  -- The row shows other goods than the reports if `differs` is true.
   SELECT d.*, cents IS NOT NULL AND (certificates, centicarats) <>

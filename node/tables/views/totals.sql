@@ -52,6 +52,8 @@ LEFT JOIN proven_quarters alone ON alone.key = prefix || quarter AND is_current;
 -- The column `cents` is the year's own trade. It is NULL if the status is 'held_back' or 'partial', or if the proofs
 -- include goods of other periods. The sum of the public figures is then in `part_cents`. The other columns describe
 -- either sum: the quarters and spans in it, and the certificates and carats that it belongs to.
+--
+-- Each NOT IN compares joined texts, because SQLite scans the whole list for a row value that is absent.
 CREATE VIEW public_dollars AS
 WITH reports AS MATERIALIZED (
   SELECT r.* FROM value_privacy CROSS JOIN public_reports r WHERE is_confidential AND exported_certificates IS NOT NULL
@@ -60,7 +62,7 @@ WITH reports AS MATERIALIZED (
   WHERE is_confidential
     AND date(substr(period, 1, 4) || '-01-01', (3 * (substr(period, 6) + proven_total_delay_quarters)) || ' months') <= clock
     AND ((participant, period) IN (SELECT participant, period FROM reports)
-         OR (participant, substr(period, 1, 4)) NOT IN (SELECT participant, substr(period, 1, 4) FROM reports))
+         OR participant || substr(period, 1, 4) NOT IN (SELECT participant || substr(period, 1, 4) FROM reports))
 ), covered AS MATERIALIZED (  -- The year in which each proven quarter counts.
   SELECT p.participant, p.flow, year, t.period AS quarter, t.entries
   FROM proven p CROSS JOIN encrypted_totals t ON t.key BETWEEN p.participant || '-' || p.flow || '-' || from_period AND p.key
@@ -72,9 +74,9 @@ WITH reports AS MATERIALIZED (
   LEFT JOIN covered r ON r.participant = l.participant AND r.flow = l.flow AND r.quarter = reversed
   LEFT JOIN covered g ON g.participant = l.participant AND g.flow = l.flow AND g.quarter = goods
 ), with_other_goods AS (
-  SELECT participant, flow, year FROM covered WHERE entries > 0 AND quarter < year
-  UNION SELECT participant, flow, added FROM late WHERE added <> coalesce(subtracted, '') AND NOT is_own
-  UNION SELECT participant, flow, subtracted FROM late WHERE subtracted <> coalesce(added, '')
+  SELECT participant || flow || year FROM covered WHERE entries > 0 AND quarter < year
+  UNION SELECT participant || flow || added FROM late WHERE added <> coalesce(subtracted, '') AND NOT is_own
+  UNION SELECT participant || flow || subtracted FROM late WHERE subtracted <> coalesce(added, '')
 ), parts(participant, flow, period, span, certificates, centicarats, cents, is_proven, recorded_entries, omitted_entries,
          unchecked_entries) AS (
   SELECT participant, flow, period, iif(from_period = period, period, from_period || '-' || period), certificates,
@@ -85,7 +87,7 @@ WITH reports AS MATERIALIZED (
          min(iif(flow = 'export', exported_centicarats, imported_centicarats), 1000000000000000),
          min(iif(flow = 'export', exported_cents, imported_cents), 1000000000000000), 0, NULL, 0, NULL
   FROM reports, (SELECT 'export' AS flow UNION ALL SELECT 'import')
-  WHERE (participant, flow, substr(period, 1, 4), period) NOT IN (SELECT participant, flow, year, quarter FROM covered)
+  WHERE participant || flow || period NOT IN (SELECT participant || flow || quarter FROM covered WHERE quarter > year)
   ORDER BY 1, 2, 3
 ), years AS (
   SELECT substr(period, 1, 4) AS year, participant, flow, sum(cents) AS cents,
@@ -99,7 +101,7 @@ WITH reports AS MATERIALIZED (
 )
 SELECT year, participant, flow, status, iif(is_whole, cents, NULL) AS cents, iif(is_whole, NULL, cents) AS part_cents,
        periods, certificates, centicarats, recorded_entries, unchecked_entries
-FROM (SELECT *, status IN ('proven', 'reported') AND (participant, flow, year) NOT IN with_other_goods AS is_whole
+FROM (SELECT *, status IN ('proven', 'reported') AND participant || flow || year NOT IN with_other_goods AS is_whole
       FROM years);
 
 -- A participant needs a viewing key to issue or receive certificates, and should replace it every year.

@@ -163,8 +163,8 @@ TEST(RowFilter, ReleasedDollarTotalsIgnoreLateCorrections) {
   Database database = Database::open(file, Database::Mode::kWrite).value();
   const QueryResult lines = query_page(database, "dollars?limit=1000&order=quarter");
   ASSERT_GT(lines.rows.size(), 10U);
-  EXPECT_EQ(lines.columns,
-            (std::vector<std::string>{"participant", "flow", "quarter", "certificates", "cents", "first_quarter"}));
+  EXPECT_EQ(lines.columns, (std::vector<std::string>{"participant", "flow", "quarter", "certificates", "cents",
+                                                     "first_quarter", "unchecked_entries"}));
   for (const auto& row : lines.rows) {
     EXPECT_GE(std::stoi(row[3].text), 3) << row[0].text << ' ' << row[2].text;
     EXPECT_LE(row[2].text, "2007Q3") << "on 31 March 2008 the last quarter may still change";
