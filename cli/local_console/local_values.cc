@@ -11,6 +11,7 @@
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/remote_state.h"
+#include "cli/nodes/trader_messages.h"
 #include "cli/nodes/usual_figures.h"
 #include "cli/nodes/value_reader.h"
 #include "kimberlite/v1/genesis.pb.h"
@@ -72,7 +73,8 @@ guidance::UsualLookup usual_figures_at(const std::optional<NodeAddress>& node) {
   };
 }
 
-/// Dry-runs the completed events at a node, and adds its verdicts to `response`. The events have no prices any more.
+/// Has a node assess the completed events, and dry-run them if the request asks for that. Copies its results into
+/// `response`. The events have no prices any more.
 Result<void> add_verdicts(const NodeAddress& node, const std::string& node_participant, std::int64_t timeout_ms,
                           const guidance::CompletionRequest& request, boost::json::object& response) {
   std::vector<boost::json::object*> entries;
@@ -82,8 +84,9 @@ Result<void> add_verdicts(const NodeAddress& node, const std::string& node_parti
     entries.push_back(&entry.as_object());
     events.push_back(entry.at("event"));
   }
-  const boost::json::object body{
-      {"key", request.key}, {"day", format_date(request.day)}, {"events", std::move(events)}, {"try", true}};
+  if (entries.empty()) return {};
+  boost::json::object body{{"key", request.key}, {"day", format_date(request.day)}, {"events", std::move(events)}};
+  if (request.dry_run_key) body["try"] = true;
   TRY_ASSIGN(const auto authorization, node.access_key->authorization(node_participant));
   TRY_ASSIGN(const auto tried, post_json(node, timeout_ms, "/v1/complete", authorization, body));
   const auto* verdicts = tried.if_contains("events");
@@ -91,7 +94,9 @@ Result<void> add_verdicts(const NodeAddress& node, const std::string& node_parti
     return fail(Reason::UNAVAILABLE, "node", "the node did not return a verdict for each event");
   for (std::size_t at = 0; at < entries.size(); ++at) {
     const auto* verdict = verdicts->get_array()[at].if_object();
-    for (const char* key : {"refusal", "on_ledger"})
+    // A node of an older release sends no concerns. The page then shows that they were not checked.
+    for (const char* key : {"concerns", "unchecked", "stops"}) entries[at]->erase(key);
+    for (const char* key : {"refusal", "on_ledger", "concerns", "unchecked", "stops"})
       if (verdict != nullptr && verdict->contains(key)) (*entries[at])[key] = verdict->at(key);
   }
   return {};
@@ -133,10 +138,9 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
   TRY_ASSIGN(auto values, ValueReader::create(session.options, session.config, &genesis_));
   const std::int64_t timeout_ms = selector_.nodes().timeout_ms;
   const auto own = own_node(user).transform([&](std::size_t at) { return session.config.nodes[at]; });
-  // A trader may not read all records that the rules read, so a node must dry-run its events.
-  const bool is_tried_remotely = user.is_trader && request.dry_run_key;
+  // A trader may not read all records that the rules read, so a node must assess and dry-run its events.
   guidance::CompletionRequest local = request;
-  if (is_tried_remotely) {
+  if (user.is_trader && request.dry_run_key) {
     local.dry_run_key.reset();
     for (const guidance::TypedEvent& one : local.events) TRY(one.event);
   }
@@ -164,13 +168,14 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
                                           .genesis_time = TimeMs{genesis_.genesis->genesis_time_ms()},
                                           .usual = usual_figures_at(user.is_trader ? std::nullopt : own),
                                           .open = values.opener(),
-                                          .proven_state = &verified};
+                                          .proven_state = &verified,
+                                          .messages = office_audience(session.config, timeout_ms).messages};
       if (user.is_trader)
         context.may_open = [&](const v1::CertificateRecord& certificate) { return is_named_trader(user, certificate); };
       return guidance::complete_events(context, local);
     };
     TRY_ASSIGN(auto response, read_both(records, proven, answer));
-    if (is_tried_remotely) TRY(add_verdicts(node.address(), status.participant(), timeout_ms, request, response));
+    if (user.is_trader) TRY(add_verdicts(node.address(), status.participant(), timeout_ms, request, response));
     return response;
   });
 }
