@@ -294,6 +294,8 @@ test('an unchecked value is counted, and a restated weight stands apart from the
   }
   office.kimberlite('clock', 'advance', '2007-11-05T08:00:00Z');
   office.kimberlite('stats', 'publish', '2007Q3', '--as', 'BW', '--disclose');
+  assert.match(office.kimberlite('list', 'proven-totals'), /BW-export-2007Q3: exact sum, 1 value unchecked/);
+  assert.match(office.kimberlite('audit'), /proven totals .* with 1 value that no second government could open/);
   office.kimberlite('hold', 'BW-0000101', '--cause', 'wrong weight');
   office.kimberlite(
       'correct', 'BW-0000101', '--carats', '1400', '--usd', '80000', '--hs', '710231:1400:80000', '--cause', 'a slip');
