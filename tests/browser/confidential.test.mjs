@@ -9,7 +9,7 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {LocalConsole} from './support/local_console.mjs';
+import {LocalConsole, selectKey} from './support/local_console.mjs';
 import {startNetwork} from './support/own_network.mjs';
 
 const number = 'BW-0000001';
@@ -319,3 +319,37 @@ test('an unchecked value is counted, and a restated weight stands apart from the
       await see('The latest reports state'),
       /US\$196,524\.27 · exact sum · 1 value unchecked\s+The latest reports state/);
 });
+
+test(
+    'the local console completes events itself, and still shows a trader and an officer all their concerns',
+    async () => {
+      const reported = 'IN-0000900';
+      office.issue(reported, 'BW');
+      office.send('IN', {action: 'cert.ship', number: reported});
+      office.send('EC', {action: 'cert.second_paper', number: reported, found: 'Presented in Antwerp'});
+      const concerns = () => browser.run(
+          `return [...document.querySelectorAll('.review [data-concern]')].map((one) => one.dataset.concern)`);
+      const localConsole = await LocalConsole.start(browser);
+      try {
+        await localConsole.enter(browser);
+        await selectKey(browser, 'BW · BW-TRADER-01');
+        await browser.find('#incoming');
+        await browser.go(`${localConsole.origin}/my/${reported}?form=discrepancy`);
+        await browser.choose('arrived', 'yes');
+        await fill({carats: '1500', parcels: '2', description: 'These are industrial stones'});
+        await browser.choose('seals', 'yes');
+        await preview();
+        assert.deepEqual(await concerns(), ['duplicate_reported']);
+        await browser.click('.despite-stop input');
+        await sign();
+
+        await selectKey(browser, 'BW · BW-AUTHORITY');
+        await browser.go(`${localConsole.origin}/certificate/${reported}`);
+        await browser.act('receipt.confirm');
+        await fill({weight_centicarats: '1500', parcels: '2'});
+        await preview();
+        assert.deepEqual(await concerns(), ['duplicate_reported', 'trader_message']);
+      } finally {
+        await localConsole.end();
+      }
+    });

@@ -82,7 +82,19 @@ test('every certificate state shows its verdict and instruction', async () => {
     assert.equal(row.verdict, verdict, state);
     assert.doesNotMatch(row.text + row.order, /[{}]/);
     const {paper} = JSON.parse(kimberlite('--json', 'show', number));
-    assert.deepEqual(paper, {verdict, title: row.title, text: row.text, order: row.order}, state);
+    const shown =
+        await browser.run(`return [...document.querySelectorAll('[data-concern]')].map((one) => one.dataset.concern)`);
+    assert.deepEqual(
+        {...paper, concerns: paper.concerns.map(({code}) => code)}, {
+          verdict,
+          headline: row.headline,
+          title: row.title,
+          text: row.text,
+          order: row.order,
+          concerns: shown,
+          unchecked: []
+        },
+        state);
   }
 });
 
