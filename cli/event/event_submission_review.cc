@@ -18,7 +18,7 @@ void EventSubmission::ask_about_seals(v1::Event& event) const {
 void EventSubmission::fetch_advice(const v1::Event& event) {
   const guidance::SigningParty signer{party_, ledger_time_};
   if (status_)
-    if (auto advice = completion_.advise(signer, event)) {
+    if (auto advice = completion_.advise(signer, event, as_declared_.contains("carats"))) {
       advice_ = *std::move(advice);
       return;
     }

@@ -4,15 +4,28 @@
 #include <utility>
 
 #include "kimberlite/v1/genesis.pb.h"
+#include "kimberlite/v1/state.pb.h"
 #include "node/guidance/dry_run.h"
 #include "node/guidance/next_block.h"
 #include "node/ledger/rules.h"
+#include "node/ledger/state_key.h"
 #include "proto/envelope.h"
 
 namespace kimberlite::cli {
+namespace {
+
+/// A trader may not read its government's write quota, so its dry run assumes that the quota is unused.
+Result<std::optional<std::string>> fetch_for_dry_run(NodeClient& node, const std::string& key) {
+  auto value = node.value(key);
+  const bool is_quota = key.starts_with(ledger::key_of<v1::BalanceRecord>());
+  if (is_quota && !value && value.error().reason == Reason::NOT_A_PARTICIPANT) return std::nullopt;
+  return value;
+}
+
+}  // namespace
 
 DryRunLedger::DryRunLedger(NodeClient& node, const GenesisDocument& genesis, const v1::GetStatusResponse& status)
-    : state_([&node](const std::string& key) { return node.value(key); },
+    : state_([&node](const std::string& key) { return fetch_for_dry_run(node, key); },
              [&node](const std::string& prefix) {
                auto records = node.values(prefix);
                return records ? std::optional(*std::move(records)) : std::nullopt;

@@ -49,7 +49,8 @@ Result<v1::Event> EventCompletion::complete(const Signer& signer, TimeMs ledger_
   return read(signer.party, fill_in, can_have_prices(event));
 }
 
-Result<guidance::Advice> EventCompletion::advise(const guidance::SigningParty& signer, const v1::Event& event) {
+Result<guidance::Advice> EventCompletion::advise(const guidance::SigningParty& signer, const v1::Event& event,
+                                                 bool is_weight_copied) {
   const auto usual = [&](const std::string& exporter) {
     const auto [known, is_new] = usual_.try_emplace(exporter.empty() ? signer.party : exporter);
     if (is_new) known->second = usual_of_(known->first);
@@ -59,7 +60,9 @@ Result<guidance::Advice> EventCompletion::advise(const guidance::SigningParty& s
     return guidance::usual_or_in_file(on_ledger, usual_in_file_[signer.party]);
   };
   const auto assess = [&](const StateReader& state) {
-    return guidance::advise({.state = state, .signer = signer, .usual = usual, .audience = audience_}, event);
+    return guidance::advise(
+        {.state = state, .signer = signer, .usual = usual, .audience = audience_, .is_weight_copied = is_weight_copied},
+        event);
   };
   return read(signer.party, assess, can_have_prices(event));
 }

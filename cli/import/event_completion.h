@@ -50,8 +50,9 @@ class EventCompletion {
   /// defaults. Fails with the errors of the nodes.
   Result<v1::Event> complete(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
                              const boost::json::object& typed, std::optional<std::int32_t> written = {});
-  /// Returns the warnings and concerns about a completed event. Fails with the errors of the nodes.
-  Result<guidance::Advice> advise(const guidance::SigningParty& signer, const v1::Event& event);
+  /// Returns the warnings and concerns about a completed event. `is_weight_copied` is as in
+  /// guidance::AdviceContext. Fails with the errors of the nodes.
+  Result<guidance::Advice> advise(const guidance::SigningParty& signer, const v1::Event& event, bool is_weight_copied);
   /// Returns the policy that determines who confirms the party's receipts. Fails with the errors of the nodes.
   Result<v1::ReceiptPolicy> receipt_policy(const std::string& party, TimeMs ledger_time);
   /// Returns the rules version for the next block. Fails with the errors of the nodes.

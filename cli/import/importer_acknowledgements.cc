@@ -80,7 +80,8 @@ Result<std::optional<Importer::Submission>> Importer::acknowledgement_before(con
   receipt.set_weight_centicarats(confirm.weight_centicarats());
   if (!confidential_) receipt.set_value_cents(confirm.value_cents());
   receipt.set_parcels(confirm.parcels());
-  receipt.set_seals_intact(true);
+  // No row states anything about the seals. Only a test file, which has expected results, plays the trader too.
+  receipt.set_seals_intact(!line.expect.empty());
   return Submission{ImportStep::kAcknowledgement, *trader, std::move(acknowledgement)};
 }
 

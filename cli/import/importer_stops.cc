@@ -58,7 +58,9 @@ Result<void> Importer::add_advice(ActiveLine& active, const v1::Event& event) {
   const bool is_office = options_.audience_of && !is_signed_by_trader(event);
   if (is_office && !audiences_.contains(signer.party)) audiences_[signer.party] = options_.audience_of(signer);
   completion_.set_audience(is_office ? audiences_.at(signer.party) : guidance::Audience());
-  TRY_ASSIGN(guidance::Advice advice, completion_.advise({signer.party, ledger_now()}, event));
+  const boost::json::value* weight = active.line->filled_fields->if_contains("carats");
+  TRY_ASSIGN(guidance::Advice advice,
+             completion_.advise({signer.party, ledger_now()}, event, weight == nullptr || weight->is_null()));
   std::erase_if(advice.stops, [&](std::string_view code) { return std::ranges::count(options_.despite, code) > 0; });
   std::vector<guidance::EventWarning>& earlier = active.result.advice.warnings;
   advice.warnings.insert(advice.warnings.begin(), std::make_move_iterator(earlier.begin()),

@@ -189,7 +189,8 @@ class RequestCompleter {
                             .signer = {party_, now_, request_.keeps_consignee_name},
                             .usual = [this](const std::string& exporter) { return usual_for(exporter); },
                             .audience = audience(),
-                            .whole_state = &pending_},
+                            .whole_state = &pending_,
+                            .is_weight_copied = completed.filled.contains("carats")},
                            completed.event);
     if (auto warning = warning_about_quorum(completed.event)) advice.warnings.push_back(*std::move(warning));
     json::object entry{{"event", event_to_json(completed.event)}, {"filled", std::move(filled)}};

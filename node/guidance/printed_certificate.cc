@@ -37,6 +37,8 @@ CertificateAssessment make_assessment(v1::PaperVerdict verdict, const v1::Histor
   result.party = step->by();
   result.signer = step->holder().empty() ? step->by() : step->holder();
   result.at = TimeMs{step->at_ms()};
+  // The importer's policy can put goods on hold after a trader's report, and only the importer's offices can end that.
+  if (verdict == v1::PAPER_VERDICT_HELD && step->event() == "receipt.acknowledge") result.signer = result.party;
   // `cert.record` reports the exporter's issue, but the arrival or hold that it leads to is the importer's own act.
   if (!step->on_behalf_of().empty() && step->event() != "cert.record") {
     result.recorded_by = std::exchange(result.signer, step->on_behalf_of());

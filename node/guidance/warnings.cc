@@ -109,7 +109,7 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
   if (v1::CertificateAmendRecord amendment; event.other().UnpackTo(&amendment))
     if (const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(amendment.number()))
       add_unusual(stated_figures(state, amendment), lookup_usual(record->exporter()), warnings);
-  add_receipt_warnings(state, event, warnings);
+  add_receipt_warnings(state, signer ? signer->ledger_time : TimeMs{}, event, warnings);
   if (!signer) return warnings;
   add_trade_warnings(state, event, *signer, warnings);
   add_party_warnings(state, event, *signer, warnings);

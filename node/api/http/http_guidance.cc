@@ -210,7 +210,7 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
   add_contact(row, "issuer_", assessment.issuer_contact);
   add_contact(row, "call_", assessment.contact_to_call);
   row.add("headline", name_of(assessment.headline()));
-  row.add("concerns", absl::StrJoin(guidance::concern_lines(assessment.concerns), "\n"));
+  row.add("concerns", absl::StrJoin(guidance::concern_lines(assessment.concerns), " | "));
   return CheckResult{std::move(row).take(), assessment.concerns};
 }
 

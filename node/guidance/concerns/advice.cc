@@ -22,6 +22,10 @@ bool releases_goods(const v1::Event& event) {
          event.has_receipt_acknowledge() || event.has_receipt_confirm() || event.has_receipt_supplement();
 }
 
+bool reports_received_weight(const v1::Event& event) {
+  return event.has_receipt_acknowledge() || event.has_receipt_confirm() || event.other().Is<v1::ReceiptRecordPrinted>();
+}
+
 /// Returns the fields of the new certificate that the assessment reads.
 v1::CertificateRecord draft_of(const AdviceContext& context, const v1::CertificateIssue& issue) {
   v1::CertificateRecord draft;
@@ -77,6 +81,11 @@ Advice advise(const AdviceContext& context, const v1::Event& event) {
   Advice advice{.warnings = warnings_about(context.state, event, context.usual, context.signer),
                 .concerns = concerns_before(context, event),
                 .releases_goods = releases_goods(event)};
+  if (context.is_weight_copied && reports_received_weight(event))
+    advice.warnings.push_back({"weight_copied",
+                               {},
+                               "No weight was given, so the declared weight will be signed as the weight that arrived. "
+                               "Give the weight that was measured."});
   if (!advice.releases_goods) return advice;
   for (const Concern& concern : advice.concerns.list) {
     // The rules ask for a reason to confirm a number that was presented twice. Giving one is the user's decision.

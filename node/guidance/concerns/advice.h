@@ -21,6 +21,8 @@ struct AdviceContext {
   Audience audience = {};
   /// The same state without redaction, if `state` hides records. The concerns are assessed on it.
   const StateReader* whole_state = nullptr;
+  /// True if the user stated no weight, so that completion copied any weight in the event from the certificate.
+  bool is_weight_copied = false;
 };
 
 struct Advice {

@@ -33,14 +33,18 @@ Received received_in(const Receipt& receipt) {
   return {receipt.weight_centicarats(), receipt.value_cents(), receipt.parcels()};
 }
 
-void compare_weight(const v1::CertificateRecord& certificate, const Received& received,
-                    std::vector<EventWarning>& warnings) {
+/// Returns true if the weight causes a warning. Two scales never agree, so a difference within the tolerance does not.
+bool compare_weight(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                    const Received& received, std::vector<EventWarning>& warnings) {
   const std::int64_t less = certificate.weight_centicarats() - received.weight_centicarats;
-  if (less == 0) return;
+  if (less == 0 || !weights_differ(received.weight_centicarats, certificate.weight_centicarats(),
+                                   parameters_in_force(state, now).tolerance_basis_points()))
+    return false;
   const std::string_view name = less > 0 ? "less" : "more";
   const std::string carats = format_hundredths(less > 0 ? less : -less);
   warnings.push_back(
       {name, {{name, carats}}, concat({"The received weight is ", carats, " ct ", name, " than declared."})});
+  return true;
 }
 
 void compare_value(const v1::CertificateRecord& certificate, const Received& received,
@@ -72,10 +76,9 @@ void compare_parcels(const v1::CertificateRecord& certificate, const Received& r
 }
 
 /// Compares a receipt for the whole shipment with the declaration.
-void compare_shipment(const v1::CertificateRecord& certificate, const Received& received,
-                      std::vector<EventWarning>& warnings) {
-  compare_weight(certificate, received, warnings);
-  if (received.weight_centicarats != certificate.weight_centicarats() && received.value_cents != 0 &&
+void compare_shipment(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                      const Received& received, std::vector<EventWarning>& warnings) {
+  if (compare_weight(state, now, certificate, received, warnings) && received.value_cents != 0 &&
       received.value_cents == certificate.value_cents()) {
     const std::string usd = format_hundredths(received.value_cents);
     warnings.push_back(
@@ -89,9 +92,9 @@ void compare_shipment(const v1::CertificateRecord& certificate, const Received& 
 
 /// Like compare_shipment(), for a receipt that carries its value on every network.
 template <typename Receipt>
-void compare_confirmation(const v1::CertificateRecord& certificate, const Receipt& receipt,
-                          std::vector<EventWarning>& warnings) {
-  compare_shipment(certificate, received_in(receipt), warnings);
+void compare_confirmation(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                          const Receipt& receipt, std::vector<EventWarning>& warnings) {
+  compare_shipment(state, now, certificate, received_in(receipt), warnings);
   if (certificate.has_declared_value() && certificate.value_cents() == 0 && receipt.value_cents() != 0)
     warnings.push_back({"unopened",
                         {},
@@ -120,35 +123,37 @@ void compare_with_report(const StateReader& state, const v1::CertificateRecord& 
                  " as the number of parcels, but you are confirming ", std::to_string(receipt.parcels()), "."})});
 }
 
-void check_acknowledgement(const v1::CertificateRecord& certificate, const v1::ReceiptAcknowledge& report,
-                           std::vector<EventWarning>& warnings) {
+void check_acknowledgement(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                           const v1::ReceiptAcknowledge& report, std::vector<EventWarning>& warnings) {
   Received received = received_in(report);
   // If values are confidential, an acknowledgement is signed without its value.
   if (certificate.has_declared_value()) received.value_cents = 0;
-  compare_shipment(certificate, received, warnings);
+  compare_shipment(state, now, certificate, received, warnings);
 }
 
-void check_supplement(const v1::CertificateRecord& certificate, const v1::ReceiptSupplement& supplement,
-                      std::vector<EventWarning>& warnings) {
+void check_supplement(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                      const v1::ReceiptSupplement& supplement, std::vector<EventWarning>& warnings) {
   const Received late = received_in(supplement);
   const bool knows_value = late.value_cents != 0 && certificate.received_value_cents() != 0;
   const Received total{late.weight_centicarats + certificate.received_centicarats(),
                        knows_value ? late.value_cents + certificate.received_value_cents() : 0,
                        late.parcels + certificate.received_parcels()};
-  compare_weight(certificate, total, warnings);
+  compare_weight(state, now, certificate, total, warnings);
   compare_value(certificate, total, warnings);
   compare_parcels(certificate, total, warnings);
 }
 
 }  // namespace
 
-void add_receipt_warnings(const StateReader& state, const v1::Event& event, std::vector<EventWarning>& warnings) {
+void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event& event,
+                          std::vector<EventWarning>& warnings) {
   const auto certificate_of = [&](const auto& receipt) {
     return ledger::Transaction(state).find<v1::CertificateRecord>(receipt.number());
   };
   if (event.has_receipt_acknowledge()) {
     const v1::ReceiptAcknowledge& report = event.receipt_acknowledge();
-    if (const auto certificate = certificate_of(report)) check_acknowledgement(*certificate, report, warnings);
+    if (const auto certificate = certificate_of(report))
+      check_acknowledgement(state, now, *certificate, report, warnings);
     if (!report.seals_intact())
       warnings.push_back({"seals_unconfirmed",
                           {},
@@ -158,13 +163,14 @@ void add_receipt_warnings(const StateReader& state, const v1::Event& event, std:
   if (event.has_receipt_confirm())
     if (const auto certificate = certificate_of(event.receipt_confirm())) {
       compare_with_report(state, *certificate, event.receipt_confirm(), warnings);
-      compare_confirmation(*certificate, event.receipt_confirm(), warnings);
+      compare_confirmation(state, now, *certificate, event.receipt_confirm(), warnings);
     }
   if (event.has_receipt_supplement())
     if (const auto certificate = certificate_of(event.receipt_supplement()))
-      check_supplement(*certificate, event.receipt_supplement(), warnings);
+      check_supplement(state, now, *certificate, event.receipt_supplement(), warnings);
   if (v1::ReceiptRecordPrinted receipt; event.other().UnpackTo(&receipt))
-    if (const auto certificate = certificate_of(receipt)) compare_confirmation(*certificate, receipt, warnings);
+    if (const auto certificate = certificate_of(receipt))
+      compare_confirmation(state, now, *certificate, receipt, warnings);
 }
 
 }  // namespace kimberlite::guidance

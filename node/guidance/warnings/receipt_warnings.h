@@ -6,12 +6,14 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/warnings.h"
+#include "proto/base/types.h"
 #include "proto/state_reader.h"
 
 namespace kimberlite::guidance {
 
 /// Appends the warnings about a completed acknowledgement, confirmation, supplement or recorded receipt. The figures
 /// are not compared if `state` lacks the certificate.
-void add_receipt_warnings(const StateReader& state, const v1::Event& event, std::vector<EventWarning>& warnings);
+void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event& event,
+                          std::vector<EventWarning>& warnings);
 
 }  // namespace kimberlite::guidance

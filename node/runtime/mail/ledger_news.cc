@@ -17,11 +17,11 @@ using NewsKind = LedgerNews::Kind;
 constexpr std::string_view kNewsQuery = R"(
 WITH recent AS NOT MATERIALIZED (SELECT * FROM events WHERE log_index >= ?2 AND log_index < ?3)
 SELECT CASE action WHEN 'cert.ship' THEN 'shipped' WHEN 'cert.arrive' THEN 'arrived' WHEN 'receipt.hold' THEN 'held'
-                   ELSE state END AS topic,
+                   WHEN 'receipt.withdraw' THEN 'withdrawn' ELSE state END AS topic,
        importer_trader, c.key, NULL, height, log_index, position
 FROM recent e CROSS JOIN certificates c ON c.key = e.number
 WHERE importer = ?1
-  AND (action IN ('cert.ship', 'cert.arrive', 'receipt.hold')
+  AND (action IN ('cert.ship', 'cert.arrive', 'receipt.hold', 'receipt.withdraw')
        OR (action IN ('receipt.acknowledge', 'receipt.confirm', 'receipt.supplement')
            AND state IN ('held', 'confirmed', 'confirmed_short')))
 UNION ALL
@@ -53,6 +53,7 @@ constexpr std::pair<std::string_view, NewsKind> kTopics[] = {{"shipped", NewsKin
                                                              {"confirmed", NewsKind::kConfirmed},
                                                              {"confirmed_short", NewsKind::kShort},
                                                              {"issued", NewsKind::kApplicationApproved},
+                                                             {"withdrawn", NewsKind::kWithdrawn},
                                                              {"voided", NewsKind::kVoided},
                                                              {"key", NewsKind::kKeyApproved},
                                                              {"further key", NewsKind::kKeyReplaced}};

@@ -90,6 +90,10 @@ Wording wording_of(LedgerNews::Kind kind) {
       return {"The import of {number} is partly confirmed",
               "The import of shipment {number} has been confirmed in part, because some of the goods are missing.",
               "/certificate/{number}"};
+    case kWithdrawn:
+      return {"The import of {number} is no longer confirmed",
+              "The office has withdrawn its confirmation of shipment {number}, so the import receipt no longer stands.",
+              "/certificate/{number}"};
     case kVoided:
       return {"Certificate {number} is void",
               "The office has voided certificate {number}, so no goods may travel with it.", "/certificate/{number}"};

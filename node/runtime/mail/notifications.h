@@ -33,6 +33,7 @@ struct LedgerNews {
     kHeld,
     kConfirmed,
     kShort,
+    kWithdrawn,
     kVoided,
     kImporterReport,
     kDispute,

@@ -147,6 +147,12 @@ class Surfaces:
     def dry_run(self, case):
         return self._text(*self._next_event(case)[1], "--dry-run", exits=DRY_RUN_EXITS)
 
+    def traders_dry_run(self, case):
+        require(case["stage"] == "under_way" and case["number"].startswith("BW-"), "it is not the trader's to report")
+        require(case["code"] in (None, "held", "seals", "importer_parcels"), "a trader may not read incident reports")
+        command = ["acknowledge", case["number"], "--carats", "100.00", "--seals-intact", "--dry-run"]
+        return self._text(*command, "--read-as", "EC/EC-TRADER-01")
+
     def completion(self, case):
         event = {**self._next_event(case)[0]}
         request = {"key": event.pop("actor"), "day": "2027-01-07", "events": [event]}

@@ -242,6 +242,12 @@ TEST_F(OfficeMail, CoversEnrolmentsApplicationsAndDiscrepanciesWithoutPrices) {
   EXPECT_THAT(network_.run_cli({"list", "--json"}).output, testing::HasSubstr(R"("code":"duplicate_reported")"));
   submit(office_, test::with(R"({"action":"cert.void","cause":"a typing error"})", {{"number", "BW-0000001"}}));
   EXPECT_EQ(new_subjects(15), Texts{"Certificate BW-0000001 is void"});
+  const v1::CertificateIssue issued = DaemonNetwork::issue_event("EC", "BW", 1).certificate_issue();
+  submit(office_, test::with(test::confirm(number, "BW", issued.weight_centicarats()),
+                             {{"parcels", issued.parcels()}, {"cause", "checked"}}));
+  EXPECT_THAT(new_subjects(16), testing::ElementsAre(testing::HasSubstr("is confirmed")));
+  submit(office_, test::with(R"({"action":"receipt.withdraw","cause":"a mistake"})", {{"number", number}}));
+  EXPECT_EQ(new_subjects(17), Texts{"STOP: The import of EC-0000001 is no longer confirmed"});
   EXPECT_THAT(read(program_ + ".out"), testing::Not(testing::ContainsRegex("987,654|987654\\.")));
 }
 

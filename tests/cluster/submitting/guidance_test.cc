@@ -265,6 +265,8 @@ TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
       {receipt("receipt.acknowledge", "9.90"), "IN", "less value seals_unconfirmed "},
       {changed(acknowledgement, {{"seals_intact", true}}), "IN", ""},
       {changed(acknowledgement, {{"seals_intact", true}, {"usd", "100.00"}}), "IN", "value_differs "},
+      {changed(confirmation, {{"carats", nullptr}}), "IN", "weight_copied "},
+      {receipt("receipt.confirm", "99.99"), "IN", ""},
       {changed(confirmation, {{"usd", "1000000.00"}, {"parcels", 2}}), "IN", "value_differs parcels "},
       {changed(issue("100.00", "10000.00"), {{"exporter_trader", nullptr}, {"importer_trader", nullptr}}), "BW",
        "no_exporter no_importer importer_not_enrolled "},

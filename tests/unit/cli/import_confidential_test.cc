@@ -200,6 +200,7 @@ TEST_F(ConfidentialImports, LaterLinesUseTheSeedsOfEarlierOnes) {
   const auto certificate = stored<v1::CertificateRecord>("BW-0000001");
   EXPECT_TRUE(is_same_value(certificate.received_values(0), certificate.declared_value()));
   EXPECT_EQ(report_.acknowledgements, 1U);
+  EXPECT_FALSE(certificate.acknowledgement().seals_intact()) << "no row states anything about the seals";
   EXPECT_THAT(report_.confidential->dropped_prices, ::testing::IsEmpty());
 }
 

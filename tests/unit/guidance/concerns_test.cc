@@ -159,6 +159,14 @@ TEST(Concerns, TheTradersReportBecomesANoteOnceAnOfficeHasConfirmedTheReceipt) {
             (ConcernCodes{"note seals", "note importer_confirmed", "note short_delivery"}));
 }
 
+TEST(Concerns, AHoldAfterATradersReportNamesTheImporterAsTheOneToAsk) {
+  test::World world = test::new_world(4);
+  accept(world, office_key("BW"), test::production(world, kNumber, "IN"), test::ship(kNumber));
+  accept(world, test::trader("IN"), test::acknowledge(kNumber, test::kWeight / 2));
+  const CertificateAssessment held = assessment_for(world, kNumber);
+  EXPECT_EQ(fill_placeholders(verdict_texts(held.verdict).order(), held), "Keep the goods, and ask IN.");
+}
+
 TEST(Concerns, BracesInAUsersTextStayText) {
   test::World world = test::new_world(4);
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);

@@ -54,7 +54,10 @@ class ConfidentialCompletion : public testing::Test {
     return completed(signer, json::array{event}, opens).at(0).as_object();
   }
   static json::object receipt(json::object fields = {}) {
-    fields.insert({{"action", "receipt.confirm"}, {"number", kNumber}, {"cause", "the trader is absent"}});
+    fields.insert({{"action", "receipt.confirm"},
+                   {"number", kNumber},
+                   {"carats", "10000.00"},
+                   {"cause", "the trader is absent"}});
     return fields;
   }
   [[nodiscard]] std::string declared_commitment() const {

@@ -308,8 +308,8 @@ TEST_F(RecordedTrade, TheRecorderIsWarnedOfAHoldAndOfUnusualFigures) {
   EXPECT_THAT(warned("IN", with(ledger::amend_record(world_, kId), {{"origins", "AO,RU"}}), Usual{0, 100}),
               ElementsAre(warning("held", "Law 1"), warning("weight", "10000.00 ct")));
   export_to_ao();
-  EXPECT_THAT(warned("BW", ledger::record_receipt(world_, kNumber, kWeight - 100)),
-              ElementsAre(warning("less", "1.00 ct"), warning("value", "declared value")));
+  EXPECT_THAT(warned("BW", ledger::record_receipt(world_, kNumber, kWeight - 100'00)),
+              ElementsAre(warning("less", "100.00 ct"), warning("value", "declared value")));
 }
 
 TEST_F(RecordedTrade, AnUnrecordedNumberIsNeutralWhileItCanBeGenuine) {

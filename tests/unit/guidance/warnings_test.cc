@@ -50,10 +50,13 @@ TEST(Warnings, FlagReceiptThatDiffersFromDeclaration) {
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const std::int64_t declared = test::kWeight;
   EXPECT_EQ(warning_names(world, test::confirm("BW-0000001", "EC")), "");
-  for (const test::AnyEvent& receipt : {test::AnyEvent(test::confirm("BW-0000001", "EC", declared - 1)),
-                                        test::AnyEvent(test::acknowledge("BW-0000001", declared - 1))})
+  const std::int64_t tolerance = declared / 200;
+  for (const std::int64_t weight : {declared - tolerance, declared + tolerance})
+    EXPECT_EQ(warning_names(world, test::confirm("BW-0000001", "EC", weight)), "") << "two scales never agree";
+  for (const test::AnyEvent& receipt : {test::AnyEvent(test::confirm("BW-0000001", "EC", declared - tolerance - 1)),
+                                        test::AnyEvent(test::acknowledge("BW-0000001", declared - tolerance - 1))})
     EXPECT_EQ(warning_names(world, receipt), "less value");
-  const v1::Event more = test::acknowledge("BW-0000001", declared + 1);
+  const v1::Event more = test::acknowledge("BW-0000001", declared + tolerance + 1);
   EXPECT_EQ(warning_names(world, test::with(more, {{"value_cents", test::kValue + 5}})), "more");
   EXPECT_EQ(warning_names(world, test::confirm("BW-0000009", "EC")), "")
       << "the certificate is unknown, so there is no declaration";
@@ -117,7 +120,7 @@ TEST(Warnings, AddSupplementToEarlierReceipt) {
                          test::with(test::supplement(test::kNumber, weight), {{"usd", usd}, {"parcels", parcels}}));
   };
   EXPECT_EQ(warned(kHalf), "");
-  EXPECT_EQ(warned(kHalf - 1), "less");
+  EXPECT_EQ(warned(kHalf - 100'00), "less");
   EXPECT_EQ(warned(10 * kHalf), "more");
   EXPECT_EQ(warned(kHalf, "5000000.00"), "value_differs");
   EXPECT_EQ(warned(kHalf, "500000.00", 2), "parcels");
@@ -204,11 +207,11 @@ TEST(Warnings, FlagSlipsInMembership) {
 TEST(Warnings, AreSentencesWithTheirFigures) {
   test::World world = test::new_world();
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
-  const v1::Event receipt = test::with(test::acknowledge("BW-0000001", test::kWeight - 1234), {{"usd", "998766.00"}});
+  const v1::Event receipt = test::with(test::acknowledge("BW-0000001", test::kWeight - 12345), {{"usd", "987655.00"}});
   const auto warnings = warnings_about(world.state(), receipt, [](const std::string&) { return std::nullopt; });
   EXPECT_EQ(
       boost::json::serialize(warnings_to_json(warnings)),
-      R"([{"doubt":"less","values":{"less":"12.34"},"text":"The received weight is 12.34 ct less than declared."}])");
+      R"([{"doubt":"less","values":{"less":"123.45"},"text":"The received weight is 123.45 ct less than declared."}])");
 }
 
 TEST(Warnings, UseMediansOfTheImportedRegister) {

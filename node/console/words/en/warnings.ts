@@ -9,6 +9,9 @@ export const warningTexts = {
   doubt_less: 'The weight is {less} carats less than declared.',
   doubt_more: 'The weight is {more} carats more than declared.',
   doubt_value: 'The weight differs, but the value received is still the same as the declared value ({usd} US dollars).',
+  doubt_weight_copied:
+      'No weight was entered, so the declared weight will be signed as the weight that arrived. Enter the weight ' +
+      'that was measured.',
   doubt_value_differs:
       'The value received is {usd} US dollars, but the declared value is {declared}. Check the digits and the decimal ' +
       'point.',
