@@ -62,7 +62,7 @@ function shownIn(selector, number) {
 /// Asserts that exactly the case's concerns are shown, in the console's own words.
 function assertShown({code, level, also = [], number}, {concerns, text}, shownLevel = level) {
   assert.deepEqual(concerns.map((one) => one.split(' ')[1]).sort(), [...code ? [code] : [], ...also].sort(), number);
-  assert.doesNotMatch(text, /Not checked|[{}]|undefined|NaN/, number);
+  assert.doesNotMatch(text, /Not checked|[{}]|[Uu]ndefined|NaN/, number);
   if (!code) return;
   assert.ok(concerns.includes(`${shownLevel} ${code}`), `${number}: ${concerns}`);
   assert.ok(text.includes(texts[`concern_title_${code}`]), `${number}: ${text}`);
@@ -127,6 +127,21 @@ test('a duplicate is in the history, and holding the goods is the page’s main 
   assert.deepEqual(
       await browser.run('return [...document.querySelectorAll("main .primary")].map((one) => one.innerText)'),
       ['Hold these goods']);
+});
+
+test('a printed certificate or receipt names the open stops and checks that are on the ledger', async () => {
+  const printed = async (path) => {
+    await open(`/paper/${path}`, '.sheet');
+    return browser.run('return document.querySelector(".sheet .open-concerns")?.innerText ?? ""');
+  };
+  for (const path of [numberWith('duplicate_reported'), `${numberWith('duplicate_reported', 'stock')}?receipt`])
+    assert.equal(await printed(path), 'Open concerns at the time of printing. Stop: Duplicate reported.');
+  assert.match(await printed(`${numberWith('disputed', 'stock')}?receipt`), /Check: Receipt disputed/);
+  assert.match(
+      await printed(numberWith('duplicate_reported', 'issued')),
+      /Check: Duplicate reported \(in a source of these goods\)/);
+  for (const number of [clean, numberWith('trader_message'), numberWith('report_corrected')])
+    assert.equal(await printed(number), '');
 });
 
 test('the queue of arrivals has the stops first, and they cannot be selected', async () => {

@@ -13,10 +13,6 @@ import {dryRunRows, Row, stopsOf} from './register_rows';
 /// in a batch.
 const shortfallBasisPointsMax = 1_000;
 
-/// The node's warnings about any difference from the declared weight. Within the tolerance, they only reflect that two
-/// scales never agree. They would bury the real warnings, and the table shows the difference anyway.
-const scaleWarnings = ['less', 'more', 'value'];
-
 /// A way to deal with an entry that is left out. "hold" opens the form for a hold, "reason" is the batch's own field
 /// `cause`, and the others open the form for this one event.
 export type Remedy = 'shortfall'|'single'|'hold'|'reason';
@@ -112,14 +108,12 @@ function refusalOf(entry: Entry, row: Row, tolerance: number, names: Names): Omi
 }
 
 /// Returns what the officer must read before signing a row.
-function warningsOf(entry: Entry, {warnings, event, assessment}: Row, tolerance: number, names: Names): string[] {
-  const isWithinTolerance = differenceOf(entry) !== 0 && differenceBasisPoints(entry) <= tolerance;
+function warningsOf({warnings, event, assessment}: Row, names: Names): string[] {
   const isPartlyChecked = assessment.failed || assessment.unchecked.length > 0;
   return [
     ...assessment.concerns.filter(({level}) => level !== 'note')
         .map((one) => `${concernTitle(one)}. ${concernText(one, names)}`),
-    ...isPartlyChecked ? [translate('batch_partly_checked')] : [],
-    ...warnings.filter(({code}) => !isWithinTolerance || !scaleWarnings.includes(code)).map(({text}) => text),
+    ...isPartlyChecked ? [translate('batch_partly_checked')] : [], ...warnings.map(({text}) => text),
     ...event['cause'] ? [translate('batch_reason_given', {reason: String(event['cause'])})] : []
   ];
 }
@@ -145,7 +139,7 @@ export async function checkEntries(batch: Batch, entries: Entry[], {cause, ...sh
     const omission = row ? refusalOf(entry, row, tolerance, names) : omissionOf(entry, batch);
     const assessment = row?.assessment ?? assessments(numberOf(entry));
     if (omission) return {...entry, omission, assessment, warnings: []};
-    return {...entry, row: row as Row, assessment, warnings: warningsOf(entry, row as Row, tolerance, names)};
+    return {...entry, row: row as Row, assessment, warnings: warningsOf(row as Row, names)};
   });
   const rank = ({omission, warnings}: Checked) => omission ? 0 : warnings.length > 0 ? 1 : 2;
   return checked.sort((one, other) => rank(one) - rank(other));

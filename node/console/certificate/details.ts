@@ -45,7 +45,7 @@ export function detailsCard(contents: Contents): HTMLElement {
     facts([
       [translate('details_exporter'), party(contents, 'exporter')],
       [translate('details_importer'), party(contents, 'importer')],
-      [translate('details_type'), capitalized(translateName(String(certificate['basis'])))],
+      [translate('details_type'), certificate['basis'] && capitalized(translateName(String(certificate['basis'])))],
       [translate('details_origin'), originsText(originsIn(certificate), (code) => territoryName(code, participants))],
       [translate('details_goods'), goods.length > 0 ? h('ul', {}, goods.map(goodsLine)) : null],
       [

@@ -77,8 +77,8 @@ export function lotName({source, partnerName, vouchedBy}: Lot, isLink: boolean):
   ];
 }
 
-/// Returns true if no list may offer the lot for a re-export.
-export const isBlocked = (lot: Lot, assessments: Assessments) => lot.isFrozen || hasStop(assessments(lot.source));
+/// Returns true if no list may offer the lot for a re-export. Unless it is frozen, the user can still enter its number.
+export const isStopped = (lot: Lot, assessments: Assessments) => lot.isFrozen || hasStop(assessments(lot.source));
 
 export function frozenTag(): HTMLElement {
   return tag('blocked', translate('stock_frozen'), 'lock');

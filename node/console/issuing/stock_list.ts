@@ -9,7 +9,7 @@ import {Column, dataTable} from '../ui/table';
 import {amount, carats, count, day, translate, translateCount, translateName} from '../words/words';
 
 import {decimalText} from './controls';
-import {caratsLeft, frozenTag, isBlocked, Lot, lotName, lotsMatching} from './stock';
+import {caratsLeft, frozenTag, isStopped, Lot, lotName, lotsMatching} from './stock';
 
 /// The list shows this many lots at first, and this many more on each request.
 const pageRows = 100;
@@ -49,7 +49,7 @@ function download({showsOwner, nowMs, assessments}: StockView, lots: Lot[]): voi
     [translate('stock_age_days'), (lot) => String(ageInDays(lot, nowMs))],
     [translate('stock_left'), (lot) => decimalText(BigInt(lot.leftCenticarats))],
     [translateName('vouched_by'), (lot) => translateName(lot.vouchedBy)],
-    [translate('stock_frozen'), (lot) => isBlocked(lot, assessments) ? translate('yes') : ''],
+    [translate('stock_frozen'), (lot) => lot.isFrozen ? translate('yes') : ''],
     [translate('concerns'), (lot) => concernSummary(assessments(lot.source))],
   ];
   const shown = columns.filter(([label]) => showsOwner || label !== translate('stock_owner'));
@@ -65,7 +65,7 @@ class Selection {
 
   column(assessments: Assessments): Column<Lot> {
     const label = translate('stock_select');
-    const cell = (lot: Lot) => isBlocked(lot, assessments) ? null : this.checkbox(lot);
+    const cell = (lot: Lot) => isStopped(lot, assessments) ? null : this.checkbox(lot);
     return {label, header: h('span', {class: 'sr'}, label), cell, isUnlabelled: true};
   }
 
@@ -125,12 +125,12 @@ function lotColumns({showsOwner, nowMs, assessments}: StockView, matching: Lot[]
 
 /// Renders the totals of all lots.
 export function stockTotals({lots, nowMs, assessments}: StockView): HTMLElement {
-  const frozen = totalOf(lots.filter((lot) => isBlocked(lot, assessments)));
+  const stopped = totalOf(lots.filter((lot) => isStopped(lot, assessments)));
   const oldest = lots.reduce((days, lot) => Math.max(days, ageInDays(lot, nowMs)), 0);
   const stat = (label: string, value: string) => h('div', {}, h('dt', {}, label), h('dd', {}, value));
   return h(
-      'dl', {class: 'card stats'}, stat(translate('stock_available'), carats(totalOf(lots) - frozen)),
-      frozen > 0 ? stat(translate('stock_frozen'), carats(frozen)) : null,
+      'dl', {class: 'card stats'}, stat(translate('stock_available'), carats(totalOf(lots) - stopped)),
+      stopped > 0 ? stat(translate('stock_stopped'), carats(stopped)) : null,
       stat(translate('stock_lots'), count(lots.length)),
       stat(translate('stock_oldest'), translateCount('stock_age', oldest)));
 }

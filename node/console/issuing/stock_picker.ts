@@ -7,7 +7,7 @@ import {Column, dataTable} from '../ui/table';
 import {count, day, translate} from '../words/words';
 
 import {FormContext} from './form_context';
-import {caratsLeft, frozenTag, isBlocked, Lot, lotName, lotsMatching} from './stock';
+import {caratsLeft, frozenTag, isStopped, Lot, lotName, lotsMatching} from './stock';
 
 /// The picker shows this many lots, oldest first. The filter finds the others.
 const shownMax = 6;
@@ -40,7 +40,9 @@ export function stockPicker({ledger, stock, isTrader}: FormContext, chosen: () =
        {
          label: translate('source_add'),
          header: h('span', {class: 'sr'}, translate('source_add')),
-         cell: (lot) => isBlocked(lot, assessments) ? frozenTag() : addButton(lot),
+         cell: (lot) => lot.isFrozen     ? frozenTag() :
+             isStopped(lot, assessments) ? null :
+                                           addButton(lot),
          isUnlabelled: true
        },
   ];

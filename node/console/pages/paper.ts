@@ -116,6 +116,7 @@ async function paperOf(ledger: Ledger, number: string, companies: CompanyNames):
   const sheet: Sheet = {
     ledger,
     ...contents,
+    assessment,
     companies:
         {exporter: companies.details(certificate, 'exporter'), importer: companies.details(certificate, 'importer')},
     mark: verdict?.crosses && !receipt ? translateSchemaText(verdict.title) : '',

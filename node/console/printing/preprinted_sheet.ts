@@ -1,4 +1,5 @@
 // Renders a preprinted form's layout at real size. Only the fields' values are printed.
+import {concernTitle} from '../concerns/concern';
 import {h} from '../ui/dom';
 
 import {FormLayout, Range} from './form_layout';
@@ -44,7 +45,10 @@ export function drawForm(form: FormLayout, sheet: Sheet): HTMLElement {
     if (place) putBox(box, place);
     return box;
   });
-  const element = h('article', {class: 'own-form', dir: 'ltr', 'data-mark': sheet.mark}, boxes);
+  // A preprinted form has no place for concerns, so a stop becomes its watermark.
+  const stop = sheet.assessment?.concerns.find(({level}) => level === 'stop');
+  const mark = sheet.mark || (stop ? concernTitle(stop) : '');
+  const element = h('article', {class: 'own-form', dir: 'ltr', 'data-mark': mark}, boxes);
   element.style.width = `${form.width}mm`;
   element.style.height = `${form.height}mm`;
   element.style.fontSize = `${form.points}pt`;

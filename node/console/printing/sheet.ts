@@ -2,6 +2,7 @@
 import {Side} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
 import {ForeignParty} from '../api/office';
+import {Assessment} from '../concerns/concern';
 import {isConfidential} from '../parts/confidentiality';
 import {originsIn, originsText, territoryName} from '../parts/origins';
 import {Child, h, svg} from '../ui/dom';
@@ -12,6 +13,7 @@ import {encodeQr, qrBytesMax} from './qr_encoder';
 export interface Sheet {
   ledger: Ledger;
   certificate: Row;
+  assessment?: Assessment;                                   ///< absent from a sample
   kinds: Row[];                                              ///< one row per kind of goods
   mark: string;                                              ///< the watermark text; empty for none
   qrFragment: string;                                        ///< the fragment (after "#") of the URL in the QR code

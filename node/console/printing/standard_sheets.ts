@@ -2,9 +2,11 @@
 // in the user's language.
 import {Side} from '../api/company_names';
 import {Row} from '../api/ledger';
+import {concernTitle} from '../concerns/concern';
+import {levelName} from '../concerns/panel';
 import {originsIn} from '../parts/origins';
 import {Child, h} from '../ui/dom';
-import {TextKey, translateName} from '../words/words';
+import {TextKey, translate, translateName} from '../words/words';
 
 import {bilingual, companyOnPaper, dayOnly, dollars, figure, originsOnPaper, qrCodeImage, Sheet, translateBilingual, unbroken, wholeNumber} from './sheet';
 
@@ -45,6 +47,21 @@ function footOf({ledger, officer}: Sheet, howToVerify: TextKey, path: string, st
   ];
 }
 
+/// Renders the titles of the stops and checks that are open now, or returns null if there are none. The document leaves
+/// the office, so it omits the traders' messages, which are not on the ledger, and the numbers of the sources.
+function openConcerns({assessment}: Sheet): HTMLElement|null {
+  const line = (words: () => string) => h('p', {class: 'open-concerns'}, bilingual(words));
+  if (assessment?.failed) return line(() => translate('paper_concerns_unchecked'));
+  const open = assessment?.concerns.filter(({code, level}) => level !== 'note' && code !== 'trader_message') ?? [];
+  const titles = () => open.map(({source, ...concern}) => {
+    const title = concernTitle(concern);
+    return translate(
+        'concern_chip',
+        {level: levelName(concern.level), title: source ? translate('paper_concern_of_source', {title}) : title});
+  });
+  return open.length > 0 ? line(() => translate('paper_concerns', {list: [...new Set(titles())].join('; ')})) : null;
+}
+
 interface GoodsLine {
   label: Child;
   centicarats: Row[string];
@@ -78,6 +95,7 @@ export function certificateSheet(sheet: Sheet): HTMLElement {
           sheet, 'paper_title', field('paper_issued', unbroken(dayOnly(certificate['issue_date']))),
           field('paper_expiry', unbroken(dayOnly(certificate['expiry_date']))),
           field('paper_authority', unbroken(String(certificate['issuing_body'])))),
+      openConcerns(sheet),
       h('dl', {}, party(sheet, 'exporter'), party(sheet, 'importer'), origins,
         field('parcels', wholeNumber(certificate['parcels']))),
       goodsTable(
@@ -89,7 +107,7 @@ export function certificateSheet(sheet: Sheet): HTMLElement {
 /// the received goods above the declared goods.
 export function receiptSheet(sheet: Sheet): HTMLElement {
   const {certificate, who} = sheet;
-  const {unchecked, receiving_body: office, dispute_at: disputed, dispute_closed: closed} = certificate;
+  const {unchecked, receiving_body: office} = certificate;
   const received = {
     label: translateBilingual('paper_received'),
     centicarats: certificate['received_centicarats'],
@@ -106,10 +124,9 @@ export function receiptSheet(sheet: Sheet): HTMLElement {
           field('parcels', wholeNumber(certificate['received_parcels']), ' / ', wholeNumber(certificate['parcels'])),
           unchecked ? null :
                       field('paper_confirmed_by', who(certificate['importer']), ' · ', unbroken(String(office ?? '')))),
-      h('dl', {}, party(sheet, 'importer'), party(sheet, 'exporter')),
+      openConcerns(sheet), h('dl', {}, party(sheet, 'importer'), party(sheet, 'exporter')),
       goodsTable(sheet, [received, declared(translateBilingual('receipt_declared'), certificate)]),
       sentence(unchecked ? 'receipt_is_unchecked' : 'receipt_text'),
-      disputed && !closed ? sentence('receipt_is_disputed') : null,
       certificate['printed_number'] ? sentence('receipt_recorded') : null,
       footOf(sheet, 'receipt_check', '/receipt', translateBilingual('paper_stamp')));
 }

@@ -124,6 +124,7 @@ export const issuingTexts = {
   stock_lead_trader: 'Your confirmed imports that have not been re-exported yet.',
   stock_empty: 'There are no diamonds in stock. Imported goods appear here once their receipt is confirmed.',
   stock_available: 'Available for re-export',
+  stock_stopped: 'With an open stop',
   stock_frozen: 'Blocked from re-export',
   stock_lots: 'Lots',
   stock_oldest: 'Oldest lot',
