@@ -16,6 +16,7 @@
 #include "cli/event/value_display.h"
 #include "cli/home/files.h"
 #include "cli/nodes/any_node.h"
+#include "cli/nodes/unchecked_totals.h"
 #include "cli/recovery/recovery_report.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/record_table.h"
@@ -74,6 +75,15 @@ std::string limits_of_absence(const ProvenState& proven, const GenesisDocument& 
          caveat;
 }
 
+/// Returns what the proof of a proven total leaves open, or "" for any other proof. Only the certificates show who
+/// could open their values.
+std::string limits_of_total(const ProvenState& proven) {
+  if (!proven.value || !proven.key.starts_with(kProvenTotalKey)) return "";
+  return "This proof does not check whether a second government could open every value in the total. If none could "
+         "open a value, that value can cancel any amount. To see how many are unchecked, run `kimberlite show " +
+         proven.key + "`.";
+}
+
 /// Returns the verdict on the certificate in the proof, as of the proof's block. Returns nullopt if the proof is about
 /// another kind of record, or is inconclusive.
 std::optional<guidance::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,
@@ -112,6 +122,7 @@ json::object proven_to_json(const ProvenState& proven, const GenesisDocument& ge
     }
   }
   if (const std::string limits = limits_of_absence(proven, genesis); !limits.empty()) object["caveat"] = limits;
+  if (const std::string limits = limits_of_total(proven); !limits.empty()) object["caveat"] = limits;
   return object;
 }
 
@@ -162,6 +173,8 @@ void print_proven(const Context& context, const ProvenState& proven, const Genes
   const json::object record = all.contains("confidential") ? values.fields(**message) : all.at("record").get_object();
   record_fields(record).print(context.out);
   if (assessment) print_history(context.out, record);
+  if (const std::string limits = limits_of_total(proven); !limits.empty())
+    context.out << "NOTE: " << printable(limits) << '\n';
 }
 
 ExitCode report_invalid_proof(const Context& context, const std::string& file, const Error& error) {
@@ -278,6 +291,7 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   const std::string file = options.out.empty() ? default_file(*key) : options.out;
   if (const ExitCode checked = check_proof(context, bytes, file, *genesis, *config); checked != ExitCode::kOk)
     return checked;
+  if (!context.options.json && !proof->value().empty()) print_unchecked_totals(context, *key);
   const auto is_confidential = [](const v1::ProvenRecord& record) {
     return !record.value().empty() &&
            (record.key().starts_with(kProvenCertificate) || record.key().starts_with(kProvenIncident));

@@ -42,6 +42,9 @@ namespace {
 using tables::Query;
 using tables::QueryResult;
 
+constexpr std::string_view kConcernsNeedNode =
+    "Concerns were not checked, because that needs a node. To check them, omit --tables.\n";
+
 struct TableOptions {
   std::string table;
   /// positional argument, such as a certificate number, that filters the rows; empty for all rows
@@ -253,6 +256,10 @@ void print_explained(const Context& context, const TableOptions& options, const 
   if (table == "anomalies")
     footnotes.emplace_back(
         "Values are confidential on this network, so price indicators cover only those that you can read here.");
+  if (table == "dollars" && !result.rows.empty())
+    footnotes.emplace_back(
+        "Goods that were entered after their own quarter had closed, such as imports that were recorded as history, "
+        "count in the quarter in which they were entered.");
   if (!footnotes.empty() && (table == "flows" || table == "trade" || table == "summary" || table == "yearbook"))
     footnotes.emplace_back("To see the proven and reported totals, run: kimberlite query totals");
   if (!footnotes.empty() && values_are_confidential(context, options))
@@ -271,7 +278,10 @@ void print_with_concerns(const Context& context, const TableOptions& options, co
                          QueryResult result, std::string_view empty_message) {
   const std::vector<std::string> ids = assessed_ids_of(table, result);
   ListedConcerns concerns(context);
-  if (options.file.empty()) concerns.fetch(ids);
+  if (options.file.empty())
+    concerns.fetch(ids);
+  else if (table == tables::kCheck)
+    context.err << kConcernsNeedNode;
   if (context.options.json) {
     const std::vector<std::string> lines = tables::to_json_lines(result);
     for (std::size_t row = 0; row < lines.size(); ++row) {
@@ -308,7 +318,7 @@ void print_root_key_uses(const Context& context, const TableOptions& options) {
 
 void print_chain_concerns(const Context& context, const TableOptions& options) {
   if (!options.file.empty()) {
-    context.err << "Concerns were not checked, because that needs a node. To check them, omit --tables.\n";
+    context.err << kConcernsNeedNode;
     return;
   }
   const auto concerns = ChainConcerns::from_node(context, options.subject);
@@ -320,16 +330,16 @@ void print_chain_concerns(const Context& context, const TableOptions& options) {
   context.out << "Concerns were not checked: " << cause << "\n\n";
 }
 
-/// Prints the text output of `trace`. The first page of steps comes after the concerns, and is followed by the shares
-/// and the records of mining.
+/// Prints the text output of `trace`. The first page of each table comes after the concerns. That of the steps is
+/// followed by the shares and the records of mining.
 Result<void> print_trace(const Context& context, const TableOptions& options, const QueryResult& result) {
   const auto print_mining = [&](const QueryResult& rows) {
     print(context, tables::kMiningTrace, readable_mining_trace(rows), "No export note links these goods to a mine.");
   };
+  if (!options.offset) print_chain_concerns(context, options);
   if (options.table == tables::kShares) print_shares(context.out, result);
   if (options.table == tables::kMiningTrace) print_mining(result);
   if (options.table != tables::kTrace) return {};
-  if (!options.offset) print_chain_concerns(context, options);
   print(context, tables::kTrace, readable_trace(result), "");
   if (options.offset || !has_vouchers(result)) return {};
   Query query{.table = std::string(tables::kShares), .conditions = {{"number", options.subject}}};

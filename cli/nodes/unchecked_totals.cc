@@ -16,8 +16,9 @@ void print_unchecked_totals(const Context& context, std::string_view key, const 
   if (!key.starts_with(kProvenTotalKey)) return;
   const std::string count_column(tables::kUncheckedEntries);
   const auto totals = query_all_rows(
-      context, {.table = "totals", .conditions = {{count_column, "1", tables::Condition::Kind::kFrom}}}, file);
-  if (!totals) {
+      context, {.table = "totals", .conditions = {{count_column, "0", tables::Condition::Kind::kFrom}}}, file);
+  // A trader gets no rows, which must not pass for a count of 0.
+  if (!totals || totals->rows.empty()) {
     context.out << "NOTE: A proven total can include values that no second government could open. To see how many, run "
                    "`kimberlite query published`.\n";
     return;
@@ -31,6 +32,7 @@ void print_unchecked_totals(const Context& context, std::string_view key, const 
     const std::string id = absl::StrCat(text("participant"), "-", text("flow"), "-", text("quarter"));
     std::size_t count = 0;
     if (!id.starts_with(key.substr(kProvenTotalKey.size())) || !absl::SimpleAtoi(text(count_column), &count)) continue;
+    if (count == 0) continue;
     context.out << "NOTE: " << printable(id) << ": " << tables::proven_status(count) << '\n';
     has_notes = true;
   }

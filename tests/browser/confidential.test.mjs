@@ -295,6 +295,14 @@ test('an unchecked value is counted, and a restated weight stands apart from the
   office.kimberlite('clock', 'advance', '2007-11-05T08:00:00Z');
   office.kimberlite('stats', 'publish', '2007Q3', '--as', 'BW', '--disclose');
   assert.match(office.kimberlite('list', 'proven-totals'), /BW-export-2007Q3: exact sum, 1 value unchecked/);
+  const [total, proof] = ['proven-total/BW-export-2007Q3', join(network.home, 'total.kimberlite-proof')];
+  for (const command of [['query', 'proven_totals'], ['prove', total, '--out', proof]])
+    assert.match(office.kimberlite(...command), /BW-export-2007Q3: exact sum, 1 value unchecked/);
+  assert.match(office.kimberlite('query', 'proven_totals', '--read-as', 'PAC'), /2007Q3: exact sum, 1 value unchecked/);
+  const caveat = /does not check whether a second government could open every value.*kimberlite show proven-total/;
+  assert.match(office.kimberlite('verify', proof), caveat);
+  assert.match(JSON.parse(office.kimberlite('--json', 'verify', proof)).caveat, caveat);
+  assert.match(office.kimberlite('query', 'dollars'), /count in the quarter in which they were entered/);
   assert.match(office.kimberlite('audit'), /proven totals .* with 1 value that no second government could open/);
   office.kimberlite('hold', 'BW-0000101', '--cause', 'wrong weight');
   office.kimberlite(
@@ -302,6 +310,12 @@ test('an unchecked value is counted, and a restated weight stands apart from the
 
   await signIn('BW', 'BW', 'root');
   await catchUp('IN');
+  await open(`record/${total}`);
+  assert.match(await see('Exact sum · 1 value unchecked'), /Sum checked on/);
+  await open('table/dollars');
+  await see('count in the quarter in which they were entered');
+  await open('table/totals?participant=IN&flow=import&sums=year');
+  await see('No sum: some of the rows have no such figure');
   await open('table/reported?participant=BW&period=2007Q3');
   const reported = await see('one wrong value can cancel any amount');
   assert.match(reported, /export certs\s+2\s+2\s/);
@@ -318,6 +332,8 @@ test('an unchecked value is counted, and a restated weight stands apart from the
   assert.match(
       await see('The latest reports state'),
       /US\$196,524\.27 · exact sum · 1 value unchecked\s+The latest reports state/);
+  assert.match(
+      office.kimberlite('show', total, '--read-as', 'BW/BW-TRADER-01'), /can include values that no second government/);
 });
 
 test(

@@ -73,7 +73,13 @@ export class RecordFields {
   }
 
   private facts(fields: Field[], record: Fields): HTMLElement {
-    return facts(fields.map((field) => [labelOf(field.json), this.value(field, record[field.json])]));
+    return facts(fields.map((field) => [this.label(field), this.value(field, record[field.json])]));
+  }
+
+  private label({json, kind}: Field): string {
+    // The field "proven" of a total means something else than that of a key.
+    if (json !== 'proven' || this.kind === 'key') return labelOf(json);
+    return translate(kind === 'time' ? 'record_sum_proven_on' : 'record_sum_proven');
   }
 
   private nestedCard(field: Field, value: Fields|Fields[]): HTMLElement {

@@ -9,17 +9,18 @@ import {propose} from '../parts/event_workflow';
 import {notesSection} from '../parts/notes';
 import {genesisOf, prove} from '../parts/proofs';
 import {unpublishedFindings} from '../parts/review_texts';
+import {standingIn, statusText} from '../parts/table_cells';
 import {verifiedMark} from '../parts/verification';
 import {EventKind, Fields, Json, Schema, toHex} from '../proof/wire';
-import {Child, h, replace} from '../ui/dom';
+import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, padded, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {openStep} from '../ui/step';
 import {dataTable} from '../ui/table';
-import {actionLabel, day, moment, optionalText, TextKey, translate} from '../words/words';
+import {actionLabel, capitalized, day, moment, optionalText, TextKey, translate} from '../words/words';
 
 import {labelOf, statusTag, subjectText} from './cells';
-import {Context, isForbidden} from './context';
+import {Context, isForbidden, unlessForbidden} from './context';
 import {recordKindName} from './decision_lists';
 import {eventButtons} from './event_forms';
 import {keyKindName} from './participant_lists';
@@ -114,6 +115,19 @@ function notice(ledger: Ledger, kind: string, record: Fields): HTMLElement|null 
   return warning(ledger.hasPassed(validUntil) ? 'motion_lapsed' : 'motion_lapses', validUntil);
 }
 
+/// Renders the count of a proven total's unchecked values, which its record lacks. A reader who may not read that count
+/// is told where to find it.
+async function uncheckedNotice(ledger: Ledger, {participant, flow, period}: Fields): Promise<Child> {
+  const query = {participant: String(participant), flow: String(flow), quarter: String(period)};
+  const [total] = await unlessForbidden(ledger.query('totals', query)) ?? [];
+  if (total?.['unchecked_entries'] === undefined)
+    return alertBox(
+        'attention', [translate('total_record_note'), ' ', link('/table/published', translate('table_of_published'))]);
+  const standing = standingIn(total, '');
+  if (standing.unchecked === 0) return null;
+  return alertBox('attention', `${capitalized(statusText(standing))}. ${translate('total_unchecked_text')}`);
+}
+
 function stateOf(ledger: Ledger, kind: string, {state, to, revoked}: Fields): string|undefined {
   if (kind === 'measure' || kind === 'ban') return ledger.hasPassed(to) ? 'lifted' : 'in force';
   return revoked ? 'revoked' : state?.toString();
@@ -175,8 +189,9 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   if (!record) return showAbsence(context, page, kind, id, translate('no_such_record'), notes);
   const message = schema.records.find(({prefix}) => prefix === key || prefix === `${kind}/`)?.message ?? '';
   const state = stateOf(ledger, kind, record);
-  const [actions, sections, ofMotion] = await Promise.all([
-    actionsOf(context, kind, id, key), kind === 'annual-report' ? sectionsCard(ledger, key, record) : null,
+  const [actions, ofTotal, sections, ofMotion] = await Promise.all([
+    actionsOf(context, kind, id, key), kind === 'proven-total' ? uncheckedNotice(ledger, record) : null,
+    kind === 'annual-report' ? sectionsCard(ledger, key, record) : null,
     kind === 'motion' ? motionParts(ledger, schema, id).catch((error: unknown) => {
       if (!isForbidden(error)) throw error;
       return null;
@@ -186,7 +201,8 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   const head = {lead: leadOf(context, kind, record), status: state && statusTag(state), actions};
   replace(
       page, backTo(context, kind, record), pageHead(titleOf(context, kind, id, record), head),
-      notice(ledger, kind, record), ofMotion, kind === 'review' ? unpublishedFindings(ledger, schema, record) : null,
+      notice(ledger, kind, record), ofTotal, ofMotion,
+      kind === 'review' ? unpublishedFindings(ledger, schema, record) : null,
       new RecordFields(context, schema, key).cards(message, record), sections, notes,
       h('div', {class: 'verification'}, verifiedMark(proven, toHex(chainId))));
 }

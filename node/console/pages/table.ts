@@ -69,5 +69,7 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
           alertBox(
               'attention', [translate('total_records_note'), ' ', link('/table/totals', translate('table_totals'))]) :
           null,
+      name === 'dollars' && style.missing && rows.length > 0 ? alertBox('attention', translate('total_late_note')) :
+                                                               null,
       content, style.missing && tableLegend(rows, columns, style.missing), signs ? officerField(ledger, page) : null);
 }

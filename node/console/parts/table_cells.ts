@@ -96,6 +96,7 @@ export function missingDollars(name: string, columns: string[]): Missing {
     if (weight && !row[weight]) return '';
     if (name === 'summary' && what === 'mined_') return '';  // production is never confidential
     if (!publishedTables.includes(name) || what === 'ledger_') return translate('confidential_short');
+    if (columns.includes('rows')) return translate('total_no_sum');  // a sum has lost the statuses of its rows
     const status = asStatus(row[`${what}status`] ?? 'held_back');
     if (columns.includes(`${what}status`) && !row[`${what}status`]) return translate('total_not_reported');
     const isApart = row[`${what}part_cents`] !== undefined || row['proven_cents'] !== undefined;
@@ -116,6 +117,7 @@ export function tableLegend(rows: Row[], columns: string[], missing: Missing): C
   return [
     texts.has(translate('confidential_short')) ? h('p', {class: 'soft'}, translate('confidential_cells')) : null,
     texts.has(translate('total_apart')) ? h('p', {class: 'soft'}, translate('total_apart_text')) : null,
+    texts.has(translate('total_no_sum')) ? h('p', {class: 'soft'}, translate('total_no_sum_text')) : null,
     statusLegend(marks)
   ];
 }

@@ -19,6 +19,7 @@
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/values/totals.h"
+#include "proto/base/civil_time.h"
 #include "proto/event.h"
 #include "proto/forms.h"
 
@@ -80,9 +81,21 @@ void warn_before_record(ledger::Context& context, const v1::CertificateRecordPri
   warn_of_unknown_origin(record, warnings);
 }
 
+void warn_of_removed_receipt(const v1::CertificateRecord& record, std::vector<EventWarning>& warnings) {
+  if (record.received_ms() == 0) return;
+  const std::string day = format_date(record.receipt_day());
+  warnings.push_back({"receipt_removed",
+                      {{"day", day}},
+                      concat({"The amendment removes the receipt of ", day,
+                              ", so you must confirm it again. If that date is too old for a late entry, the new "
+                              "receipt needs a later one, and the goods can count in two quarters."})});
+}
+
 void warn_before_amendment(ledger::Context& context, const v1::CertificateAmendRecord& event,
                            std::vector<EventWarning>& warnings) {
-  if (!ledger::apply(context, event)) return;
+  const auto before = context.transaction.find<v1::CertificateRecord>(event.number());
+  if (!before || !ledger::apply(context, event)) return;
+  warn_of_removed_receipt(*before, warnings);
   warn_of_hold(context, context.transaction.find<v1::CertificateRecord>(event.number()).value(), warnings);
 }
 

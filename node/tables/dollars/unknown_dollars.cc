@@ -25,6 +25,10 @@ constexpr UnknownCause kApartCause{
     "are in a later column, with the carats that they belong to."};
 constexpr UnknownCause kIncompleteCause{
     "incomplete", "incomplete: the proven total lacks values that were not encrypted to the participant."};
+constexpr UnknownCause kNoSumCause{
+    "no sum",
+    "no sum: some of the rows have no such dollars, for example because they are held back or shown apart. To see each "
+    "row's cause, omit sums."};
 constexpr UnknownCause kNotComparedCause{
     "unknown", "unknown: the quarter has a value that you cannot read here, or it precedes the ledger."};
 
@@ -68,6 +72,11 @@ const UnknownCause* cause_of_null(std::string_view table, const NamedRow& row, s
   constexpr std::string_view kSuffix = "cents";
   if (!column.ends_with(kSuffix)) return nullptr;
   const std::string_view prefix = column.substr(0, column.size() - kSuffix.size());
+  // A sum has lost the statuses of its rows. Only the ledger's own dollars can be missing because they are
+  // confidential.
+  const bool has_statuses = table == "totals" || table == "published" || table == "vintages";
+  if (has_statuses && row.find("rows") != nullptr && prefix != "ledger_")
+    return has_goods_for(row, prefix) ? &kNoSumCause : nullptr;
   if (const QueryResult::Cell* status = row.find(std::string(prefix).append("status"))) {
     const bool is_apart =
         !row.text("proven_cents").empty() || !row.text(std::string(prefix).append("part_cents")).empty();

@@ -481,8 +481,9 @@ TEST_F(LogFilesTest, OnlyTextOutputUsesDisplayNames) {
   const std::string csv = run_with({"trace", "BW-0000001", "--tables", tables, "--csv"}).out;
   EXPECT_THAT(csv, HasSubstr("way,depth,"));
   EXPECT_THAT(csv, HasSubstr("this one,"));
-  EXPECT_THAT(run_with({"query", "check", "number=BW-0000001", "--tables", tables}).out,
-              StartsWith("number   BW-0000001\ngenuine  yes\n"));
+  const Outcome check = run_with({"query", "check", "number=BW-0000001", "--tables", tables});
+  EXPECT_THAT(check.out, StartsWith("number   BW-0000001\ngenuine  yes\n"));
+  EXPECT_THAT(check.err, HasSubstr("Concerns were not checked"));
 }
 
 TEST_F(LogFilesTest, EmptyQueryResultPrintsMessage) {

@@ -70,7 +70,9 @@ Origins that are joined by "or" were declared together, without their weights.
   EXPECT_THAT(trace_command({"IN-0000001", "--shares", "--csv"}),
               HasSubstr("IN-0000001,origin,AO or NA,AO; NA,3000,3000,in proportion to weight"));
   EXPECT_THAT(trace_command({"IN-0000001", "--shares", "--mining"}), StartsWith("error: BAD_REQUEST"));
-  EXPECT_EQ(trace_command({"IN-0000001", "--mining"}), "No export note links these goods to a mine.\n");
+  const std::string unchecked = "Concerns were not checked, because that needs a node. To check them, omit --tables.\n";
+  EXPECT_EQ(trace_command({"IN-0000001", "--mining"}), unchecked + "No export note links these goods to a mine.\n");
+  EXPECT_THAT(trace_command({"IN-0000001", "--shares"}), StartsWith(unchecked + "Shares of IN-0000001"));
 }
 
 TEST_F(TraceTest, ATraderLearnsNothingOfOtherCertificates) {

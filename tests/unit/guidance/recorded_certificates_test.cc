@@ -312,6 +312,16 @@ TEST_F(RecordedTrade, TheRecorderIsWarnedOfAHoldAndOfUnusualFigures) {
               ElementsAre(warning("less", "100.00 ct"), warning("value", "declared value")));
 }
 
+TEST_F(RecordedTrade, AnAmendmentWarnsThatItRemovesTheReceipt) {
+  record("IN");
+  EXPECT_THAT(warned("IN", ledger::amend_record(world_, kId)), IsEmpty());
+  accept(world_, office_key("IN"), ledger::confirm_alone(kId, "IN"));
+  const std::string received = "removes the receipt of " + format_date(world_.today());
+  world_.advance_days(5);
+  EXPECT_THAT(warned("IN", ledger::amend_record(world_, kId)),
+              ElementsAre(warning("receipt_removed", received.c_str())));
+}
+
 TEST_F(RecordedTrade, AnUnrecordedNumberIsNeutralWhileItCanBeGenuine) {
   EXPECT_EQ(checked(kPrinted).verdict, v1::PAPER_VERDICT_NOT_CONNECTED);
   EXPECT_EQ(checked_text(kPrinted),

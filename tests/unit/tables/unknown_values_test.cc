@@ -173,6 +173,15 @@ TEST(UnknownDollars, AreNamedByTheirCause) {
             (Texts{"see apart,proven,7,", "see apart"}));
 }
 
+TEST(UnknownDollars, ASumOfPublishedTotalsIsNeverCalledConfidential) {
+  EXPECT_EQ(named("totals", R"("rows","centicarats","cents","proven_cents","ledger_cents","proven_centicarats")",
+                  R"({"rows":2,"centicarats":5,"proven_centicarats":3})"),
+            (Texts{"2,5,no sum,no sum,confidential,3,", "no sum", "confidential"}));
+  EXPECT_EQ(
+      named("published", R"("rows","exported_centicarats","exported_cents")", R"({"rows":2,"exported_centicarats":5})"),
+      (Texts{"2,5,no sum,", "no sum"}));
+}
+
 TEST(ReadableTotals, NeverCallAnUncheckedTotalProven) {
   EXPECT_EQ(
       named(

@@ -65,6 +65,13 @@ export const confidentialityTexts = {
       'Unchecked: no second government could read these values, for example because the trading partner is not ' +
       'connected. The sum is exact, but one wrong value can cancel any amount.',
   total_records_note: 'These totals can include values that no second government could check. To see how many, open:',
+  total_record_note: 'This total can include values that no second government could check. To see how many, open:',
+  total_late_note:
+      'Goods that were entered after their own quarter had closed, such as imports that were recorded as history, ' +
+      'count in the quarter in which they were entered.',
+  total_no_sum: 'no sum',
+  total_no_sum_text:
+      'No sum: some of the rows have no such figure, for example because it is withheld or shown separately.',
   total_proven: 'proven',
   total_reported: 'reported',
   total_held_back: 'withheld',

@@ -169,6 +169,8 @@ export const recordTexts = {
   record_produced_usd: 'Value of production',
   record_progress: 'Progress',
   record_proven: 'Holder proved possession of the key at registration',
+  record_sum_proven: 'Covered by a proof of the sum',
+  record_sum_proven_on: 'Sum checked on',
   record_public_key: 'Public key',
   record_published: 'Published on',
   record_published_by: 'Published by',

@@ -40,6 +40,9 @@ export const warningTexts = {
       'few certificates, the totals could reveal the price of a single shipment.',
   doubt_held: 'The goods will be held. Reason: {cause}',
   doubt_presented: 'A certificate with this number has already been presented: {ids}.',
+  doubt_receipt_removed:
+      'The amendment removes the receipt of {day}, so you must confirm it again. If that date is too old for a late ' +
+      'entry, the new receipt needs a later one, and the goods can count in two quarters.',
   doubt_last_key:
       'This is the company’s only valid key. If you revoke it, the company cannot sign in until it has a new key. ' +
       'Until then, new certificates that name the company are refused.',
