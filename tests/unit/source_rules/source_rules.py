@@ -127,7 +127,7 @@ MAY_IMPORT = {
     "parts": SHARED_LAYERS,
     "forms": SHARED_LAYERS,
     "documents": SHARED_LAYERS - {"forms"},
-    "printing": {"words", "formats", "ui", "api", "parts"},
+    "printing": {"words", "formats", "ui", "api", "concerns", "parts"},
     "bulk": {"words", "proof", "formats", "ui", "api", "concerns", "parts", "forms"},
     "charts": {"words", "formats", "ui", "api", "parts"},
     "confidential": {"words", "proof", "ui", "api", "parts"},
