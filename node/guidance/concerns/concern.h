@@ -1,5 +1,5 @@
-// A concern is a fact on the ledger that somebody should know before relying on a certificate or a lot. This file lists
-// the kinds and their English texts; assessor.h finds them. Thread-safe: value types and pure functions.
+// A concern is a fact that a reader should know before relying on a certificate or a lot. This file lists the kinds and
+// their English texts; assessor.h finds them. Thread-safe: value types and pure functions.
 #pragma once
 
 #include <boost/json.hpp>
