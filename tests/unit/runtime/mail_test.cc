@@ -185,7 +185,7 @@ TEST_F(MailFilesTest, TheOfficeHearsOfEveryDiscrepancyThatIsItsTask) {
     std::ranges::transform(batch.news, std::back_inserter(kinds), &LedgerNews::kind);
     return kinds;
   };
-  World& world = played.world;
+  test::World& world = played.world;
   const auto about_it = [](const char* event) { return with(event, {{"number", kNumber}}); };
   accept(world, office_key("BW"), production(world, kNumber, "EC"), ship(kNumber));
   accept(world, trader("EC"), acknowledge(kNumber, kWeight));

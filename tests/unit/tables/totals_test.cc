@@ -324,13 +324,13 @@ TEST(ProvenSpans, StandBesideTheirCaratsAfterLateChanges) {
            trade_draft_for(world, {world.state(), world.now(), party, quarter, {}, {}, true}).events)
         accept(world, root(party), event);
   played.advance_days(200);
-  using Lines = std::vector<std::string>;
   EXPECT_EQ(played.rows("SELECT participant, proven_certificates, proven_centicarats, proven_cents FROM totals WHERE "
                         "proven_cents <> 0"),
-            (Lines{"BW 4 4000000 4000000", "BW 0 -17 -17", "BW 0 -29 -29", "EC 2 900024 900024", "EC 0 99995 99995"}));
+            (std::vector<std::string>{"BW 4 4000000 4000000", "BW 0 -17 -17", "BW 0 -29 -29", "EC 2 900024 900024",
+                                      "EC 0 99995 99995"}));
   EXPECT_EQ(played.rows("SELECT exports, exported_centicarats, exported_cents, imports, imported_centicarats, "
                         "imported_cents FROM published"),
-            (Lines{"4 3999954 3999954 0 0 0", "0 0 0 2 1000019 1000019"}));
+            (std::vector<std::string>{"4 3999954 3999954 0 0 0", "0 0 0 2 1000019 1000019"}));
 }
 
 TEST_F(TotalsTest, TheDutyToProveEndsIfTheOfficeHoldsTheTotalBack) {
@@ -341,7 +341,7 @@ TEST_F(TotalsTest, TheDutyToProveEndsIfTheOfficeHoldsTheTotalBack) {
   EXPECT_EQ(duties("exports to prove").size(), 1U) << "the report states dollars that are not proven";
   accept(world_, root("BW"), R"({"action":"stats.trade","period":"2007Q1","cause":"held back",
       "exports":{"certs":6,"carats":"60000"},"imports":{}})");
-  EXPECT_EQ(duties("exports to prove"), Lines{});
+  EXPECT_EQ(duties("exports to prove"), std::vector<std::string>{});
 }
 
 TEST_F(TotalsTest, TheDutyToProveFollowsTheDraft) {
