@@ -289,8 +289,7 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
     context.err << "New participants in this file whose keys are now in the home folder: " << *admitted << '\n';
   ImportOptions options = with_notices(arguments.options, context, config);
   options.audience_of = [&](const Signer& signer) {
-    return office_audience(config, context.timeout_ms(),
-                           std::make_shared<const AccessKey>(signer.party, *signer.key, genesis.chain_id));
+    return signers_audience(config, context.timeout_ms(), signer, genesis.chain_id);
   };
   if (has_confidential_values(genesis)) {
     if (auto added = add_confidential_options(options, context, config, genesis, arguments.check_only); !added)

@@ -102,7 +102,7 @@ std::optional<guidance::CertificateAssessment> fetch_certificate_verdict(const C
 std::optional<guidance::Concerns> fetch_lot_concerns(const Context& context, const ClientConfig& config,
                                                      const std::string& key) {
   if (!key.starts_with(kLotKey)) return std::nullopt;
-  const guidance::Concerns unknown{.missing = {guidance::Facts::kRestrictions}};
+  guidance::Concerns unknown{.missing = {guidance::Facts::kRestrictions}};
   const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
   if (!status) return unknown;
   return state_of_any_node(config, context.timeout_ms())

@@ -241,8 +241,7 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   party_ = party;
   // A trader's messages are for the officers of its government.
   if (event_kind_named(event_name(event))->option->signed_by() != v1::EventOption::TRADER)
-    completion_.set_audience(office_audience(config_, context_.timeout_ms(),
-                                             std::make_shared<AccessKey>(party, *signer->key, genesis_.chain_id)));
+    completion_.set_audience(signers_audience(config_, context_.timeout_ms(), *signer, genesis_.chain_id));
   fetch_advice(event);
   signing_key_ = signer->key->public_key().view();
   action_ = event_name(event);

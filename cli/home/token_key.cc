@@ -104,6 +104,7 @@ class TokenKey {
 
   /// REQUIRES: connect() has succeeded once.
   [[nodiscard]] const PublicKey& public_key() const { return *public_key_; }
+  [[nodiscard]] bool needs_pin_to_sign() const { return private_key_.needs_pin_to_sign; }
 
   Result<Signature> sign(std::string_view message) {
     Signature signature;
@@ -285,6 +286,14 @@ Result<TokenKeyReference> test_token_key(const std::string& uri, const std::stri
 Result<void> make_trial_signature(const SecretKey& key) {
   TRY(catch_token_failure([&key] { return key.sign_tagged(kTrialSignatureTag, ""); }));
   return {};
+}
+
+bool needs_pin_for_each_signature(const SecretKey& key) {
+  Tokens& tokens = process_tokens();
+  const std::lock_guard lock(tokens.mutex);
+  return std::ranges::any_of(tokens.opened, [&](const auto& opened) {
+    return opened.second->public_key() == key.public_key() && opened.second->needs_pin_to_sign();
+  });
 }
 
 Result<void> check_no_pin_rejected() {

@@ -61,6 +61,9 @@ Result<TokenKeyReference> test_token_key(const std::string& uri, const std::stri
 /// Signs a text that is valid for no other purpose. Fails with the token's error.
 Result<void> make_trial_signature(const SecretKey& key);
 
+/// Returns true if the key is on a token that wants the PIN for each signature.
+bool needs_pin_for_each_signature(const SecretKey& key);
+
 /// Fails if a token has rejected a PIN in this process. A command that signs many events calls this to stop early.
 Result<void> check_no_pin_rejected();
 

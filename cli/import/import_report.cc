@@ -199,6 +199,12 @@ void ImportReport::add(LineResult result) {
   if (result.outcome != LineOutcome::kStopped) result.advice.stops.clear();
   if (result.outcome == LineOutcome::kAccepted || result.outcome == LineOutcome::kStopped || result.has_recorded)
     advice.add(result);
+  // A refusal can have another cause than the concern, which would then surprise the user at the second attempt.
+  else if (result.outcome == LineOutcome::kRefused && result.differs)
+    advice.add({.line = result.line,
+                .action = result.action,
+                .subject = result.subject,
+                .advice = {.concerns = result.advice.concerns}});
   if (result.differs) differing.push_back(std::move(result));
 }
 

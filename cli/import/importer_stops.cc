@@ -24,7 +24,7 @@ std::string stop_message(const LineResult& result) {
     if (concern.level != guidance::ConcernLevel::kStop || std::ranges::count(advice.stops, concern.code()) == 0)
       continue;
     const std::string text = guidance::describe(concern);
-    absl::StrAppend(&message, text, text.ends_with('.') ? " " : ". ");
+    absl::StrAppend(&message, "STOP: ", text, text.ends_with('.') ? " " : ". ");
   }
   const std::vector<std::string> codes(advice.stops.begin(), advice.stops.end());
   return absl::StrCat(message, "To send the row anyway, add --despite ", absl::StrJoin(codes, ","), ".");

@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <boost/json.hpp>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "cli/home/access_key.h"
+#include "cli/home/token_key.h"
 #include "cli/nodes/http_get.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/json_object.h"
@@ -37,13 +39,9 @@ Result<MessagesByCertificate> fetch_trader_messages(const NodeAddress& node, std
   return messages;
 }
 
-}  // namespace
-
-guidance::Audience office_audience(const ClientConfig& config, std::int64_t timeout_ms,
+guidance::Audience audience_of_key(const ClientConfig& config, std::int64_t timeout_ms,
                                    std::shared_ptr<const AccessKey> key) {
-  if (config.nodes.empty()) return {};
-  if (!key) key = config.nodes.front().access_key;
-  if (!key || !key->is_governments()) return {};
+  if (config.nodes.empty() || !key || !key->is_governments()) return {};
   NodeAddress node = config.node_for(key->party());
   if (node.http.empty()) return {};
   node.access_key = std::move(key);
@@ -55,6 +53,22 @@ guidance::Audience office_audience(const ClientConfig& config, std::int64_t time
     TRY(**fetched);
     return (***fetched)[certificate.number()];
   }};
+}
+
+}  // namespace
+
+guidance::Audience office_audience(const ClientConfig& config, std::int64_t timeout_ms) {
+  return audience_of_key(config, timeout_ms, config.nodes.empty() ? nullptr : config.nodes.front().access_key);
+}
+
+guidance::Audience signers_audience(const ClientConfig& config, std::int64_t timeout_ms, const Signer& signer,
+                                    const Digest& chain_id) {
+  if (!needs_pin_for_each_signature(*signer.key))
+    return audience_of_key(config, timeout_ms, std::make_shared<const AccessKey>(signer.party, *signer.key, chain_id));
+  const AccessKey* configured = config.nodes.empty() ? nullptr : config.nodes.front().access_key.get();
+  if (configured != nullptr && configured->party() == signer.party && configured->is_governments())
+    return office_audience(config, timeout_ms);
+  return {.messages = [](const auto&) { return fail(Reason::UNAVAILABLE, "remarks", "no key signs an access token"); }};
 }
 
 }  // namespace kimberlite::cli

@@ -1,6 +1,7 @@
 #include "node/guidance/concerns/assessor.h"
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -227,7 +228,7 @@ class Assessor::Search {
 
   /// Follows the sources of unknown origin, breadth first, and tests the origins that the certificate does not list.
   void add_hidden_origins(const v1::CertificateRecord& certificate, Concerns& result) {
-    std::vector<std::string> queue;
+    std::deque<std::string> queue;  // Appending to a deque keeps references to its entries valid.
     std::set<std::string> seen;
     const auto enqueue = [&](const std::string& id) {
       if (is_holder_code(id) && seen.insert(id).second) queue.push_back(id);
@@ -236,7 +237,7 @@ class Assessor::Search {
     std::set<std::string> tested = ledger::origins_of(certificate).known;
     for (std::size_t next = 0; next < queue.size(); ++next) {
       if (next == kMixedSourcesMax) throw RecordUnavailable{};
-      const std::string id = queue[next];
+      const std::string& id = queue[next];
       const SourceOrigins& source = origins_of_source(id);
       std::ranges::for_each(source.sources, enqueue);
       for (const std::string& origin : source.origins.known)

@@ -92,7 +92,7 @@ test('a verdict gives the issuing office, and the office to call', async () => {
       ['tel:+3235550100', 'tel:+2675550100', 'mailto:office@example.org', 'https://example.org/kp']);
   assert.match(
       office.kimberlite('check', code),
-      /^SEIZED.*\nOffice to contact: Customs, \+32 3 555-0100\nIssuing authority: Diamond Office, \+267 555 0100, office@/);
+      /^SEIZED.*\nSTOP: .* seized the goods.*\nOffice to contact: Customs, \+32 3 555-0100\nIssuing authority: Diamond Office, \+267 555 0100, office@/);
 });
 
 test('a number that the ledger lacks gives the holder of its prefix', async () => {
