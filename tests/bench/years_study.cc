@@ -78,14 +78,18 @@ class Trade {
     });
   }
 
-  /// Issues a re-export that draws one carat from each source. Returns false if it does not become final.
-  bool reexport(TimeMs now, const std::string& number, const std::string& importer,
-                const std::vector<std::string>& sources) {
+  /// Issues a re-export that draws one carat from each source. Fails with the refusal.
+  Result<void> reexport(TimeMs now, const std::string& number, const std::string& importer,
+                        const std::vector<std::string>& sources) {
     std::vector<test::Draw> draws;
     draws.reserve(sources.size());
     for (const std::string& source : sources) draws.push_back({source, 100});
     const v1::Event issue = test::event_of(test::reexport(day_of(now), number, importer, draws));
-    return load_.open_loop({sign(office(number.substr(0, 2)), {issue}, now)}, kAtOnce).final_count == 1;
+    TRY_ASSIGN(
+        const auto response,
+        network_.client(codes_.front()).submit(sign(office(number.substr(0, 2)), {issue}, now), kResponseTimeoutMs));
+    if (response.outcome() == v1::OUTCOME_FINAL) return {};
+    return fail(Reason::BAD_REQUEST, number, response.refusal().message());
   }
 
  private:
@@ -273,8 +277,7 @@ Result<void> time_concerns(cluster::DaemonNetwork& network, Trade& trade, TimeMs
   TRY_ASSIGN(const auto stock,
              column_of(officer, absl::StrCat(imports, "&state=confirmed&limit=", kReexportSources), "number"));
   const std::string reexport = code + "-9999999";
-  if (!trade.reexport(now, reexport, network.codes().back(), stock))
-    return fail(Reason::BAD_REQUEST, "certificates", "the re-export was refused. Use more certificates.");
+  TRY(trade.reexport(now, reexport, "EC", stock));
   const std::string page = imports + "&state=shipped&limit=100";
   TRY_ASSIGN(const auto arrivals, column_of(officer, page, "number"));
   const std::vector<std::pair<std::string, std::string>> queries{
