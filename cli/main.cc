@@ -6,7 +6,7 @@
 #include "cli/run.h"
 #include "cli/terminal/exit_code.h"
 #include "node/registers/process/reader_process.h"
-#include "proto/key_file.h"
+#include "proto/keys/key_file.h"
 
 int main(int argc, char** argv) {
   using kimberlite::cli::ExitCode;

@@ -15,7 +15,7 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
 #include "proto/base/release.h"
-#include "proto/signature_rules.h"
+#include "proto/crypto/signature_rules.h"
 #include "proto/text/help_format.h"
 #include "proto/text/nearest.h"
 

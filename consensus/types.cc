@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "proto/base/assert.h"
-#include "proto/vote_payload.h"
+#include "proto/validators/vote_payload.h"
 
 namespace kimberlite::consensus {
 

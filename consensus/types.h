@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "proto/base/types.h"
-#include "proto/digest.h"
-#include "proto/ed25519.h"
-#include "proto/validator_set.h"
+#include "proto/crypto/digest.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/validators/validator_set.h"
 
 namespace kimberlite::consensus {
 
@@ -42,7 +42,7 @@ struct QuorumCertificate {
   std::vector<ValidatorIndex> validators;  ///< ascending, distinct
   std::vector<Signature> signatures;       ///< one per entry of `validators`
   /// Normally empty. If disaster recovery made this certificate, it is signed by participants' root keys instead of
-  /// validators, and this field proves that those keys are the root keys (proto/disaster_recovery.h).
+  /// validators, and this field proves that those keys are the root keys (proto/recovery/disaster_recovery.h).
   std::string recovery_proof{};
   friend bool operator==(const QuorumCertificate&, const QuorumCertificate&) = default;
 };
@@ -77,8 +77,8 @@ struct Proposal {
   friend bool operator==(const Proposal&, const Proposal&) = default;
 };
 
-/// Returns the bytes that a validator signs for a vote (proto/vote_payload.h). The signature also covers vote_tag(),
-/// which differs for each kind of vote.
+/// Returns the bytes that a validator signs for a vote (proto/validators/vote_payload.h). The signature also covers
+/// vote_tag(), which differs for each kind of vote.
 std::string vote_payload(const Digest& chain_id, const Vote& vote);
 std::string_view vote_tag(VoteKind kind);
 

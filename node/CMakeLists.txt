@@ -111,9 +111,8 @@ target_link_libraries(kimberlite_api
   PUBLIC kimberlite_runtime kimberlite_console kimberlite_guidance kimberlite_registers
   PRIVATE kimberlite_warnings kimberlite_rpc gRPC::grpc++ gRPC::grpc++_reflection PkgConfig::qrencode)
 
-add_executable(kimberlited
-  main.cc allocator_settings.cc backup_commands.cc doctor.cc folder_owner.cc help.cc recovery_commands.cc
-  reload.cc service_user.cc)
+file(GLOB command_sources CONFIGURE_DEPENDS commands/*.cc)
+add_executable(kimberlited main.cc allocator_settings.cc ${command_sources})
 target_link_libraries(kimberlited
   PRIVATE kimberlite_warnings kimberlite_commit kimberlite_api CLI11::CLI11 absl::synchronization)
 # Use jemalloc. The node's threads free each other's allocations of all sizes, and with glibc's allocator that takes a

@@ -63,7 +63,7 @@ endif()
 # Generates the sources without compiling them, for tools such as the linter.
 add_custom_target(kimberlite_generated DEPENDS ${schema_sources} ${service_sources})
 
-file(GLOB proto_sources CONFIGURE_DEPENDS *.cc internal/*.cc base/*.cc confidential/*.cc text/*.cc)
+file(GLOB proto_sources CONFIGURE_DEPENDS */*.cc)
 # Embed the names of countries and months. They are JSON files, so that the web console can use them too.
 set(countries "${CMAKE_CURRENT_SOURCE_DIR}/text/countries.json")
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${countries}")

@@ -7,7 +7,7 @@
 #include <span>
 
 #include "proto/base/assert.h"
-#include "proto/state_map.h"
+#include "proto/state/state_map.h"
 
 namespace kimberlite::storage {
 namespace {

@@ -1,6 +1,6 @@
-// Pages of the sparse Merkle map defined in proto/state_map.h. A page is the unit of storage and covers four levels of
-// the tree. There is a page at the root, and for each subtree that has at least two leaves and a depth divisible by
-// four.
+// Pages of the sparse Merkle map defined in proto/state/state_map.h. A page is the unit of storage and covers four
+// levels of the tree. There is a page at the root, and for each subtree that has at least two leaves and a depth
+// divisible by four.
 //
 // A page's sixteen slots are the subtrees four levels below it. A slot is empty, holds the subtree's only leaf, or
 // holds the hash of a larger subtree that has its own page. The hashes between a page's root and its slots are never
@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::storage {
 

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "proto/base/assert.h"
-#include "proto/tile_path.h"
+#include "proto/log/tile_path.h"
 #include "storage/internal/database_store.h"
 #include "storage/internal/genesis_batch.h"
 #include "storage/internal/private_folder.h"

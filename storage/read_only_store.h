@@ -7,7 +7,7 @@
 #include <string>
 
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "storage/store.h"
 
 namespace kimberlite::storage {

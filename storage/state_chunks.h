@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "storage/map_page.h"
 #include "storage/state_overlay.h"
 #include "storage/store.h"

@@ -21,9 +21,9 @@
 #include <unordered_map>
 #include <vector>
 
-#include "proto/digest.h"
-#include "proto/state_map.h"
-#include "proto/state_reader.h"
+#include "proto/crypto/digest.h"
+#include "proto/state/state_map.h"
+#include "proto/state/state_reader.h"
 #include "storage/map_page.h"
 
 namespace kimberlite::storage {

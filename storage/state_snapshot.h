@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "storage/state_chunks.h"
 #include "storage/store.h"
 

@@ -15,10 +15,10 @@
 
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/block.h"
-#include "proto/digest.h"
-#include "proto/ed25519.h"
-#include "proto/merkle_log.h"
+#include "proto/crypto/digest.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/log/block.h"
+#include "proto/log/merkle_log.h"
 #include "storage/state_overlay.h"
 
 namespace kimberlite::storage {

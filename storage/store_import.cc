@@ -9,7 +9,7 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "proto/base/assert.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "storage/internal/database.h"
 #include "storage/internal/database_import.h"
 #include "storage/internal/log_batch.h"

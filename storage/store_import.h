@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "storage/state_chunks.h"
 #include "storage/state_snapshot.h"
 #include "storage/store.h"

@@ -18,7 +18,7 @@
 #include <vector>
 
 #include "proto/base/error.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::storage {
 

@@ -11,9 +11,9 @@
 #include "cli/audit/resume_point.h"
 #include "cli/audit/tile_fetch.h"
 #include "proto/base/text_file.h"
-#include "proto/genesis_copy.h"
-#include "proto/merkle_log.h"
-#include "proto/tile_path.h"
+#include "proto/genesis/genesis_copy.h"
+#include "proto/log/merkle_log.h"
+#include "proto/log/tile_path.h"
 
 namespace kimberlite::cli {
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/tile_path.h"
+#include "proto/log/tile_path.h"
 
 namespace kimberlite::cli {
 

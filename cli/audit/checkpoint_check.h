@@ -5,9 +5,9 @@
 
 #include "cli/audit/finding.h"
 #include "cli/nodes/tile_source.h"
-#include "proto/checkpoint.h"
-#include "proto/epoch_chain.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
+#include "proto/log/checkpoint.h"
+#include "proto/validators/epoch_chain.h"
 
 #include <expected>
 

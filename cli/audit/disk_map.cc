@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "proto/state_map.h"
+#include "proto/state/state_map.h"
 
 namespace kimberlite::cli {
 namespace {

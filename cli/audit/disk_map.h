@@ -1,6 +1,6 @@
-// A key-value store in temporary files that maintains the root of a sparse Merkle map (proto/state_map.h). Only the
-// record locations and the inner tree nodes are in memory. It deliberately shares no code with the node's storage, so
-// that an audit does not repeat a bug of the node.
+// A key-value store in temporary files that maintains the root of a sparse Merkle map (proto/state/state_map.h). Only
+// the record locations and the inner tree nodes are in memory. It deliberately shares no code with the node's storage,
+// so that an audit does not repeat a bug of the node.
 //
 // Only one thread may write. Another thread may concurrently look up records that are not being changed.
 #pragma once
@@ -22,7 +22,7 @@
 #include "cli/audit/record_file.h"
 #include "cli/audit/scratch_file.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::cli {
 

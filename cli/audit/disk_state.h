@@ -15,8 +15,8 @@
 
 #include "cli/audit/disk_map.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
-#include "proto/state_reader.h"
+#include "proto/crypto/digest.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::cli {
 

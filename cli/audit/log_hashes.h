@@ -5,9 +5,9 @@
 #include <map>
 #include <vector>
 
-#include "proto/digest.h"
-#include "proto/merkle_log.h"
-#include "proto/tile_path.h"
+#include "proto/crypto/digest.h"
+#include "proto/log/merkle_log.h"
+#include "proto/log/tile_path.h"
 
 namespace kimberlite::cli {
 

@@ -9,12 +9,12 @@
 #include "cli/audit/witness.h"
 #include "cli/home/files.h"
 #include "proto/base/text_file.h"
-#include "proto/block.h"
-#include "proto/envelope.h"
-#include "proto/genesis_copy.h"
-#include "proto/leaf_bundle.h"
-#include "proto/merkle_log.h"
-#include "proto/tile_path.h"
+#include "proto/genesis/genesis_copy.h"
+#include "proto/log/block.h"
+#include "proto/log/leaf_bundle.h"
+#include "proto/log/merkle_log.h"
+#include "proto/log/tile_path.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::cli {
 

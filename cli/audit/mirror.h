@@ -10,7 +10,7 @@
 #include "cli/nodes/tile_source.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 

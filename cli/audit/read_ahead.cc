@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "cli/audit/tile_fetch.h"
-#include "proto/block.h"
-#include "proto/merkle_log.h"
+#include "proto/log/block.h"
+#include "proto/log/merkle_log.h"
 
 namespace kimberlite::cli {
 

@@ -18,10 +18,10 @@
 #include "cli/nodes/tile_source.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/digest.h"
-#include "proto/envelope.h"
-#include "proto/leaf_bundle.h"
-#include "proto/tile_path.h"
+#include "proto/crypto/digest.h"
+#include "proto/log/leaf_bundle.h"
+#include "proto/log/tile_path.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::cli {
 

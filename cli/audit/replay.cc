@@ -7,7 +7,7 @@
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/rules.h"
 #include "proto/base/assert.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::cli {
 

@@ -20,10 +20,10 @@
 #include "node/ledger/voting_set.h"
 #include "node/tables/ledger_tables.h"
 #include "proto/base/error.h"
-#include "proto/block.h"
-#include "proto/envelope.h"
-#include "proto/genesis.h"
-#include "proto/merkle_log.h"
+#include "proto/genesis/genesis.h"
+#include "proto/log/block.h"
+#include "proto/log/merkle_log.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::cli {
 

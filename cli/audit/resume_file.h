@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::cli {
 

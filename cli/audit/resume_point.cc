@@ -9,8 +9,8 @@
 #include "cli/audit/checkpoint_check.h"
 #include "cli/audit/resume_file.h"
 #include "cli/audit/tile_fetch.h"
-#include "proto/merkle_log.h"
-#include "proto/tile_path.h"
+#include "proto/log/merkle_log.h"
+#include "proto/log/tile_path.h"
 
 namespace kimberlite::cli {
 namespace {

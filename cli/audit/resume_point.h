@@ -12,8 +12,8 @@
 #include "cli/audit/witness.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/epoch_chain.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
+#include "proto/validators/epoch_chain.h"
 
 namespace kimberlite::cli {
 

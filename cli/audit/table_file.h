@@ -14,8 +14,8 @@
 #include "cli/audit/replay.h"
 #include "node/tables/ledger_tables.h"
 #include "proto/base/error.h"
-#include "proto/genesis.h"
-#include "proto/state_reader.h"
+#include "proto/genesis/genesis.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::cli {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
-#include "proto/leaf_bundle.h"
+#include "proto/log/leaf_bundle.h"
 
 namespace kimberlite::cli {
 

@@ -8,8 +8,8 @@
 #include "cli/nodes/tile_source.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/merkle_log.h"
-#include "proto/tile_path.h"
+#include "proto/log/merkle_log.h"
+#include "proto/log/tile_path.h"
 
 namespace kimberlite::cli {
 

@@ -8,7 +8,7 @@
 
 #include "node/ledger/state_key.h"
 #include "proto/base/encoding.h"
-#include "proto/state_proof.h"
+#include "proto/state/state_proof.h"
 
 namespace kimberlite::cli {
 namespace {

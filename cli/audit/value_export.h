@@ -11,7 +11,7 @@
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/confidential/value.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 

@@ -4,7 +4,7 @@
 
 #include "cli/audit/tile_fetch.h"
 #include "cli/home/files.h"
-#include "proto/merkle_log.h"
+#include "proto/log/merkle_log.h"
 
 namespace kimberlite::cli {
 

@@ -8,7 +8,7 @@
 
 #include "cli/nodes/tile_source.h"
 #include "proto/base/error.h"
-#include "proto/checkpoint.h"
+#include "proto/log/checkpoint.h"
 
 namespace kimberlite::cli {
 

@@ -10,12 +10,12 @@
 
 #include "cli/event/value_display.h"
 #include "cli/terminal/table.h"
-#include "node/guidance/vouching.h"
+#include "node/guidance/verdicts/vouching.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

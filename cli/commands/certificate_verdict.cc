@@ -2,9 +2,9 @@
 
 #include <ostream>
 
-#include "node/guidance/published_contacts.h"
+#include "node/guidance/verdicts/published_contacts.h"
 #include "proto/base/printable.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

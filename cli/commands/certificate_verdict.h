@@ -5,7 +5,7 @@
 #include <iosfwd>
 #include <string>
 
-#include "node/guidance/printed_certificate.h"
+#include "node/guidance/verdicts/printed_certificate.h"
 
 namespace kimberlite::cli {
 

@@ -37,8 +37,8 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/printable.h"
 #include "proto/confidential/genesis_setting.h"
-#include "proto/frequent_signer.h"
-#include "proto/genesis_copy.h"
+#include "proto/crypto/frequent_signer.h"
+#include "proto/genesis/genesis_copy.h"
 
 namespace kimberlite::cli {
 

@@ -21,11 +21,11 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/record_table.h"
 #include "kimberlite/v1/envelope.pb.h"
-#include "node/guidance/import_receipt.h"
+#include "node/guidance/verdicts/import_receipt.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
-#include "proto/envelope.h"
-#include "proto/event.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

@@ -18,10 +18,10 @@
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/rescue.pb.h"
 #include "proto/base/printable.h"
-#include "proto/binary_file.h"
-#include "proto/disaster_recovery.h"
-#include "proto/strict.h"
-#include "proto/vote_payload.h"
+#include "proto/messages/binary_file.h"
+#include "proto/messages/strict.h"
+#include "proto/recovery/disaster_recovery.h"
+#include "proto/validators/vote_payload.h"
 
 namespace kimberlite::cli {
 

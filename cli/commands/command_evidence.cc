@@ -25,8 +25,8 @@
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
-#include "proto/epoch_chain.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
+#include "proto/validators/epoch_chain.h"
 
 namespace kimberlite::cli {
 

@@ -30,11 +30,11 @@
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
 #include "proto/base/text_file.h"
-#include "proto/digest.h"
-#include "proto/genesis_copy.h"
-#include "proto/offer_check.h"
+#include "proto/crypto/digest.h"
+#include "proto/genesis/genesis_copy.h"
+#include "proto/genesis/offer_check.h"
+#include "proto/log/signed_note.h"
 #include "proto/rules_features.h"
-#include "proto/signed_note.h"
 #include "proto/text/typed_value.h"
 
 namespace kimberlite::cli {

@@ -35,8 +35,8 @@
 #include "node/registers/assigned_ids.h"
 #include "node/registers/failed_rows.h"
 #include "proto/base/printable.h"
-#include "proto/event.h"
-#include "proto/schema.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::cli {
 

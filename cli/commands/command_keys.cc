@@ -20,8 +20,8 @@
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
-#include "proto/digest.h"
-#include "proto/key_claim.h"
+#include "proto/crypto/digest.h"
+#include "proto/keys/key_claim.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

@@ -32,7 +32,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::cli {
 

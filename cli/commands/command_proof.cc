@@ -28,9 +28,9 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
-#include "proto/binary_file.h"
-#include "proto/state_proof.h"
-#include "proto/strict.h"
+#include "proto/messages/binary_file.h"
+#include "proto/messages/strict.h"
+#include "proto/state/state_proof.h"
 #include "proto/text/message_json.h"
 #include "proto/text/record_json.h"
 

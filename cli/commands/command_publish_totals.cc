@@ -20,7 +20,7 @@
 #include "node/tables/dollars/quarter_trade.h"
 #include "node/tables/dollars/readable_totals.h"
 #include "proto/base/decimal.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::cli {

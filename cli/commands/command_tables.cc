@@ -24,7 +24,7 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/display_names.h"
 #include "cli/terminal/table.h"
-#include "node/guidance/certificate_ids.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/tables/anomaly_figures.h"
 #include "node/tables/csv.h"
 #include "node/tables/dollars/readable_totals.h"

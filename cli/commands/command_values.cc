@@ -31,8 +31,8 @@
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
-#include "proto/schema.h"
-#include "proto/strict.h"
+#include "proto/messages/schema.h"
+#include "proto/messages/strict.h"
 #include "proto/text/typed_value.h"
 
 namespace kimberlite::cli {

@@ -18,7 +18,7 @@
 #include "cli/terminal/option_checks.h"
 #include "cli/terminal/record_table.h"
 #include "proto/base/printable.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 #include "proto/text/leaf_json.h"
 #include "proto/text/message_json.h"

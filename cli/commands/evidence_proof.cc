@@ -6,7 +6,7 @@
 
 #include "kimberlite/v1/consensus.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/evidence.h"
+#include "proto/validators/evidence.h"
 
 namespace kimberlite::cli {
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "proto/base/error.h"
-#include "proto/epoch_chain.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
+#include "proto/validators/epoch_chain.h"
 
 namespace kimberlite {
 namespace v1 {

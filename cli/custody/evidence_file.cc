@@ -7,7 +7,7 @@
 #include "cli/home/home.h"
 #include "cli/network/genesis_review.h"
 #include "cli/nodes/table_queries.h"
-#include "proto/genesis_copy.h"
+#include "proto/genesis/genesis_copy.h"
 
 namespace kimberlite::cli {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "cli/terminal/context.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 

@@ -23,7 +23,7 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

@@ -19,8 +19,8 @@
 #include "kimberlite/v1/documents.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/error.h"
-#include "proto/document.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
+#include "proto/messages/document.h"
 
 namespace kimberlite::cli {
 

@@ -9,7 +9,7 @@
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/transaction.h"
-#include "proto/document.h"
+#include "proto/messages/document.h"
 
 namespace kimberlite::cli {
 namespace {

@@ -9,8 +9,8 @@
 #include "kimberlite/v1/documents.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
 #include "proto/base/types.h"
-#include "proto/digest.h"
-#include "proto/state_reader.h"
+#include "proto/crypto/digest.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::cli {
 

@@ -1,6 +1,6 @@
 #include "cli/documents/document_file.h"
 
-#include "proto/document.h"
+#include "proto/messages/document.h"
 
 namespace kimberlite::cli {
 

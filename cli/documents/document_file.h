@@ -10,7 +10,7 @@
 #include "cli/home/open_file.h"
 #include "kimberlite/v1/documents.pb.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::cli {
 

@@ -15,8 +15,8 @@
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/documents.pb.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
-#include "proto/document.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/document.h"
 
 namespace kimberlite::cli {
 

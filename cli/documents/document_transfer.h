@@ -14,7 +14,7 @@
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/documents.pb.h"
 #include "proto/base/error.h"
-#include "proto/document.h"
+#include "proto/messages/document.h"
 
 namespace kimberlite::cli {
 

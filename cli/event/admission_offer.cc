@@ -11,7 +11,7 @@
 #include "node/guidance/warnings/membership_warnings.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
-#include "proto/offer_check.h"
+#include "proto/genesis/offer_check.h"
 
 namespace kimberlite::cli {
 namespace {

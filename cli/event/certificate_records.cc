@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "cli/nodes/any_node.h"
-#include "node/guidance/certificate_ids.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"

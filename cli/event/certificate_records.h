@@ -9,7 +9,7 @@
 #include "cli/nodes/remote_state.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/error.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::cli {
 

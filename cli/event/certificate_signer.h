@@ -7,8 +7,8 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/error.h"
-#include "proto/schema.h"
-#include "proto/state_reader.h"
+#include "proto/messages/schema.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::cli {
 

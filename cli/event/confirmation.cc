@@ -14,7 +14,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/guidance/empty_field.h"
 #include "proto/base/printable.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

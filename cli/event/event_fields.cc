@@ -8,7 +8,7 @@
 #include "cli/home/file_values.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/formats.h"
-#include "proto/offer_check.h"
+#include "proto/genesis/offer_check.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

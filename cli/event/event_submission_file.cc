@@ -4,9 +4,9 @@
 #include "cli/home/files.h"
 #include "cli/nodes/trader_messages.h"
 #include "kimberlite/v1/envelope.pb.h"
-#include "proto/binary_file.h"
-#include "proto/envelope.h"
-#include "proto/event.h"
+#include "proto/messages/binary_file.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::cli {
 namespace {

@@ -6,7 +6,7 @@
 #include "cli/event/offline_completion.h"
 #include "cli/import/validator_change.h"
 #include "proto/base/printable.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::cli {
 

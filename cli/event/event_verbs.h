@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::cli {
 

@@ -24,7 +24,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "proto/rules_features.h"
 #include "proto/text/message_json.h"
 

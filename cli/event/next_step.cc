@@ -14,14 +14,14 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/actions.h"
-#include "node/guidance/printed_certificate.h"
-#include "node/guidance/vouching.h"
+#include "node/guidance/verdicts/printed_certificate.h"
+#include "node/guidance/verdicts/vouching.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::cli {

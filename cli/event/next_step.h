@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "node/guidance/actions.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite {
 namespace v1 {

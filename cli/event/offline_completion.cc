@@ -16,7 +16,7 @@
 #include "node/ledger/genesis_state.h"
 #include "proto/base/formats.h"
 #include "proto/confidential/genesis_setting.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

@@ -8,7 +8,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 

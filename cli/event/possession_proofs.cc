@@ -7,8 +7,8 @@
 
 #include "cli/home/stored_key.h"
 #include "proto/base/encoding.h"
-#include "proto/event.h"
-#include "proto/key_claim.h"
+#include "proto/keys/key_claim.h"
+#include "proto/messages/event.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::cli {

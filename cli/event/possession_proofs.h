@@ -1,4 +1,4 @@
-// Adds proofs of possession (proto/key_claim.h) to events that register new keys. Thread-safe: no state.
+// Adds proofs of possession (proto/keys/key_claim.h) to events that register new keys. Thread-safe: no state.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 #include "cli/network/founding.h"
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::cli {
 

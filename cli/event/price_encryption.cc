@@ -11,11 +11,11 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "node/ledger/genesis_state.h"
 #include "proto/base/civil_time.h"
-#include "proto/binary_file.h"
 #include "proto/confidential/prices.h"
-#include "proto/envelope.h"
-#include "proto/event.h"
-#include "proto/strict.h"
+#include "proto/messages/binary_file.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::cli {
 namespace {

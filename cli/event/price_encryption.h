@@ -13,8 +13,8 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/encryption.h"
 #include "proto/base/error.h"
-#include "proto/genesis.h"
-#include "proto/state_proof.h"
+#include "proto/genesis/genesis.h"
+#include "proto/state/state_proof.h"
 
 namespace kimberlite::cli {
 

@@ -6,7 +6,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "node/guidance/motion_deadline.h"
 #include "proto/base/civil_time.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 

@@ -12,7 +12,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/printable.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 #include "proto/text/record_json.h"
 

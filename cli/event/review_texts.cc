@@ -17,9 +17,9 @@
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
 #include "proto/confidential/value.h"
-#include "proto/digest.h"
-#include "proto/event.h"
-#include "proto/forms.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/event.h"
+#include "proto/messages/forms.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

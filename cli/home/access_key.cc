@@ -10,8 +10,8 @@
 #include "cli/home/token_key.h"
 #include "cli/home/wallet.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/access_token.h"
 #include "proto/base/civil_time.h"
+#include "proto/keys/access_token.h"
 
 namespace kimberlite::cli {
 namespace {

@@ -13,9 +13,9 @@
 #include "cli/terminal/context.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/digest.h"
-#include "proto/ed25519.h"
-#include "proto/genesis.h"
+#include "proto/crypto/digest.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 

@@ -7,8 +7,8 @@
 #include "cli/home/viewing_keys.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/encoding.h"
-#include "proto/digest.h"
-#include "proto/schema.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

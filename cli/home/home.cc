@@ -12,7 +12,7 @@
 #include "cli/home/files.h"
 #include "proto/base/host_port.h"
 #include "proto/base/text_file.h"
-#include "proto/genesis_copy.h"
+#include "proto/genesis/genesis_copy.h"
 
 namespace kimberlite::cli {
 

@@ -13,8 +13,8 @@
 
 #include "cli/terminal/context.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
-#include "proto/genesis.h"
+#include "proto/crypto/digest.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 

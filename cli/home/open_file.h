@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::cli {
 

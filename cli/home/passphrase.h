@@ -6,9 +6,9 @@
 #include <string_view>
 
 #include "proto/base/error.h"
-#include "proto/ed25519.h"
-#include "proto/key_file.h"
-#include "proto/protected_key.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/keys/key_file.h"
+#include "proto/keys/protected_key.h"
 
 namespace kimberlite::cli {
 

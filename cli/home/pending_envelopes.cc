@@ -4,7 +4,7 @@
 
 #include "cli/home/files.h"
 #include "kimberlite/v1/envelope.pb.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::cli {
 

@@ -4,7 +4,7 @@
 
 #include "proto/base/encoding.h"
 #include "proto/base/json_object.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

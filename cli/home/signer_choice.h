@@ -9,7 +9,7 @@
 
 #include "cli/home/wallet.h"
 #include "proto/base/error.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite {

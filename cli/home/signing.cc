@@ -7,7 +7,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::cli {
 

@@ -8,7 +8,7 @@
 
 #include "cli/home/wallet.h"
 #include "proto/base/types.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite {
 namespace v1 {

@@ -1,5 +1,5 @@
-// Reads and writes key files (proto/key_file.h), with or without a passphrase. Key files are written with mode 0600,
-// and are never overwritten with a different key. Thread-safe.
+// Reads and writes key files (proto/keys/key_file.h), with or without a passphrase. Key files are written with mode
+// 0600, and are never overwritten with a different key. Thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -10,9 +10,9 @@
 #include <variant>
 
 #include "proto/base/error.h"
-#include "proto/ed25519.h"
-#include "proto/key_file.h"
-#include "proto/protected_key.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/keys/key_file.h"
+#include "proto/keys/protected_key.h"
 
 namespace kimberlite::cli {
 

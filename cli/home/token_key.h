@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "proto/base/error.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::cli {
 

@@ -9,7 +9,7 @@
 
 #include "cli/home/token_uri.h"
 #include "proto/base/error.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::cli {
 

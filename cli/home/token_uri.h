@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "proto/base/error.h"
-#include "proto/key_file.h"
+#include "proto/keys/key_file.h"
 
 namespace kimberlite::cli {
 

@@ -14,7 +14,7 @@
 
 #include "cli/home/stored_key.h"
 #include "proto/base/error.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::cli {
 

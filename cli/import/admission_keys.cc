@@ -12,11 +12,11 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/ledger/state_key.h"
-#include "proto/digest.h"
-#include "proto/event.h"
-#include "proto/key_claim.h"
+#include "proto/crypto/digest.h"
+#include "proto/keys/key_claim.h"
+#include "proto/messages/event.h"
+#include "proto/messages/strict.h"
 #include "proto/rules_features.h"
-#include "proto/strict.h"
 
 namespace kimberlite::cli {
 namespace {

@@ -15,7 +15,7 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/formats.h"
 #include "proto/confidential/prices.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::cli {
 namespace {

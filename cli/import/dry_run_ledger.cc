@@ -9,7 +9,7 @@
 #include "node/guidance/next_block.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::cli {
 namespace {

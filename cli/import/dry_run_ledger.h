@@ -14,8 +14,8 @@
 #include "kimberlite/v1/service.pb.h"
 #include "node/ledger/rules.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
-#include "proto/genesis.h"
+#include "proto/crypto/digest.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 

@@ -12,7 +12,7 @@
 #include "node/registers/assigned_ids.h"
 #include "proto/base/formats.h"
 #include "proto/confidential/prices.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::cli {
 namespace {

@@ -9,10 +9,10 @@
 #include <string>
 
 #include "cli/import/import_file.h"
+#include "cli/import/imported_review_texts.h"
 #include "cli/import/journal.h"
-#include "cli/import/review_texts.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::cli {
 

@@ -6,17 +6,17 @@
 #include "cli/import/line_order.h"
 #include "kimberlite/v1/confidential.pb.h"
 #include "kimberlite/v1/rules.pb.h"
-#include "node/guidance/certificate_ids.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/parameters.h"
 #include "node/guidance/rows/usual_in_file.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/formats.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
 #include "proto/rules_features.h"
-#include "proto/schema.h"
 
 namespace kimberlite::cli {
 namespace {

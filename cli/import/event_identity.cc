@@ -13,8 +13,8 @@
 #include "node/guidance/rows/references.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/formats.h"
-#include "proto/event.h"
-#include "proto/strict.h"
+#include "proto/messages/event.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::cli {
 namespace {

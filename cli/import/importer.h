@@ -31,7 +31,7 @@
 #include "cli/nodes/submitter.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/rows/recorded_lines.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 

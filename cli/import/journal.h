@@ -17,7 +17,7 @@
 #include "cli/nodes/submitter.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::cli {
 

@@ -5,7 +5,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/formats.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::cli {
 

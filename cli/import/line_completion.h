@@ -4,7 +4,7 @@
 #include <string>
 
 #include "cli/import/import_file.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 #include "proto/text/countries.h"
 
 namespace kimberlite::cli {

@@ -9,7 +9,7 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/formats.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::cli {
 namespace {

@@ -11,12 +11,12 @@
 
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/warnings.h"
+#include "node/guidance/warnings/warnings.h"
 #include "node/registers/mapping/column_fields.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::cli {
 namespace {

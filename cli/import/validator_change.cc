@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "proto/base/printable.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::cli {
 

@@ -11,7 +11,7 @@
 #include "node/guidance/warnings/quorum_warning.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::cli {
 

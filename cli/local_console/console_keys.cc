@@ -12,12 +12,12 @@
 #include "cli/home/wallet.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
-#include "proto/access_token.h"
 #include "proto/base/assert.h"
 #include "proto/base/printable.h"
-#include "proto/envelope.h"
-#include "proto/event.h"
-#include "proto/key_file.h"
+#include "proto/keys/access_token.h"
+#include "proto/keys/key_file.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::cli {
 namespace {

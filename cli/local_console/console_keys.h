@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "proto/base/error.h"
-#include "proto/digest.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/digest.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::cli {
 

@@ -32,7 +32,7 @@
 #include "node/registers/process/reader_process.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "proto/text/schema_json.h"
 
 namespace kimberlite::cli {

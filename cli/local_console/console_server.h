@@ -16,7 +16,7 @@
 #include "cli/local_console/node_relay.h"
 #include "cli/terminal/context.h"
 #include "proto/base/error.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 

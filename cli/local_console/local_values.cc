@@ -15,16 +15,16 @@
 #include "cli/nodes/usual_figures.h"
 #include "cli/nodes/value_reader.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "node/guidance/certificate_ids.h"
 #include "node/guidance/completion_request.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/opening.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
-#include "proto/access_token.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
+#include "proto/keys/access_token.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

@@ -19,7 +19,7 @@
 #include "proto/base/http_url.h"
 #include "proto/base/json_object.h"
 #include "proto/base/release.h"
-#include "proto/document.h"
+#include "proto/messages/document.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

@@ -14,7 +14,7 @@
 #include "proto/base/encoding.h"
 #include "proto/base/json_object.h"
 #include "proto/confidential/prices.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::cli {

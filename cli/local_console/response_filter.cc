@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "proto/base/printable.h"
-#include "proto/document.h"
+#include "proto/messages/document.h"
 
 namespace kimberlite::cli {
 namespace {

@@ -13,8 +13,8 @@
 #include "proto/base/text_file.h"
 #include "proto/base/utf8.h"
 #include "proto/confidential/viewing_key.h"
-#include "proto/offer_check.h"
-#include "proto/signed_note.h"
+#include "proto/genesis/offer_check.h"
+#include "proto/log/signed_note.h"
 
 namespace kimberlite::cli {
 namespace {

@@ -11,10 +11,10 @@
 #include "cli/network/network_template.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/error.h"
-#include "proto/ed25519.h"
-#include "proto/genesis.h"
-#include "proto/key_claim.h"
-#include "proto/signed_note.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/genesis/genesis.h"
+#include "proto/keys/key_claim.h"
+#include "proto/log/signed_note.h"
 
 namespace kimberlite::cli {
 

@@ -21,10 +21,10 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
-#include "proto/parameter_defaults.h"
-#include "proto/parameters.h"
+#include "proto/genesis/parameter_defaults.h"
+#include "proto/genesis/parameters.h"
+#include "proto/messages/schema.h"
 #include "proto/rules_features.h"
-#include "proto/schema.h"
 
 namespace kimberlite::cli {
 namespace {

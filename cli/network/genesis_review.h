@@ -11,7 +11,7 @@
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/error.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 

@@ -7,7 +7,7 @@
 
 #include "proto/base/error.h"
 #include "proto/confidential/viewing_key.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::cli {
 

@@ -17,7 +17,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/text_file.h"
 #include "proto/base/types.h"
-#include "proto/parameters.h"
+#include "proto/genesis/parameters.h"
 #include "proto/rules_features.h"
 #include "proto/text/message_json.h"
 

@@ -10,7 +10,7 @@
 #include "cli/home/wallet.h"
 #include "cli/network/network_ports.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::cli {

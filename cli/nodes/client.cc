@@ -15,8 +15,8 @@
 #include "cli/nodes/web_proxy.h"
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "proto/base/encoding.h"
-#include "proto/genesis_copy.h"
-#include "proto/request_limit.h"
+#include "proto/genesis/genesis_copy.h"
+#include "proto/messages/request_limit.h"
 
 namespace kimberlite::cli {
 

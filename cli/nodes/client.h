@@ -13,8 +13,8 @@
 #include "cli/home/home.h"
 #include "kimberlite/v1/service.pb.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
-#include "proto/state_reader.h"
+#include "proto/crypto/digest.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::cli {
 

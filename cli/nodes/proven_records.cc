@@ -5,8 +5,8 @@
 
 #include "cli/nodes/any_node.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/state_proof.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
+#include "proto/state/state_proof.h"
 
 namespace kimberlite::cli {
 

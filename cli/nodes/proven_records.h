@@ -11,7 +11,7 @@
 #include "cli/nodes/remote_state.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/error.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 

@@ -14,7 +14,7 @@
 
 #include "node/guidance/concerns/assessor.h"
 #include "proto/base/error.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::cli {
 

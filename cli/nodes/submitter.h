@@ -24,7 +24,7 @@
 #include "cli/home/signing.h"
 #include "cli/nodes/client.h"
 #include "proto/base/error.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::cli {
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "cli/home/home.h"
-#include "node/tables/usual.h"
+#include "node/tables/typical_figures.h"
 
 namespace kimberlite::cli {
 

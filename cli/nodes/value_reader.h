@@ -21,7 +21,7 @@
 #include "proto/confidential/genesis_setting.h"
 #include "proto/confidential/keyring.h"
 #include "proto/confidential/prices.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 

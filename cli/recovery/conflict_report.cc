@@ -6,10 +6,10 @@
 
 #include "cli/terminal/table.h"
 #include "proto/base/encoding.h"
-#include "proto/disaster_recovery.h"
-#include "proto/quorum_votes.h"
-#include "proto/strict.h"
-#include "proto/vote_payload.h"
+#include "proto/messages/strict.h"
+#include "proto/recovery/disaster_recovery.h"
+#include "proto/validators/quorum_votes.h"
+#include "proto/validators/vote_payload.h"
 
 namespace kimberlite::cli {
 namespace {

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "kimberlite/v1/rescue.pb.h"
-#include "proto/epoch_chain.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
+#include "proto/validators/epoch_chain.h"
 
 namespace kimberlite::cli {
 

@@ -17,8 +17,8 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/proof.pb.h"
 #include "proto/base/text_file.h"
-#include "proto/binary_file.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
+#include "proto/messages/binary_file.h"
 
 namespace kimberlite::cli {
 namespace {

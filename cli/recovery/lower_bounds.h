@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/terminal/context.h"
-#include "proto/lower_bound.h"
+#include "proto/recovery/lower_bound.h"
 
 namespace kimberlite::cli {
 

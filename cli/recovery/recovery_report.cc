@@ -12,7 +12,7 @@
 #include "kimberlite/v1/rescue.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/printable.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::cli {

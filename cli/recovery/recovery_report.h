@@ -6,9 +6,9 @@
 #include <span>
 #include <string>
 
-#include "proto/disaster_recovery.h"
-#include "proto/epoch_chain.h"
-#include "proto/lower_bound.h"
+#include "proto/recovery/disaster_recovery.h"
+#include "proto/recovery/lower_bound.h"
+#include "proto/validators/epoch_chain.h"
 
 namespace kimberlite::cli {
 

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "proto/base/error.h"
-#include "proto/disaster_recovery.h"
+#include "proto/recovery/disaster_recovery.h"
 
 namespace kimberlite::cli {
 

@@ -14,8 +14,8 @@
 #include "kimberlite/v1/roll.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/event.h"
-#include "proto/schema.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "cli/terminal/table.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::cli {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "proto/base/formats.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::cli {
 

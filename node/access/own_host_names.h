@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::access {
 

@@ -15,11 +15,11 @@
 #include "node/access/own_host_names.h"
 #include "node/access/reader.h"
 #include "node/access/reader_addresses.h"
-#include "proto/access_token.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/digest.h"
-#include "proto/state_reader.h"
+#include "proto/crypto/digest.h"
+#include "proto/keys/access_token.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::access {
 
@@ -31,7 +31,7 @@ inline constexpr std::size_t kVerifiedTokensMax = 1'024;
 /// What the server knows about the sender of a request.
 struct Caller {
   boost::asio::ip::address address;
-  std::string access_token = {};  ///< The access token (proto/access_token.h), or empty if none was sent.
+  std::string access_token = {};  ///< The access token (proto/keys/access_token.h), or empty if none was sent.
   /// The host name in the request, without its port. Empty for protocols that browsers cannot use.
   std::string host = {};
   bool forwarded = false;  ///< True if the request declares that a proxy forwarded it.

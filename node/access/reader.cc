@@ -16,8 +16,8 @@
 #include "node/ledger/reports/period.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/schema.h"
-#include "proto/strict.h"
+#include "proto/messages/schema.h"
+#include "proto/messages/strict.h"
 #include "proto/text/record_json.h"
 
 namespace kimberlite::access {

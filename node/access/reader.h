@@ -9,7 +9,7 @@
 
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::v1 {
 class CertificateRecord;

@@ -10,7 +10,7 @@
 #include "node/access/read_access.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::access {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "node/ledger/rules.h"
 #include "proto/base/types.h"
-#include "proto/envelope.h"
-#include "proto/state_reader.h"
+#include "proto/messages/envelope.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::access {
 

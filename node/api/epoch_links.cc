@@ -2,7 +2,7 @@
 
 #include "kimberlite/v1/proof.pb.h"
 #include "proto/base/assert.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 
 namespace kimberlite::api {
 

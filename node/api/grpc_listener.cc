@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "node/runtime/machine/thread_priority.h"
+#include "node/runtime/platform/thread_priority.h"
 #include "proto/base/host_port.h"
 
 namespace kimberlite::api {

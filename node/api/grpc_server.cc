@@ -12,8 +12,8 @@
 #include "node/api/grpc_listener.h"
 #include "node/api/ledger_service.h"
 #include "node/api/node_service.h"
-#include "node/runtime/machine/log.h"
-#include "proto/request_limit.h"
+#include "node/runtime/platform/log.h"
+#include "proto/messages/request_limit.h"
 
 namespace kimberlite::api {
 namespace {

@@ -7,7 +7,7 @@
 #include "node/guidance/concerns/related_records.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/printable.h"
-#include "proto/merkle_log.h"
+#include "proto/log/merkle_log.h"
 #include "storage/state_overlay.h"
 
 namespace kimberlite::api {

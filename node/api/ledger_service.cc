@@ -11,8 +11,8 @@
 #include "node/api/grpc_status.h"
 #include "node/api/ledger_messages.h"
 #include "node/api/state_page.h"
-#include "node/runtime/machine/thread_priority.h"
-#include "proto/access_token.h"
+#include "node/runtime/platform/thread_priority.h"
+#include "proto/keys/access_token.h"
 
 namespace kimberlite::api {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 
 namespace kimberlite::api {
 

@@ -1,6 +1,6 @@
 #include "node/api/stream_authorizer.h"
 
-#include "node/runtime/machine/clock.h"
+#include "node/runtime/platform/clock.h"
 
 namespace kimberlite::api {
 namespace {

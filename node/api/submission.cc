@@ -7,7 +7,7 @@
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "node/api/grpc_server.h"
 #include "node/api/ledger_messages.h"
-#include "node/runtime/machine/thread_priority.h"
+#include "node/runtime/platform/thread_priority.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::api {

@@ -14,8 +14,8 @@
 #include "node/api/slot_pool.h"
 #include "node/runtime/daemon/node.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
-#include "proto/envelope.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::api {
 

@@ -5,7 +5,7 @@
 #include <chrono>
 #include <utility>
 
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 
 namespace kimberlite::api {
 namespace {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "node/api/grpc_status.h"
-#include "node/runtime/machine/thread_priority.h"
+#include "node/runtime/platform/thread_priority.h"
 
 namespace kimberlite::api {
 

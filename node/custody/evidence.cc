@@ -13,8 +13,8 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
-#include "proto/binary_file.h"
-#include "proto/strict.h"
+#include "proto/messages/binary_file.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::custody {
 namespace {

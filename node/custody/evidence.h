@@ -11,9 +11,9 @@
 #include "kimberlite/v1/custody.pb.h"
 #include "node/custody/reexports.h"
 #include "node/custody/state_records.h"
-#include "proto/genesis.h"
-#include "proto/state_proof.h"
-#include "proto/state_reader.h"
+#include "proto/genesis/genesis.h"
+#include "proto/state/state_proof.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::custody {
 

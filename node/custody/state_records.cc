@@ -14,7 +14,7 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::custody {
 namespace {

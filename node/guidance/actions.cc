@@ -19,8 +19,8 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/prices.h"
-#include "proto/envelope.h"
-#include "proto/event.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::guidance {

@@ -10,9 +10,9 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/rules.h"
 #include "proto/confidential/value.h"
-#include "proto/ed25519.h"
-#include "proto/schema.h"
-#include "proto/state_reader.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/messages/schema.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

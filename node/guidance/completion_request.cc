@@ -22,7 +22,7 @@
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
 #include "proto/base/stale_node.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::guidance {

@@ -16,14 +16,14 @@
 #include "node/guidance/concerns/assessor.h"
 #include "node/guidance/next_block.h"
 #include "node/guidance/rows/row_request.h"
-#include "node/guidance/warnings.h"
+#include "node/guidance/warnings/warnings.h"
 #include "node/ledger/rules.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/confidential/prices.h"
-#include "proto/ed25519.h"
-#include "proto/envelope.h"
-#include "proto/state_reader.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/messages/envelope.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

@@ -9,7 +9,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "node/ledger/rules.h"
 #include "proto/base/types.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::guidance {
 

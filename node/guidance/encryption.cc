@@ -13,7 +13,7 @@
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "proto/confidential/prices.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::guidance {
 namespace {

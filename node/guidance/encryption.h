@@ -15,7 +15,7 @@
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/confidential/value.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

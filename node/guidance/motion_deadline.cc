@@ -7,7 +7,7 @@
 #include "node/ledger/motions/reserved_matters.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
-#include "proto/parameter_defaults.h"
+#include "proto/genesis/parameter_defaults.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::guidance {

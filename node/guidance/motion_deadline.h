@@ -6,7 +6,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/types.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

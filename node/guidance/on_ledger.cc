@@ -11,10 +11,10 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/certificate_ids.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/transaction.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::guidance {

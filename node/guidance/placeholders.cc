@@ -15,11 +15,11 @@
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/prices.h"
-#include "proto/digest.h"
-#include "proto/ed25519.h"
-#include "proto/envelope.h"
-#include "proto/event.h"
-#include "proto/schema.h"
+#include "proto/crypto/digest.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::guidance {

@@ -6,8 +6,8 @@
 #include "node/ledger/context.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/types.h"
-#include "proto/digest.h"
-#include "proto/state_reader.h"
+#include "proto/crypto/digest.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

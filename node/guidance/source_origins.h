@@ -5,7 +5,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/lookups/origin_set.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "proto/base/types.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

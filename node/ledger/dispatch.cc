@@ -16,7 +16,7 @@
 #include "node/ledger/motions/record_ids.h"
 #include "node/ledger/subjects.h"
 #include "proto/base/assert.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::ledger {
 namespace {

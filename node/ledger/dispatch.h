@@ -3,7 +3,7 @@
 
 #include "node/ledger/context.h"
 #include "proto/base/error.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::ledger {
 

@@ -13,8 +13,8 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/assert.h"
 #include "proto/base/encoding.h"
+#include "proto/messages/strict.h"
 #include "proto/rules_features.h"
-#include "proto/strict.h"
 
 namespace kimberlite::ledger {
 namespace {

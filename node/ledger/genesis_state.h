@@ -1,8 +1,8 @@
 // Builds the state before the first block from the genesis document. Thread-safe: pure.
 #pragma once
 
-#include "proto/genesis.h"
-#include "proto/state_reader.h"
+#include "proto/genesis/genesis.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::ledger {
 

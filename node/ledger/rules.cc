@@ -19,8 +19,8 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/event.h"
-#include "proto/forms.h"
+#include "proto/messages/event.h"
+#include "proto/messages/forms.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::ledger {

@@ -12,8 +12,8 @@
 
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/envelope.h"
-#include "proto/state_reader.h"
+#include "proto/messages/envelope.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::ledger {
 

@@ -5,7 +5,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/assert.h"
 #include "proto/base/encoding.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::ledger {
 

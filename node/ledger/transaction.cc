@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "proto/base/assert.h"
-#include "proto/digest.h"
-#include "proto/strict.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::ledger {
 namespace {

@@ -10,7 +10,7 @@
 
 #include "node/ledger/state_key.h"
 #include "proto/base/error.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace google::protobuf {
 class Message;

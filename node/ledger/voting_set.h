@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "proto/base/types.h"
-#include "proto/state_reader.h"
-#include "proto/validator_set.h"
+#include "proto/state/state_reader.h"
+#include "proto/validators/validator_set.h"
 
 namespace kimberlite::ledger {
 

@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::net {
 

@@ -3,8 +3,8 @@
 #include <charconv>
 
 #include "kimberlite/v1/peer.pb.h"
-#include "proto/genesis_copy.h"
-#include "proto/strict.h"
+#include "proto/genesis/genesis_copy.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::net {
 

@@ -10,7 +10,7 @@
 #include "node/net/peer_network.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::net {
 

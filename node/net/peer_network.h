@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "proto/base/error.h"
-#include "proto/digest.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/digest.h"
+#include "proto/crypto/ed25519.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::net {

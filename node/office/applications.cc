@@ -7,7 +7,7 @@
 #include "node/office/companies.h"
 #include "node/office/invitations.h"
 #include "proto/base/encoding.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::office {
 namespace {

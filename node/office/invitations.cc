@@ -5,8 +5,8 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/office/companies.h"
 #include "proto/base/encoding.h"
-#include "proto/digest.h"
-#include "proto/key_claim.h"
+#include "proto/crypto/digest.h"
+#include "proto/keys/key_claim.h"
 
 namespace kimberlite::office {
 namespace {

@@ -9,8 +9,8 @@
 #include "node/ledger/concat.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
-#include "proto/forms.h"
-#include "proto/strict.h"
+#include "proto/messages/forms.h"
+#include "proto/messages/strict.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::office {

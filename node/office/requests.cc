@@ -17,7 +17,7 @@
 #include "node/tables/query.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::office {
 namespace {

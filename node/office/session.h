@@ -11,7 +11,7 @@
 #include "node/office/records.h"
 #include "node/office/store.h"
 #include "proto/base/civil_time.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::v1 {
 class CertificateRecord;

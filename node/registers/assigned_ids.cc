@@ -9,8 +9,8 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/confidential/prices.h"
-#include "proto/event.h"
-#include "proto/strict.h"
+#include "proto/messages/event.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::registers {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "node/registers/import_file.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::registers {
 

@@ -16,7 +16,7 @@
 #include "proto/base/json_object.h"
 #include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/event_countries.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"

@@ -12,7 +12,7 @@
 #include "node/registers/reading.h"
 #include "node/registers/reading_options.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::registers {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "proto/base/printable.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "proto/text/typed_value.h"
 
 namespace kimberlite::registers {

@@ -15,7 +15,7 @@
 #include "node/tables/schema_tables.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::tables {

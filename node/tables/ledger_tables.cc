@@ -16,8 +16,8 @@
 #include "node/tables/views.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
-#include "proto/event.h"
-#include "proto/schema.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::tables {
 namespace {

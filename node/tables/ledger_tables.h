@@ -21,10 +21,10 @@
 #include "node/tables/writing/message_writer.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/digest.h"
-#include "proto/envelope.h"
-#include "proto/epoch_chain.h"
-#include "proto/state_reader.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/envelope.h"
+#include "proto/state/state_reader.h"
+#include "proto/validators/epoch_chain.h"
 
 namespace kimberlite::tables {
 

@@ -14,7 +14,7 @@
 #include "kimberlite/v1/confidential.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::tables {

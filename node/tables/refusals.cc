@@ -8,7 +8,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/reason.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::tables {
 namespace {

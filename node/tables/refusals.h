@@ -10,7 +10,7 @@
 #include "node/tables/sqlite.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::tables {
 

@@ -8,8 +8,8 @@
 #include "node/tables/value_tables.h"
 #include "node/tables/views.h"
 #include "proto/base/assert.h"
-#include "proto/digest.h"
-#include "proto/schema.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::tables {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "node/tables/message_table.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::tables {
 

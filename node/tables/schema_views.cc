@@ -17,9 +17,9 @@
 #include "node/ledger/values/booked_values.h"
 #include "proto/base/assert.h"
 #include "proto/base/formats.h"
-#include "proto/parameter_defaults.h"
+#include "proto/genesis/parameter_defaults.h"
+#include "proto/messages/schema.h"
 #include "proto/rules_features.h"
-#include "proto/schema.h"
 
 namespace kimberlite::tables {
 namespace {

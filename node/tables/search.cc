@@ -13,7 +13,7 @@
 #include "kimberlite/v1/certificate_state.pb.h"
 #include "proto/base/formats.h"
 #include "proto/base/text_normalization.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/countries.h"
 
 namespace kimberlite::tables {

@@ -13,8 +13,8 @@
 
 #include "node/tables/sqlite.h"
 #include "proto/base/error.h"
-#include "proto/schema.h"
-#include "proto/state_reader.h"
+#include "proto/messages/schema.h"
+#include "proto/state/state_reader.h"
 
 namespace google::protobuf {
 class Message;

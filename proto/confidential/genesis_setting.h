@@ -2,7 +2,7 @@
 #pragma once
 
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite {
 

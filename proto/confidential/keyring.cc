@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <system_error>
 
-#include "proto/key_file.h"
-#include "proto/strict.h"
+#include "proto/keys/key_file.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite {
 namespace {

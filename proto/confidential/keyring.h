@@ -14,7 +14,7 @@
 #include "proto/base/error.h"
 #include "proto/confidential/value.h"
 #include "proto/confidential/viewing_key.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "kimberlite/v1/options.pb.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite {
 

@@ -13,8 +13,8 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "proto/confidential/value.h"
-#include "proto/schema.h"
-#include "proto/state_reader.h"
+#include "proto/messages/schema.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite {
 

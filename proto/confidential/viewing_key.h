@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "proto/key_file.h"
+#include "proto/keys/key_file.h"
 
 namespace kimberlite {
 

@@ -6,8 +6,8 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
-#include "proto/event.h"
-#include "proto/schema.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite {
 namespace {

@@ -8,7 +8,7 @@
 #include <memory>
 
 #include "kimberlite/v1/event.pb.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/countries.h"
 
 namespace kimberlite {

@@ -4,9 +4,9 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "proto/base/civil_time.h"
-#include "proto/block.h"
-#include "proto/envelope.h"
-#include "proto/event.h"
+#include "proto/log/block.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite {

@@ -19,9 +19,9 @@
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
 #include "proto/base/text_normalization.h"
-#include "proto/event.h"
-#include "proto/schema.h"
-#include "proto/strict.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
+#include "proto/messages/strict.h"
 #include "proto/text/countries.h"
 #include "proto/text/event_json.h"
 

@@ -4,7 +4,7 @@
 
 #include "kimberlite/v1/confidential.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite {

@@ -4,7 +4,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite {
@@ -148,7 +148,8 @@ json::object schema_to_json() {
     if (!option.on().empty()) event["on"] = option.on();
     if (!option.from().empty()) event["from"] = states_to_json(option.from());
     if (!option.to().empty()) event["to"] = states_to_json(option.to());
-    // Events of rules version 1 have their own field in v1::Event. Later events are packed into an Any (proto/event.h).
+    // Events of rules version 1 have their own field in v1::Event. Later events are packed into an Any
+    // (proto/messages/event.h).
     const Descriptor& all = *v1::Event::descriptor();
     for (int index = 0; index < all.field_count(); ++index)
       if (all.field(index)->message_type() == kind.type) event["field"] = all.field(index)->number();

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "storage/internal/database.h"
 #include "storage/internal/records.h"
 

@@ -1,7 +1,7 @@
 #include "storage/internal/journal_block.h"
 
 #include "proto/base/assert.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::storage {
 namespace {

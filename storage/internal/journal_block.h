@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::storage {
 

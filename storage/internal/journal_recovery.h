@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "proto/base/error.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 #include "storage/vote_journal.h"
 
 namespace kimberlite::storage {

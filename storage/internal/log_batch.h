@@ -6,7 +6,7 @@
 
 #include <string_view>
 
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "storage/internal/database.h"
 #include "storage/internal/records.h"
 

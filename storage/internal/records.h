@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "proto/digest.h"
-#include "proto/merkle_log.h"
+#include "proto/crypto/digest.h"
+#include "proto/log/merkle_log.h"
 #include "storage/store.h"
 
 namespace kimberlite::storage {

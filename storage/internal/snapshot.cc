@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "proto/base/assert.h"
-#include "proto/tile_path.h"
+#include "proto/log/tile_path.h"
 
 namespace kimberlite::storage {
 namespace {

@@ -4,7 +4,7 @@
 #include <fstream>
 #include <vector>
 
-#include "proto/document.h"
+#include "proto/messages/document.h"
 #include "tests/bench/load.h"
 #include "tests/bench/statistics.h"
 #include "tests/bench/studies.h"

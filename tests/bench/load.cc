@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "kimberlite/v1/service.grpc.pb.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "tests/bench/statistics.h"
 
 namespace kimberlite::bench {

@@ -19,7 +19,7 @@
 #include <thread>
 #include <vector>
 
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 #include "tests/bench/statistics.h"
 
 namespace kimberlite::bench {

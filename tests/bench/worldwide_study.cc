@@ -14,7 +14,7 @@
 
 #include "consensus/leader_order.h"
 #include "kimberlite/v1/peer.pb.h"
-#include "proto/frequent_signer.h"
+#include "proto/crypto/frequent_signer.h"
 #include "tests/bench/costs.h"
 #include "tests/bench/distances.h"
 #include "tests/bench/load.h"

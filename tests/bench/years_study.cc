@@ -19,7 +19,7 @@
 #include "cli/home/signing.h"
 #include "cli/nodes/http_get.h"
 #include "proto/base/civil_time.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "tests/bench/load.h"
 #include "tests/bench/studies.h"
 #include "tests/cluster/harness/process_stats.h"

@@ -5,7 +5,7 @@ import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
 
 const {parameterDefaults} = await import(`${process.env.MODULES}/parameter_defaults.mjs`);
-const header = readFileSync(new URL('../../proto/parameter_defaults.h', import.meta.url), 'utf8');
+const header = readFileSync(new URL('../../proto/genesis/parameter_defaults.h', import.meta.url), 'utf8');
 
 /// Returns the C++ name of a parameter's default: kObjectionDaysDefault for objection_days.
 const constantName = (parameter) => `k${parameter.replace(/(?:^|_)(\w)/g, (_, first) => first.toUpperCase())}Default`;

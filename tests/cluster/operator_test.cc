@@ -18,7 +18,7 @@
 #include "cli/nodes/http_get.h"
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/civil_time.h"
-#include "proto/key_file.h"
+#include "proto/keys/key_file.h"
 #include "proto/text/event_json.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"

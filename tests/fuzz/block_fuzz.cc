@@ -22,7 +22,7 @@
 #include "node/ledger/genesis_state.h"
 #include "node/runtime/blocks/execution.h"
 #include "proto/base/assert.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 #include "samples.h"
 #include "storage/store.h"
 #include "tests/world/genesis.h"

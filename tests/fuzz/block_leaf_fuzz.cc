@@ -1,7 +1,7 @@
 // Fuzzes log leaves. A leaf is an envelope, a block record, or invalid. A decoded leaf must encode to the same bytes.
 #include "edits.h"
 #include "proto/base/assert.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "sample_proof.h"
 
 namespace {

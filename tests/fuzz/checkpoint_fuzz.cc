@@ -1,7 +1,7 @@
 // Fuzzes checkpoints by editing a note that two validators signed. Only the text that they signed may verify.
 #include "edits.h"
 #include "proto/base/assert.h"
-#include "proto/checkpoint.h"
+#include "proto/log/checkpoint.h"
 #include "sample_proof.h"
 #include "samples.h"
 

@@ -6,9 +6,9 @@
 #include "edits.h"
 #include "kimberlite/v1/rescue.pb.h"
 #include "proto/base/assert.h"
-#include "proto/disaster_recovery.h"
-#include "proto/epoch_chain.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
+#include "proto/recovery/disaster_recovery.h"
+#include "proto/validators/epoch_chain.h"
 #include "sample_proof.h"
 #include "sample_recovery.h"
 

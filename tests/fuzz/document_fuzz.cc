@@ -1,11 +1,11 @@
 // Fuzzes what clients and peers send about documents: ids, ranges, the beginning of a file, and peer messages.
-#include "proto/document.h"
+#include "proto/messages/document.h"
 
 #include "edits.h"
 #include "node/api/http/http_documents.h"
 #include "node/runtime/documents/peer_channel.h"
 #include "proto/base/assert.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 
 namespace {
 

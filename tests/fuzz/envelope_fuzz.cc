@@ -3,10 +3,10 @@
 #include "edits.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "proto/base/assert.h"
-#include "proto/block.h"
-#include "proto/envelope.h"
-#include "proto/event.h"
-#include "proto/strict.h"
+#include "proto/log/block.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
+#include "proto/messages/strict.h"
 #include "samples.h"
 
 namespace {

@@ -6,9 +6,9 @@
 #include "edits.h"
 #include "kimberlite/v1/proof.pb.h"
 #include "proto/base/assert.h"
-#include "proto/block.h"
-#include "proto/epoch_chain.h"
-#include "proto/strict.h"
+#include "proto/log/block.h"
+#include "proto/messages/strict.h"
+#include "proto/validators/epoch_chain.h"
 #include "sample_proof.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -9,7 +9,7 @@
 #include "node/custody/chain_rows.h"
 #include "node/guidance/concerns/proven_records.h"
 #include "proto/base/assert.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 #include "tests/unit/custody/sample_evidence.h"
 
 namespace {

@@ -3,9 +3,9 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/assert.h"
 #include "proto/base/text_file.h"
-#include "proto/genesis.h"
-#include "proto/genesis_copy.h"
-#include "proto/strict.h"
+#include "proto/genesis/genesis.h"
+#include "proto/genesis/genesis_copy.h"
+#include "proto/messages/strict.h"
 #include "samples.h"
 
 namespace {

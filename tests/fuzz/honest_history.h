@@ -13,8 +13,8 @@
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/peers/codec.h"
 #include "proto/base/assert.h"
-#include "proto/block.h"
-#include "proto/strict.h"
+#include "proto/log/block.h"
+#include "proto/messages/strict.h"
 #include "sample_proof.h"
 #include "samples.h"
 

@@ -6,11 +6,11 @@
 #include "node/api/http/internal/http_request.h"
 #include "node/guidance/actions.h"
 #include "node/tables/query.h"
-#include "proto/access_token.h"
 #include "proto/base/assert.h"
 #include "proto/base/gzip.h"
 #include "proto/base/http_url.h"
-#include "proto/schema.h"
+#include "proto/keys/access_token.h"
+#include "proto/messages/schema.h"
 
 namespace {
 

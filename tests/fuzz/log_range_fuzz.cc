@@ -10,7 +10,7 @@
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/sync/range_fetch.h"
 #include "proto/base/assert.h"
-#include "proto/merkle_log.h"
+#include "proto/log/merkle_log.h"
 #include "tests/fuzz/edits.h"
 
 namespace {

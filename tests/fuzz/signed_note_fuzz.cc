@@ -2,8 +2,8 @@
 // verifier must count at most once.
 #include "edits.h"
 #include "proto/base/assert.h"
-#include "proto/checkpoint.h"
-#include "proto/signed_note.h"
+#include "proto/log/checkpoint.h"
+#include "proto/log/signed_note.h"
 #include "samples.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

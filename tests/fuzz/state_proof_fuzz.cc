@@ -2,8 +2,8 @@
 // proof that verifies must be true of the state whose root was signed.
 #include "edits.h"
 #include "proto/base/assert.h"
-#include "proto/state_proof.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
+#include "proto/state/state_proof.h"
 #include "sample_proof.h"
 
 namespace {

@@ -1,9 +1,9 @@
 // Fuzzes tile paths and entry bundles. Every tile must have exactly one path, and a valid bundle exactly one encoding.
-#include "proto/tile_path.h"
+#include "proto/log/tile_path.h"
 
 #include "edits.h"
 #include "proto/base/assert.h"
-#include "proto/leaf_bundle.h"
+#include "proto/log/leaf_bundle.h"
 
 namespace {
 

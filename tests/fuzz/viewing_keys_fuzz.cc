@@ -7,7 +7,7 @@
 #include "edits.h"
 #include "proto/base/assert.h"
 #include "proto/confidential/keyring.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 #include "sample_proof.h"
 
 namespace {

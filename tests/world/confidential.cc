@@ -1,6 +1,6 @@
 #include "tests/world/confidential.h"
 
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::test {

@@ -8,10 +8,10 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "proto/base/encoding.h"
-#include "proto/envelope.h"
-#include "proto/event.h"
-#include "proto/key_claim.h"
-#include "proto/strict.h"
+#include "proto/keys/key_claim.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
+#include "proto/messages/strict.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::test {

@@ -8,7 +8,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/types.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "tests/world/keys.h"
 
 namespace kimberlite::test {

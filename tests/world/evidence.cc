@@ -1,7 +1,7 @@
 #include "tests/world/evidence.h"
 
-#include "proto/checkpoint.h"
-#include "proto/vote_payload.h"
+#include "proto/log/checkpoint.h"
+#include "proto/validators/vote_payload.h"
 
 namespace kimberlite::test {
 

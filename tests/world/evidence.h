@@ -5,8 +5,8 @@
 #include <string>
 
 #include "kimberlite/v1/consensus.pb.h"
-#include "proto/digest.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/digest.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::test {
 

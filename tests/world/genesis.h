@@ -6,8 +6,8 @@
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/types.h"
-#include "proto/ed25519.h"
-#include "proto/genesis.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::test {
 

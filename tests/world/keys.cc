@@ -3,7 +3,7 @@
 #include <map>
 #include <mutex>
 
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::test {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::test {
 

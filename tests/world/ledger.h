@@ -18,8 +18,8 @@
 #include "node/ledger/rules.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/types.h"
-#include "proto/envelope.h"
-#include "proto/state_reader.h"
+#include "proto/messages/envelope.h"
+#include "proto/state/state_reader.h"
 #include "tests/world/events.h"
 #include "tests/world/keys.h"
 

@@ -5,8 +5,8 @@
 #include <map>
 #include <string>
 
-#include "proto/digest.h"
-#include "proto/state_map.h"
+#include "proto/crypto/digest.h"
+#include "proto/state/state_map.h"
 
 namespace kimberlite::test {
 

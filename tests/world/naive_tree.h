@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "proto/digest.h"
-#include "proto/merkle_log.h"
+#include "proto/crypto/digest.h"
+#include "proto/log/merkle_log.h"
 
 namespace kimberlite::test {
 

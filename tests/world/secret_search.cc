@@ -10,7 +10,7 @@
 #include <fstream>
 #include <stdexcept>
 
-#include "proto/key_file.h"
+#include "proto/keys/key_file.h"
 
 namespace kimberlite::test {
 namespace {

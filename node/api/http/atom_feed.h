@@ -11,7 +11,7 @@
 #include "node/guidance/concerns/concern.h"
 #include "node/tables/query.h"
 #include "proto/base/types.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::api {
 

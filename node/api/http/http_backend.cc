@@ -9,9 +9,9 @@
 #include "node/api/ledger_messages.h"
 #include "node/registers/process/reader_process.h"
 #include "node/runtime/daemon/node.h"
-#include "node/runtime/machine/clock.h"
 #include "node/runtime/mail/mailer.h"
-#include "proto/envelope.h"
+#include "node/runtime/platform/clock.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::api {
 namespace {

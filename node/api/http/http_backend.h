@@ -13,8 +13,8 @@
 #include "node/tables/connection_pool.h"
 #include "proto/base/error.h"
 #include "proto/confidential/keyring.h"
-#include "proto/digest.h"
-#include "proto/validator_set.h"
+#include "proto/crypto/digest.h"
+#include "proto/validators/validator_set.h"
 #include "storage/store.h"
 
 namespace kimberlite::office {

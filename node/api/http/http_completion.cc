@@ -11,7 +11,7 @@
 #include "node/api/http/respond_blocking.h"
 #include "node/guidance/completion_request.h"
 #include "node/tables/rows.h"
-#include "node/tables/usual.h"
+#include "node/tables/typical_figures.h"
 
 namespace kimberlite::api {
 namespace {

@@ -15,7 +15,7 @@
 #include "node/tables/custody/table_records.h"
 #include "node/tables/query.h"
 #include "proto/base/formats.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::api {
 namespace {

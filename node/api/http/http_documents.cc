@@ -11,7 +11,7 @@
 #include "node/access/document_access.h"
 #include "node/runtime/documents/document_records.h"
 #include "node/runtime/documents/document_service.h"
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 
 namespace kimberlite::api {
 namespace {

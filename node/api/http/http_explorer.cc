@@ -19,7 +19,7 @@
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 
 namespace kimberlite::api {
 namespace {

@@ -18,9 +18,9 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/gzip.h"
 #include "proto/base/printable.h"
-#include "proto/checkpoint.h"
-#include "proto/strict.h"
-#include "proto/tile_path.h"
+#include "proto/log/checkpoint.h"
+#include "proto/log/tile_path.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::api {
 namespace {

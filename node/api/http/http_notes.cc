@@ -6,21 +6,21 @@
 #include <string>
 #include <utility>
 
-#include "node/tables/notes.h"
+#include "node/office/notes.h"
 #include "node/tables/query.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
-#include "proto/digest.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/digest.h"
+#include "proto/crypto/ed25519.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::api {
 namespace {
 
 namespace json = boost::json;
-using tables::Note;
+using office::Note;
 
 constexpr std::size_t kNoteBytesMax = 60'000;  // large enough for a draft of a whole envelope
 constexpr std::string_view kKeyPrefix = "key/";
@@ -68,7 +68,7 @@ json::object to_json(const Note& note) {
   return object;
 }
 
-Result<json::object> apply_notes_request(tables::Notes& notes, const ApiRequest& request, const PublicKey& key) {
+Result<json::object> apply_notes_request(office::Notes& notes, const ApiRequest& request, const PublicKey& key) {
   if (!request.is_post) {
     TRY_ASSIGN(const auto query,
                tables::parse_query(std::string_view(request.target).substr(std::string_view("/v1/").size())));
@@ -110,7 +110,7 @@ ApiResponse handle_notes(const HttpBackend& backend, const ApiRequest& request) 
                                           "office of that participant, or connect to your own node.");
   });
   if (!reader) return error_response(reader.error());
-  auto notes = tables::Notes::open(backend.notes());
+  auto notes = office::Notes::open(backend.notes());
   const auto result = notes ? apply_notes_request(*notes, request, *reader->key) : std::unexpected(notes.error());
   if (!result) return error_response(error_for_client(result.error()));
   return {200, "application/json", kCacheNoStore, false, json::serialize(*result) + "\n"};

@@ -11,7 +11,7 @@
 
 #include "node/api/http/internal/http_session.h"
 #include "node/api/tcp_listener.h"
-#include "node/runtime/machine/thread_priority.h"
+#include "node/runtime/platform/thread_priority.h"
 #include "proto/base/host_port.h"
 
 namespace kimberlite::api {

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/certificate_ids.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/opening.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
 

@@ -9,7 +9,7 @@
 
 #include "node/api/http/http_handler.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "storage/store.h"
 
 namespace kimberlite::api {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "kimberlite/v1/service.pb.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::api {

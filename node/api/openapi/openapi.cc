@@ -11,7 +11,7 @@
 #include "node/api/openapi/message_schemas.h"
 #include "node/api/openapi/table_schemas.h"
 #include "proto/base/release.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::api {
 namespace {

@@ -12,7 +12,7 @@
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::guidance {
 namespace {

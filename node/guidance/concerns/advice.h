@@ -9,8 +9,8 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/concerns/assessor.h"
-#include "node/guidance/warnings.h"
-#include "proto/state_reader.h"
+#include "node/guidance/warnings/warnings.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

@@ -14,7 +14,7 @@
 #include "node/guidance/concerns/concern.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

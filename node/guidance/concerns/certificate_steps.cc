@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <ranges>
 
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::guidance {
 namespace {

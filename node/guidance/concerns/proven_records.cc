@@ -8,7 +8,7 @@
 #include "node/guidance/concerns/related_records.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
-#include "proto/parameters.h"
+#include "proto/genesis/parameters.h"
 #include "proto/text/record_json.h"
 
 namespace kimberlite::guidance {

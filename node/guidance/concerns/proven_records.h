@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "node/guidance/printed_certificate.h"
-#include "proto/state_proof.h"
+#include "node/guidance/verdicts/printed_certificate.h"
+#include "proto/state/state_proof.h"
 
 namespace kimberlite::guidance {
 

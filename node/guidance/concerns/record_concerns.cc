@@ -6,8 +6,8 @@
 
 #include "node/guidance/concerns/certificate_steps.h"
 #include "node/guidance/parameters.h"
-#include "node/guidance/warnings.h"
-#include "node/guidance/weight_history.h"
+#include "node/guidance/verdicts/weight_history.h"
+#include "node/guidance/warnings/warnings.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
 #include "proto/base/civil_time.h"

@@ -4,7 +4,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/concerns/finding.h"
 #include "proto/base/types.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

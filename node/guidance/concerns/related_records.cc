@@ -3,11 +3,11 @@
 #include <string_view>
 #include <utility>
 
-#include "node/guidance/printed_certificate.h"
+#include "node/guidance/verdicts/printed_certificate.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
-#include "proto/state_proof.h"
+#include "proto/state/state_proof.h"
 
 namespace kimberlite::guidance {
 namespace {

@@ -11,7 +11,7 @@
 
 #include "node/guidance/concerns/assessor.h"
 #include "proto/base/types.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

@@ -8,15 +8,15 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/certificate_ids.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/concerns/certificate_steps.h"
 #include "node/guidance/parameters.h"
 #include "node/guidance/rows/recorded_lines.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/recordings.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::guidance {
 namespace {

@@ -6,12 +6,12 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/certificate_ids.h"
 #include "node/guidance/rows/references.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
 #include "proto/base/formats.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::guidance {

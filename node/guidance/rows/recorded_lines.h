@@ -13,7 +13,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/recording.pb.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite {
 namespace v1 {

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "node/guidance/warnings.h"
+#include "node/guidance/warnings/warnings.h"
 
 namespace kimberlite::guidance {
 

@@ -17,7 +17,7 @@
 #include "proto/base/decimal.h"
 #include "proto/confidential/commitment.h"
 #include "proto/confidential/prices.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::guidance {

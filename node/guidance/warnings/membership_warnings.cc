@@ -9,7 +9,7 @@
 #include "node/ledger/transaction.h"
 #include "node/ledger/voting_set.h"
 #include "proto/base/encoding.h"
-#include "proto/offer_check.h"
+#include "proto/genesis/offer_check.h"
 
 namespace kimberlite::guidance {
 namespace {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/warnings.h"
-#include "proto/state_reader.h"
+#include "node/guidance/warnings/warnings.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

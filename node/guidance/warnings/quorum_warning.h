@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "node/guidance/warnings.h"
+#include "node/guidance/warnings/warnings.h"
 #include "proto/base/types.h"
-#include "proto/envelope.h"
-#include "proto/state_reader.h"
-#include "proto/validator_set.h"
+#include "proto/messages/envelope.h"
+#include "proto/state/state_reader.h"
+#include "proto/validators/validator_set.h"
 
 namespace kimberlite::guidance {
 

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/warnings.h"
+#include "node/guidance/warnings/warnings.h"
 #include "proto/base/types.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 

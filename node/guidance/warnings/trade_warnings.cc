@@ -9,10 +9,10 @@
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/reports.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/certificate_ids.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/source_origins.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/origin_set.h"
@@ -20,8 +20,8 @@
 #include "node/ledger/recording/events.h"
 #include "node/ledger/values/totals.h"
 #include "proto/base/civil_time.h"
-#include "proto/event.h"
-#include "proto/forms.h"
+#include "proto/messages/event.h"
+#include "proto/messages/forms.h"
 
 namespace kimberlite::guidance {
 namespace {

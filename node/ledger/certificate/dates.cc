@@ -8,7 +8,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
 #include "proto/base/civil_time.h"
-#include "proto/parameter_defaults.h"
+#include "proto/genesis/parameter_defaults.h"
 
 namespace kimberlite::ledger {
 

@@ -16,8 +16,8 @@
 #include "node/ledger/state_key.h"
 #include "node/ledger/values/totals.h"
 #include "proto/base/formats.h"
-#include "proto/digest.h"
-#include "proto/schema.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::ledger {
 namespace {

@@ -7,7 +7,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
 #include "proto/base/civil_time.h"
-#include "proto/parameter_defaults.h"
+#include "proto/genesis/parameter_defaults.h"
 
 namespace kimberlite::ledger {
 namespace {

@@ -12,7 +12,7 @@
 #include "node/ledger/reviews/review_record.h"
 #include "node/ledger/subjects.h"
 #include "proto/base/encoding.h"
-#include "proto/document.h"
+#include "proto/messages/document.h"
 
 namespace kimberlite::ledger {
 namespace {

@@ -5,7 +5,7 @@
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
-#include "proto/key_claim.h"
+#include "proto/keys/key_claim.h"
 
 namespace kimberlite::ledger {
 

@@ -14,7 +14,7 @@
 #include "node/ledger/lookups/working_groups.h"
 #include "node/ledger/meetings/meetings.h"
 #include "node/ledger/state_key.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::ledger {
 namespace {

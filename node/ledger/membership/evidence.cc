@@ -11,8 +11,8 @@
 #include "node/ledger/membership/events.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/assert.h"
-#include "proto/digest.h"
-#include "proto/evidence.h"
+#include "proto/crypto/digest.h"
+#include "proto/validators/evidence.h"
 
 namespace kimberlite::ledger {
 namespace {

@@ -15,8 +15,8 @@
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
-#include "proto/digest.h"
-#include "proto/parameter_defaults.h"
+#include "proto/crypto/digest.h"
+#include "proto/genesis/parameter_defaults.h"
 
 namespace kimberlite::ledger {
 namespace {

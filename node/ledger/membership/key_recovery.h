@@ -10,7 +10,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/context.h"
 #include "proto/base/error.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::ledger {
 

@@ -6,7 +6,7 @@
 #include "node/ledger/transaction.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::v1 {
 class KeyRecord;

@@ -11,7 +11,7 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
-#include "proto/validator_set.h"
+#include "proto/validators/validator_set.h"
 
 namespace kimberlite::ledger {
 namespace {

@@ -16,9 +16,9 @@
 #include "node/ledger/motions/reserved_matters.h"
 #include "node/ledger/subjects.h"
 #include "proto/base/civil_time.h"
-#include "proto/event.h"
-#include "proto/parameter_defaults.h"
-#include "proto/schema.h"
+#include "proto/genesis/parameter_defaults.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::ledger {
 namespace {

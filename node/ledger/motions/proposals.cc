@@ -12,8 +12,8 @@
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/assert.h"
-#include "proto/forms.h"
-#include "proto/strict.h"
+#include "proto/messages/forms.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::ledger {
 namespace {

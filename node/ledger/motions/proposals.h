@@ -9,7 +9,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "node/ledger/context.h"
 #include "proto/base/error.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::ledger {
 

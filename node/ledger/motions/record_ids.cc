@@ -13,7 +13,7 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/assert.h"
 #include "proto/base/formats.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::ledger {
 namespace {

@@ -13,8 +13,8 @@
 #include "node/ledger/subjects.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
-#include "proto/parameter_defaults.h"
-#include "proto/parameters.h"
+#include "proto/genesis/parameter_defaults.h"
+#include "proto/genesis/parameters.h"
 
 namespace kimberlite::ledger {
 

@@ -15,7 +15,7 @@
 #include "node/ledger/subjects.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::ledger {
 namespace {

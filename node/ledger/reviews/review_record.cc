@@ -5,9 +5,9 @@
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/state_key.h"
-#include "proto/digest.h"
-#include "proto/schema.h"
-#include "proto/strict.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/schema.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::ledger {
 

@@ -9,7 +9,7 @@
 #include "node/ledger/context.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::v1 {
 class Envelope;

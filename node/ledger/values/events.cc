@@ -12,7 +12,7 @@
 #include "proto/base/decimal.h"
 #include "proto/confidential/commitment.h"
 #include "proto/confidential/viewing_key.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::ledger {
 namespace {

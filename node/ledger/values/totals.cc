@@ -11,7 +11,7 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/commitment.h"
-#include "proto/parameter_defaults.h"
+#include "proto/genesis/parameter_defaults.h"
 
 namespace kimberlite::ledger {
 namespace {

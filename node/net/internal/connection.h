@@ -17,7 +17,7 @@
 #include "node/net/peer_network.h"
 #include "node/net/tls_identity.h"
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::net {
 

@@ -11,7 +11,7 @@
 #include "node/registers/rows/short_dates.h"
 #include "proto/base/formats.h"
 #include "proto/base/text_normalization.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 #include "proto/text/typed_value.h"
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::registers {
 

@@ -5,8 +5,8 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "node/registers/mapping/headings.h"
+#include "proto/messages/schema.h"
 #include "proto/rules_features.h"
-#include "proto/schema.h"
 #include "proto/text/message_json.h"
 #include "proto/text/nearest.h"
 #include "proto/text/typed_value.h"

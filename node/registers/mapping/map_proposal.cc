@@ -12,8 +12,8 @@
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "proto/base/digits.h"
+#include "proto/messages/schema.h"
 #include "proto/rules_features.h"
-#include "proto/schema.h"
 #include "proto/text/csv_writer.h"
 #include "proto/text/message_json.h"
 

@@ -13,8 +13,8 @@
 #include "node/registers/statistics/statistics_keys.h"
 #include "proto/base/printable.h"
 #include "proto/base/text_file.h"
+#include "proto/messages/schema.h"
 #include "proto/rules_features.h"
-#include "proto/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::registers {

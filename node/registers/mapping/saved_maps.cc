@@ -4,7 +4,7 @@
 
 #include "node/registers/mapping/columns.h"
 #include "node/registers/statistics/statistics_keys.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::registers {
 namespace {

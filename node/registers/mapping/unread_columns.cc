@@ -17,7 +17,7 @@
 #include "node/registers/statistics/statistics_keys.h"
 #include "proto/base/digits.h"
 #include "proto/base/printable.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::registers {

@@ -19,7 +19,7 @@
 
 #include "node/registers/process/reader_request.h"
 #include "proto/base/child_process.h"
-#include "proto/key_file.h"
+#include "proto/keys/key_file.h"
 
 namespace kimberlite::registers {
 namespace {

@@ -13,8 +13,8 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/json_object.h"
-#include "proto/event.h"
-#include "proto/schema.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 

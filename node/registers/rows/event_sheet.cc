@@ -10,7 +10,7 @@
 #include "node/registers/rows/register_columns.h"
 #include "node/registers/rows/row_marks.h"
 #include "proto/base/utf8.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 #include "proto/text/typed_value.h"
 

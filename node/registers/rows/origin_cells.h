@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "node/registers/reading.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/countries.h"
 
 namespace kimberlite::registers {

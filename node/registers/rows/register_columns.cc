@@ -14,8 +14,8 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
-#include "proto/digest.h"
-#include "proto/schema.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::registers {
 namespace {

@@ -12,7 +12,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/registers/mapping/column_fields.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::registers {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "node/registers/import_line.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::registers {
 

@@ -12,7 +12,7 @@
 #include "node/registers/sheet/heading_rows.h"
 #include "node/registers/sheet/row_content.h"
 #include "node/registers/sheet/text_risk.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/typed_value.h"
 
 namespace kimberlite::registers {

@@ -24,8 +24,8 @@
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
 #include "proto/base/utf8.h"
-#include "proto/event.h"
-#include "proto/schema.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::registers {

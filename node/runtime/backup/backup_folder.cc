@@ -11,7 +11,7 @@
 #include "proto/base/files.h"
 #include "proto/base/json_object.h"
 #include "proto/base/release.h"
-#include "proto/genesis_copy.h"
+#include "proto/genesis/genesis_copy.h"
 
 namespace kimberlite::runtime::backup {
 namespace {

@@ -10,11 +10,11 @@
 #include <string_view>
 #include <vector>
 
+#include "node/office/notes.h"
 #include "node/office/store.h"
 #include "node/runtime/backup/log_copy.h"
-#include "node/tables/notes.h"
 #include "proto/base/error.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::runtime::backup {
 
@@ -29,7 +29,7 @@ inline constexpr std::string_view kCertificateKeyFile = "tls/key.pem";
 inline constexpr std::string_view kLogFolder = "log";
 /// The SQLite files and the folders that a backup takes from the data folder, under the same paths. Only these are
 /// ever restored into a data folder, so a restore cannot bring back a vote journal.
-inline constexpr std::array<std::string_view, 3> kDatabases{tables::kNotesFileName, office::kStoreFileName,
+inline constexpr std::array<std::string_view, 3> kDatabases{office::kNotesFileName, office::kStoreFileName,
                                                             "tables/refusals.sqlite"};
 inline constexpr std::array<std::string_view, 2> kEvidenceFolders{"evidence", "recovery-conflicts"};
 

@@ -9,12 +9,12 @@
 #include "node/runtime/core/checkpoint_saver.h"
 #include "proto/base/assert.h"
 #include "proto/base/files.h"
-#include "proto/epoch_chain.h"
-#include "proto/leaf_bundle.h"
-#include "proto/lower_bound.h"
-#include "proto/merkle_log.h"
-#include "proto/strict.h"
-#include "proto/tile_path.h"
+#include "proto/log/leaf_bundle.h"
+#include "proto/log/merkle_log.h"
+#include "proto/log/tile_path.h"
+#include "proto/messages/strict.h"
+#include "proto/recovery/lower_bound.h"
+#include "proto/validators/epoch_chain.h"
 #include "storage/read_only_store.h"
 
 namespace kimberlite::runtime::backup {

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "proto/base/error.h"
-#include "proto/checkpoint.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
+#include "proto/log/checkpoint.h"
 
 namespace kimberlite::runtime::backup {
 

@@ -9,7 +9,7 @@
 #include "node/runtime/daemon/restored_key.h"
 #include "node/runtime/daemon/startup.h"
 #include "proto/base/files.h"
-#include "proto/key_file.h"
+#include "proto/keys/key_file.h"
 #include "storage/read_only_store.h"
 #include "storage/store_import.h"
 

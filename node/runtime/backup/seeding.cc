@@ -10,7 +10,7 @@
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/peers/codec.h"
 #include "node/runtime/sync/catch_up.h"
-#include "proto/tile_path.h"
+#include "proto/log/tile_path.h"
 #include "storage/store_import.h"
 
 namespace kimberlite::runtime::backup {

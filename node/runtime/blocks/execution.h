@@ -19,9 +19,9 @@
 #include "node/runtime/blocks/final_state.h"
 #include "node/runtime/blocks/unstored_state.h"
 #include "proto/base/error.h"
-#include "proto/block.h"
-#include "proto/envelope.h"
-#include "proto/merkle_log.h"
+#include "proto/log/block.h"
+#include "proto/log/merkle_log.h"
+#include "proto/messages/envelope.h"
 #include "storage/store.h"
 
 namespace kimberlite::runtime {

@@ -19,8 +19,8 @@
 #include <utility>
 #include <vector>
 
-#include "proto/digest.h"
-#include "proto/envelope.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::runtime {
 

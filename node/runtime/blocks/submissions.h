@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "node/ledger/rules.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "storage/store.h"
 
 namespace kimberlite::runtime {

@@ -6,8 +6,8 @@
 
 #include "kimberlite/v1/consensus.pb.h"
 #include "proto/base/assert.h"
-#include "proto/envelope.h"
-#include "proto/strict.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::runtime {
 

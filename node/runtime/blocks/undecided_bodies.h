@@ -14,7 +14,7 @@
 #include "consensus/types.h"
 #include "node/runtime/blocks/execution.h"
 #include "node/runtime/blocks/pool.h"
-#include "node/runtime/machine/disk_writer.h"
+#include "node/runtime/platform/disk_writer.h"
 #include "storage/store.h"
 
 namespace kimberlite::runtime {

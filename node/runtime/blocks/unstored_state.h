@@ -10,8 +10,8 @@
 #include <unordered_map>
 
 #include "node/runtime/blocks/final_state.h"
-#include "proto/digest.h"
-#include "proto/state_reader.h"
+#include "proto/crypto/digest.h"
+#include "proto/state/state_reader.h"
 #include "storage/state_overlay.h"
 
 namespace kimberlite::runtime {

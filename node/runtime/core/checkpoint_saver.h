@@ -10,7 +10,7 @@
 #include <string>
 #include <utility>
 
-#include "node/runtime/machine/timer.h"
+#include "node/runtime/platform/timer.h"
 
 namespace kimberlite::runtime {
 

@@ -16,10 +16,10 @@
 #include "node/runtime/blocks/execution.h"
 #include "node/runtime/blocks/pool.h"
 #include "node/runtime/blocks/submissions.h"
-#include "node/runtime/machine/clock.h"
-#include "node/runtime/machine/metrics.h"
-#include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/peer_connections.h"
+#include "node/runtime/platform/clock.h"
+#include "node/runtime/platform/metrics.h"
+#include "node/runtime/platform/timer.h"
 
 namespace kimberlite::runtime {
 

@@ -13,8 +13,8 @@
 
 #include "consensus/types.h"
 #include "node/runtime/blocks/execution.h"
-#include "node/runtime/machine/disk_writer.h"
 #include "node/runtime/peers/membership.h"
+#include "node/runtime/platform/disk_writer.h"
 #include "node/runtime/sync/state_snapshots.h"
 
 namespace kimberlite::runtime {

@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "node/runtime/core/core.h"
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::runtime {

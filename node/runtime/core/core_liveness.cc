@@ -6,7 +6,7 @@
 
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/core/core.h"
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 
 namespace kimberlite::runtime {
 namespace {

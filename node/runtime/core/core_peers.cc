@@ -9,12 +9,12 @@
 
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/core/core.h"
-#include "node/runtime/machine/clock.h"
-#include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
 #include "node/runtime/peers/range_response.h"
+#include "node/runtime/platform/clock.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::runtime {

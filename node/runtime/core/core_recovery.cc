@@ -2,8 +2,8 @@
 // contradicts the log (recovery_conflicts.h).
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/core/core.h"
-#include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
+#include "node/runtime/platform/log.h"
 
 namespace kimberlite::runtime {
 

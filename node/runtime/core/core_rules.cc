@@ -12,8 +12,8 @@
 #include "node/ledger/rules.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/runtime/core/core.h"
-#include "node/runtime/machine/clock.h"
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/clock.h"
+#include "node/runtime/platform/log.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::runtime {

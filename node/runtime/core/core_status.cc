@@ -12,9 +12,9 @@
 #include "node/runtime/core/clock_skew.h"
 #include "node/runtime/core/core.h"
 #include "node/runtime/core/stall_reason.h"
-#include "node/runtime/machine/clock.h"
+#include "node/runtime/platform/clock.h"
 #include "proto/base/release.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 
 namespace kimberlite::runtime {
 namespace {

@@ -5,9 +5,9 @@
 #include "kimberlite/v1/consensus.pb.h"
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/core/core.h"
-#include "node/runtime/machine/clock.h"
-#include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
+#include "node/runtime/platform/clock.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
 #include "proto/rules_features.h"
 

@@ -10,9 +10,9 @@
 
 #include "node/net/peer_network.h"
 #include "node/runtime/core/core.h"
-#include "node/runtime/machine/metrics.h"
 #include "node/runtime/peers/checkpoints.h"
 #include "node/runtime/peers/peer_inbox.h"
+#include "node/runtime/platform/metrics.h"
 #include "node/runtime/sync/state_snapshots.h"
 
 namespace kimberlite::runtime {

@@ -6,9 +6,9 @@
 #include "kimberlite/v1/consensus.pb.h"
 #include "kimberlite/v1/peer.pb.h"
 #include "node/ledger/voting_set.h"
-#include "node/runtime/machine/clock.h"
-#include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
+#include "node/runtime/platform/clock.h"
+#include "node/runtime/platform/log.h"
 
 namespace kimberlite::runtime {
 

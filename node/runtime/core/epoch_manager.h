@@ -16,13 +16,13 @@
 #include "consensus/types.h"
 #include "node/net/peer_network.h"
 #include "node/runtime/blocks/execution.h"
-#include "node/runtime/machine/metrics.h"
-#include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/checkpoints.h"
 #include "node/runtime/peers/membership.h"
 #include "node/runtime/peers/peer_connections.h"
 #include "node/runtime/peers/peer_inbox.h"
-#include "proto/epoch_chain.h"
+#include "node/runtime/platform/metrics.h"
+#include "node/runtime/platform/timer.h"
+#include "proto/validators/epoch_chain.h"
 
 namespace kimberlite::runtime {
 

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "kimberlite/v1/consensus.pb.h"
-#include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::runtime {

@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "consensus/actions.h"
-#include "node/runtime/machine/disk_writer.h"
 #include "node/runtime/peers/checkpoints.h"
-#include "proto/digest.h"
-#include "proto/validator_set.h"
+#include "node/runtime/platform/disk_writer.h"
+#include "proto/crypto/digest.h"
+#include "proto/validators/validator_set.h"
 #include "storage/store.h"
 
 namespace kimberlite::runtime {

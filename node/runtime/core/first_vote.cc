@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <functional>
 
-#include "proto/validator_set.h"
+#include "proto/validators/validator_set.h"
 
 namespace kimberlite::runtime {
 

@@ -7,7 +7,7 @@
 
 #include "node/net/peer_network.h"
 #include "node/runtime/core/peer_liveness.h"
-#include "node/runtime/machine/timer.h"
+#include "node/runtime/platform/timer.h"
 #include "proto/base/types.h"
 
 namespace kimberlite::runtime {

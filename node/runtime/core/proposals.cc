@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "kimberlite/v1/peer.pb.h"
-#include "node/runtime/machine/clock.h"
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/clock.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::runtime {

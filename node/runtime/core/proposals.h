@@ -19,10 +19,10 @@
 #include "node/runtime/blocks/undecided_bodies.h"
 #include "node/runtime/core/client_intake.h"
 #include "node/runtime/core/voting_eligibility.h"
-#include "node/runtime/machine/metrics.h"
-#include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/membership.h"
 #include "node/runtime/peers/peer_connections.h"
+#include "node/runtime/platform/metrics.h"
+#include "node/runtime/platform/timer.h"
 
 namespace kimberlite::v1 {
 class Proposal;

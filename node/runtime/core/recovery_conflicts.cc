@@ -11,9 +11,9 @@
 #include "node/ledger/rules.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/transaction.h"
-#include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
 #include "node/runtime/peers/membership.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::runtime {

@@ -12,8 +12,8 @@
 
 #include "consensus/types.h"
 #include "node/runtime/blocks/execution.h"
-#include "proto/disaster_recovery.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
+#include "proto/recovery/disaster_recovery.h"
 #include "storage/store.h"
 
 namespace kimberlite::runtime {

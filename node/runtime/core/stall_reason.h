@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "consensus/replica.h"
-#include "proto/validator_set.h"
+#include "proto/validators/validator_set.h"
 
 namespace kimberlite::runtime {
 

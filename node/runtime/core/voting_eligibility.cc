@@ -6,13 +6,13 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/roll.pb.h"
 #include "node/ledger/rules.h"
-#include "node/runtime/machine/clock.h"
-#include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
+#include "node/runtime/platform/clock.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
 #include "proto/base/release.h"
-#include "proto/envelope.h"
-#include "proto/event.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::runtime {
 namespace {

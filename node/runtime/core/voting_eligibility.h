@@ -20,10 +20,10 @@
 #include "node/runtime/blocks/execution.h"
 #include "node/runtime/core/client_intake.h"
 #include "node/runtime/core/first_vote.h"
-#include "node/runtime/machine/disk_writer.h"
-#include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/membership.h"
-#include "proto/genesis.h"
+#include "node/runtime/platform/disk_writer.h"
+#include "node/runtime/platform/timer.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::runtime {
 

@@ -12,7 +12,7 @@
 #include "node/runtime/documents/document_settings.h"
 #include "node/runtime/mail/mail_settings.h"
 #include "proto/base/error.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::runtime {
 

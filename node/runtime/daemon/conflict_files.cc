@@ -10,9 +10,9 @@
 #include <system_error>
 
 #include "kimberlite/v1/rescue.pb.h"
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/encoding.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::runtime {
 namespace {

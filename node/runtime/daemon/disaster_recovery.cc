@@ -18,8 +18,8 @@
 #include "node/runtime/blocks/undecided_bodies.h"
 #include "node/runtime/peers/codec.h"
 #include "proto/base/assert.h"
+#include "proto/messages/strict.h"
 #include "proto/rules_features.h"
-#include "proto/strict.h"
 
 namespace kimberlite::runtime {
 namespace {

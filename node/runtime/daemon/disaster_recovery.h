@@ -14,9 +14,9 @@
 
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/disaster_recovery.h"
-#include "proto/ed25519.h"
-#include "proto/genesis.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/genesis/genesis.h"
+#include "proto/recovery/disaster_recovery.h"
 #include "storage/store.h"
 #include "storage/vote_journal.h"
 

@@ -7,9 +7,9 @@
 #include <system_error>
 
 #include "kimberlite/v1/consensus.pb.h"
-#include "node/runtime/machine/log.h"
-#include "proto/digest.h"
-#include "proto/strict.h"
+#include "node/runtime/platform/log.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::runtime {
 

@@ -19,6 +19,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/net/hello.h"
+#include "node/office/notes.h"
 #include "node/office/store.h"
 #include "node/runtime/core/engine.h"
 #include "node/runtime/daemon/client_certificate.h"
@@ -33,17 +34,16 @@
 #include "node/runtime/daemon/table_writer.h"
 #include "node/runtime/documents/document_service.h"
 #include "node/runtime/documents/peer_channel.h"
-#include "node/runtime/machine/clock.h"
-#include "node/runtime/machine/log.h"
-#include "node/runtime/machine/thread_priority.h"
-#include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/fair_queue.h"
+#include "node/runtime/platform/clock.h"
+#include "node/runtime/platform/log.h"
+#include "node/runtime/platform/thread_priority.h"
+#include "node/runtime/platform/timer.h"
 #include "node/runtime/sync/validator_discovery.h"
-#include "node/tables/notes.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/host_port.h"
 #include "proto/base/http_url.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 
 namespace kimberlite::runtime {
 namespace {
@@ -259,7 +259,7 @@ class RunningNode final : public Node {
     tables_->report_read_error(why);
     opened_tables_->report_read_error(why);
   }
-  std::filesystem::path notes() const override { return configuration_.data_dir / tables::kNotesFileName; }
+  std::filesystem::path notes() const override { return configuration_.data_dir / office::kNotesFileName; }
   std::filesystem::path office() const override { return configuration_.data_dir / office::kStoreFileName; }
   mail::Mailer* mailer() override { return mailer_.get(); }
   documents::DocumentService& documents() override { return documents_; }
@@ -397,7 +397,7 @@ class RunningNode final : public Node {
                                 wall_now_ms());
     // These checks also create the files if they are missing. Doing so at startup keeps a backup that runs as root from
     // creating them first.
-    boost::asio::post(context_, [this, disk = std::move(warning), notes_file = tables::notes_file_warning(notes()),
+    boost::asio::post(context_, [this, disk = std::move(warning), notes_file = office::notes_file_warning(notes()),
                                  office_file = office::store_file_warning(office())] {
       disk_warning_ = disk;
       notes_warning_ = notes_file;

@@ -16,7 +16,7 @@
 #include "node/runtime/daemon/configuration.h"
 #include "node/runtime/documents/document_counts.h"
 #include "node/runtime/peers/checkpoints.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite {
 class Keyring;
@@ -129,7 +129,7 @@ class Node {
   virtual std::filesystem::path refusals() const = 0;
   /// Reports an error from reading the tables or refusals file. If a file turns out to be corrupt, it is rebuilt.
   virtual void report_table_error(const Error& why) = 0;
-  /// Returns the path of the SQLite file with the offices' private notes (node/tables/notes.h).
+  /// Returns the path of the SQLite file with the offices' private notes (node/office/notes.h).
   virtual std::filesystem::path notes() const = 0;
   /// Returns the path of the SQLite file with the office's private records (node/office/store.h).
   virtual std::filesystem::path office() const = 0;

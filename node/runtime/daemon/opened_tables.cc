@@ -10,7 +10,7 @@
 #include <system_error>
 #include <utility>
 
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 #include "node/tables/schema_objects.h"
 #include "proto/confidential/genesis_setting.h"
 #include "proto/confidential/keyring.h"

@@ -10,8 +10,8 @@
 #include <string>
 
 #include "proto/base/error.h"
-#include "proto/ed25519.h"
-#include "proto/genesis.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/genesis/genesis.h"
 #include "storage/store.h"
 
 namespace kimberlite::runtime {

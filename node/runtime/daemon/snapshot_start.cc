@@ -16,11 +16,11 @@
 #include "node/net/hello.h"
 #include "node/net/peer_network.h"
 #include "node/runtime/daemon/startup.h"
-#include "node/runtime/machine/log.h"
 #include "node/runtime/peers/membership.h"
+#include "node/runtime/platform/log.h"
 #include "node/runtime/sync/snapshot_sync.h"
 #include "node/runtime/sync/validator_discovery.h"
-#include "proto/genesis_copy.h"
+#include "proto/genesis/genesis_copy.h"
 #include "storage/store_import.h"
 
 namespace kimberlite::runtime {

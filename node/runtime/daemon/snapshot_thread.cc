@@ -4,7 +4,7 @@
 
 #include <boost/asio/post.hpp>
 
-#include "node/runtime/machine/thread_priority.h"
+#include "node/runtime/platform/thread_priority.h"
 
 namespace kimberlite::runtime {
 

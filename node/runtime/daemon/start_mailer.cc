@@ -10,7 +10,7 @@
 #include "node/ledger/rules.h"
 #include "node/ledger/transaction.h"
 #include "node/office/remarks.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 
 namespace kimberlite::runtime {
 namespace {

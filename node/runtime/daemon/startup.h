@@ -7,7 +7,7 @@
 
 #include "consensus/types.h"
 #include "node/runtime/daemon/configuration.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 #include "storage/store.h"
 #include "storage/vote_journal.h"
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "node/runtime/daemon/node.h"
-#include "node/runtime/machine/metrics.h"
 #include "node/runtime/mail/mailer.h"
+#include "node/runtime/platform/metrics.h"
 
 namespace kimberlite::runtime {
 

@@ -13,8 +13,8 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/proof.pb.h"
 #include "node/ledger/genesis_state.h"
-#include "node/runtime/machine/log.h"
-#include "node/runtime/machine/thread_priority.h"
+#include "node/runtime/platform/log.h"
+#include "node/runtime/platform/thread_priority.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::runtime {

@@ -20,7 +20,7 @@
 #include "node/runtime/blocks/execution.h"
 #include "node/tables/ledger_tables.h"
 #include "node/tables/refusals.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 #include "storage/store.h"
 
 namespace kimberlite::runtime {

@@ -11,7 +11,7 @@
 #include "node/runtime/daemon/configuration.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::runtime {
 

@@ -11,7 +11,7 @@
 #include <set>
 
 #include "proto/base/types.h"
-#include "proto/document.h"
+#include "proto/messages/document.h"
 
 namespace kimberlite::runtime::documents {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "proto/document.h"
+#include "proto/messages/document.h"
 #include "storage/store.h"
 
 namespace kimberlite::runtime::documents {

@@ -7,8 +7,8 @@
 
 #include "node/runtime/documents/document_records.h"
 #include "node/runtime/documents/replicator.h"
-#include "node/runtime/machine/clock.h"
-#include "node/runtime/machine/thread_priority.h"
+#include "node/runtime/platform/clock.h"
+#include "node/runtime/platform/thread_priority.h"
 
 namespace kimberlite::runtime::documents {
 namespace {

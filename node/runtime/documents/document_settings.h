@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <set>
 
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::runtime::documents {
 

@@ -9,8 +9,8 @@
 #include "node/ledger/parameters/parameters.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/runtime/documents/document_records.h"
-#include "node/runtime/machine/clock.h"
-#include "proto/schema.h"
+#include "node/runtime/platform/clock.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::runtime::documents {
 namespace {

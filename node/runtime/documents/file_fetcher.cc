@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "node/runtime/documents/file_sender.h"
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 
 namespace kimberlite::runtime::documents {
 namespace {

@@ -12,7 +12,7 @@
 #include <string_view>
 
 #include "proto/base/error.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::runtime::documents {
 

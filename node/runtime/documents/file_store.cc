@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "node/runtime/documents/document_records.h"
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/civil_time.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::runtime::documents {
 namespace {

@@ -16,7 +16,7 @@
 
 #include "node/runtime/documents/document_settings.h"
 #include "node/runtime/documents/file_io.h"
-#include "proto/document.h"
+#include "proto/messages/document.h"
 #include "storage/store.h"
 
 namespace kimberlite::runtime::documents {

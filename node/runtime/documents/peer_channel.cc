@@ -7,8 +7,8 @@
 
 #include "node/access/read_access.h"
 #include "node/runtime/documents/file_io.h"
-#include "proto/schema.h"
-#include "proto/strict.h"
+#include "proto/messages/schema.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::runtime::documents {
 namespace {

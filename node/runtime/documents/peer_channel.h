@@ -11,7 +11,7 @@
 
 #include "kimberlite/v1/peer.pb.h"
 #include "node/net/peer_network.h"
-#include "proto/document.h"
+#include "proto/messages/document.h"
 #include "storage/store.h"
 
 namespace kimberlite::runtime::documents {

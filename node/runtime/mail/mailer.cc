@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "node/office/session.h"
-#include "node/runtime/machine/clock.h"
-#include "node/runtime/machine/log.h"
 #include "node/runtime/mail/sendmail.h"
+#include "node/runtime/platform/clock.h"
+#include "node/runtime/platform/log.h"
 
 namespace kimberlite::runtime::mail {
 namespace {

@@ -17,9 +17,9 @@
 #include <string>
 #include <vector>
 
-#include "node/runtime/machine/clock.h"
-#include "proto/checkpoint.h"
-#include "proto/validator_set.h"
+#include "node/runtime/platform/clock.h"
+#include "proto/log/checkpoint.h"
+#include "proto/validators/validator_set.h"
 
 namespace kimberlite::runtime {
 

@@ -6,8 +6,8 @@
 #include "kimberlite/v1/peer.pb.h"
 #include "kimberlite/v1/proof.pb.h"
 #include "proto/base/assert.h"
-#include "proto/block.h"
-#include "proto/strict.h"
+#include "proto/log/block.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::runtime {
 namespace {

@@ -8,7 +8,7 @@
 #include "consensus/actions.h"
 #include "node/runtime/peers/checkpoints.h"
 #include "proto/base/error.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 
 namespace kimberlite {
 namespace v1 {

@@ -12,7 +12,7 @@
 #include "consensus/types.h"
 #include "node/ledger/voting_set.h"
 #include "node/net/peer_network.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 #include "storage/store.h"
 
 namespace kimberlite::runtime {

@@ -10,7 +10,7 @@
 
 #include "node/net/peer_network.h"
 #include "proto/base/assert.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::v1 {
 class PeerMessage;

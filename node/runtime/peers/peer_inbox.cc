@@ -10,7 +10,7 @@
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/peers/codec.h"
 #include "node/runtime/peers/range_response.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 
 namespace kimberlite::runtime {
 namespace {

@@ -21,8 +21,8 @@
 #include "node/runtime/peers/fair_queue.h"
 #include "node/runtime/peers/verified_envelope_cache.h"
 #include "node/runtime/peers/verified_votes.h"
-#include "proto/envelope.h"
-#include "proto/validator_set.h"
+#include "proto/messages/envelope.h"
+#include "proto/validators/validator_set.h"
 
 namespace kimberlite::v1 {
 class LogRange;

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "kimberlite/v1/peer.pb.h"
-#include "proto/merkle_log.h"
+#include "proto/log/merkle_log.h"
 
 namespace kimberlite::runtime {
 

@@ -8,8 +8,8 @@
 #include <mutex>
 #include <unordered_map>
 
-#include "proto/digest.h"
-#include "proto/envelope.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::runtime {
 

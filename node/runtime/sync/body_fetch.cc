@@ -7,9 +7,9 @@
 
 #include "consensus/replica.h"
 #include "kimberlite/v1/peer.pb.h"
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 
 namespace kimberlite::runtime {
 

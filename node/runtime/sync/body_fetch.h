@@ -16,11 +16,11 @@
 #include "node/runtime/blocks/execution.h"
 #include "node/runtime/blocks/pool.h"
 #include "node/runtime/blocks/undecided_bodies.h"
-#include "node/runtime/machine/metrics.h"
-#include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/membership.h"
 #include "node/runtime/peers/peer_connections.h"
 #include "node/runtime/peers/peer_inbox.h"
+#include "node/runtime/platform/metrics.h"
+#include "node/runtime/platform/timer.h"
 
 namespace kimberlite::runtime {
 

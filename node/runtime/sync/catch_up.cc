@@ -7,7 +7,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/rules_version/rules_version.h"
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::runtime {

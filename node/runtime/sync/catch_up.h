@@ -15,10 +15,10 @@
 
 #include "consensus/types.h"
 #include "node/runtime/blocks/execution.h"
-#include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/peer_inbox.h"
+#include "node/runtime/platform/timer.h"
 #include "node/runtime/sync/range_fetch.h"
-#include "proto/disaster_recovery.h"
+#include "proto/recovery/disaster_recovery.h"
 
 namespace kimberlite::runtime {
 

@@ -11,8 +11,8 @@
 #include "node/runtime/sync/fetch_pacer.h"
 #include "node/runtime/sync/range_fetch.h"
 #include "proto/base/assert.h"
-#include "proto/block.h"
-#include "proto/envelope.h"
+#include "proto/log/block.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::runtime {
 namespace {

@@ -17,9 +17,9 @@
 #include "node/runtime/blocks/pool.h"
 #include "node/runtime/blocks/submissions.h"
 #include "node/runtime/blocks/undecided_bodies.h"
-#include "node/runtime/machine/clock.h"
 #include "node/runtime/peers/peer_connections.h"
 #include "node/runtime/peers/peer_inbox.h"
+#include "node/runtime/platform/clock.h"
 #include "node/runtime/sync/state_snapshots.h"
 #include "storage/store.h"
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "node/runtime/peers/range_response.h"
-#include "proto/merkle_log.h"
+#include "proto/log/merkle_log.h"
 
 namespace kimberlite::runtime {
 namespace {

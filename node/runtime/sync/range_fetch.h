@@ -15,12 +15,12 @@
 #include <string>
 #include <vector>
 
-#include "node/runtime/machine/timer.h"
 #include "node/runtime/peers/peer_inbox.h"
+#include "node/runtime/platform/timer.h"
 #include "node/runtime/sync/fetch_pacer.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::runtime {
 

@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "consensus/messages.h"
-#include "node/runtime/machine/log.h"
 #include "node/runtime/peers/codec.h"
+#include "node/runtime/platform/log.h"
 #include "node/runtime/sync/state_snapshots.h"
 #include "proto/base/assert.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::runtime {
 namespace {

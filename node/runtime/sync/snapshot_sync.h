@@ -21,11 +21,11 @@
 
 #include "consensus/types.h"
 #include "kimberlite/v1/peer.pb.h"
-#include "node/runtime/machine/timer.h"
+#include "node/runtime/platform/timer.h"
 #include "node/runtime/sync/fetch_pacer.h"
 #include "node/runtime/sync/range_fetch.h"
-#include "proto/epoch_chain.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
+#include "proto/validators/epoch_chain.h"
 #include "storage/store_import.h"
 
 namespace kimberlite::runtime {

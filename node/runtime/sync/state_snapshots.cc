@@ -7,7 +7,7 @@
 #include "kimberlite/v1/peer.pb.h"
 #include "kimberlite/v1/proof.pb.h"
 #include "node/net/peer_network.h"
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
 #include "storage/state_chunks.h"
 

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "kimberlite/v1/peer.pb.h"
-#include "node/runtime/machine/log.h"
-#include "proto/strict.h"
+#include "node/runtime/platform/log.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::runtime {
 namespace {

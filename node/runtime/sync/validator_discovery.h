@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "node/net/one_shot_client.h"
-#include "node/runtime/machine/timer.h"
-#include "proto/epoch_chain.h"
-#include "proto/genesis.h"
+#include "node/runtime/platform/timer.h"
+#include "proto/genesis/genesis.h"
+#include "proto/validators/epoch_chain.h"
 
 namespace kimberlite::runtime {
 

@@ -6,9 +6,9 @@
 #include <string>
 
 #include "proto/base/encoding.h"
-#include "proto/state_proof.h"
-#include "proto/strict.h"
-#include "proto/vote_payload.h"
+#include "proto/messages/strict.h"
+#include "proto/state/state_proof.h"
+#include "proto/validators/vote_payload.h"
 #include "sample_proof.h"
 #include "sample_recovery.h"
 #include "samples.h"

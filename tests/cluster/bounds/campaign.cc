@@ -10,7 +10,7 @@
 #include <thread>
 
 #include "cli/nodes/http_get.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "tests/cluster/chaos/node_log.h"
 #include "tests/cluster/harness/process_stats.h"
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "node/net/internal/wall_clock.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "tests/cluster/bounds/attack.h"
 
 namespace kimberlite::bounds {

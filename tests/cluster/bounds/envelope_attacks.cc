@@ -2,7 +2,7 @@
 #include <memory>
 
 #include "node/net/peer_network.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "tests/cluster/bounds/attack.h"
 
 namespace kimberlite::bounds {

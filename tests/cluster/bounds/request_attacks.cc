@@ -3,7 +3,7 @@
 
 #include "cli/home/signing.h"
 #include "node/runtime/peers/peer_inbox.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "tests/cluster/bounds/attack.h"
 
 namespace kimberlite::bounds {

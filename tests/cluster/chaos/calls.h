@@ -7,7 +7,7 @@
 #include <string>
 
 #include "cli/nodes/client.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "tests/cluster/chaos/history.h"
 #include "tests/cluster/chaos/testbed.h"
 

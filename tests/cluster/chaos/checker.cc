@@ -7,7 +7,7 @@
 #include <unordered_set>
 #include <utility>
 
-#include "proto/merkle_log.h"
+#include "proto/log/merkle_log.h"
 
 namespace kimberlite::chaos {
 namespace {

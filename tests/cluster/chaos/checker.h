@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "tests/cluster/chaos/history.h"
 
 namespace kimberlite::chaos {

@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "proto/merkle_log.h"
+#include "proto/log/merkle_log.h"
 
 namespace kimberlite::chaos {
 namespace {

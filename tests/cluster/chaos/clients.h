@@ -11,7 +11,7 @@
 #include <thread>
 #include <vector>
 
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "tests/cluster/chaos/testbed.h"
 
 namespace kimberlite::chaos {

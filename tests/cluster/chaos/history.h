@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "proto/digest.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/digest.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::chaos {
 

@@ -9,7 +9,7 @@
 #include <cerrno>
 #include <system_error>
 
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "tests/cluster/chaos/calls.h"
 #include "tests/cluster/chaos/fault.h"
 #include "tests/cluster/chaos/key_change.h"

@@ -3,9 +3,9 @@
 #include "cli/home/signing.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
-#include "proto/block.h"
-#include "proto/event.h"
-#include "proto/merkle_log.h"
+#include "proto/log/block.h"
+#include "proto/log/merkle_log.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::chaos {
 namespace {

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <string>
 
-#include "proto/key_file.h"
+#include "proto/keys/key_file.h"
 #include "tests/cluster/documents/document_network.h"
 #include "tests/cluster/harness/process_stats.h"
 #include "tests/world/keys.h"

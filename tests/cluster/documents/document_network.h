@@ -7,8 +7,8 @@
 #include <string>
 
 #include "cli/home/signing.h"
-#include "proto/access_token.h"
-#include "proto/document.h"
+#include "proto/keys/access_token.h"
+#include "proto/messages/document.h"
 #include "proto/text/event_json.h"
 #include "tests/cluster/harness/byzantine_peer.h"
 #include "tests/cluster/harness/cluster_test.h"

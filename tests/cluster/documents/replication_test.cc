@@ -7,7 +7,7 @@
 
 #include "node/net/hello.h"
 #include "proto/base/civil_time.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 #include "tests/cluster/documents/document_network.h"
 #include "tests/cluster/harness/process_stats.h"
 

@@ -13,9 +13,9 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/net/internal/wall_clock.h"
 #include "node/net/tls_identity.h"
-#include "proto/checkpoint.h"
-#include "proto/envelope.h"
-#include "proto/vote_payload.h"
+#include "proto/log/checkpoint.h"
+#include "proto/messages/envelope.h"
+#include "proto/validators/vote_payload.h"
 
 namespace kimberlite::cluster {
 namespace {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "kimberlite/v1/peer.pb.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 #include "tests/cluster/harness/daemon_network.h"
 #include "tests/unit/net/raw_peer.h"
 

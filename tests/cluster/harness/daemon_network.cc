@@ -24,9 +24,9 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/civil_time.h"
-#include "proto/checkpoint.h"
-#include "proto/envelope.h"
-#include "proto/key_file.h"
+#include "proto/keys/key_file.h"
+#include "proto/log/checkpoint.h"
+#include "proto/messages/envelope.h"
 #include "tests/world/events.h"
 
 namespace kimberlite::cluster {

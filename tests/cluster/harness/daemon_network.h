@@ -17,7 +17,7 @@
 #include "cli/home/wallet.h"
 #include "cli/network/network_writer.h"
 #include "cli/nodes/client.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 #include "tests/world/ports.h"
 
 namespace kimberlite::v1 {

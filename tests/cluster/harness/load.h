@@ -10,7 +10,7 @@
 #include <thread>
 #include <vector>
 
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "tests/cluster/harness/daemon_network.h"
 
 namespace kimberlite::cluster {

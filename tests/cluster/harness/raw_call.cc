@@ -6,7 +6,7 @@
 #include <chrono>
 #include <vector>
 
-#include "proto/access_token.h"
+#include "proto/keys/access_token.h"
 
 namespace kimberlite::cluster {
 namespace {

@@ -8,7 +8,7 @@
 #include "kimberlite/v1/meetings.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/rules.pb.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "tests/cluster/harness/cluster_test.h"
 
 namespace kimberlite::cluster {

@@ -6,8 +6,8 @@
 #include <array>
 
 #include "kimberlite/v1/envelope.pb.h"
-#include "proto/envelope.h"
-#include "proto/strict.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::cluster {
 namespace {

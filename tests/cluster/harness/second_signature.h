@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::cluster {
 

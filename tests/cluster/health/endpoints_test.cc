@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "cli/nodes/http_get.h"
-#include "proto/signed_note.h"
+#include "proto/log/signed_note.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
 #include "tests/cluster/harness/raw_call.h"

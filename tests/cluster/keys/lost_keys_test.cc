@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "cli/home/stored_key.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
 

@@ -16,10 +16,10 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "proto/access_token.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/confidential/value.h"
+#include "proto/keys/access_token.h"
 #include "proto/text/event_json.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/raw_call.h"

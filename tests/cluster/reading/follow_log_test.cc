@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "cli/home/home.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
 

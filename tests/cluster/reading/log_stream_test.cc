@@ -10,7 +10,7 @@
 
 #include "cli/home/access_key.h"
 #include "kimberlite/v1/event.pb.h"
-#include "proto/access_token.h"
+#include "proto/keys/access_token.h"
 #include "tests/cluster/harness/cluster_test.h"
 
 namespace kimberlite::cluster {

@@ -6,9 +6,9 @@
 #include <ctime>
 
 #include "node/api/http/check_rate_limiter.h"
-#include "proto/access_token.h"
 #include "proto/base/encoding.h"
-#include "proto/key_claim.h"
+#include "proto/keys/access_token.h"
+#include "proto/keys/key_claim.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 #include "tests/cluster/harness/cluster_test.h"

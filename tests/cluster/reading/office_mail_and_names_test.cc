@@ -10,9 +10,9 @@
 #include <filesystem>
 
 #include "kimberlite/v1/event.pb.h"
-#include "proto/access_token.h"
 #include "proto/base/encoding.h"
-#include "proto/key_claim.h"
+#include "proto/keys/access_token.h"
+#include "proto/keys/key_claim.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 #include "tests/cluster/harness/cluster_test.h"

@@ -1,6 +1,6 @@
 // Proofs, checkpoints and mirrors as lower bounds of a disaster recovery whose statements lack exactly one final block.
 #include "kimberlite/v1/rescue.pb.h"
-#include "proto/merkle_log.h"
+#include "proto/log/merkle_log.h"
 #include "tests/cluster/recovery/recovery_fixture.h"
 
 namespace kimberlite::cluster {

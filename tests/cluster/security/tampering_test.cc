@@ -11,8 +11,8 @@
 #include "cli/audit/checkpoint_check.h"
 #include "cli/audit/witness.h"
 #include "cli/nodes/http_get.h"
-#include "proto/signed_note.h"
-#include "proto/state_proof.h"
+#include "proto/log/signed_note.h"
+#include "proto/state/state_proof.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
 

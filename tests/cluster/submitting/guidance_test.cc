@@ -15,7 +15,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/civil_time.h"
-#include "proto/parameters.h"
+#include "proto/genesis/parameters.h"
 #include "proto/text/event_json.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/rules_upgrade.h"

@@ -6,8 +6,8 @@
 #include <ctime>
 #include <string>
 
-#include "proto/access_token.h"
 #include "proto/base/civil_time.h"
+#include "proto/keys/access_token.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 #include "tests/cluster/harness/cluster_test.h"

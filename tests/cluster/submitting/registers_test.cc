@@ -13,7 +13,7 @@
 #include "node/registers/process/reader_process.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "proto/text/message_json.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/unit/api/http_client.h"

@@ -9,7 +9,7 @@
 
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "node/api/submission.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/raw_call.h"
 

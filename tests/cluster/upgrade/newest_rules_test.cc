@@ -14,7 +14,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/civil_time.h"
-#include "proto/parameter_defaults.h"
+#include "proto/genesis/parameter_defaults.h"
 #include "proto/rules_features.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"

@@ -11,7 +11,7 @@
 
 #include "cli/nodes/http_get.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/checkpoint.h"
+#include "proto/log/checkpoint.h"
 #include "proto/rules_features.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "proto/digest.h"
-#include "proto/validator_set.h"
+#include "proto/crypto/digest.h"
+#include "proto/validators/validator_set.h"
 
 namespace kimberlite::simulation {
 

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "node/net/peer_network.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 #include "tests/simulation/world.h"
 
 namespace kimberlite::whole_node {

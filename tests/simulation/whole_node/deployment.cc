@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "proto/base/assert.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "tests/simulation/whole_node/byzantine/byzantine_node.h"
 
 namespace kimberlite::whole_node {

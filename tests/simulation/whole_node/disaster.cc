@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "kimberlite/v1/rescue.pb.h"
-#include "proto/disaster_recovery.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
+#include "proto/recovery/disaster_recovery.h"
 
 namespace kimberlite::whole_node {
 

@@ -12,8 +12,8 @@
 #include <optional>
 #include <string>
 
-#include "proto/ed25519.h"
-#include "proto/state_reader.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/state/state_reader.h"
 #include "storage/store.h"
 #include "storage/store_import.h"
 #include "storage/vote_journal.h"

@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::whole_node {
 

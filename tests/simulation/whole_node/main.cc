@@ -1,7 +1,7 @@
 // node_simulation: runs seeded simulations of whole nodes in one process, on one thread, in virtual time. It prints the
 // command that reproduces a failing seed, and ends with a table of the injected faults. Not covered: TLS, sockets, the
 // API, races between threads (see tests/unit and tests/cluster), and disks that return errors.
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 #include "tests/simulation/program.h"
 #include "tests/simulation/whole_node/checks.h"
 #include "tests/simulation/whole_node/run.h"

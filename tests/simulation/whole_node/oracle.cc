@@ -7,8 +7,8 @@
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/core/core.h"
 #include "node/runtime/peers/codec.h"
-#include "proto/block.h"
-#include "proto/disaster_recovery.h"
+#include "proto/log/block.h"
+#include "proto/recovery/disaster_recovery.h"
 #include "tests/world/naive_map.h"
 
 namespace kimberlite::whole_node {

@@ -6,7 +6,7 @@
 
 #include "kimberlite/v1/consensus.pb.h"
 #include "kimberlite/v1/peer.pb.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "tests/simulation/whole_node/checks.h"
 #include "tests/simulation/whole_node/deployment.h"
 

@@ -5,7 +5,7 @@
 
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
-#include "proto/vote_payload.h"
+#include "proto/validators/vote_payload.h"
 #include "tests/world/events.h"
 #include "tests/world/genesis.h"
 

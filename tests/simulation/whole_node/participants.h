@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "proto/base/types.h"
-#include "proto/disaster_recovery.h"
-#include "proto/ed25519.h"
-#include "proto/genesis.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/genesis/genesis.h"
+#include "proto/recovery/disaster_recovery.h"
 #include "tests/simulation/world.h"
 
 namespace kimberlite::v1 {

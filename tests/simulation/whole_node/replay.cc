@@ -2,7 +2,7 @@
 
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/rules.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "tests/simulation/violation.h"
 #include "tests/world/naive_map.h"
 

@@ -11,10 +11,10 @@
 #include <vector>
 
 #include "node/ledger/voting_set.h"
-#include "proto/block.h"
-#include "proto/genesis.h"
-#include "proto/merkle_log.h"
-#include "proto/state_reader.h"
+#include "proto/genesis/genesis.h"
+#include "proto/log/block.h"
+#include "proto/log/merkle_log.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::whole_node {
 

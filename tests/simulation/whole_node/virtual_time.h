@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "node/runtime/machine/clock.h"
+#include "node/runtime/platform/clock.h"
 #include "tests/simulation/local_clock.h"
 #include "tests/simulation/world.h"
 

@@ -10,8 +10,8 @@
 
 #include "node/tables/sqlite.h"
 #include "proto/base/gzip.h"
-#include "proto/checkpoint.h"
-#include "proto/merkle_log.h"
+#include "proto/log/checkpoint.h"
+#include "proto/log/merkle_log.h"
 #include "tests/unit/api/log_fixture.h"
 
 namespace kimberlite::api {

@@ -8,7 +8,7 @@
 #include <fstream>
 #include <string>
 
-#include "node/tables/notes.h"
+#include "node/office/notes.h"
 #include "proto/base/encoding.h"
 #include "tests/unit/api/log_fixture.h"
 
@@ -80,7 +80,7 @@ TEST_F(HttpNotesTest, RejectsInvalidNoteAndNamesTheField) {
 
 TEST_F(HttpNotesTest, LimitsNotesPerCertificate) {
   const std::string note = R"({"about":"BW-0002601","text":"x"})";
-  for (std::size_t count = 0; count < tables::kNotesPerSubjectMax; ++count) ASSERT_EQ(post(note).status, 200U);
+  for (std::size_t count = 0; count < office::kNotesPerSubjectMax; ++count) ASSERT_EQ(post(note).status, 200U);
   EXPECT_THAT(post(note).body, HasSubstr("Remove a note first"));
 }
 
@@ -91,14 +91,14 @@ TEST_F(HttpNotesTest, AnEmptyFileIsANewDatabase) {
 }
 
 TEST_F(HttpNotesTest, ReportsAndKeepsACorruptFile) {
-  EXPECT_EQ(tables::notes_file_warning(backend_.notes()), "");
+  EXPECT_EQ(office::notes_file_warning(backend_.notes()), "");
   EXPECT_GT(std::filesystem::file_size(backend_.notes()), 0U);
   const std::string damaged(4'096, 'x');
   std::ofstream(backend_.notes()) << damaged;
   const ApiResponse response = get("BW-0002601");
   EXPECT_EQ(response.status, 503U);
   EXPECT_THAT(response.body, HasSubstr("notes file"));
-  EXPECT_THAT(tables::notes_file_warning(backend_.notes()), HasSubstr("restore the file from a backup"));
+  EXPECT_THAT(office::notes_file_warning(backend_.notes()), HasSubstr("restore the file from a backup"));
   EXPECT_EQ(std::filesystem::file_size(backend_.notes()), damaged.size());
 }
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "kimberlite/v1/state.pb.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 
 namespace kimberlite::api {
 

@@ -9,7 +9,7 @@
 #include "cli/audit/witness.h"
 #include "cli/home/files.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/tile_path.h"
+#include "proto/log/tile_path.h"
 #include "tests/unit/cli/test_log.h"
 #include "tests/world/events.h"
 #include "tests/world/must.h"

@@ -4,8 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "proto/envelope.h"
-#include "proto/request_limit.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/request_limit.h"
 #include "tests/world/must.h"
 
 namespace kimberlite::cli {

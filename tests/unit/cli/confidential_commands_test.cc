@@ -21,7 +21,7 @@
 #include "kimberlite/v1/reviews.pb.h"
 #include "node/ledger/reviews/review_record.h"
 #include "proto/base/encoding.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 #include "tests/unit/cli/test_log.h"

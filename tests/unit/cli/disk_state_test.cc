@@ -5,7 +5,7 @@
 
 #include <map>
 
-#include "proto/state_map.h"
+#include "proto/state/state_map.h"
 
 namespace kimberlite::cli {
 namespace {

@@ -12,9 +12,9 @@
 #include "cli/network/founding.h"
 #include "cli/network/genesis_review.h"
 #include "cli/run.h"
-#include "proto/offer_check.h"
+#include "proto/genesis/offer_check.h"
+#include "proto/messages/strict.h"
 #include "proto/rules_features.h"
-#include "proto/strict.h"
 #include "tests/unit/cli/test_log.h"
 #include "tests/world/changed_files.h"
 

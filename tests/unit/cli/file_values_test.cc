@@ -7,7 +7,7 @@
 #include "cli/home/files.h"
 #include "cli/home/stored_key.h"
 #include "kimberlite/v1/options.pb.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "tests/world/keys.h"
 #include "tests/world/temporary_folder.h"
 

@@ -4,7 +4,7 @@
 #include <sstream>
 
 #include "cli/run.h"
-#include "proto/frequent_signer.h"
+#include "proto/crypto/frequent_signer.h"
 #include "tests/unit/cli/test_log.h"
 #include "tests/world/events.h"
 

@@ -9,7 +9,7 @@
 
 #include "cli/nodes/submitter.h"
 #include "node/ledger/rules.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "tests/world/genesis.h"
 #include "tests/world/must.h"
 

@@ -14,7 +14,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "proto/text/record_json.h"
 
 namespace kimberlite::cli {

@@ -16,7 +16,7 @@
 #include "cli/home/stored_key.h"
 #include "cli/run.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/access_token.h"
+#include "proto/keys/access_token.h"
 #include "terminal.h"
 #include "tests/unit/cli/test_log.h"
 #include "tests/world/keys.h"

@@ -16,8 +16,8 @@
 #include "cli/home/files.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/reason.h"
-#include "proto/state_proof.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
+#include "proto/state/state_proof.h"
 #include "proto/text/event_json.h"
 #include "tests/unit/cli/test_log.h"
 

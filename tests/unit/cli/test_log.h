@@ -11,9 +11,9 @@
 #include "cli/audit/disk_state.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/proof.pb.h"
-#include "proto/block.h"
-#include "proto/genesis.h"
-#include "proto/merkle_log.h"
+#include "proto/genesis/genesis.h"
+#include "proto/log/block.h"
+#include "proto/log/merkle_log.h"
 #include "tests/world/keys.h"
 #include "tests/world/temporary_folder.h"
 

@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "proto/confidential/keyring.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 #include "tests/unit/proto/sample_proof.h"
 
 namespace kimberlite::cli {

@@ -8,7 +8,7 @@
 #include <fstream>
 #include <string>
 
-#include "proto/internal/genesis_check.h"
+#include "proto/genesis/genesis_check.h"
 #include "tests/world/confidential.h"
 #include "tests/world/genesis.h"
 #include "tests/world/ledger.h"

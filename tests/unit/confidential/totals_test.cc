@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "proto/base/encoding.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "tests/unit/confidential/confidential_world.h"
 
 namespace kimberlite::ledger {

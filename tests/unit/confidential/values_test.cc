@@ -11,8 +11,8 @@
 #include "node/guidance/encryption.h"
 #include "proto/base/decimal.h"
 #include "proto/confidential/prices.h"
-#include "proto/event.h"
-#include "proto/parameters.h"
+#include "proto/genesis/parameters.h"
+#include "proto/messages/event.h"
 #include "tests/unit/confidential/confidential_world.h"
 
 namespace kimberlite::ledger {

@@ -10,7 +10,7 @@
 #include "kimberlite/v1/controls.pb.h"
 #include "node/custody/chain_rows.h"
 #include "node/guidance/concerns/related_records.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 #include "tests/unit/custody/custody_ledger.h"
 #include "tests/unit/custody/sample_evidence.h"
 

@@ -6,7 +6,7 @@
 #include "node/access/reader.h"
 #include "node/guidance/concerns/proven_records.h"
 #include "node/guidance/concerns/related_records.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 #include "tests/unit/custody/custody_ledger.h"
 
 namespace kimberlite::tables {

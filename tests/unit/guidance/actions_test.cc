@@ -17,8 +17,8 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/guidance/placeholders.h"
 #include "node/ledger/rules_version/rules_version.h"
-#include "proto/event.h"
-#include "proto/forms.h"
+#include "proto/messages/event.h"
+#include "proto/messages/forms.h"
 #include "proto/text/event_json.h"
 #include "tests/world/ledger.h"
 

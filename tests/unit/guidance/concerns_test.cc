@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "node/guidance/concerns/advice.h"
-#include "node/guidance/printed_certificate.h"
+#include "node/guidance/verdicts/printed_certificate.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::guidance {

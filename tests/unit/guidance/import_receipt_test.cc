@@ -1,12 +1,12 @@
 // Tests what the holder of an import receipt is told, and the token in the receipt's QR code.
-#include "node/guidance/import_receipt.h"
+#include "node/guidance/verdicts/import_receipt.h"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
 #include "kimberlite/v1/certificates.pb.h"
-#include "node/guidance/printed_certificate.h"
+#include "node/guidance/verdicts/printed_certificate.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "tests/world/ledger.h"
 

@@ -6,8 +6,8 @@
 
 #include "kimberlite/v1/motions.pb.h"
 #include "node/ledger/rules_version/rules_version.h"
-#include "proto/parameters.h"
-#include "proto/strict.h"
+#include "proto/genesis/parameters.h"
+#include "proto/messages/strict.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::guidance {

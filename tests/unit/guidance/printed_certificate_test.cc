@@ -1,5 +1,5 @@
 // Tests the verdict on a printed certificate in every state. The most severe finding determines the verdict.
-#include "node/guidance/printed_certificate.h"
+#include "node/guidance/verdicts/printed_certificate.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "node/guidance/weight_history.h"
+#include "node/guidance/verdicts/weight_history.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "tests/world/ledger.h"
 

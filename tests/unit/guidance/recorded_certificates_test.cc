@@ -8,14 +8,14 @@
 #include <vector>
 
 #include "node/guidance/actions.h"
-#include "node/guidance/certificate_ids.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/concerns/advice.h"
 #include "node/guidance/on_ledger.h"
-#include "node/guidance/printed_certificate.h"
-#include "node/guidance/vouching.h"
-#include "node/guidance/weight_history.h"
-#include "proto/event.h"
+#include "node/guidance/verdicts/certificate_ids.h"
+#include "node/guidance/verdicts/printed_certificate.h"
+#include "node/guidance/verdicts/vouching.h"
+#include "node/guidance/verdicts/weight_history.h"
+#include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 #include "tests/unit/rules_4/partial_world.h"
 

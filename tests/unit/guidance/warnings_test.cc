@@ -1,5 +1,5 @@
 // Tests the warnings about unusual events. tests/cluster/submitting/guidance_test.cc checks that all clients show them.
-#include "node/guidance/warnings.h"
+#include "node/guidance/warnings/warnings.h"
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>

@@ -7,7 +7,7 @@
 #include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
-#include "node/guidance/printed_certificate.h"
+#include "node/guidance/verdicts/printed_certificate.h"
 #include "node/ledger/concat.h"
 #include "tests/unit/hostile_actor/event_tools.h"
 #include "tests/world/must.h"

@@ -4,9 +4,9 @@
 
 #include "kimberlite/v1/motions.pb.h"
 #include "node/ledger/rules_version/rules_version.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/strict.h"
 #include "proto/rules_features.h"
-#include "proto/strict.h"
 #include "proto/text/event_json.h"
 #include "tests/world/must.h"
 

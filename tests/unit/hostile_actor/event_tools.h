@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "node/ledger/state_key.h"
-#include "proto/event.h"
-#include "proto/key_claim.h"
+#include "proto/keys/key_claim.h"
+#include "proto/messages/event.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::test {

@@ -2,8 +2,8 @@
 
 #include "node/ledger/concat.h"
 #include "node/ledger/rules_version/rules_version.h"
-#include "proto/digest.h"
-#include "proto/forms.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/forms.h"
 #include "tests/unit/hostile_actor/event_tools.h"
 #include "tests/world/genesis.h"
 #include "tests/world/must.h"

@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "tests/unit/ledger/frozen_rules.h"
 
 namespace kimberlite::test {

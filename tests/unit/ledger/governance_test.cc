@@ -15,7 +15,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/roll.pb.h"
 #include "node/ledger/voting_set.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::ledger {

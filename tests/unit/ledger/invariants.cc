@@ -4,7 +4,7 @@
 #include <set>
 #include <string_view>
 
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::test {
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "node/ledger/certificate/record.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "tests/unit/ledger/carats_oracle.h"
 #include "tests/unit/ledger/invariants.h"
 #include "tests/unit/ledger/random_events.h"

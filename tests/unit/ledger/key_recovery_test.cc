@@ -5,7 +5,7 @@
 
 #include "kimberlite/v1/keys.pb.h"
 #include "node/ledger/state_key.h"
-#include "proto/key_claim.h"
+#include "proto/keys/key_claim.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::ledger {

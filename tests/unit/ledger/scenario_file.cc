@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "proto/base/civil_time.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/event_json.h"
 #include "tests/world/temporary_folder.h"
 

@@ -6,11 +6,11 @@
 
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
-#include "proto/event.h"
-#include "proto/key_claim.h"
+#include "proto/keys/key_claim.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
+#include "proto/messages/strict.h"
 #include "proto/rules_features.h"
-#include "proto/schema.h"
-#include "proto/strict.h"
 
 namespace kimberlite::test {
 namespace {

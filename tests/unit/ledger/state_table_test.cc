@@ -14,8 +14,8 @@
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/rules_version/rules_version.h"
-#include "proto/event.h"
-#include "proto/schema.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::test {

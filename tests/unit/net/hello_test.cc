@@ -6,7 +6,7 @@
 #include <limits>
 
 #include "kimberlite/v1/peer.pb.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 #include "tests/world/must.h"
 
 namespace kimberlite::net {

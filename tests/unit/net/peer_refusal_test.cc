@@ -8,7 +8,7 @@
 #include "node/net/frame.h"
 #include "node/net/peer_network.h"
 #include "node/net/tls_identity.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 #include "tests/unit/net/raw_peer.h"
 #include "tests/unit/net/test_node.h"
 

@@ -14,7 +14,7 @@
 #include <string_view>
 
 #include "node/net/frame.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::net {
 

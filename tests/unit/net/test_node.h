@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "node/net/peer_network.h"
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::net {
 

@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "proto/base/encoding.h"
-#include "proto/key_claim.h"
+#include "proto/keys/key_claim.h"
 #include "proto/text/event_json.h"
 #include "tests/unit/office/office_fixture.h"
 

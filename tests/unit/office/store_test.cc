@@ -6,7 +6,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "node/tables/notes.h"
+#include "node/office/notes.h"
 #include "tests/unit/office/office_fixture.h"
 
 namespace kimberlite::office {
@@ -86,8 +86,8 @@ TEST_F(OfficeStore, LeavesTheNotesAndDraftsOfEarlierReleasesUnchanged) {
   EXPECT_EQ(Store::open(notes_file).error().reason, Reason::STORE_CORRUPT) << "the store adopts no other database";
   EXPECT_EQ(bytes_in(notes_file), before);
 
-  tables::Notes notes = tables::Notes::open(notes_file).value();
-  const tables::Note note = notes.about("BW-0000001").value().at(0);
+  Notes notes = Notes::open(notes_file).value();
+  const Note note = notes.about("BW-0000001").value().at(0);
   EXPECT_EQ(note.text, "Seal S1 was checked.");
   EXPECT_EQ(note.picture, "/9j/");
   EXPECT_EQ(notes.about("draft").value().at(0).text, R"([{"action":"cert.ship"}])");

@@ -1,4 +1,4 @@
-#include "proto/block.h"
+#include "proto/log/block.h"
 
 #include <gtest/gtest.h>
 
@@ -6,9 +6,9 @@
 #include <limits>
 
 #include "kimberlite/v1/log.pb.h"
-#include "proto/envelope.h"
-#include "proto/merkle_log.h"
-#include "proto/strict.h"
+#include "proto/log/merkle_log.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/strict.h"
 #include "samples.h"
 
 namespace kimberlite {

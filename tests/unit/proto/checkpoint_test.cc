@@ -1,4 +1,4 @@
-#include "proto/checkpoint.h"
+#include "proto/log/checkpoint.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -13,8 +13,8 @@
 
 #include "proto/base/assert.h"
 #include "proto/base/encoding.h"
-#include "proto/ed25519.h"
-#include "proto/frequent_signer.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/crypto/frequent_signer.h"
 
 namespace kimberlite::test {
 

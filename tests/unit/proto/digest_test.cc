@@ -1,4 +1,4 @@
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 #include <gtest/gtest.h>
 

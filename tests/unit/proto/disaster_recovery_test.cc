@@ -1,5 +1,5 @@
 // Tests epoch links that a disaster recovery produced: a valid link is accepted, and each defect gets the right error.
-#include "proto/disaster_recovery.h"
+#include "proto/recovery/disaster_recovery.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
-#include "proto/epoch_chain.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
+#include "proto/validators/epoch_chain.h"
 #include "sample_proof.h"
 #include "sample_recovery.h"
 #include "samples.h"

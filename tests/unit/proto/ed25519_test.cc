@@ -1,4 +1,4 @@
-#include "proto/ed25519.h"
+#include "proto/crypto/ed25519.h"
 
 #include <gtest/gtest.h>
 #include <sodium.h>
@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "crafted_signature.h"
-#include "proto/signature_rules.h"
+#include "proto/crypto/signature_rules.h"
 #include "samples.h"
 #include "vector_file.h"
 

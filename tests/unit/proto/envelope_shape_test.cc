@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "kimberlite/v1/consensus.pb.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "samples.h"
 
 namespace kimberlite {

@@ -1,9 +1,9 @@
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 #include "samples.h"
 #include "tests/world/must.h"
 

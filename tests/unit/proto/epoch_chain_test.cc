@@ -1,6 +1,6 @@
 // Tests the verification of epoch chains: a valid chain is accepted, and each alteration is rejected with the right
 // path.
-#include "proto/epoch_chain.h"
+#include "proto/validators/epoch_chain.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "kimberlite/v1/proof.pb.h"
-#include "proto/block.h"
-#include "proto/strict.h"
-#include "proto/vote_payload.h"
+#include "proto/log/block.h"
+#include "proto/messages/strict.h"
+#include "proto/validators/vote_payload.h"
 #include "samples.h"
 #include "tests/world/must.h"
 

@@ -10,7 +10,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 #include "proto/text/record_json.h"
 #include "proto/text/schema_json.h"

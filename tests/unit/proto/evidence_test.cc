@@ -1,7 +1,7 @@
 // Tests which pairs of signatures prove equivocation, and which do not: votes that agree, one vote encoded in two ways,
 // and invalid signatures. The ownership of the key is tested in tests/unit/cli/evidence_proof_test.cc and
 // tests/unit/ledger/evidence_test.cc.
-#include "proto/evidence.h"
+#include "proto/validators/evidence.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // The fast signature path gives the same verdicts as libsodium. tests/unit/signature_guards/ shows that the examples
 // detect each missing guard, and tests/fuzz/signature_fuzz.cc searches for other differences.
-#include "proto/frequent_signer.h"
+#include "proto/crypto/frequent_signer.h"
 
 #include <gtest/gtest.h>
 
@@ -9,8 +9,8 @@
 #include <string>
 
 #include "crafted_signature.h"
-#include "proto/edwards25519.h"
-#include "proto/signature_rules.h"
+#include "proto/crypto/edwards25519.h"
+#include "proto/crypto/signature_rules.h"
 #include "vector_file.h"
 
 namespace kimberlite {

@@ -1,4 +1,4 @@
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

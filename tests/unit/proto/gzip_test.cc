@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <rapidcheck.h>
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite {
 namespace {

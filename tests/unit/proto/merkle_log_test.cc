@@ -1,4 +1,4 @@
-#include "proto/merkle_log.h"
+#include "proto/log/merkle_log.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

@@ -1,6 +1,6 @@
 // Tests passphrase-protected keys: the stored vectors, which an independent program also checks, and inputs that must
 // fail.
-#include "proto/protected_key.h"
+#include "proto/keys/protected_key.h"
 
 #include <gtest/gtest.h>
 

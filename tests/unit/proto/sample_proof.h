@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "kimberlite/v1/proof.pb.h"
-#include "proto/block.h"
-#include "proto/checkpoint.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
+#include "proto/log/block.h"
+#include "proto/log/checkpoint.h"
 #include "tests/world/naive_map.h"
 
 namespace kimberlite::test {

@@ -1,9 +1,9 @@
 #include "sample_recovery.h"
 
 #include "kimberlite/v1/state.pb.h"
-#include "proto/disaster_recovery.h"
-#include "proto/strict.h"
-#include "proto/vote_payload.h"
+#include "proto/messages/strict.h"
+#include "proto/recovery/disaster_recovery.h"
+#include "proto/validators/vote_payload.h"
 #include "sample_proof.h"
 #include "samples.h"
 #include "tests/world/naive_map.h"

@@ -9,8 +9,8 @@
 
 #include "kimberlite/v1/proof.pb.h"
 #include "kimberlite/v1/rescue.pb.h"
-#include "proto/block.h"
-#include "proto/validator_set.h"
+#include "proto/log/block.h"
+#include "proto/validators/validator_set.h"
 
 namespace kimberlite::test {
 

@@ -7,9 +7,9 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/checkpoint.h"
-#include "proto/digest.h"
-#include "proto/genesis.h"
+#include "proto/crypto/digest.h"
+#include "proto/genesis/genesis.h"
+#include "proto/log/checkpoint.h"
 #include "tests/world/keys.h"
 
 namespace kimberlite::test {

@@ -1,6 +1,6 @@
 // Tests that the schemas declare all required options for events, records and fields, and that the code reads them
 // correctly.
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 #include <google/protobuf/message.h>
 #include <gtest/gtest.h>
@@ -13,8 +13,8 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
-#include "proto/event.h"
-#include "proto/forms.h"
+#include "proto/messages/event.h"
+#include "proto/messages/forms.h"
 #include "samples.h"
 
 namespace kimberlite {

@@ -1,4 +1,4 @@
-#include "proto/signed_note.h"
+#include "proto/log/signed_note.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

@@ -1,4 +1,4 @@
-#include "proto/state_map.h"
+#include "proto/state/state_map.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

@@ -1,4 +1,4 @@
-#include "proto/state_proof.h"
+#include "proto/state/state_proof.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "kimberlite/v1/proof.pb.h"
-#include "proto/block.h"
-#include "proto/merkle_log.h"
-#include "proto/strict.h"
+#include "proto/log/block.h"
+#include "proto/log/merkle_log.h"
+#include "proto/messages/strict.h"
 #include "sample_proof.h"
 #include "samples.h"
 #include "tests/world/must.h"

@@ -1,4 +1,4 @@
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 
 #include <google/protobuf/descriptor.pb.h>
 #include <gtest/gtest.h>

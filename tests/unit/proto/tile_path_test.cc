@@ -1,11 +1,11 @@
 // Tests tile paths: the specification's examples, the rejection of non-canonical paths, and which tiles exist in a log
 // of a given size.
-#include "proto/tile_path.h"
+#include "proto/log/tile_path.h"
 
 #include <gtest/gtest.h>
 
 #include <rapidcheck.h>
-#include "proto/leaf_bundle.h"
+#include "proto/log/leaf_bundle.h"
 
 #include <limits>
 #include <string>

@@ -1,4 +1,4 @@
-#include "proto/validator_set.h"
+#include "proto/validators/validator_set.h"
 
 #include <gtest/gtest.h>
 

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::test {
 

@@ -13,9 +13,9 @@
 #include "kimberlite/v1/roll.pb.h"
 #include "node/guidance/write_quota.h"
 #include "node/ledger/entry_limit.h"
-#include "proto/event.h"
-#include "proto/schema.h"
-#include "proto/strict.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
+#include "proto/messages/strict.h"
 #include "proto/text/message_json.h"
 #include "tests/unit/rules_3/rules_3_world.h"
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "tests/unit/rules_3/rules_3_world.h"
 
 namespace kimberlite::ledger {

@@ -1,7 +1,7 @@
 // Tests late entries, the dates of shipment and receipt, duplicates, corrections and disputes under rules version 4.
 #include <gtest/gtest.h>
 
-#include "node/guidance/printed_certificate.h"
+#include "node/guidance/verdicts/printed_certificate.h"
 #include "tests/unit/rules_4/rules_4_world.h"
 
 namespace kimberlite::ledger {

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/rules_4/rules_4_world.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "node/guidance/printed_certificate.h"
+#include "node/guidance/verdicts/printed_certificate.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/contacts/addresses.h"
 #include "tests/unit/rules_4/partial_world.h"

@@ -6,10 +6,10 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/encoding.h"
-#include "proto/document.h"
-#include "proto/forms.h"
-#include "proto/key_file.h"
-#include "proto/schema.h"
+#include "proto/keys/key_file.h"
+#include "proto/messages/document.h"
+#include "proto/messages/forms.h"
+#include "proto/messages/schema.h"
 #include "tests/unit/rules_4/document_events.h"
 #include "tests/world/must.h"
 

@@ -8,7 +8,7 @@
 #include <random>
 #include <set>
 
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "tests/unit/rules_4/partial_world.h"
 
 namespace kimberlite::ledger {

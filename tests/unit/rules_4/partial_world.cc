@@ -1,7 +1,7 @@
 #include "tests/unit/rules_4/partial_world.h"
 
 #include "kimberlite/v1/recording.pb.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::ledger {
 namespace {

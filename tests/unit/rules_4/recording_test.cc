@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "kimberlite/v1/motions.pb.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 #include "tests/unit/rules_4/partial_world.h"
 
 namespace kimberlite::ledger {

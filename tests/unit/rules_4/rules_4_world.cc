@@ -1,7 +1,7 @@
 #include "tests/unit/rules_4/rules_4_world.h"
 
 #include "kimberlite/v1/motions.pb.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::ledger {
 

@@ -15,10 +15,10 @@
 
 #include "kimberlite/v1/peer.pb.h"
 #include "node/ledger/genesis_state.h"
-#include "node/runtime/machine/clock.h"
 #include "node/runtime/peers/range_response.h"
+#include "node/runtime/platform/clock.h"
 #include "proto/base/assert.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "tests/unit/runtime/test_network.h"
 
 namespace kimberlite::runtime {

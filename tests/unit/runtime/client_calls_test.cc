@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "node/runtime/daemon/node.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "tests/unit/runtime/test_network.h"
 
 namespace kimberlite::runtime {

@@ -16,7 +16,7 @@
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/blocks/execution.h"
 #include "node/runtime/daemon/startup.h"
-#include "node/runtime/machine/clock.h"
+#include "node/runtime/platform/clock.h"
 #include "tests/simulation/whole_node/process.h"
 #include "tests/unit/runtime/test_network.h"
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "node/runtime/documents/replicator.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 #include "tests/world/ledger.h"
 #include "tests/world/temporary_folder.h"
 

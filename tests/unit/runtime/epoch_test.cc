@@ -10,7 +10,7 @@
 #include "kimberlite/v1/proof.pb.h"
 #include "node/runtime/daemon/node.h"
 #include "node/runtime/daemon/startup.h"
-#include "proto/epoch_chain.h"
+#include "proto/validators/epoch_chain.h"
 #include "tests/unit/runtime/test_network.h"
 
 namespace kimberlite::runtime {

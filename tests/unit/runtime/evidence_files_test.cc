@@ -10,7 +10,7 @@
 #include <string>
 
 #include "kimberlite/v1/consensus.pb.h"
-#include "proto/strict.h"
+#include "proto/messages/strict.h"
 #include "tests/world/must.h"
 #include "tests/world/temporary_folder.h"
 

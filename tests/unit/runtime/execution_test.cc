@@ -8,8 +8,8 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/transaction.h"
-#include "node/runtime/machine/clock.h"
-#include "proto/strict.h"
+#include "node/runtime/platform/clock.h"
+#include "proto/messages/strict.h"
 #include "tests/unit/runtime/test_network.h"
 #include "tests/world/must.h"
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <chrono>
 
-#include "node/runtime/machine/clock.h"
+#include "node/runtime/platform/clock.h"
 
 namespace kimberlite::runtime {
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "proto/validator_set.h"
+#include "proto/validators/validator_set.h"
 
 namespace kimberlite::runtime {
 namespace {

@@ -8,8 +8,8 @@
 #include <string>
 
 #include "node/runtime/daemon/startup.h"
-#include "proto/key_file.h"
-#include "proto/protected_key.h"
+#include "proto/keys/key_file.h"
+#include "proto/keys/protected_key.h"
 #include "tests/world/changed_files.h"
 #include "tests/world/keys.h"
 #include "tests/world/secret_search.h"

@@ -3,7 +3,7 @@
 
 #include "node/runtime/daemon/configuration.h"
 #include "node/runtime/daemon/startup.h"
-#include "proto/frequent_signer.h"
+#include "proto/crypto/frequent_signer.h"
 #include "tests/unit/runtime/test_network.h"
 
 namespace kimberlite::runtime {

@@ -1,5 +1,5 @@
 // Logging to a pipe that is not being read, and aborting meanwhile.
-#include "node/runtime/machine/log_queue.h"
+#include "node/runtime/platform/log_queue.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -11,7 +11,7 @@
 #include <atomic>
 #include <string>
 
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::runtime {

@@ -1,5 +1,5 @@
 // Tests that each log event is one printable line, whatever its fields contain.
-#include "node/runtime/machine/log.h"
+#include "node/runtime/platform/log.h"
 
 #include <gtest/gtest.h>
 

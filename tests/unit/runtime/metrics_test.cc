@@ -1,5 +1,5 @@
 // Tests of the Prometheus metrics page.
-#include "node/runtime/machine/metrics.h"
+#include "node/runtime/platform/metrics.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -16,7 +16,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/runtime/daemon/startup.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "tests/unit/runtime/test_network.h"
 #include "tests/world/must.h"
 

@@ -8,7 +8,7 @@
 #include <functional>
 #include <map>
 
-#include "proto/merkle_log.h"
+#include "proto/log/merkle_log.h"
 #include "tests/unit/runtime/fast_forward_time.h"
 
 namespace kimberlite::runtime {

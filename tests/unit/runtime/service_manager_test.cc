@@ -1,5 +1,5 @@
 // Tests of systemd notifications, using a datagram socket like the one that systemd provides.
-#include "node/runtime/machine/service_manager.h"
+#include "node/runtime/platform/service_manager.h"
 
 #include <gtest/gtest.h>
 #include <sys/socket.h>

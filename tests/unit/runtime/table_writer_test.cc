@@ -16,7 +16,7 @@
 
 #include "node/ledger/genesis_state.h"
 #include "proto/base/civil_time.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "tests/unit/runtime/test_network.h"
 
 namespace kimberlite::runtime {

@@ -8,7 +8,7 @@
 #include <future>
 #include <thread>
 
-#include "node/runtime/machine/clock.h"
+#include "node/runtime/platform/clock.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "tests/world/genesis.h"

@@ -1,5 +1,5 @@
 // Tests that lower_thread_priority() affects only the calling thread and does not accumulate.
-#include "node/runtime/machine/thread_priority.h"
+#include "node/runtime/platform/thread_priority.h"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 // removed at a time.
 #include <cstdio>
 
-#include "proto/signature_rules.h"
+#include "proto/crypto/signature_rules.h"
 
 int main() {
   const auto checked = kimberlite::check_fast_verification();

@@ -44,7 +44,7 @@ def add_layers(common, *layers):
 
 add_layers(
     PROTOCOL,
-    {"node/runtime/machine": {"storage"}},
+    {"node/runtime/platform": {"storage"}},
     {
         "node/runtime/blocks": {"storage", "consensus", "node/ledger"},
         "node/runtime/peers": {"storage", "consensus", "node/ledger", "node/net"},
@@ -78,21 +78,22 @@ MAY_INCLUDE["node/api"] = TEXTS | {
     "node/office",
     "node/console",
     "node/registers",
-    "node/runtime/machine",
+    "node/runtime/platform",
     "node/runtime/mail",
     "node/runtime/documents",
     "node/runtime/peers",
     "node/runtime/daemon",
 }
-MAY_INCLUDE["node"] = TEXTS | {
+MAY_INCLUDE["node/commands"] = TEXTS | {
     "node/api",
     "node/office",
     "node/registers",
-    "node/runtime/machine",
+    "node/runtime/platform",
     "node/runtime/mail",
     "node/runtime/daemon",
     "node/runtime/backup",
 }
+MAY_INCLUDE["node"] = MAY_INCLUDE["node/commands"] | {"node/commands"}
 add_layers(
     TEXTS,
     {"cli/terminal": set()},
@@ -174,8 +175,6 @@ FLOAT_WORDS = re.compile(r"\b(double|float)\b")
 LINES_MAX = 600
 # A folder must stay small enough for a developer to scan its file names.
 SOURCES_MAX = 45
-# The protocol is one subject, so its folder is exempt.
-LARGE_FOLDERS = {"proto"}
 # The markers are split so that the patterns do not match this file.
 UNFINISHED = re.compile(r"\b(" + "TO" + "DO|FIX" + "ME|X" + "XX|HA" + r"CK)\b")
 SWITCHED_OFF = re.compile(r"\b(GTEST_" + r"SKIP|DISABLED_\w+)\b")
@@ -377,7 +376,7 @@ def folder_violations(paths):
         if path.endswith(COUNTED_SUFFIXES):
             sources.setdefault(os.path.dirname(path), []).append(path)
     for folder, files in sorted(sources.items()):
-        if len(files) > SOURCES_MAX and folder not in LARGE_FOLDERS:
+        if len(files) > SOURCES_MAX:
             yield f"{folder}: crowded: {len(files)} sources; split the folder, the limit is {SOURCES_MAX}"
 
 

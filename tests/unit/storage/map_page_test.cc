@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "proto/state_map.h"
+#include "proto/state/state_map.h"
 
 namespace kimberlite::storage {
 namespace {

@@ -1,12 +1,12 @@
 // A reference implementation of the sparse Merkle map that hashes a set of leaves by splitting it bit by bit. It is
-// slow and simple, and shares only the hash functions of proto/state_map.h with storage/.
+// slow and simple, and shares only the hash functions of proto/state/state_map.h with storage/.
 #pragma once
 
 #include <map>
 #include <string>
 
-#include "proto/state_map.h"
-#include "proto/state_reader.h"
+#include "proto/state/state_map.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::storage::testing {
 

@@ -1,7 +1,7 @@
 #include "tests/unit/storage/test_chain.h"
 
 #include "kimberlite/v1/envelope.pb.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 
 namespace kimberlite::storage::testing {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "proto/merkle_log.h"
+#include "proto/log/merkle_log.h"
 #include "storage/store.h"
 #include "tests/world/temporary_folder.h"
 

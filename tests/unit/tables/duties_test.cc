@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "kimberlite/v1/motions.pb.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
+#include "proto/messages/strict.h"
 #include "proto/rules_features.h"
-#include "proto/strict.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/tables/confidential_trade.h"
 #include "tests/unit/tables/duty_scenarios.h"

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "kimberlite/v1/motions.pb.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
+#include "proto/messages/strict.h"
 #include "proto/rules_features.h"
-#include "proto/strict.h"
 #include "tests/unit/tables/handmade_tables.h"
 #include "tests/unit/tables/ledger_with_tables.h"
 

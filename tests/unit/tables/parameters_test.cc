@@ -8,9 +8,9 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "node/ledger/parameters/parameters.h"
 #include "node/ledger/rules_version/rules_version.h"
-#include "proto/parameters.h"
+#include "proto/genesis/parameters.h"
+#include "proto/messages/strict.h"
 #include "proto/rules_features.h"
-#include "proto/strict.h"
 #include "tests/unit/tables/ledger_with_tables.h"
 
 namespace kimberlite::tables {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/tables/ledger_with_tables.h"
 

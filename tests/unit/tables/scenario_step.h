@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "tests/unit/tables/ledger_with_tables.h"
 
 namespace kimberlite::test {

@@ -9,7 +9,7 @@
 
 #include "node/tables/schema_tables.h"
 #include "node/tables/value_tables.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::tables {
 namespace {

@@ -11,7 +11,7 @@
 #include "node/ledger/values/booked_values.h"
 #include "node/tables/dollars/quarter_trade.h"
 #include "node/tables/rows.h"
-#include "proto/event.h"
+#include "proto/messages/event.h"
 #include "tests/unit/tables/confidential_trade.h"
 #include "tests/unit/tables/ledger_with_tables.h"
 

@@ -14,10 +14,10 @@
 #include "node/api/caller.h"
 #include "node/api/http/http_ledger.h"
 #include "node/tables/query_result.h"
-#include "proto/access_token.h"
 #include "proto/base/http_url.h"
 #include "proto/base/percent_encoding.h"
-#include "proto/document.h"
+#include "proto/keys/access_token.h"
+#include "proto/messages/document.h"
 
 namespace kimberlite::api {
 namespace {

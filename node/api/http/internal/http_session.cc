@@ -16,9 +16,9 @@
 #include <utility>
 
 #include "node/api/http/http_register.h"
-#include "node/runtime/machine/clock.h"
+#include "node/runtime/platform/clock.h"
 #include "proto/base/gzip.h"
-#include "proto/genesis.h"
+#include "proto/genesis/genesis.h"
 
 namespace kimberlite::api {
 namespace {

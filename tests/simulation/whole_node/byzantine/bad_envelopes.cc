@@ -4,7 +4,7 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/peer.pb.h"
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "tests/simulation/whole_node/byzantine/behaviours.h"
 #include "tests/simulation/whole_node/virtual_time.h"
 

@@ -6,7 +6,7 @@
 
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/peers/codec.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 
 namespace kimberlite::whole_node {
 

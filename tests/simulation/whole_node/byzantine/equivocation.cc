@@ -3,7 +3,7 @@
 
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/peers/codec.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "tests/simulation/whole_node/byzantine/behaviours.h"
 
 namespace kimberlite::whole_node {

@@ -1,7 +1,7 @@
 // Sends checkpoint signatures that are invalid, or that sign a log which does not exist.
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/peer.pb.h"
-#include "proto/checkpoint.h"
+#include "proto/log/checkpoint.h"
 #include "tests/simulation/whole_node/byzantine/behaviours.h"
 
 namespace kimberlite::whole_node {

@@ -4,7 +4,7 @@
 
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/peers/codec.h"
-#include "proto/block.h"
+#include "proto/log/block.h"
 #include "tests/simulation/whole_node/byzantine/behaviours.h"
 #include "tests/world/naive_map.h"
 

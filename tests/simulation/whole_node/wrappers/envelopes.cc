@@ -5,7 +5,7 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "proto/envelope.h"
+#include "proto/messages/envelope.h"
 #include "tests/simulation/whole_node/wrappers/skipped_check.h"
 
 #define OPEN_ENVELOPE "_ZN10kimberlite13open_envelopeESt17basic_string_viewIcSt11char_traitsIcEERKNS_6DigestE"

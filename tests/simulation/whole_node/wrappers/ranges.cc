@@ -2,7 +2,7 @@
 // wrapper (see --wrap in CMakeLists.txt).
 #include <vector>
 
-#include "proto/merkle_log.h"
+#include "proto/log/merkle_log.h"
 #include "tests/simulation/whole_node/wrappers/skipped_check.h"
 
 #define CONSISTENCY \

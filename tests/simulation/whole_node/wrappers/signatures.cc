@@ -7,7 +7,7 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 #include "tests/simulation/whole_node/wrappers/skipped_check.h"
 
 int real_verify(const unsigned char* signature, const unsigned char* message, unsigned long long message_bytes,

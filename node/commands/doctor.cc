@@ -1,0 +1,303 @@
+#include "node/commands/doctor.h"
+
+#include <sys/timex.h>
+#include <unistd.h>
+
+#include <boost/asio/connect.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/ssl/context.hpp>
+#include <boost/asio/ssl/stream.hpp>
+#include <boost/beast/core/flat_buffer.hpp>
+#include <boost/beast/core/tcp_stream.hpp>
+#include <boost/beast/http/read.hpp>
+#include <boost/beast/http/string_body.hpp>
+#include <boost/beast/http/write.hpp>
+#include <boost/json.hpp>
+#include <cerrno>
+#include <chrono>
+#include <cstdio>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "kimberlite/v1/genesis.pb.h"
+#include "node/commands/service_user.h"
+#include "node/office/store.h"
+#include "node/runtime/daemon/client_certificate.h"
+#include "node/runtime/daemon/disk_space.h"
+#include "node/runtime/daemon/startup.h"
+#include "node/runtime/daemon/viewing_key_check.h"
+#include "node/runtime/mail/sendmail.h"
+#include "node/runtime/platform/clock.h"
+#include "proto/base/host_port.h"
+#include "proto/base/printable.h"
+#include "proto/genesis/genesis_copy.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite {
+namespace {
+
+namespace asio = boost::asio;
+namespace http = boost::beast::http;
+
+class Report {
+ public:
+  void ok(const char* subject, const std::string& what) const { print("ok", subject, what); }
+  /// Reports something that needs no fix if the operator intended it.
+  void note(const char* subject, const std::string& what) const { print("note", subject, what); }
+  void problem(const char* subject, const std::string& what) {
+    healthy_ = false;
+    print("MEND", subject, what);
+  }
+  /// Reports a problem if `warning` is not empty. If it is empty, reports a passed check with the text `otherwise`.
+  void check(const char* subject, const std::string& warning, const std::string& otherwise) {
+    warning.empty() ? ok(subject, otherwise) : problem(subject, warning);
+  }
+  [[nodiscard]] bool healthy() const { return healthy_; }
+
+ private:
+  static void print(const char* verdict, const char* subject, const std::string& what) {
+    std::printf("%-5s %-12s %s\n", verdict, subject, printable(what).c_str());
+  }
+  bool healthy_{true};
+};
+
+/// A response of the local node. The body is empty if the node does not respond.
+struct LocalResponse {
+  http::status status{};
+  std::string body = {};
+};
+
+template <typename Stream>
+LocalResponse get_path(const std::string& path, Stream& stream, boost::beast::tcp_stream& connection,
+                       asio::io_context& context) {
+  http::request<http::string_body> request{http::verb::get, path, 11};
+  request.set(http::field::host, "localhost");
+  http::response<http::string_body> response;
+  boost::beast::flat_buffer buffer;
+  boost::system::error_code error = asio::error::timed_out;
+  http::async_write(stream, request, [&](const boost::system::error_code& unsent, std::size_t) {
+    if (unsent) return;
+    http::async_read(stream, buffer, response,
+                     [&](const boost::system::error_code& unread, std::size_t) { error = unread; });
+  });
+  context.run();
+  connection.close();
+  return error ? LocalResponse() : LocalResponse{response.result(), response.body()};
+}
+
+LocalResponse fetch_from_node(const runtime::Configuration& configuration, const std::string& path) {
+  constexpr std::chrono::seconds kTimeout{10};
+  const auto address = parse_host_port(configuration.listen_http, "listen.http");
+  if (!address) return {};
+  const bool everywhere = address->host == "0.0.0.0" || address->host == "::";
+  asio::io_context context;
+  boost::system::error_code error;
+  const auto endpoints = asio::ip::tcp::resolver(context).resolve(everywhere ? "localhost" : address->host,
+                                                                  std::to_string(address->port), error);
+  if (error) return {};
+  // Skips TLS verification: this is a health check of the local node.
+  asio::ssl::context tls(asio::ssl::context::tls_client);
+  asio::ssl::stream<boost::beast::tcp_stream> stream(context, tls);
+  boost::beast::tcp_stream& connection = stream.next_layer();
+  connection.expires_after(kTimeout);
+  connection.connect(endpoints, error);
+  if (error) return {};
+  if (configuration.tls_certificate_file.empty()) return get_path(path, connection, connection, context);
+  stream.handshake(asio::ssl::stream_base::client, error);
+  return error ? LocalResponse() : get_path(path, stream, connection, context);
+}
+
+/// Returns a warning if the kernel reports that the clock is not synchronised, and otherwise an empty string.
+std::string clock_warning() {
+  timex state{};
+  const int status = adjtimex(&state);
+  const bool unknown = status < 0;
+  return unknown || (state.status & STA_UNSYNC) == 0
+             ? std::string()
+             : "the system clock is not synchronized. Install and enable chrony or systemd-timesyncd.";
+}
+
+void examine_node(const runtime::Configuration& configuration, std::string response, Report& report) {
+  if (response.empty())
+    return report.problem("node", "the node does not respond at " + configuration.listen_http +
+                                      ". Check whether it is running with `systemctl status kimberlited`.");
+  for (bool first = true; !response.empty(); first = false) {
+    const std::string line = response.substr(0, response.find('\n'));
+    response.erase(0, line.size() + 1);
+    if (first && line == "ready")
+      report.ok("node", "the node is ready and making progress");
+    else if (!line.empty())
+      report.problem("node", line);
+  }
+}
+
+/// Returns the data folder, or its nearest existing parent if the node has not created it yet.
+std::filesystem::path existing_folder(const std::filesystem::path& data_dir) {
+  std::error_code error;
+  std::filesystem::path folder = std::filesystem::absolute(data_dir, error);
+  while (!std::filesystem::exists(folder, error) && !error && folder.has_relative_path()) folder = folder.parent_path();
+  return folder;
+}
+
+/// Returns the first file or folder of the node's data that this process may not read and write.
+std::optional<std::filesystem::path> inaccessible_data(const std::filesystem::path& data_dir) {
+  // A running node deletes files, and a service manager creates the data folder, so a missing file is no problem.
+  const auto denied = [](const std::filesystem::path& path) {
+    return ::access(path.c_str(), R_OK | W_OK) != 0 && errno != ENOENT;
+  };
+  if (denied(data_dir)) return data_dir;
+  std::error_code error;
+  for (std::filesystem::recursive_directory_iterator entry(data_dir, error), end; !error && entry != end;
+       entry.increment(error)) {
+    if (entry->path().filename() == "lost+found")
+      entry.disable_recursion_pending();
+    else if (denied(entry->path()))
+      return entry->path();
+  }
+  return std::nullopt;
+}
+
+void examine_permissions(const std::filesystem::path& file, const runtime::Configuration& configuration,
+                         Report& report) {
+  const std::string user = "user " + current_user_name();
+  for (const std::filesystem::path& path : {file, configuration.genesis_file, configuration.key_file,
+                                            configuration.tls_certificate_file, configuration.tls_key_file}) {
+    if (!path.empty() && ::access(path.c_str(), R_OK) != 0 && errno == EACCES)
+      return report.problem("permissions", user + " cannot read " + path.string() +
+                                               ". Fix the owner or mode of the file and its parent folders.");
+  }
+  if (const auto path = inaccessible_data(configuration.data_dir))
+    return report.problem("permissions",
+                          user + " cannot read and write " + path->string() +
+                              ". Fix its owner or mode, and check that the disk is not mounted read-only.");
+  report.ok("permissions", user + " can access the node's files");
+}
+
+/// Reports a genesis document whose line ends may have been changed. Replaces it with the one that the node would use.
+void examine_genesis_layout(const runtime::Configuration& configuration, GenesisDocument& genesis, Report& report) {
+  auto stored = runtime::genesis_for_store(configuration, genesis);
+  if (!stored) return report.problem("genesis", stored.error().to_string());
+  if (stored->genesis.chain_id != genesis.chain_id)
+    report.problem("genesis", "the node uses the chain id in its store, because " +
+                                  explain_layout_mismatch(genesis, stored->genesis.chain_id.hex()));
+  else if (const std::string warning = genesis_layout_warning(genesis); !warning.empty())
+    report.check("genesis", stored->confirmed ? "" : warning,
+                 "the network was founded with the line ends that this genesis document has, so do not convert them");
+  genesis = std::move(stored->genesis);
+}
+
+/// Checks the node's key and genesis document, and also its store if the node is stopped. A running node checked its
+/// store at startup, and keeps changing it. Returns the genesis document, if it is usable.
+std::optional<GenesisDocument> examine_identity_and_store(const runtime::Configuration& configuration, bool running,
+                                                          Report& report) {
+  auto identity = runtime::read_identity(configuration);
+  if (!identity) {
+    report.problem("identity", identity.error().to_string());
+    return std::nullopt;
+  }
+  examine_genesis_layout(configuration, identity->genesis, report);
+  const std::string description = configuration.participant + ", key " + identity->key.public_key().hex() +
+                                  ", network " + identity->genesis.chain_id.hex();
+  if (running) {
+    report.ok("identity", description);
+    return identity->genesis;
+  }
+  const auto [height, key_owner] = runtime::check_stopped_node(configuration, *identity, runtime::wall_now_ms());
+  report.check("identity", key_owner ? "" : key_owner.error().to_string(), description);
+  if (!height) {
+    report.problem("store", height.error().to_string());
+    return std::nullopt;
+  }
+  report.ok("store", *height ? "the store belongs to this network, and is at height " + std::to_string((*height)->value)
+                             : std::string("there is no store yet; the node creates it when it starts"));
+  return identity->genesis;
+}
+
+/// Returns the participant's record of viewing keys from the running node. Its serial number is 0 if there is none.
+Result<v1::ViewingKeyRecord> fetch_viewing_key(const runtime::Configuration& configuration) {
+  const LocalResponse response = fetch_from_node(configuration, "/v1/record/viewing-key/" + configuration.participant);
+  v1::ViewingKeyRecord record;
+  if (response.status == http::status::not_found) return record;
+  boost::system::error_code error;
+  const boost::json::value body = boost::json::parse(response.body, error);
+  const boost::json::value* fields = body.is_object() ? body.get_object().if_contains("record") : nullptr;
+  if (fields != nullptr && fields->is_object() && message_from_json(fields->get_object(), record)) return record;
+  return fail(Reason::UNAVAILABLE, "listen.http",
+              "the node did not tell which viewing keys are registered. Run doctor again when the node is ready.");
+}
+
+void examine_viewing_keys(const runtime::Configuration& configuration, const GenesisDocument& genesis, bool running,
+                          Report& report) {
+  constexpr const char* kSubject = "viewing keys";
+  if (!runtime::uses_viewing_keys(genesis)) return;
+  const auto record = running ? fetch_viewing_key(configuration) : runtime::stored_viewing_key(configuration, genesis);
+  if (!record) return report.problem(kSubject, record.error().to_string());
+  const auto now = genesis.genesis->clock() == v1::CLOCK_REPLAY ? std::nullopt : std::optional(runtime::wall_now_ms());
+  using Kind = runtime::ViewingKeyFinding::Kind;
+  for (const auto& [kind, text] : runtime::check_viewing_keys(configuration, genesis.chain_id, *record, now))
+    if (kind == Kind::kOk)
+      report.ok(kSubject, text);
+    else if (kind == Kind::kNote)
+      report.note(kSubject, text);
+    else
+      report.problem(kSubject, text);
+}
+
+/// Sends no message. A running node reports failed deliveries as a warning.
+void examine_mail(const runtime::Configuration& configuration, Report& report) {
+  const runtime::mail::Settings& mail = configuration.mail;
+  if (mail.sendmail.empty()) return;
+  report.check("mail", runtime::mail::sendmail_problem(mail.sendmail),
+               "notifications are sent from " + mail.from + " through " + mail.sendmail.string());
+  if (runtime::mail::needs_privileges(mail.sendmail))
+    report.note("mail", mail.sendmail.string() +
+                            " uses setuid or setgid, which has no effect in the sandbox of kimberlited.service. If "
+                            "delivery fails, use msmtp to pass the messages to your mail server over SMTP.");
+  if (configuration.public_address.empty())
+    report.note("mail",
+                "messages have no links, and invitations are not sent. To change that, set listen.public_address.");
+}
+
+void examine_disk(const runtime::Configuration& configuration, Report& report) {
+  const auto free = runtime::free_bytes(existing_folder(configuration.data_dir));
+  if (!free)
+    return report.problem("disk", "cannot determine the free disk space for " + configuration.data_dir.string() +
+                                      ". Check node.data_dir.");
+  report.check("disk", runtime::disk_warning(free, 0, {}, {}), std::to_string(*free >> 20) + " MiB free");
+}
+
+/// Checks the office's private records of a stopped node. A running node checks them itself, and reports a warning.
+void examine_office_records(const runtime::Configuration& configuration, Report& report) {
+  const std::filesystem::path file = configuration.data_dir / office::kStoreFileName;
+  // The check would create a missing file, possibly with the wrong owner.
+  if (std::error_code ignored; !std::filesystem::exists(file, ignored)) return;
+  report.check("office", office::store_file_warning(file), "the records of companies and applications are intact");
+}
+
+}  // namespace
+
+bool run_doctor(const std::filesystem::path& file, const runtime::Configuration& configuration) {
+  Report report;
+  const std::string node_response = fetch_from_node(configuration, "/readyz").body;
+  examine_permissions(file, configuration, report);
+  const bool running = !node_response.empty();
+  if (const auto genesis = examine_identity_and_store(configuration, running, report))
+    examine_viewing_keys(configuration, *genesis, running, report);
+  if (!running) examine_office_records(configuration, report);
+  report.check("clock", clock_warning(), "the system clock is synchronized");
+  examine_disk(configuration, report);
+  examine_mail(configuration, report);
+  if (!configuration.tls_certificate_file.empty()) {
+    const auto end = runtime::read_certificate_expiry(configuration.tls_certificate_file);
+    report.check(
+        "certificate", end ? runtime::certificate_warning(*end, runtime::wall_now_ms()) : end.error().to_string(),
+        "the TLS certificate is valid for more than " + std::to_string(runtime::kCertificateWarningDays) + " days");
+  }
+  examine_node(configuration, node_response, report);
+  return report.healthy();
+}
+
+}  // namespace kimberlite

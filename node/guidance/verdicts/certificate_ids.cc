@@ -1,0 +1,155 @@
+#include "node/guidance/verdicts/certificate_ids.h"
+
+#include <absl/strings/str_join.h>
+#include <google/protobuf/message.h>
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/rules_view.h"
+#include "node/ledger/certificate/duplicates.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/recordings.h"
+#include "node/ledger/state_key.h"
+#include "proto/base/formats.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+/// The events that the rules refuse for a certificate that its exporter issued.
+constexpr std::array<std::string_view, 5> kEventsOnRecords{"cert.amend_record", "cert.void_record", "cert.attest",
+                                                           "cert.contest", "cert.answer_contest"};
+
+/// Limits the certificates that a printed number can mean.
+struct IdFilter {
+  bool only_recorded{};
+  bool only_own_records{};
+};
+
+std::vector<std::string> matching_ids(const ledger::Context& context, const std::string& number, std::string_view party,
+                                      IdFilter filter) {
+  const auto is_own = [&](const std::string& side) { return ledger::acts_for(context, party, side); };
+  const v1::RecordingsRecord recordings = ledger::recordings_of(context.transaction, number);
+  std::vector<std::string> own;
+  std::vector<std::string> in_use;
+  std::string voided;
+  for (const v1::Recording& entry : recordings.entries()) {
+    if (filter.only_own_records && !is_own(entry.importer())) continue;
+    if (entry.voided()) {
+      voided = entry.id();
+      continue;
+    }
+    in_use.push_back(entry.id());
+    if (is_own(entry.importer())) own.push_back(entry.id());
+  }
+  if (in_use.empty() && voided.empty()) return {number};
+
+  const auto issued = filter.only_recorded ? std::nullopt : context.transaction.find<v1::CertificateRecord>(number);
+  if (issued && ledger::is_in_use(*issued)) {
+    if (is_own(issued->importer()) || is_own(issued->exporter())) return {number};
+    in_use.insert(in_use.begin(), number);
+  }
+  if (!own.empty()) return own;
+  if (!in_use.empty()) return in_use;
+  return {issued ? number : voided};
+}
+
+/// Returns false if no holder of the number's prefix was ever listed as not connected. This test reads only records
+/// that clients cache, so that ordinary events cost no further request.
+bool could_be_recorded(const ledger::Transaction& records, const std::string& number) {
+  const auto prefix = records.load<v1::DatedRegister>(ledger::prefix_key(number.substr(0, number.find('-'))));
+  return prefix && std::ranges::any_of(prefix->holders(), [&](const v1::DatedHolder& holder) {
+           const auto participant = records.find<v1::ParticipantRecord>(holder.participant());
+           return participant && (participant->unconnected() || participant->connected_ms() != 0);
+         });
+}
+
+/// Resolves the numbers of one event.
+class NumberResolver {
+ public:
+  NumberResolver(const StateReader& state, std::string_view party, std::vector<AmbiguousNumber>& ambiguous)
+      : state_(state), party_(party), ambiguous_(ambiguous) {}
+
+  /// Returns the id that replaces `number`, or nullopt if the number stays.
+  std::optional<std::string> id_for(const std::string& number, IdFilter filter) {
+    if (!is_certificate_number(number)) return std::nullopt;
+    if (!rules_) rules_.emplace(state_, TimeMs{});
+    const ledger::Context& context = rules_->context();
+    if (!context.has(RulesFeature::kUnconnectedParticipants) || !could_be_recorded(context.transaction, number))
+      return std::nullopt;
+    std::vector<std::string> ids = matching_ids(context, number, party_, filter);
+    if (ids.size() == 1) return ids.front() == number ? std::nullopt : std::optional(ids.front());
+    ambiguous_.push_back({number, std::move(ids)});
+    return std::nullopt;
+  }
+
+ private:
+  const StateReader& state_;
+  std::string_view party_;
+  std::vector<AmbiguousNumber>& ambiguous_;
+  std::optional<RulesView> rules_;
+};
+
+IdFilter filter_for(const EventKind& kind) {
+  const v1::EventOption::Signer signer = kind.option->signed_by();
+  return {.only_recorded = std::ranges::find(kEventsOnRecords, kind.name) != kEventsOnRecords.end(),
+          .only_own_records = signer == v1::EventOption::IMPORTING_BODY || signer == v1::EventOption::TRADER};
+}
+
+/// Returns true if the event acts on an existing record that is not a certificate, such as an incident that was
+/// reported under the printed number.
+bool names_other_record(const StateReader& state, const EventContent& event) {
+  const std::string key = required_record_key(event);
+  return !key.starts_with(ledger::key_of<v1::CertificateRecord>()) && state.get(key).has_value();
+}
+
+}  // namespace
+
+std::vector<std::string> resolve_number(const StateReader& state, std::string_view number, std::string_view party) {
+  if (!is_certificate_number(number) || !is_in_force(state, RulesFeature::kUnconnectedParticipants))
+    return {std::string(number)};
+  RulesView rules(state, TimeMs{});
+  return matching_ids(rules.context(), std::string(number), party, {});
+}
+
+std::string ambiguous_number_message(std::string_view number, const std::vector<std::string>& ids) {
+  return ledger::concat({"The number ", number, " is on several certificates: ", absl::StrJoin(ids, ", "),
+                         ". Give the id of the one that you mean."});
+}
+
+ResolvedEvent resolve_numbers_in(const StateReader& state, const v1::Event& event, std::string_view party) {
+  ResolvedEvent resolved{event, {}, {}};
+  const auto content = open_event(event);
+  if (!content || party.empty()) return resolved;
+  NumberResolver resolver(state, party, resolved.ambiguous);
+  if (event.has_certificate_issue()) {
+    for (v1::Source& source : *resolved.event.mutable_certificate_issue()->mutable_sources()) {
+      const auto id = resolver.id_for(source.number(), {.only_recorded = false, .only_own_records = true});
+      // Older rules versions allow a lot to be named like a certificate, and the rules draw from the lot then.
+      if (!id || state.get(ledger::key_of<v1::LotRecord>(source.number()))) continue;
+      source.set_number(*id);
+      resolved.changed_fields = {"sources"};
+    }
+    return resolved;
+  }
+  const std::string number = event_certificate_number(event);
+  const auto* field = content->kind->type->FindFieldByName("number");
+  if (number.empty() || field_option(*field).as_printed()) return resolved;
+  const auto id = resolver.id_for(number, filter_for(*content->kind));
+  if ((id || !resolved.ambiguous.empty()) && names_other_record(state, *content)) return {event, {}, {}};
+  if (!id) return resolved;
+  const std::unique_ptr<google::protobuf::Message> changed(content->message->New());
+  changed->CopyFrom(*content->message);
+  changed->GetReflection()->SetString(changed.get(), field, *id);
+  return {make_event(*changed), {"number"}, {}};
+}
+
+}  // namespace kimberlite::guidance

@@ -1,0 +1,206 @@
+#include "node/guidance/verdicts/printed_certificate.h"
+
+#include <algorithm>
+#include <array>
+#include <ranges>
+#include <utility>
+
+#include "node/guidance/concerns/certificate_steps.h"
+#include "node/guidance/rules_view.h"
+#include "node/guidance/verdicts/certificate_ids.h"
+#include "node/guidance/verdicts/import_receipt.h"
+#include "node/guidance/verdicts/published_contacts.h"
+#include "node/guidance/verdicts/weight_history.h"
+#include "node/ledger/certificate/duplicates.h"
+#include "node/ledger/certificate/receipt.h"
+#include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/registries.h"
+#include "node/ledger/recording/events.h"
+#include "node/ledger/rules.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
+#include "proto/messages/schema.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+const v1::StateOption& meaning_of(v1::CertificateState state) {
+  return v1::CertificateState_descriptor()->FindValueByNumber(state)->options().GetExtension(v1::means);
+}
+
+CertificateAssessment make_assessment(v1::PaperVerdict verdict, const v1::HistoryLine* step = nullptr,
+                                      std::string text = {}) {
+  CertificateAssessment result{.verdict = verdict, .text = std::move(text), .party = {}, .signer = {}, .at = {}};
+  if (result.text.empty()) result.text = verdict_texts(verdict).text();
+  if (step == nullptr) return result;
+  result.party = step->by();
+  result.signer = step->holder().empty() ? step->by() : step->holder();
+  result.at = TimeMs{step->at_ms()};
+  // The importer's policy can put goods on hold after a trader's report, and only the importer's offices can end that.
+  if (verdict == v1::PAPER_VERDICT_HELD && step->event() == "receipt.acknowledge") result.signer = result.party;
+  // `cert.record` reports the exporter's issue, but the arrival or hold that it leads to is the importer's own act.
+  if (!step->on_behalf_of().empty() && step->event() != "cert.record") {
+    result.recorded_by = std::exchange(result.signer, step->on_behalf_of());
+    result.party = step->on_behalf_of();
+  }
+  return result;
+}
+
+int severity_of(v1::PaperVerdict verdict) {
+  return v1::PaperVerdict_descriptor()->FindValueByNumber(verdict)->index();
+}
+
+void keep_worse(CertificateAssessment& worst, CertificateAssessment other) {
+  if (severity_of(other.verdict) <= severity_of(worst.verdict)) return;
+  other.receipt = std::move(worst.receipt);
+  other.concerns = std::move(worst.concerns);
+  worst = std::move(other);
+}
+
+/// The verdicts of the concerns. Every other stop belongs to a state whose own verdict stops the goods.
+constexpr auto kConcernVerdicts = std::to_array<std::pair<std::string_view, v1::PaperVerdict>>({
+    {"contested", v1::PAPER_VERDICT_CONTESTED},
+    {"presented_twice", v1::PAPER_VERDICT_PRESENTED_TWICE},
+    {"duplicate_reported", v1::PAPER_VERDICT_SECOND_PAPER},
+    {"duplicate_answered", v1::PAPER_VERDICT_DUPLICATE_ANSWERED},
+    {"expired", v1::PAPER_VERDICT_EXPIRED},
+    {"trade_barred", v1::PAPER_VERDICT_NOT_CLEARED},
+    {"banned", v1::PAPER_VERDICT_BANNED},
+});
+
+/// Returns the verdict of a concern, with the party and the date that its text names.
+CertificateAssessment assessment_of_concern(v1::PaperVerdict verdict, const v1::CertificateRecord& certificate) {
+  CertificateAssessment result = make_assessment(verdict);
+  if (verdict == v1::PAPER_VERDICT_EXPIRED) result.at = TimeMs{certificate.expiry_day() * kDayMs};
+  if (verdict == v1::PAPER_VERDICT_BANNED) result.party = certificate.importer();
+  if (verdict == v1::PAPER_VERDICT_CONTESTED) {
+    result.party = certificate.exporter();
+    result.at = TimeMs{certificate.contest().at_ms()};
+  }
+  result.signer = result.party;
+  return result;
+}
+
+/// Assesses a number that no certificate on the ledger has. It may still be genuine if its exporter issues, or recently
+/// issued, certificates only on paper.
+CertificateAssessment assess_unknown_number(const StateReader& state, TimeMs now, std::string_view number) {
+  RulesView rules(state, now);
+  const ledger::Context& context = rules.context();
+  if (!context.has(RulesFeature::kUnconnectedParticipants)) return make_assessment(v1::PAPER_VERDICT_NOT_ISSUED);
+  const std::string code = ledger::prefix_holder(context, number);
+  const auto exporter = context.transaction.find<v1::ParticipantRecord>(code);
+  if (!exporter || !ledger::has_recordable_certificates(context, *exporter))
+    return make_assessment(v1::PAPER_VERDICT_NOT_ISSUED);
+  const bool may_trade = ledger::is_member(context, code) && !ledger::trade_bar(context, code);
+  CertificateAssessment result =
+      make_assessment(may_trade ? v1::PAPER_VERDICT_NOT_CONNECTED : v1::PAPER_VERDICT_NOT_CLEARED);
+  result.party = code;
+  result.signer = code;
+  return result;
+}
+
+/// Returns the verdict without contacts. `found` is the result of find_checked_certificate().
+CertificateAssessment assess_found(const StateReader& state, TimeMs block_time, const PrintedCertificate& printed,
+                                   const std::optional<v1::CertificateRecord>& found) {
+  const TimeMs now = ledger::ledger_time(state, block_time);
+  CertificateAssessment inconclusive = make_assessment(v1::PAPER_VERDICT_CANNOT_TELL);
+  inconclusive.at = now;
+  if (!found) {
+    CertificateAssessment result =
+        printed.is_state_current ? assess_unknown_number(state, now, printed.number) : inconclusive;
+    result.concerns = Assessor(state, now, printed.audience).of_id(std::string(printed.number));
+    return result;
+  }
+  CertificateAssessment worst = assess_certificate(state, now, *found, printed.audience);
+  if (!printed.is_state_current) keep_worse(worst, std::move(inconclusive));
+  if (printed.stated_centicarats)
+    keep_worse(worst, assess_weight(*found, *printed.stated_centicarats, printed.earlier_centicarats));
+  return worst;
+}
+
+}  // namespace
+
+const v1::VerdictOption& verdict_texts(v1::PaperVerdict verdict) {
+  return v1::PaperVerdict_descriptor()->FindValueByNumber(verdict)->options().GetExtension(v1::says);
+}
+
+// Printed copies with an earlier weight stay in circulation after a correction, and are not forgeries.
+CertificateAssessment assess_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
+                                    const std::vector<std::int64_t>& earlier_centicarats) {
+  if (stated_centicarats == certificate.weight_centicarats()) return make_assessment(v1::PAPER_VERDICT_VALID);
+  if (std::ranges::find(earlier_centicarats, stated_centicarats) != earlier_centicarats.end())
+    for (const v1::HistoryLine& line : std::views::reverse(certificate.history()))
+      if (is_correction(line)) return make_assessment(v1::PAPER_VERDICT_CORRECTED, &line);
+  return make_assessment(v1::PAPER_VERDICT_ALTERED);
+}
+
+CertificateAssessment assessment_with(v1::PaperVerdict verdict) {
+  return make_assessment(verdict);
+}
+
+v1::PaperVerdict CertificateAssessment::headline() const {
+  if (verdict != v1::PAPER_VERDICT_VALID) return verdict;
+  if (concerns.level() >= ConcernLevel::kCheck) return v1::PAPER_VERDICT_CONCERNS;
+  if (!concerns.missing.empty()) return v1::PAPER_VERDICT_PARTLY_CHECKED;
+  return concerns.hidden.empty() ? verdict : v1::PAPER_VERDICT_GENUINE;
+}
+
+CertificateAssessment describe_state(const v1::CertificateRecord& certificate) {
+  const v1::StateOption& meaning = meaning_of(certificate.state());
+  return make_assessment(meaning.verdict(), step_into_state(certificate), meaning.text());
+}
+
+CertificateAssessment assess_certificate(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                                         Audience audience) {
+  CertificateAssessment worst = describe_state(certificate);
+  if (ledger::is_confirmed(certificate)) worst.receipt = describe_receipt(certificate);
+  worst.concerns = Assessor(state, now, std::move(audience)).of(certificate);
+  for (const auto& [code, verdict] : kConcernVerdicts)
+    if (worst.concerns.find(code) != nullptr) keep_worse(worst, assessment_of_concern(verdict, certificate));
+  return worst;
+}
+
+std::optional<v1::CertificateRecord> find_checked_certificate(const StateReader& state, std::string_view number,
+                                                              std::optional<std::int64_t> stated_centicarats) {
+  const ledger::Transaction records(state);
+  if (is_recorded_id(number))
+    if (auto record = records.find<v1::CertificateRecord>(number)) return record;
+  const auto rank = [&](const v1::CertificateRecord& certificate) {
+    return std::pair(certificate.weight_centicarats() == stated_centicarats, !certificate.has_contest());
+  };
+  std::optional<v1::CertificateRecord> found;
+  for (const std::string& id : resolve_number(state, printed_number_of(number), "")) {
+    auto certificate = records.find<v1::CertificateRecord>(id);
+    if (!certificate) continue;
+    // A contest outlasts the voiding of the record, so that the importer cannot hide it.
+    if (is_recorded_id(id) && !ledger::is_in_use(*certificate) && !certificate->has_contest()) continue;
+    if (!found || rank(*certificate) > rank(*found)) found = std::move(certificate);
+  }
+  return found;
+}
+
+CertificateAssessment assess_printed_certificate(const StateReader& state, TimeMs block_time,
+                                                 const PrintedCertificate& printed) {
+  const auto found = find_checked_certificate(state, printed.number, printed.stated_centicarats);
+  CertificateAssessment result = assess_found(state, block_time, printed, found);
+  RulesView rules(state, ledger::ledger_time(state, block_time));
+  const ledger::Context& context = rules.context();
+  result.issuer_contact = found ? find_contact(context, found->exporter(), found->issuing_body())
+                                : find_contact(context, ledger::prefix_holder(context, printed.number), "");
+  if (verdict_texts(result.verdict).order().contains("{who}"))
+    result.contact_to_call = find_contact(context, result.party, result.signer);
+  return result;
+}
+
+std::string fill_placeholders(std::string_view text, const CertificateAssessment& assessment) {
+  std::string sentence(text);
+  const auto fill = [&sentence](std::string_view place, const std::string& value) {
+    if (const std::size_t at = sentence.find(place); at != std::string::npos) sentence.replace(at, place.size(), value);
+  };
+  fill("{who}", assessment.signer);
+  fill("{day}", assessment.at.value == 0 ? "" : format_date(day_of(assessment.at)));
+  return sentence;
+}
+
+}  // namespace kimberlite::guidance

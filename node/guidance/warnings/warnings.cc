@@ -1,0 +1,127 @@
+#include "node/guidance/warnings/warnings.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "kimberlite/v1/recording.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/encryption.h"
+#include "node/guidance/warnings/membership_warnings.h"
+#include "node/guidance/warnings/party_warnings.h"
+#include "node/guidance/warnings/receipt_warnings.h"
+#include "node/guidance/warnings/trade_warnings.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/decimal.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+namespace json = boost::json;
+
+/// A price causes a warning if it is above or below the median by more than this factor.
+constexpr std::int64_t kPriceFactor = 5;
+/// A weight causes a warning if it is at least this many times the median. A forgotten decimal point multiplies a
+/// weight by 10 or 100.
+constexpr std::int64_t kWeightFactor = 10;
+
+struct Figures {
+  std::int64_t weight_centicarats{};
+  std::optional<std::int64_t> value_cents;  ///< Empty if the value is confidential and has not been opened.
+};
+
+template <typename Event>
+Figures figures_of(const Event& event, bool is_confidential) {
+  if (event.value_cents() == 0 && (is_confidential || event.has_encrypted_value()))
+    return {event.weight_centicarats(), std::nullopt};
+  return {event.weight_centicarats(), event.value_cents()};
+}
+
+/// Returns the figures of an event. It reads the state only for an event without a value.
+template <typename Event>
+Figures stated_figures(const StateReader& state, const Event& event) {
+  return figures_of(event, event.value_cents() == 0 && has_confidential_values(state));
+}
+
+EventWarning make_warning(std::string_view name,
+                          std::initializer_list<std::pair<std::string_view, std::int64_t>> hundredths,
+                          std::string_view begin, std::string_view middle = {}, std::string_view end = {}) {
+  EventWarning result{name, {}, std::string(begin)};
+  std::string_view next = middle;
+  for (const auto& [value, number] : hundredths) {
+    const std::string text = format_hundredths(number);
+    result.values[value] = text;
+    result.text.append(text).append(std::exchange(next, end));
+  }
+  return result;
+}
+
+void add_unusual(const Figures& figures, const std::optional<Usual>& usual, std::vector<EventWarning>& warnings) {
+  if (!usual || figures.weight_centicarats <= 0) return;
+  const std::int64_t price = figures.value_cents.value_or(0) * 100 / figures.weight_centicarats;
+  if (figures.value_cents && usual->carat_cents > 0 &&
+      (price > kPriceFactor * usual->carat_cents || price * kPriceFactor < usual->carat_cents))
+    warnings.push_back(make_warning("price", {{"price", price}, {"usual", usual->carat_cents}},
+                                    "The price per carat is US$ ", ", but the usual price is US$ ",
+                                    ". Check the decimal points in the weight and the value."));
+  if (usual->weight_centicarats > 0 && figures.weight_centicarats >= kWeightFactor * usual->weight_centicarats)
+    warnings.push_back(
+        make_warning("weight", {{"carats", figures.weight_centicarats}, {"usual", usual->weight_centicarats}},
+                     "The weight is ", " ct, but the usual weight is ", " ct. Check the decimal point."));
+}
+
+}  // namespace
+
+bool weights_differ(std::int64_t weight, std::int64_t reference, std::int32_t tolerance_basis_points) {
+  return exceeds_tolerance(weight, reference, tolerance_basis_points) ||
+         below_tolerance(weight, reference, tolerance_basis_points);
+}
+
+Usual usual_among(const std::vector<const v1::Event*>& events) {
+  constexpr std::size_t kFewest = 5;
+  std::vector<std::int64_t> prices;
+  std::vector<std::int64_t> weights;
+  for (const v1::Event* event : events) {
+    v1::CertificateRecordPrinted record;
+    const Figures figures =
+        event->other().UnpackTo(&record) ? figures_of(record, false) : figures_of(event->certificate_issue(), false);
+    if (figures.weight_centicarats <= 0) continue;
+    if (figures.value_cents) prices.push_back(*figures.value_cents * 100 / figures.weight_centicarats);
+    weights.push_back(figures.weight_centicarats);
+  }
+  const auto median = [](std::vector<std::int64_t>& values) {
+    if (values.size() < kFewest) return std::int64_t{0};
+    const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);
+    std::ranges::nth_element(values, middle);
+    return *middle;
+  };
+  return {median(prices), median(weights)};
+}
+
+std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Event& event,
+                                         const UsualLookup& lookup_usual, const std::optional<SigningParty>& signer) {
+  std::vector<EventWarning> warnings;
+  if (event.has_certificate_issue())
+    add_unusual(stated_figures(state, event.certificate_issue()), lookup_usual(""), warnings);
+  if (event.has_certificate_correct())
+    add_unusual(stated_figures(state, event.certificate_correct()), lookup_usual(""), warnings);
+  if (v1::CertificateRecordPrinted record; event.other().UnpackTo(&record))
+    add_unusual(stated_figures(state, record), lookup_usual(record.exporter()), warnings);
+  if (v1::CertificateAmendRecord amendment; event.other().UnpackTo(&amendment))
+    if (const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(amendment.number()))
+      add_unusual(stated_figures(state, amendment), lookup_usual(record->exporter()), warnings);
+  add_receipt_warnings(state, signer ? signer->ledger_time : TimeMs{}, event, warnings);
+  if (!signer) return warnings;
+  add_trade_warnings(state, event, *signer, warnings);
+  add_party_warnings(state, event, *signer, warnings);
+  add_membership_warnings(state, event, *signer, warnings);
+  return warnings;
+}
+
+json::array warnings_to_json(const std::vector<EventWarning>& warnings) {
+  json::array list;
+  for (const EventWarning& warning : warnings)
+    list.push_back(json::object{{"doubt", warning.name}, {"values", warning.values}, {"text", warning.text}});
+  return list;
+}
+
+}  // namespace kimberlite::guidance
