@@ -22,7 +22,7 @@
 #include "kimberlite/v1/certificate_state.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/reason.h"
-#include "proto/schema.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 #include "proto/text/schema_json.h"
 
@@ -33,7 +33,7 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::array kReasonNames{
-#define KIMBERLITE_CLI_REASON(name, remedy) Reason::name,
+#define KIMBERLITE_CLI_REASON(name) Reason::name,
     KIMBERLITE_REASONS(KIMBERLITE_CLI_REASON)
 #undef KIMBERLITE_CLI_REASON
 };

@@ -8,36 +8,23 @@
 namespace kimberlite {
 namespace {
 
-struct ReasonText {
-  std::string_view name;
-  std::string_view remedy;
-};
-
-constexpr auto kReasonTexts = std::to_array<ReasonText>({
-#define KIMBERLITE_REASON_TEXT(name, remedy) {#name, remedy},
-    KIMBERLITE_REASONS(KIMBERLITE_REASON_TEXT)
-#undef KIMBERLITE_REASON_TEXT
+constexpr auto kReasonNames = std::to_array<std::string_view>({
+#define KIMBERLITE_REASON_NAME(name) #name,
+    KIMBERLITE_REASONS(KIMBERLITE_REASON_NAME)
+#undef KIMBERLITE_REASON_NAME
 });
-
-const ReasonText& text_of(Reason reason) {
-  const auto index = static_cast<std::size_t>(reason);
-  KIMBERLITE_ASSERT(index < kReasonTexts.size(), "the reason code is listed in proto/base/reason.h");
-  return kReasonTexts[index];
-}
 
 }  // namespace
 
 std::string_view reason_name(Reason reason) {
-  return text_of(reason).name;
-}
-
-std::string_view reason_remedy(Reason reason) {
-  return text_of(reason).remedy;
+  const auto index = static_cast<std::size_t>(reason);
+  KIMBERLITE_ASSERT(index < kReasonNames.size(), "the reason code is listed in proto/base/reason.h");
+  return kReasonNames[index];
 }
 
 std::optional<Reason> reason_from_name(std::string_view name) {
-  for (std::size_t index = 0; index < kReasonTexts.size(); ++index)
-    if (kReasonTexts[index].name == name) return static_cast<Reason>(index);
+  for (std::size_t index = 0; index < kReasonNames.size(); ++index)
+    if (kReasonNames[index] == name) return static_cast<Reason>(index);
   return std::nullopt;
 }
 

@@ -12,7 +12,7 @@ namespace kimberlite {
 namespace {
 
 constexpr std::string_view kNames[] = {
-#define KIMBERLITE_REASON_NAME(name, remedy) #name,
+#define KIMBERLITE_REASON_NAME(name) #name,
     KIMBERLITE_REASONS(KIMBERLITE_REASON_NAME)
 #undef KIMBERLITE_REASON_NAME
 };
