@@ -1,8 +1,14 @@
 // Entry point of the full web console: routes each URL to its page, and redraws live pages when the ledger changes. The
 // public page has a smaller entry point, public.ts.
+import {cleanUpSavedInput} from './account/saved_input';
+import {openAccount} from './account/sign_in';
 import {Ledger, openLedger, Refusal} from './api/ledger';
+import {followLog, pause} from './api/log_stream';
 import {onFileDrop} from './documents/file_digest';
 import {showSignInForm} from './enrolment/sign_in_form';
+import {addFrame, beginPage} from './frame/header';
+import {navigationOf, showPendingCount} from './frame/navigation';
+import {searchBox} from './frame/search';
 import {showFront} from './front/front_page';
 import {showApplication} from './pages/application';
 import {showApply} from './pages/apply';
@@ -43,12 +49,6 @@ import {showTable} from './pages/table';
 import {showToday} from './pages/today';
 import {showTraders} from './pages/traders';
 import {showVerify} from './pages/verify';
-import {addFrame, beginPage} from './parts/header';
-import {followLog, pause} from './parts/log_stream';
-import {navigationOf, showPendingCount} from './parts/navigation';
-import {cleanUpSavedInput} from './parts/saved_input';
-import {searchBox} from './parts/search';
-import {openAccount} from './parts/sign_in';
 import {pendingCount} from './queue/work';
 import {pollForTrader, traderTaskCount} from './trader/shipments';
 import {append, h, replace} from './ui/dom';

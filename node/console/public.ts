@@ -1,10 +1,10 @@
 // Entry point of the public page. It is a separate, small bundle for slow connections, and also works offline (see
-// parts/offline_cache.ts).
+// checking/offline_cache.ts).
 import {openLedger} from './api/ledger';
 import {digestOf, hashedBytesMax, onFileDrop} from './documents/file_digest';
+import {addFrame, beginPage, publicNavigation} from './frame/header';
 import {showFront} from './front/front_page';
 import {hasSignInMarker, servedByLocalConsole} from './keys/sign_in_marker';
-import {addFrame, beginPage, publicNavigation} from './parts/header';
 import {append, h} from './ui/dom';
 import {redraw, startRouter} from './ui/router';
 import {translate} from './words/words';

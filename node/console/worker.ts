@@ -1,4 +1,4 @@
-// A service worker that serves the public page from the offline cache (parts/offline_cache.ts) when the node is
+// A service worker that serves the public page from the offline cache (checking/offline_cache.ts) when the node is
 // unreachable. All other requests go to the node unchanged.
 
 /// The service worker's fetch event, which TypeScript's DOM library does not declare.

@@ -198,7 +198,7 @@ test('every reason code has an advice text', () => {
   assert.deepEqual(Object.keys(reasons).sort(), known.map(({reason}) => reason).sort());
 });
 
-/// Returns the fields of all events' forms, each with the suffixes of its text keys, as forms/labels.ts tries them.
+/// Returns the fields of all events' forms, each with the suffixes of its text keys, as records/labels.ts tries them.
 function formFields() {
   const fields = (scope, message) =>
       messages[message]

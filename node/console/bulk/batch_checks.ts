@@ -1,8 +1,8 @@
 // Sorts the entries of a batch into those that are signed and those that are left out. The node judges the
 // certificates. This module adds only the checks of what the officer typed.
+import {parameterDefaults} from '../api/parameter_defaults';
 import {Assessment, concernText, concernTitle, Names, withCompanies} from '../concerns/concern';
 import {loadConcerns} from '../concerns/load';
-import {parameterDefaults} from '../parts/parameter_defaults';
 import {Fields} from '../proof/wire';
 import {carats, count, percent, translate} from '../words/words';
 

@@ -1,14 +1,14 @@
 // The form that collects one event for each of several certificates: the weights and parcels of arrivals, or the seals
 // of shipments. bulk/batch_review.ts checks and signs its entries.
 import {CompanyNames, Side} from '../api/company_names';
+import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row as Parcel} from '../api/ledger';
 import {chipsIfAny} from '../concerns/chips';
 import {Assessments} from '../concerns/load';
 import {plainAmount, plainCount, typedList} from '../formats/values';
-import {Input} from '../forms/inputs';
-import {acknowledgementIn} from '../parts/comparison';
-import {isConfidential} from '../parts/confidentiality';
+import {Input} from '../forms/input_types';
 import {Fields, hundredths} from '../proof/wire';
+import {acknowledgementIn} from '../records/comparison';
 import {Child, h} from '../ui/dom';
 import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';

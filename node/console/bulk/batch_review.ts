@@ -1,14 +1,14 @@
 // The review of a batch: the entries that are left out, the warnings, a table of all entries, and the signature.
+import {isConfidential} from '../api/confidentiality';
 import {concernsColumn} from '../concerns/chips';
 import {concernTitle} from '../concerns/concern';
-import {fieldLabel} from '../forms/labels';
-import {papersLink} from '../parts/certificate_link';
-import {isConfidential} from '../parts/confidentiality';
-import {startEvent} from '../parts/event_workflow';
-import {hasNewConcerns} from '../parts/reassessment';
-import {OmittedRow, Review, Signing} from '../parts/review';
 import {isUnset} from '../proof/prices';
 import {Fields, hundredths, Json} from '../proof/wire';
+import {papersLink} from '../records/certificate_link';
+import {fieldLabel} from '../records/labels';
+import {startEvent} from '../signing/event_workflow';
+import {hasNewConcerns} from '../signing/reassessment';
+import {OmittedRow, Review, Signing} from '../signing/review_step';
 import {Child, h} from '../ui/dom';
 import {card, facts} from '../ui/layout';
 import {tag} from '../ui/status';

@@ -1,13 +1,13 @@
 // Upload of an office's register (spreadsheet). The node or the local console parses it like `kimberlite import`, and
 // the user resolves any ambiguities. Each row is dry-run and shown before anything is signed.
 import {Ledger, Row as Participant} from '../api/ledger';
-import {namesByCode} from '../parts/check';
-import {afterPriceWarning} from '../parts/confidentiality';
-import {saveFile} from '../parts/save_file';
+import {namesByCode} from '../api/participant_names';
+import {afterPriceWarning} from '../forms/price_warning';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {card, padded} from '../ui/layout';
+import {saveFile} from '../ui/save_file';
 import {alertBox} from '../ui/status';
 import {clearNotice} from '../ui/step';
 import {actionLabel, count, translate} from '../words/words';

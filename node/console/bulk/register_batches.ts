@@ -1,7 +1,7 @@
 // Splits rows into requests. A node applies the events of one request in order, but requests run concurrently, so the
 // rows about the same goods must share a request.
+import {batches} from '../api/batches';
 import {printedNumberOf} from '../formats/codes';
-import {batches} from '../parts/batches';
 import {Fields} from '../proof/wire';
 
 /// Returns the certificate that the event names, and its sources.

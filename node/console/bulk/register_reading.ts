@@ -1,9 +1,9 @@
 // Client for /v1/register, which parses a register on the node or the local console (see node/registers/process/).
+import {localConsoleHeaders} from '../account/local_console';
+import {isConfidential} from '../api/confidentiality';
 import {Ledger} from '../api/ledger';
-import {RowDetails} from '../parts/completion';
-import {isConfidential} from '../parts/confidentiality';
-import {localConsoleHeaders} from '../parts/local_console';
 import {Fields} from '../proof/wire';
+import {RowDetails} from '../signing/completion';
 
 /// Timeout for parsing a file.
 const parseTimeoutMs = 180_000;

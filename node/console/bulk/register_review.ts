@@ -2,10 +2,11 @@
 import {Ledger} from '../api/ledger';
 import {concernText, concernTitle} from '../concerns/concern';
 import {concernPanel, levelTag, uncheckedLine} from '../concerns/panel';
-import {certificateLink, papersLink} from '../parts/certificate_link';
-import {OmittedRow, Progress, showReview} from '../parts/review';
+import {certificateLink, papersLink} from '../records/certificate_link';
+import {OmittedRow, showReview} from '../signing/review_step';
 import {Child, h} from '../ui/dom';
 import {card, padded} from '../ui/layout';
+import {Progress} from '../ui/progress';
 import {alertBox} from '../ui/status';
 import {closeStep, openStep, showNotice} from '../ui/step';
 import {amount, count, TextKey, translate, translateCount, translateMessage} from '../words/words';

@@ -1,11 +1,11 @@
 // Has the node fill in defaults for the rows of a register (spreadsheet) or a batch, and dry-run them. The node decides
 // what each row of a register needs, with the same code as `kimberlite import`.
+import {forEachConcurrently} from '../api/batches';
 import {Ledger, Refusal, refusalMessage} from '../api/ledger';
 import {Assessment, Concern, concernText, notChecked} from '../concerns/concern';
-import {forEachConcurrently} from '../parts/batches';
-import {complete, Completed, RowDetails, Warning} from '../parts/completion';
-import {EncryptionCheck} from '../parts/encryption';
 import {Fields} from '../proof/wire';
+import {complete, Completed, RowDetails, Warning} from '../signing/completion';
+import {EncryptionCheck} from '../signing/encryption';
 import {optionalText, translate} from '../words/words';
 
 import {rowBatches} from './register_batches';

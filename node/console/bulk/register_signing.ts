@@ -1,9 +1,9 @@
 // Signs and submits the rows of a register. Each certificate gets its own envelope, because its QR code contains that
 // envelope. A refused row therefore does not affect the others.
+import {forEachConcurrently} from '../api/batches';
 import {sendEnvelopes} from '../api/envelopes';
 import {Ledger, refusalMessage} from '../api/ledger';
-import {forEachConcurrently} from '../parts/batches';
-import {signWithoutPrices} from '../parts/encryption';
+import {signWithoutPrices} from '../signing/encryption';
 import {translate} from '../words/words';
 
 import {rowBatches} from './register_batches';

@@ -1,8 +1,8 @@
 // Renders the rows of a register (spreadsheet) and their totals for review.
+import {isConfidential} from '../api/confidentiality';
 import {Ledger} from '../api/ledger';
 import {concernChips} from '../concerns/chips';
 import {concernText, isClear} from '../concerns/concern';
-import {isConfidential} from '../parts/confidentiality';
 import {isUnset} from '../proof/prices';
 import {Fields, hundredths} from '../proof/wire';
 import {Child, h} from '../ui/dom';

@@ -1,8 +1,8 @@
 // The actions on a certificate's page: the events that the user may sign, and printing, copying and the proof.
 import {Ledger, Row} from '../api/ledger';
-import {actionButtons, Actions} from '../parts/actions';
-import {saveFile} from '../parts/save_file';
+import {actionButtons, Actions} from '../signing/actions';
 import {Child, h, link} from '../ui/dom';
+import {saveFile} from '../ui/save_file';
 import {translate} from '../words/words';
 
 import {holdOffer} from './concerns_card';

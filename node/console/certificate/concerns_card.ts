@@ -1,10 +1,10 @@
 // The panel with a certificate's open concerns, and the buttons that deal with them.
 import {Ledger} from '../api/ledger';
+import {recordList} from '../checking/border_check';
 import {Concern, concernTitle, withCompanies} from '../concerns/concern';
 import {concernPanel} from '../concerns/panel';
 import {isCertificateId} from '../formats/codes';
-import {recordList} from '../parts/border_check';
-import {startEvent} from '../parts/event_workflow';
+import {startEvent} from '../signing/event_workflow';
 import {Child, h} from '../ui/dom';
 import {openStep} from '../ui/step';
 import {moment, translate} from '../words/words';

@@ -2,19 +2,20 @@
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {isOwnOfficer, isOwnTrader, Remark, remarks} from '../api/office';
+import {namesByCode} from '../api/participant_names';
+import {isUnconnected} from '../api/unconnected';
 import {Assessment} from '../concerns/concern';
 import {loadConcernsOf} from '../concerns/load';
 import {CertificateValues, withLocalValues} from '../confidential/certificate_values';
 import {loadShares} from '../custody/load_chain';
-import {Actions, actionsOn} from '../parts/actions';
-import {namesByCode} from '../parts/check';
-import {acknowledgementIn, Measured} from '../parts/comparison';
-import {isUnconnected} from '../parts/connection';
-import {namesOf} from '../parts/notes';
-import {loadCertificate} from '../parts/origins';
-import {withRecording} from '../parts/recording';
 import {Share} from '../proof/chain';
+import {acknowledgementIn, Measured} from '../records/comparison';
+import {namesOf} from '../records/notes';
+import {loadCertificate} from '../records/origins';
+import {Actions, actionsOn} from '../signing/actions';
 import {translate} from '../words/words';
+
+import {withRecording} from './recording';
 
 export interface Contents {
   stored: Row;       ///< the row as the node sent it, which is compared with the proof

@@ -2,8 +2,8 @@
 import {Side} from '../api/company_names';
 import {Row} from '../api/ledger';
 import {hasStop} from '../concerns/concern';
-import {originsIn, originsText, territoryName} from '../parts/origins';
-import {vouchingNotes} from '../parts/vouching';
+import {originsIn, originsText, territoryName} from '../records/origins';
+import {vouchingNotes} from '../records/vouching';
 import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {card, facts} from '../ui/layout';

@@ -1,6 +1,6 @@
 // The card with a certificate's events, newest first.
 import {Row} from '../api/ledger';
-import {territoryName} from '../parts/origins';
+import {territoryName} from '../records/origins';
 import {Child, h, link} from '../ui/dom';
 import {card} from '../ui/layout';
 import {capitalized, carats, historyLabel, moment, translate} from '../words/words';

@@ -1,6 +1,6 @@
 // The card that shows the declared weight, seals and parcels beside those that the importer and its office stated.
 import {Row} from '../api/ledger';
-import {comparison, confirmedIn, Measured} from '../parts/comparison';
+import {comparison, confirmedIn, Measured} from '../records/comparison';
 import {h} from '../ui/dom';
 import {card, padded} from '../ui/layout';
 import {carats, count, moment, translate} from '../words/words';

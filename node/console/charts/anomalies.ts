@@ -1,7 +1,7 @@
 // Shows the anomalies as translated sentences, most severe first, each with a link to its subject.
 import {Ledger, Query, Refusal, Row, tablePage} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
-import {certificateLink} from '../parts/certificate_link';
+import {certificateLink} from '../records/certificate_link';
 import {Child, h, link, replace} from '../ui/dom';
 import {tag, Tone} from '../ui/status';
 import {count, periodName, translate, translateMessage, translateName} from '../words/words';

@@ -1,11 +1,11 @@
 // The parts of a certificate's page that concern its confidential values.
+import {isLocalConsole} from '../account/local_console';
+import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
-import {isConfidential} from '../parts/confidentiality';
-import {isLocalConsole} from '../parts/local_console';
-import {fetchSeeds, revealRecord} from '../parts/openings';
-import {prove} from '../parts/proofs';
-import {confidentialText} from '../parts/vouching';
+import {prove} from '../api/proofs';
+import {fetchSeeds, revealRecord} from '../checking/openings';
 import {hundredths} from '../proof/wire';
+import {confidentialText} from '../records/vouching';
 import {Child, h} from '../ui/dom';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';

@@ -1,13 +1,14 @@
 // The quarterly trade report on a network with confidential values. The participant's own node drafts the report and
 // the proofs of its totals (/v1/trade-draft), and the officer signs them in one envelope.
 import {Ledger, Refusal} from '../api/ledger';
-import {localizedNames} from '../parts/check';
-import {eventTable} from '../parts/event_table';
-import {reviewExactEvents, startEvent} from '../parts/event_workflow';
-import {eventForm} from '../parts/form';
-import {Status, statusBadge, statusLegend} from '../parts/table_cells';
+import {localizedNames} from '../api/participant_names';
+import {eventForm} from '../forms/event_form';
 import {isUnset, withoutPrices} from '../proof/prices';
 import {EventKind, Fields, hundredths} from '../proof/wire';
+import {eventTable} from '../records/event_table';
+import {reviewExactEvents} from '../signing/event_review';
+import {startEvent} from '../signing/event_workflow';
+import {Status, statusBadge, statusLegend} from '../tables/table_cells';
 import {append, Child, h, replace} from '../ui/dom';
 import {card, padded, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';

@@ -1,10 +1,10 @@
 // The page of a chain of custody. It shows the node's tables at once, and then checks them against the evidence file.
 import {Ledger, Refusal, tablePage} from '../api/ledger';
+import {namesByCode} from '../api/participant_names';
+import {idsOf} from '../checking/border_check';
+import {verifiedMark} from '../checking/verification';
 import {loadConcerns} from '../concerns/load';
 import {certificateId} from '../formats/codes';
-import {idsOf} from '../parts/border_check';
-import {namesByCode} from '../parts/check';
-import {verifiedMark} from '../parts/verification';
 import {Chain} from '../proof/chain';
 import {VerifiedEvidence} from '../proof/evidence';
 import {Child, h, link, replace} from '../ui/dom';

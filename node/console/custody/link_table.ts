@@ -1,10 +1,10 @@
 // Renders a chain of custody as a paged table, and as a CSV file. Both have one row for the certificate and one for
 // each link.
 import {csvText} from '../formats/csv';
-import {saveFile} from '../parts/save_file';
 import {Link, Step} from '../proof/chain';
 import {h, replace} from '../ui/dom';
 import {icon} from '../ui/icons';
+import {saveFile} from '../ui/save_file';
 import {Column, dataTable} from '../ui/table';
 import {amount, capitalized, count, translate, translateName} from '../words/words';
 

@@ -1,10 +1,10 @@
 // Attachments: the documents that are added in the same envelope as the event that cites them.
 import {Ledger} from '../api/ledger';
-import {Progress} from '../parts/review';
 import {Fields} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {FieldError} from '../ui/fields';
 import {card} from '../ui/layout';
+import {Progress} from '../ui/progress';
 import {fileSize, translate} from '../words/words';
 
 import {formatAndSize} from './records';

@@ -1,5 +1,5 @@
-// Checks a file before it becomes a document, and recognizes its format. The checks mirror proto/document.h.
-import {readTextFile} from '../parts/text_file';
+// Checks a file before it becomes a document, and recognizes its format. The checks mirror proto/messages/document.h.
+import {readTextFile} from '../formats/text_file';
 import {fileSize, translate} from '../words/words';
 
 import {digestOf, hashedBytesMax} from './file_digest';

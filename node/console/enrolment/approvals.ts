@@ -2,9 +2,9 @@
 import {Ledger, Row} from '../api/ledger';
 import {Invitation} from '../api/office';
 import {companyNameDigest} from '../keys/company_digest';
-import {warningsAbout} from '../parts/completion';
-import {reviewExactEvents} from '../parts/event_workflow';
 import {Fields, fromHex} from '../proof/wire';
+import {warningsAbout} from '../signing/completion';
+import {reviewExactEvents} from '../signing/event_review';
 import {Child, h} from '../ui/dom';
 import {card, facts} from '../ui/layout';
 import {redraw} from '../ui/router';

@@ -1,6 +1,6 @@
 // The fields of a company's details, which officers and the company itself edit.
 import {Company} from '../api/office';
-import {fieldErrorOf} from '../parts/event_workflow';
+import {fieldErrorOf} from '../forms/refusals';
 import {Child, h} from '../ui/dom';
 import {field, FieldError} from '../ui/fields';
 import {translate} from '../words/words';

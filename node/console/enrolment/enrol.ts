@@ -1,14 +1,14 @@
 // The trader's side of an enrolment. Each draw derives its step from the invitation and from the keys that are saved in
 // this browser, so the trader can reload the page, lose the connection or come back later at any point.
+import {isLocalConsole} from '../account/local_console';
+import {whyBrowserCannotSign} from '../account/sign_in';
 import {Ledger, Refusal} from '../api/ledger';
+import {pause} from '../api/log_stream';
 import {enrolment, Invitation} from '../api/office';
+import {localizedNames} from '../api/participant_names';
+import {startPageOf} from '../frame/navigation';
 import {KeyStore, SavedKey} from '../keys/key_store';
 import {Holder} from '../keys/keys';
-import {localizedNames} from '../parts/check';
-import {isLocalConsole} from '../parts/local_console';
-import {pause} from '../parts/log_stream';
-import {startPageOf} from '../parts/navigation';
-import {whyBrowserCannotSign} from '../parts/sign_in';
 import {Child, h, link, replace} from '../ui/dom';
 import {formCard} from '../ui/fields';
 import {facts, pageHead} from '../ui/layout';

@@ -6,10 +6,10 @@ import {formatKeyFile} from '../keys/key_file';
 import {idleMinutesMax} from '../keys/key_session';
 import {KeyStore, SavedKey} from '../keys/key_store';
 import {KeyPair, pairOf, proveOwnership, seedBytes} from '../keys/keys';
-import {saveFile} from '../parts/save_file';
 import {h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {card, padded} from '../ui/layout';
+import {saveFile} from '../ui/save_file';
 import {translate} from '../words/words';
 
 /// The key that this page created. It stays unlocked only as long as an idle session would, so that a late approval

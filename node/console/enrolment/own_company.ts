@@ -1,10 +1,10 @@
 // A trader's own company: its details, its contacts and the backup of its key.
+import {isLocalConsole} from '../account/local_console';
+import {keyPage} from '../account/sign_in';
 import {Ledger} from '../api/ledger';
 import {companies, Company, isOwnTrader, saveCompany} from '../api/office';
 import {KeyStore} from '../keys/key_store';
 import {Key} from '../keys/keys';
-import {isLocalConsole} from '../parts/local_console';
-import {keyPage} from '../parts/sign_in';
 import {Child, h, link, replace} from '../ui/dom';
 import {formCard} from '../ui/fields';
 import {card, facts, padded, pageHead} from '../ui/layout';

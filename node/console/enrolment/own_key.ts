@@ -1,9 +1,9 @@
 // The signed-in user's key: saving it in this browser, and replacing an unprotected copy.
+import {holderName} from '../account/sign_in';
 import {Ledger} from '../api/ledger';
+import {startPageOf} from '../frame/navigation';
 import {KeyStore} from '../keys/key_store';
 import {Key} from '../keys/keys';
-import {startPageOf} from '../parts/navigation';
-import {holderName} from '../parts/sign_in';
 import {Child, h, replace} from '../ui/dom';
 import {formCard} from '../ui/fields';
 import {pageHead} from '../ui/layout';

@@ -1,14 +1,14 @@
 // The sign-in form: a key that is saved in this browser, a key file, or a key of the local console.
+import {codeForm, hasLocalConsoleSession, isLocalConsole, keySelector} from '../account/local_console';
+import {holderName, holderOf, keyPage, localConsoleAccount, whyBrowserCannotSign} from '../account/sign_in';
 import {Ledger} from '../api/ledger';
+import {readTextFile} from '../formats/text_file';
 import {Locked} from '../keys/encrypted';
 import {readKeyFile, unlockKeyFile} from '../keys/key_file';
 import {idleMinutesMax} from '../keys/key_session';
 import {KeyStore, SavedKey} from '../keys/key_store';
 import {Holder, KeyPair} from '../keys/keys';
 import {clearSignInMarker} from '../keys/sign_in_marker';
-import {codeForm, hasLocalConsoleSession, isLocalConsole, keySelector} from '../parts/local_console';
-import {holderName, holderOf, keyPage, localConsoleAccount, whyBrowserCannotSign} from '../parts/sign_in';
-import {readTextFile} from '../parts/text_file';
 import {Child, h, link, replace} from '../ui/dom';
 import {field, formCard, messageOf, showErrors} from '../ui/fields';
 import {card, facts, pageHead} from '../ui/layout';

@@ -1,8 +1,8 @@
 // One trader as an officer sees it: the enrolment that is in progress, the company's details and its keys.
 import {Ledger, Row} from '../api/ledger';
+import {pause} from '../api/log_stream';
 import {cancelInvitation, Invitation, invitations} from '../api/office';
-import {pause} from '../parts/log_stream';
-import {certificatesPage} from '../parts/search';
+import {certificatesPage} from '../frame/search';
 import {Child, h, link, replace} from '../ui/dom';
 import {formCard, messageOf, showErrors} from '../ui/fields';
 import {backLink, card, emptyState, facts, menu, padded, pageHead} from '../ui/layout';

@@ -1,7 +1,7 @@
 // Downloads a certificate's evidence file from the node.
 import {Ledger} from '../api/ledger';
-import {saveFile} from '../parts/save_file';
 import {VerifiedEvidence, verifyEvidence} from '../proof/evidence';
+import {saveFile} from '../ui/save_file';
 import {translate} from '../words/words';
 
 /// Fetches and verifies the evidence file of the certificate `id`. Throws Refusal if the node refuses the request, and

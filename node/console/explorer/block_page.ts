@@ -1,5 +1,5 @@
 // The page of one block: /block/HEIGHT or /block/DIGEST.
-import {isDigest} from '../parts/search';
+import {isDigest} from '../frame/search';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';

@@ -1,10 +1,10 @@
 // The page of one envelope: /envelope/ID. It shows the outcome to everybody, and the events to those who may read them.
 import {Ledger, RefusalJson, refusalMessage, Row} from '../api/ledger';
+import {pause} from '../api/log_stream';
 import {linkedDigest} from '../documents/records';
-import {eventTable} from '../parts/event_table';
-import {pause} from '../parts/log_stream';
-import {isDigest, recordMatch} from '../parts/search';
+import {isDigest, recordMatch} from '../frame/search';
 import {Schema} from '../proof/wire';
+import {eventTable} from '../records/event_table';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, pageHead} from '../ui/layout';
 import {navigationSignal, redraw} from '../ui/router';

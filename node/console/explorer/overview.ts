@@ -3,7 +3,7 @@
 // It polls the node's status and does not follow the log. The validators' states are only in the status, some readers
 // may not stream the log, and a busy log would send every envelope to a page that shows a few. One poll costs one
 // request on an idle ledger and three on a busy one.
-import {pause} from '../parts/log_stream';
+import {pause} from '../api/log_stream';
 import {Child, h, link, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {card, emptyState, pageHead} from '../ui/layout';

@@ -1,7 +1,7 @@
 // Renders a node's status: the network's health, the ledger's size, the validators, and the node's own details.
 import {Status} from '../api/ledger';
 import {healthOf, Validator, validatorsOf} from '../api/network_health';
-import {healthSentence} from '../parts/health_summary';
+import {healthSentence} from '../records/health_summary';
 import {Child, h, link} from '../ui/dom';
 import {card, facts} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';

@@ -1,6 +1,6 @@
 // The tables of blocks, events and epochs, and the links between the pages of a list.
 import {Row} from '../api/ledger';
-import {certificateLink} from '../parts/certificate_link';
+import {certificateLink} from '../records/certificate_link';
 import {Child, h, link} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {emptyState} from '../ui/layout';

@@ -5,7 +5,7 @@ import {Field} from '../proof/wire';
 import {h} from '../ui/dom';
 import {translate} from '../words/words';
 
-import type {FormContext, Input, Slot} from './inputs';
+import {FormContext, Input, Slot} from './input_types';
 
 /// Returns true if the user can fill the field by choosing a file. A team member who signs a report only hashes it.
 export function isFileDigest(event: string, field: Field): boolean {

@@ -1,12 +1,13 @@
 // The inputs of a generated form for nested messages: a group of fields, or a list with one group in each line.
 import {Field, Fields, hundredths, Json} from '../proof/wire';
+import {fieldHint, fieldLabel} from '../records/labels';
 import {Child, h, replace} from '../ui/dom';
 import {FieldError} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {amount, translate} from '../words/words';
 
-import {FormContext, Input, isMandatory, Slot, valueInput} from './inputs';
-import {fieldHint, fieldLabel} from './labels';
+import {FormContext, Input, Slot} from './input_types';
+import {isMandatory, valueInput} from './inputs';
 
 /// Returns the fields of a nested message that the user can fill in.
 export type PartsOf = (field: Field) => Field[];

@@ -1,49 +1,18 @@
 // The labelled control for a single value of a generated form, and the parsing of what the user typed into it.
-import {Ledger, Row} from '../api/ledger';
-import {Attachment} from '../documents/attachments';
+import {isConfidential} from '../api/confidentiality';
+import {isUnconnected} from '../api/unconnected';
 import {countryField, countryName} from '../formats/countries';
 import {plainAmount, plainCode, plainCount, typedList} from '../formats/values';
-import {isConfidential} from '../parts/confidentiality';
-import {isUnconnected} from '../parts/connection';
 import {isUnset} from '../proof/prices';
-import {Field, Fields, Json} from '../proof/wire';
+import {Field, Json} from '../proof/wire';
+import {choiceLabel, fieldHint, fieldLabel} from '../records/labels';
 import {Child, h, replace} from '../ui/dom';
 import {choiceField, field as labelled, FieldError, messageOf} from '../ui/fields';
 import {moment, optionalText, participantName, translate} from '../words/words';
 
 import {isFileDigest, withFileChooser} from './file_input';
-import {choiceLabel, fieldHint, fieldLabel} from './labels';
+import {FormContext, Input, Slot} from './input_types';
 import {partnerChoices, recentTraders, sourceChoices, suggest, Suggestion} from './suggestions';
-
-/// What the inputs of one form share.
-export interface FormContext {
-  ledger: Ledger;
-  event: string;
-  participants: Row[];    ///< empty until they are loaded; country codes can be parsed without them
-  current: () => Fields;  ///< returns the valid values that the form has now
-  hidden: Fields;         ///< the preset values that the form does not show
-  /// One function for each file chooser. It returns the file if the user has chosen to upload it.
-  attachments: (() => Attachment | undefined)[];
-}
-
-/// A field at its place in a form.
-export interface Slot {
-  field: Field;
-  scope: string;  ///< see labels.ts
-  name: string;   ///< the control's name
-  preset: Json|undefined;
-  isRequired: boolean;
-}
-
-export interface Input {
-  element: HTMLElement;
-  /// Returns the parsed value, or undefined if there is none. Appends to `errors` what is missing or malformed.
-  read(errors: FieldError[]): Json|undefined;
-  /// Returns the unparsed input, which can later be a form's initial value.
-  typed(): Json;
-  /// Returns the controls by the path of their value, where `path` is the path of this input.
-  controls(path: string): [string, HTMLElement][];
-}
 
 /// A choice among more values than this is a drop-down list.
 const radiosMax = 4;

@@ -1,10 +1,11 @@
 // The parts of generated forms that concern the goods as they arrived.
 import {Ledger} from '../api/ledger';
-import {comparison} from '../parts/comparison';
-import {Presets} from '../parts/form';
 import {Fields, hundredths, Json} from '../proof/wire';
+import {comparison} from '../records/comparison';
 import {card} from '../ui/layout';
 import {translate} from '../words/words';
+
+import {Presets} from './event_form';
 
 /// The events that state a measured weight.
 const measuringEvents = ['receipt.acknowledge', 'receipt.confirm', 'receipt.record', 'receipt.supplement'];

@@ -1,7 +1,7 @@
 // Suggests values for text fields: the most recent trading partners and traders first.
 import {loadCompanyNames, Side} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
-import {fitsField, isUnconnected} from '../parts/connection';
+import {fitsField, isUnconnected} from '../api/unconnected';
 import {Field} from '../proof/wire';
 import {h, replace} from '../ui/dom';
 import {carats, participantName, translate} from '../words/words';

@@ -1,11 +1,11 @@
 // The front page's form that checks a certificate, by its typed number or its scanned QR code.
 import {Ledger, Refusal} from '../api/ledger';
+import {foundId} from '../checking/border_check';
+import {loadOfflineCache} from '../checking/offline_cache';
+import {showChecked} from '../checking/public_check';
+import {checkQrCodeOffline} from '../checking/qr_check';
+import {ScannedCode} from '../checking/qr_payload';
 import {certificateId} from '../formats/codes';
-import {foundId} from '../parts/border_check';
-import {showChecked} from '../parts/check';
-import {loadOfflineCache} from '../parts/offline_cache';
-import {checkQrCodeOffline} from '../parts/qr_check';
-import {ScannedCode} from '../parts/qr_payload';
 import {append, h, replace} from '../ui/dom';
 import {loadTranslations, translate} from '../words/words';
 

@@ -2,10 +2,10 @@
 // operator's contact.
 import {Ledger, Query, Refusal, Row, Status} from '../api/ledger';
 import {healthOf, validatorsOf} from '../api/network_health';
-import {namesByCode} from '../parts/check';
-import {isUnconnected} from '../parts/connection';
-import {healthSentence, healthTag} from '../parts/health_summary';
-import {contactLink} from '../parts/verdict';
+import {namesByCode} from '../api/participant_names';
+import {isUnconnected} from '../api/unconnected';
+import {contactLink} from '../checking/verdict';
+import {healthSentence, healthTag} from '../records/health_summary';
 import {Child, h, link} from '../ui/dom';
 import {card, emptyState} from '../ui/layout';
 import {tag} from '../ui/status';

@@ -1,7 +1,7 @@
 // The page Indicators: the anomalies of the selected participant and year.
+import {isConfidential} from '../api/confidentiality';
 import {tablePage} from '../api/ledger';
 import {showAnomalies} from '../charts/anomalies';
-import {isConfidential} from '../parts/confidentiality';
 import {h, link, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {card, pageHead} from '../ui/layout';

@@ -1,8 +1,8 @@
 // The public directory of contact details, with the buttons that publish, change and withdraw them.
 import {Refusal, Row} from '../api/ledger';
-import {startEvent} from '../parts/event_workflow';
-import {contactLink} from '../parts/verdict';
+import {contactLink} from '../checking/verdict';
 import {Fields} from '../proof/wire';
+import {startEvent} from '../signing/event_workflow';
 import {Child, h, link, replace} from '../ui/dom';
 import {card, emptyState, padded, pageHead} from '../ui/layout';
 import {openStep} from '../ui/step';

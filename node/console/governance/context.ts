@@ -1,6 +1,6 @@
 // What every governance page needs: the names of the parties, and the events that the signed-in key may sign.
 import {Ledger, Refusal, Row} from '../api/ledger';
-import {namesByCode} from '../parts/check';
+import {namesByCode} from '../api/participant_names';
 import {redraw} from '../ui/router';
 import {showNotice} from '../ui/step';
 import {optionalText, regionName, translate} from '../words/words';

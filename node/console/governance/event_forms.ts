@@ -1,10 +1,10 @@
 // Opens the forms of the events that create a record, the choice of a motion's subject, and a colleague's draft file.
+import {isConfidential} from '../api/confidentiality';
 import {startTradeReport} from '../confidential/trade_report';
-import {isConfidential} from '../parts/confidentiality';
-import {openDraft, propose, startEvent} from '../parts/event_workflow';
-import {Presets} from '../parts/form';
-import {readTextFile} from '../parts/text_file';
+import {readTextFile} from '../formats/text_file';
+import {Presets} from '../forms/event_form';
 import {EventKind, Fields} from '../proof/wire';
+import {openDraft, propose, startEvent} from '../signing/event_workflow';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';

@@ -1,7 +1,7 @@
 // Pages that consist of lists of records. Each list carries the buttons that create its records.
 import {Query, Row, Table, tablePage} from '../api/ledger';
-import {navigationOf} from '../parts/navigation';
-import {csvButton} from '../parts/table_view';
+import {navigationOf} from '../frame/navigation';
+import {csvButton} from '../tables/table_view';
 import {Child, h, link, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {card, emptyState, tabs} from '../ui/layout';

@@ -1,6 +1,6 @@
 // The scheme's membership at a glance: the participants, the countries that they represent, and the Chair.
 import {Row} from '../api/ledger';
-import {isUnconnected} from '../parts/connection';
+import {isUnconnected} from '../api/unconnected';
 import {Child, h, link} from '../ui/dom';
 import {card, facts} from '../ui/layout';
 import {count, language, regionName, translate} from '../words/words';

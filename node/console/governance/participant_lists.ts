@@ -1,6 +1,6 @@
 // The lists of the page Participants, and of each participant's own page.
 import {Row} from '../api/ledger';
-import {isUnconnected} from '../parts/connection';
+import {isUnconnected} from '../api/unconnected';
 import {Child, h, link} from '../ui/dom';
 import {tag} from '../ui/status';
 import {capitalized, count, language, optionalText, translate, translateName} from '../words/words';

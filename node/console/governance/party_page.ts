@@ -1,9 +1,9 @@
 // The page of a participant or an observer: its membership, measures and yearly figures, and its keys and settings.
+import {isConfidential} from '../api/confidentiality';
 import {Row, tablePage} from '../api/ledger';
+import {hasPartialTotals, isUnconnected} from '../api/unconnected';
 import {notReported} from '../charts/chart';
-import {isConfidential} from '../parts/confidentiality';
-import {hasPartialTotals, isUnconnected} from '../parts/connection';
-import {csvButton} from '../parts/table_view';
+import {csvButton} from '../tables/table_view';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, padded, pageHead} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';

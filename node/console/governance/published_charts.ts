@@ -1,10 +1,10 @@
 // The published statistics of the selected participant and year, as charts and a table. Each figure links to a narrower
 // selection, down to the reports of one participant for one year.
+import {isConfidential} from '../api/confidentiality';
 import {Query, Row, tablePage} from '../api/ledger';
 import {Bar, bars, largestBars, notReported} from '../charts/chart';
-import {isConfidential} from '../parts/confidentiality';
-import {Standing, statusLegend, statusText} from '../parts/table_cells';
-import {csvButton} from '../parts/table_view';
+import {Standing, statusLegend, statusText} from '../tables/table_cells';
+import {csvButton} from '../tables/table_view';
 import {Child, h, link} from '../ui/dom';
 import {card, emptyState} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';

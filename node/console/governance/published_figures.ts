@@ -1,6 +1,6 @@
 // Adds up rows of the table `published`, and tells a missing or incomplete figure from a real one.
 import {Row} from '../api/ledger';
-import {asStatus, Standing, standingIn} from '../parts/table_cells';
+import {asStatus, Standing, standingIn} from '../tables/table_cells';
 
 /// The prefixes of the table's columns.
 export const quantities = ['mined', 'exported', 'imported'] as const;

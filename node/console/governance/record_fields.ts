@@ -1,8 +1,8 @@
 // Renders the fields of any ledger record, using the schema's description of its message.
 import {linkedDigest} from '../documents/records';
 import {isCertificateId} from '../formats/codes';
-import {certificateLink} from '../parts/certificate_link';
 import {Field, Fields, hundredths, Json, Schema} from '../proof/wire';
+import {certificateLink} from '../records/certificate_link';
 import {Child, h, link} from '../ui/dom';
 import {card, facts} from '../ui/layout';
 import {dataTable} from '../ui/table';

@@ -1,17 +1,17 @@
 // The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
 // proof, and offers the events that act on it.
 import {Ledger, Row} from '../api/ledger';
+import {localizedNames} from '../api/participant_names';
+import {genesisOf, prove} from '../api/proofs';
+import {verifiedMark} from '../checking/verification';
 import {documentRows, linkedDigest} from '../documents/records';
-import {actionButtons, actionsOn} from '../parts/actions';
-import {localizedNames} from '../parts/check';
-import {eventTable} from '../parts/event_table';
-import {propose} from '../parts/event_workflow';
-import {notesSection} from '../parts/notes';
-import {genesisOf, prove} from '../parts/proofs';
-import {unpublishedFindings} from '../parts/review_texts';
-import {standingIn, statusText} from '../parts/table_cells';
-import {verifiedMark} from '../parts/verification';
 import {EventKind, Fields, Json, Schema, toHex} from '../proof/wire';
+import {eventTable} from '../records/event_table';
+import {notesSection} from '../records/notes';
+import {actionButtons, actionsOn} from '../signing/actions';
+import {propose} from '../signing/event_workflow';
+import {unpublishedFindings} from '../signing/unpublished_texts';
+import {standingIn, statusText} from '../tables/table_cells';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, padded, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';

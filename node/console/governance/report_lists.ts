@@ -1,6 +1,6 @@
 // The lists of the page Reports.
 import {Row} from '../api/ledger';
-import {certificateLink} from '../parts/certificate_link';
+import {certificateLink} from '../records/certificate_link';
 import {Child, h} from '../ui/dom';
 import {actionLabel, capitalized, carats, dutyHeading, optionalText, periodName, translate} from '../words/words';
 

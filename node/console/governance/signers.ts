@@ -1,7 +1,7 @@
 // Decides which events the signed-in key may sign or propose. The schema names the signers of each event.
 import {actingChair} from '../api/chair';
+import {isAccepted} from '../api/confidentiality';
 import {Ledger} from '../api/ledger';
-import {isAccepted} from '../parts/confidentiality';
 import {EventKind, Schema} from '../proof/wire';
 
 /// The schema's signer "own_key" covers both participants and observers. These events suit only a participant.

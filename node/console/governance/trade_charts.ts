@@ -1,10 +1,10 @@
 // The ledger's trade for the selected participant and year: bar charts and a map, with links to the certificates.
+import {isConfidential} from '../api/confidentiality';
 import {Query, Row, tablePage} from '../api/ledger';
+import {hasPartialTotals} from '../api/unconnected';
 import {Bar, bars, largestBars} from '../charts/chart';
 import {Flow, flowMap, mapLines} from '../charts/map';
-import {isConfidential} from '../parts/confidentiality';
-import {hasPartialTotals} from '../parts/connection';
-import {csvButton} from '../parts/table_view';
+import {csvButton} from '../tables/table_view';
 import {Child, h, link} from '../ui/dom';
 import {card, emptyState} from '../ui/layout';
 import {alertBox} from '../ui/status';

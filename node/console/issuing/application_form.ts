@@ -1,11 +1,11 @@
 // The trader's side of an application: the form, the check of the answers, and the withdrawal.
+import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
 import {Application, ApplicationContent, isOwnOfficer, isOwnTrader, submitApplication, withdrawApplication} from '../api/office';
-import {localizedNames} from '../parts/check';
-import {warningsAbout} from '../parts/completion';
-import {withSavedInput} from '../parts/event_workflow';
-import {SavedInput} from '../parts/saved_input';
+import {localizedNames} from '../api/participant_names';
 import {Fields, toHex} from '../proof/wire';
+import {warningsAbout} from '../signing/completion';
+import {withSavedInput} from '../signing/event_workflow';
 import {Child, h, replace} from '../ui/dom';
 import {field, formCard} from '../ui/fields';
 import {pageHead} from '../ui/layout';

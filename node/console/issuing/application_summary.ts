@@ -1,7 +1,7 @@
 // Shows what a trader has applied for, and what an officer has changed in it.
 import {ApplicationContent} from '../api/office';
-import {originsText, territoryName} from '../parts/origins';
 import {Fields, Json} from '../proof/wire';
+import {originsText, territoryName} from '../records/origins';
 import {Child, h} from '../ui/dom';
 import {card, facts, padded} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';

@@ -1,8 +1,7 @@
 // The form for a new certificate. A trader's application uses it too, with a remark in place of the number and dates.
+import {SavedInput} from '../account/saved_input';
 import {ApplicationContent} from '../api/office';
-import {jsonPath} from '../forms/refusals';
-import {fieldErrorOf} from '../parts/event_workflow';
-import {SavedInput} from '../parts/saved_input';
+import {fieldErrorOf, jsonPath} from '../forms/refusals';
 import {kindOf} from '../proof/prices';
 import {Fields, Json} from '../proof/wire';
 import {FieldError, formCard} from '../ui/fields';

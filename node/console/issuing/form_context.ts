@@ -2,10 +2,10 @@
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {companies, isOwnOfficer, isOwnTrader} from '../api/office';
+import {namesByCode} from '../api/participant_names';
 import {countryField} from '../formats/countries';
-import {namesByCode} from '../parts/check';
-import {territoryName} from '../parts/origins';
 import {Schema} from '../proof/wire';
+import {territoryName} from '../records/origins';
 
 import {loadStock, Lot} from './stock';
 

@@ -1,11 +1,12 @@
 // The officer's path from the certificate form to a signed certificate.
+import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
 import {ApplicationContent, ForeignParty, saveForeignParty} from '../api/office';
-import {afterPriceWarning} from '../parts/confidentiality';
-import {dropDraft, sharedDrafts} from '../parts/drafts';
-import {reviewEvent, withSavedInput} from '../parts/event_workflow';
-import {SavedInput} from '../parts/saved_input';
+import {afterPriceWarning} from '../forms/price_warning';
 import {Fields} from '../proof/wire';
+import {dropDraft, sharedDrafts} from '../signing/drafts';
+import {reviewEvent} from '../signing/event_review';
+import {withSavedInput} from '../signing/event_workflow';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {card} from '../ui/layout';

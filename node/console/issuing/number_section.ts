@@ -1,8 +1,8 @@
 // The certificate form's section on the number and the dates, which the console fills in and only an officer sees.
 import {Row} from '../api/ledger';
 import {plainCode} from '../formats/values';
-import {complete} from '../parts/completion';
 import {Fields} from '../proof/wire';
+import {complete} from '../signing/completion';
 import {h} from '../ui/dom';
 import {field} from '../ui/fields';
 import {translate} from '../words/words';

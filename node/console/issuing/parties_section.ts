@@ -1,10 +1,10 @@
 // The certificate form's section on who sends the goods, and who receives them.
+import {isUnconnected} from '../api/unconnected';
 import {countryField, countryName} from '../formats/countries';
 import {plainCode} from '../formats/values';
 import {recentTraders, suggest, Suggestion} from '../forms/suggestions';
-import {complete} from '../parts/completion';
-import {isUnconnected} from '../parts/connection';
 import {Fields} from '../proof/wire';
+import {complete} from '../signing/completion';
 import {h, replace} from '../ui/dom';
 import {field} from '../ui/fields';
 import {participantName, translate} from '../words/words';

@@ -1,8 +1,8 @@
 // Shows the origins of a re-export while the user picks its sources, with the node's concerns and warnings.
 import {concernPanel} from '../concerns/panel';
-import {complete} from '../parts/completion';
-import {originsText, territoryName} from '../parts/origins';
 import {Fields} from '../proof/wire';
+import {originsText, territoryName} from '../records/origins';
+import {complete} from '../signing/completion';
 import {Child, h, replace} from '../ui/dom';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';

@@ -1,7 +1,7 @@
 // The list on the stock page, with its filters, totals, download and the selection of lots for a re-export.
 import {concernsColumn, concernSummary} from '../concerns/chips';
 import {Assessments} from '../concerns/load';
-import {saveCsv} from '../parts/table_view';
+import {saveCsv} from '../tables/table_view';
 import {h, replace} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {emptyState} from '../ui/layout';

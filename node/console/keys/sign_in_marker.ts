@@ -14,5 +14,5 @@ export function clearSignInMarker(): void {
 }
 
 /// True if the local console, which holds the user's keys, served this page. It is here and not in
-/// parts/local_console.ts, so that the public page's bundle does not include that module.
+/// account/local_console.ts, so that the public page's bundle does not include that module.
 export const servedByLocalConsole = document.querySelector('meta[name="kimberlite-desk"]') !== null;

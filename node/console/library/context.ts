@@ -1,7 +1,7 @@
 // What the library's pages share: the names of parties and documents, and the table of citations.
 import {Ledger, Row} from '../api/ledger';
 import {roleOfFile} from '../documents/records';
-import {recordMatch} from '../parts/search';
+import {recordMatch} from '../frame/search';
 import {Child, h, link} from '../ui/dom';
 import {dataTable} from '../ui/table';
 import {actionLabel, moment, translate} from '../words/words';

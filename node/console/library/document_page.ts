@@ -1,11 +1,11 @@
 // The page of one document: /document/PARTY-DIGEST. Its facts come from a verified proof, apart from the citations and
 // the number of copies, which the node reports.
 import {Row} from '../api/ledger';
+import {genesisOf, prove} from '../api/proofs';
+import {verifiedMark} from '../checking/verification';
 import {documentBytesMax} from '../documents/files';
 import {documentRows, formatAndSize, mayAddDocuments, unlessHidden} from '../documents/records';
 import {Availability, availabilityOf, DocumentId, idText} from '../documents/transfer';
-import {genesisOf, prove} from '../parts/proofs';
-import {verifiedMark} from '../parts/verification';
 import {Fields, toHex} from '../proof/wire';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, menu, pageHead} from '../ui/layout';

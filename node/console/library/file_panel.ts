@@ -3,12 +3,12 @@
 import {Ledger} from '../api/ledger';
 import {safeExtension, typeOf} from '../documents/files';
 import {download} from '../documents/transfer';
-import {progressBar} from '../parts/review';
-import {saveFile} from '../parts/save_file';
 import {Fields} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';
+import {progressBar} from '../ui/progress';
+import {saveFile} from '../ui/save_file';
 import {alertBox} from '../ui/status';
 import {fileSize, TextKey, translate} from '../words/words';
 

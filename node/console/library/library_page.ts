@@ -3,7 +3,7 @@
 import {Row} from '../api/ledger';
 import {fileButton} from '../documents/file_picker';
 import {documentAddress, documentRows, formatAndSize, mayAddDocuments} from '../documents/records';
-import {isDigest} from '../parts/search';
+import {isDigest} from '../frame/search';
 import {Child, h, link, replace} from '../ui/dom';
 import {field} from '../ui/fields';
 import {icon} from '../ui/icons';

@@ -7,8 +7,8 @@ import {ApplicationCheck, approveApplication, askReason, checkApplication, editA
 import {confirmWithdrawal, reviseApplication, whyNoApplications} from '../issuing/application_form';
 import {applicationSummary} from '../issuing/application_summary';
 import {FormContext, loadFormContext} from '../issuing/form_context';
-import {applicationTag} from '../parts/applications';
-import {certificateLink} from '../parts/certificate_link';
+import {applicationTag} from '../records/applications';
+import {certificateLink} from '../records/certificate_link';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {backLink, emptyState, pageHead} from '../ui/layout';

@@ -1,12 +1,12 @@
 // Explains how anybody can check the ledger without trusting the node that serves this page.
+import {isLocalConsole} from '../account/local_console';
 import {Ledger} from '../api/ledger';
-import {isLocalConsole} from '../parts/local_console';
-import {saveFile} from '../parts/save_file';
 import {readGenesis} from '../proof/proof';
 import {toHex} from '../proof/wire';
 import {Child, h, link, replace} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {card, padded, pageHead} from '../ui/layout';
+import {saveFile} from '../ui/save_file';
 import {alertBox} from '../ui/status';
 import {TextKey, translate} from '../words/words';
 

@@ -1,4 +1,5 @@
 // The page of one certificate: its progress, weights, details, origin and history, and the actions open to the user.
+import {isConfidential} from '../api/confidentiality';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {certificateActions} from '../certificate/actions';
 import {concernsCard} from '../certificate/concerns_card';
@@ -10,14 +11,13 @@ import {historyCard} from '../certificate/history';
 import {measurementsCard} from '../certificate/measurements';
 import {originsCard} from '../certificate/origins';
 import {progressCard} from '../certificate/progress';
-import {idsOf} from '../parts/border_check';
-import {stateTag} from '../parts/certificate_link';
-import {showChecked} from '../parts/check';
-import {isConfidential} from '../parts/confidentiality';
-import {navigationOf} from '../parts/navigation';
-import {notesSection} from '../parts/notes';
-import {loadCertificate, territoryName} from '../parts/origins';
-import {showVerification} from '../parts/verification';
+import {idsOf} from '../checking/border_check';
+import {showChecked} from '../checking/public_check';
+import {showVerification} from '../checking/verification';
+import {navigationOf} from '../frame/navigation';
+import {stateTag} from '../records/certificate_link';
+import {notesSection} from '../records/notes';
+import {loadCertificate, territoryName} from '../records/origins';
 import {Child, h, replace} from '../ui/dom';
 import {backLink, pageHead} from '../ui/layout';
 import {redraw} from '../ui/router';

@@ -1,8 +1,8 @@
 // The page on which an officer positions the certificate's fields on the participant's preprinted form, at real size.
 // The layout can be shared with colleagues as a file.
 import {Ledger, Row} from '../api/ledger';
-import {officerName} from '../parts/officer';
 import {LayoutEditor} from '../printing/layout_editor';
+import {officerName} from '../printing/officer';
 import {dayOnly, namesOnPaper, Sheet} from '../printing/sheet';
 import {h, replace} from '../ui/dom';
 import {pageHead} from '../ui/layout';

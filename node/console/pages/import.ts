@@ -3,9 +3,9 @@
 // /import/AO-0000123 also fills in the number and its exporter.
 import {Ledger} from '../api/ledger';
 import {registerUpload} from '../bulk/register';
-import {complete} from '../parts/completion';
-import {startEvent} from '../parts/event_workflow';
 import {Fields} from '../proof/wire';
+import {complete} from '../signing/completion';
+import {startEvent} from '../signing/event_workflow';
 import {h, replace} from '../ui/dom';
 import {card, emptyState, padded, pageHead} from '../ui/layout';
 import {navigate} from '../ui/router';

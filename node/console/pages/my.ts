@@ -3,8 +3,8 @@
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {isOwnTrader} from '../api/office';
+import {localizedNames} from '../api/participant_names';
 import {loadConcerns} from '../concerns/load';
-import {localizedNames} from '../parts/check';
 import {applicationList, endedList, incomingList, purchaseList, receivedList, sentList, shownRows, toConfirmList} from '../trader/lists';
 import {showShipment} from '../trader/shipment_page';
 import {loadWork, shipmentsAs} from '../trader/shipments';

@@ -1,20 +1,20 @@
 // Printable certificates and receipts, with a QR code that verifies them. An invalid certificate is watermarked.
+import {forEachConcurrently} from '../api/batches';
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
+import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
+import {namesByCode} from '../api/participant_names';
+import {loadCheck} from '../checking/border_check';
 import {concernPanel} from '../concerns/panel';
-import {forEachConcurrently} from '../parts/batches';
-import {loadCheck} from '../parts/border_check';
-import {namesByCode} from '../parts/check';
-import {isConfidential} from '../parts/confidentiality';
-import {officerField, officerName, signsFor} from '../parts/officer';
-import {loadCertificate} from '../parts/origins';
 import {loadContents} from '../printing/contents';
 import {fitForm} from '../printing/fitting';
 import {foreignPartyControl} from '../printing/foreign_party';
 import {loadLayout} from '../printing/form_layout';
+import {officerField, officerName, signsFor} from '../printing/officer';
 import {drawForm} from '../printing/preprinted_sheet';
 import {fitsQrCode, namesOnPaper, Sheet} from '../printing/sheet';
 import {certificateSheet, receiptSheet} from '../printing/standard_sheets';
+import {loadCertificate} from '../records/origins';
 import {receiptFragment, receiptToken, registeredImporter} from '../trader/receipt_code';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, pageHead} from '../ui/layout';

@@ -2,16 +2,16 @@
 // /several/cert.ship for the seals of shipments, and /several/cert.arrive. `?numbers=A,B` selects the certificates.
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
+import {localizedNames} from '../api/participant_names';
 import {checkEntries} from '../bulk/batch_checks';
 import {Batch, BatchForm, BatchKind, batchKinds, Entry} from '../bulk/batch_form';
 import {batchReview, Exits} from '../bulk/batch_review';
 import {loadConcerns} from '../concerns/load';
-import {localizedNames} from '../parts/check';
-import {afterPriceWarning} from '../parts/confidentiality';
-import {fieldInputs} from '../parts/form';
-import {reportNewConcern, showReview} from '../parts/review';
+import {fieldInputs} from '../forms/event_form';
+import {afterPriceWarning} from '../forms/price_warning';
 import {carriesValue} from '../proof/prices';
 import {Fields} from '../proof/wire';
+import {reportNewConcern, showReview} from '../signing/review_step';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, emptyState, pageHead} from '../ui/layout';
 import {navigate, redraw} from '../ui/router';

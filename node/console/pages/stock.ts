@@ -1,10 +1,10 @@
 // The stock that is available for re-export. A trader sees only the lots that it imported.
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
+import {localizedNames} from '../api/participant_names';
 import {loadConcerns} from '../concerns/load';
 import {loadStock} from '../issuing/stock';
 import {stockList, stockTotals} from '../issuing/stock_list';
-import {localizedNames} from '../parts/check';
 import {h, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
 import {translate} from '../words/words';

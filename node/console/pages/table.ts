@@ -1,14 +1,14 @@
 // The page that shows any ledger table for reading, printing and download: /table/NAME?CONDITIONS.
 // See deploy/manual/reference/tables.md.
 import {Ledger, Row, Table} from '../api/ledger';
+import {localizedNames} from '../api/participant_names';
 import {figureColumns} from '../charts/anomalies';
-import {localizedNames} from '../parts/check';
-import {officerField, officerName, signsFor} from '../parts/officer';
-import {tableLegend, withoutPlaceholders} from '../parts/table_cells';
-import {csvButton, missingIn, shownColumns, tableOf, yearbook} from '../parts/table_view';
-import {isOneSided} from '../parts/vouching';
+import {officerField, officerName, signsFor} from '../printing/officer';
 import {showCertificateList} from '../queue/certificate_list';
 import {describeQuery, pagedQuery, pagingFooter} from '../queue/paging';
+import {isOneSided} from '../records/vouching';
+import {tableLegend, withoutPlaceholders} from '../tables/table_cells';
+import {csvButton, missingIn, shownColumns, tableOf, yearbook} from '../tables/table_view';
 import {h, link, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';

@@ -1,12 +1,12 @@
 // Loads the dollars and the QR code of a printed certificate or receipt, which depend on whether values are
 // confidential.
+import {isLocalConsole} from '../account/local_console';
+import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
-import {isConfidential} from '../parts/confidentiality';
-import {isLocalConsole} from '../parts/local_console';
-import {CertificateRows, fetchSeeds, revealRecord, seedFor, Seeds, withDollarsOf} from '../parts/openings';
-import {territoryName} from '../parts/origins';
-import {ownEnvelope, QrEventName, toBase64Url} from '../parts/qr_payload';
-import {confidentialText} from '../parts/vouching';
+import {CertificateRows, fetchSeeds, revealRecord, seedFor, Seeds, withDollarsOf} from '../checking/openings';
+import {ownEnvelope, QrEventName, toBase64Url} from '../checking/qr_payload';
+import {territoryName} from '../records/origins';
+import {confidentialText} from '../records/vouching';
 import {TextKey} from '../words/words';
 
 import {bilingual, fitsQrCode, Sheet} from './sheet';

@@ -1,8 +1,8 @@
 // The layout editor for preprinted forms. The user positions each box by dragging, with the arrow keys, or by typing
 // millimetres. Every change is stored in the browser at once.
-import {saveFile} from '../parts/save_file';
-import {readTextFile} from '../parts/text_file';
+import {readTextFile} from '../formats/text_file';
 import {Child, h, replace} from '../ui/dom';
+import {saveFile} from '../ui/save_file';
 import {TextKey, translate} from '../words/words';
 
 import {fitForm} from './fitting';

@@ -1,10 +1,10 @@
 // Building blocks of printed certificates: bilingual texts, numbers and dates, and the QR code.
 import {Side} from '../api/company_names';
+import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
 import {ForeignParty} from '../api/office';
 import {Assessment} from '../concerns/concern';
-import {isConfidential} from '../parts/confidentiality';
-import {originsIn, originsText, territoryName} from '../parts/origins';
+import {originsIn, originsText, territoryName} from '../records/origins';
 import {Child, h, svg} from '../ui/dom';
 import {count, inEnglish, TextKey, translate} from '../words/words';
 

@@ -4,7 +4,7 @@ import {Side} from '../api/company_names';
 import {Row} from '../api/ledger';
 import {concernTitle} from '../concerns/concern';
 import {levelName} from '../concerns/panel';
-import {originsIn} from '../parts/origins';
+import {originsIn} from '../records/origins';
 import {Child, h} from '../ui/dom';
 import {TextKey, translate, translateName} from '../words/words';
 

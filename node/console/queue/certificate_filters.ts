@@ -1,6 +1,6 @@
 // The search field and the filters of the certificate list. Every change leads to a URL that can be bookmarked.
 import {Query} from '../api/ledger';
-import {certificatesPage} from '../parts/search';
+import {certificatesPage} from '../frame/search';
 import {h, link} from '../ui/dom';
 import {field} from '../ui/fields';
 import {navigate} from '../ui/router';

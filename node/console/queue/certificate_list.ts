@@ -1,14 +1,14 @@
 // The list of certificates, with its search, filters, totals and CSV file.
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
+import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
+import {localizedNames} from '../api/participant_names';
 import {concernsColumn} from '../concerns/chips';
 import {loadConcerns} from '../concerns/load';
-import {certificateLink, papersLink, stateTag} from '../parts/certificate_link';
-import {localizedNames} from '../parts/check';
-import {isConfidential} from '../parts/confidentiality';
-import {certificatesPage, searchKey} from '../parts/search';
-import {csvRows, downloadButton, saveCsv} from '../parts/table_view';
-import {isOneSided} from '../parts/vouching';
+import {certificatesPage, searchKey} from '../frame/search';
+import {certificateLink, papersLink, stateTag} from '../records/certificate_link';
+import {isOneSided} from '../records/vouching';
+import {csvRows, downloadButton, saveCsv} from '../tables/table_view';
 import {Child, h, link, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';

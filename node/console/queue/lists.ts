@@ -1,6 +1,6 @@
 // The lists of the work queue: their labels, columns and batch actions, and their CSV files.
 import {concernsColumn, concernSummary} from '../concerns/chips';
-import {csvAmount, saveCsv} from '../parts/table_view';
+import {csvAmount, saveCsv} from '../tables/table_view';
 import {Child, h, link} from '../ui/dom';
 import {tag, Tone} from '../ui/status';
 import {Column} from '../ui/table';

@@ -1,6 +1,6 @@
 // What the certificate list and the pages of other tables share: their paging, and the description of their conditions.
 import {Ledger, Query} from '../api/ledger';
-import {nameOf} from '../parts/table_view';
+import {nameOf} from '../tables/table_view';
 import {Child, h} from '../ui/dom';
 import {capitalized, count, day, moment, translate, translateName} from '../words/words';
 

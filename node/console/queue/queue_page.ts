@@ -1,16 +1,16 @@
 // The work queue: its heading, the alert for new discrepancies, the tabs, and a summary of finished work.
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger, Refusal, tablePage} from '../api/ledger';
+import {pause} from '../api/log_stream';
 import {isOwnOfficer} from '../api/office';
+import {namesByCode} from '../api/participant_names';
+import {wasUnconnected} from '../api/unconnected';
 import {loadConcerns} from '../concerns/load';
+import {showPendingCount} from '../frame/navigation';
+import {certificatesPage} from '../frame/search';
 import {Key} from '../keys/keys';
-import {namesByCode} from '../parts/check';
-import {wasUnconnected} from '../parts/connection';
-import {Draft, dropDraft} from '../parts/drafts';
-import {openDraft} from '../parts/event_workflow';
-import {pause} from '../parts/log_stream';
-import {showPendingCount} from '../parts/navigation';
-import {certificatesPage} from '../parts/search';
+import {Draft, dropDraft} from '../signing/drafts';
+import {openDraft} from '../signing/event_workflow';
 import {Child, h, link, replace} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {pageHead, Tab, tabs} from '../ui/layout';

@@ -1,7 +1,7 @@
 // One list of the work queue, with its filters, its selection and its batch actions. The filters are kept in the URL.
 // New rows can be shown at any time without disturbing the filters, the selection or the keyboard focus.
 import {hasStop} from '../concerns/concern';
-import {searchKey} from '../parts/search';
+import {searchKey} from '../frame/search';
 import {Child, h, replace} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {emptyState} from '../ui/layout';

@@ -5,9 +5,9 @@ import {Application, Invitation} from '../api/office';
 import {Assessment, Concern, concernText} from '../concerns/concern';
 import {Assessments} from '../concerns/load';
 import {isCertificateId} from '../formats/codes';
-import {applicationWeight} from '../parts/applications';
-import {Draft} from '../parts/drafts';
-import {territoryName} from '../parts/origins';
+import {applicationWeight} from '../records/applications';
+import {territoryName} from '../records/origins';
+import {Draft} from '../signing/drafts';
 import {actionLabel, capitalized, dutyHeading, periodName, TextKey, translate} from '../words/words';
 
 import {Discrepancy, ListName, Work} from './work';

@@ -1,10 +1,10 @@
 // Loads the pending work of the signed-in key, and sorts it into the lists of the work queue. Duties come from the
 // ledger. Applications, enrolments, remarks and drafts are private records of the participant's own node.
+import {forEachConcurrently} from '../api/batches';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {Application, applications, Invitation, invitations, isOwnOfficer, Remark, remarks} from '../api/office';
 import {isCertificateId} from '../formats/codes';
-import {forEachConcurrently} from '../parts/batches';
-import {Draft, sharedDrafts} from '../parts/drafts';
+import {Draft, sharedDrafts} from '../signing/drafts';
 
 export const listNames =
     ['arrivals', 'to_ship', 'applications', 'discrepancies', 'overdue', 'enrolments', 'drafts', 'other'] as const;

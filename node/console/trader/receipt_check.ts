@@ -1,12 +1,12 @@
 // Verifies a printed import receipt for a reader such as a bank. No result tells the reader what to do with goods.
 import {Ledger, Row} from '../api/ledger';
+import {localizedNames} from '../api/participant_names';
+import {prove} from '../api/proofs';
+import {loadCheck} from '../checking/border_check';
+import {isReceipt, openSignedValue, signedValues, verifyPayload} from '../checking/qr_check';
+import {QrPayload} from '../checking/qr_payload';
 import {chipsIfAny} from '../concerns/chips';
 import {Assessment, needsAttention} from '../concerns/concern';
-import {loadCheck} from '../parts/border_check';
-import {localizedNames} from '../parts/check';
-import {prove} from '../parts/proofs';
-import {isReceipt, openSignedValue, signedValues, verifyPayload} from '../parts/qr_check';
-import {QrPayload} from '../parts/qr_payload';
 import {Child, h} from '../ui/dom';
 import {facts} from '../ui/layout';
 import {carats, day, moment, TextKey, translate} from '../words/words';

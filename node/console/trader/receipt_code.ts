@@ -1,15 +1,15 @@
 // The QR code of a printed import receipt. It opens SITE/receipt/#NUMBER.ENVELOPE.SEED.IMPORTER.TOKEN, and browsers do
 // not send that fragment. All parts after the number are in base64url, and only the token is never empty:
-// - ENVELOPE and SEED are as on a certificate (parts/qr_payload.ts). They prove the value in dollars.
+// - ENVELOPE and SEED are as on a certificate (checking/qr_payload.ts). They prove the value in dollars.
 // - IMPORTER is a public key of the importing trader, the salt of its registered name, and that name in UTF-8.
 // - TOKEN entitles the holder to this one certificate's importing trader and weights, even on a members-only network.
 //   It comes last, so that a truncated code is recognized as such.
 // Receipts of earlier releases end after the envelope or the seed.
 import {Ledger, Row} from '../api/ledger';
 import {companies, isOwnOfficer, isOwnTrader, RegisteredName} from '../api/office';
+import {fromBase64Url, ScannedCode, toBase64Url} from '../checking/qr_payload';
 import {certificateId} from '../formats/codes';
 import {companyNameDigest} from '../keys/company_digest';
-import {fromBase64Url, ScannedCode, toBase64Url} from '../parts/qr_payload';
 import {join, tagged} from '../proof/sha2';
 import {Fields, fromHex, toHex} from '../proof/wire';
 
@@ -27,8 +27,8 @@ export interface ReceiptCode extends ScannedCode {
   token?: string;  ///< in hex
 }
 
-/// Returns the certificate's token in hex, as node/guidance/import_receipt.h defines it. Returns undefined if the user
-/// may not read the certificate, or if it has no receipt event.
+/// Returns the certificate's token in hex, as node/guidance/verdicts/import_receipt.h defines it. Returns undefined if
+/// the user may not read the certificate, or if it has no receipt event.
 export async function receiptToken(ledger: Ledger, number: string): Promise<string|undefined> {
   const history = await unlessRefused(ledger.query('certificates_history', {key: number, order: 'entry'})) ?? [];
   const firstReceipt = history.find(({event}) => String(event).startsWith('receipt.'));

@@ -1,13 +1,14 @@
 // The forms with which an importing trader confirms a delivery, corrects that report, reports a discrepancy, or
 // disputes the office's receipt.
+import {SavedInput} from '../account/saved_input';
+import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
 import {addRemark, Remark} from '../api/office';
 import {plainAmount, plainCount} from '../formats/values';
-import {acknowledgementIn, comparison, confirmedIn} from '../parts/comparison';
-import {isConfidential} from '../parts/confidentiality';
-import {fieldErrorOf, reviewEvent} from '../parts/event_workflow';
-import {SavedInput} from '../parts/saved_input';
+import {fieldErrorOf} from '../forms/refusals';
 import {Fields, hundredths} from '../proof/wire';
+import {acknowledgementIn, comparison, confirmedIn} from '../records/comparison';
+import {reviewEvent} from '../signing/event_review';
 import {Child, h} from '../ui/dom';
 import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields';
 import {card, padded} from '../ui/layout';

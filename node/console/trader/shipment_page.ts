@@ -1,16 +1,16 @@
 // An importing trader's page for one shipment: the form that confirms its delivery or, after that, the figures of all
 // parties and the office's responses. The URL's parameter `form` selects another form.
+import {SavedInput} from '../account/saved_input';
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
 import {isOwnTrader, Remark, remarks} from '../api/office';
+import {localizedNames} from '../api/participant_names';
 import {loadConcernsOf} from '../concerns/load';
 import {concernPanel} from '../concerns/panel';
-import {actionsOn} from '../parts/actions';
-import {localizedNames} from '../parts/check';
-import {comparison} from '../parts/comparison';
-import {withSavedInput} from '../parts/event_workflow';
-import {SavedInput} from '../parts/saved_input';
-import {confidentialText} from '../parts/vouching';
+import {comparison} from '../records/comparison';
+import {confidentialText} from '../records/vouching';
+import {actionsOn} from '../signing/actions';
+import {withSavedInput} from '../signing/event_workflow';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, pageHead} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';

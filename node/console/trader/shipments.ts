@@ -1,7 +1,7 @@
 // Loads a trader's shipments, applications and purchases, counts what the trader has to do, and polls for changes.
 import {Ledger, Refusal, Row} from '../api/ledger';
+import {pause} from '../api/log_stream';
 import {Application, applications, isOwnTrader, Remark, remarks} from '../api/office';
-import {pause} from '../parts/log_stream';
 
 /// Returns undefined if the node refuses the request, for example because it is of an older release. Still throws if
 /// the node does not respond.

@@ -112,32 +112,25 @@ add_layers(
 )
 # These folders hold a main program. Each of their subfolders must be declared as a module above.
 PROGRAM_FOLDERS = {"node", "cli"}
-# The layers of the web console's TypeScript.
 WEB_CONSOLE = "node/console"
-SHARED_LAYERS = {"words", "proof", "formats", "keys", "ui", "api", "concerns", "parts", "forms", "documents"}
-TASK_FOLDERS = {"certificate", "enrolment", "explorer", "governance", "issuing", "library", "queue", "trader"}
-FEATURES = {"bulk", "charts", "confidential", "custody", "evidence"}
-MAY_IMPORT = {
-    "words": {"words/en", "words/concerns"},
-    "proof": set(),
-    "ui": {"words"},
-    "formats": {"words", "proof"},
-    "keys": {"words", "proof"},
-    "api": {"words", "proof", "keys"},
-    "concerns": {"words", "ui", "api"},
-    "parts": SHARED_LAYERS,
-    "forms": SHARED_LAYERS,
-    "documents": SHARED_LAYERS - {"forms"},
-    "printing": {"words", "formats", "ui", "api", "concerns", "parts"},
-    "bulk": {"words", "proof", "formats", "ui", "api", "concerns", "parts", "forms"},
-    "charts": {"words", "formats", "ui", "api", "parts"},
-    "confidential": {"words", "proof", "ui", "api", "parts"},
-    "custody": {"words", "proof", "formats", "ui", "api", "concerns", "parts"},
-    "evidence": {"words", "proof", "ui", "api", "concerns", "parts", "custody"},
-    "front": {"words", "formats", "ui", "api", "parts"},
-    **{folder: SHARED_LAYERS | FEATURES for folder in TASK_FOLDERS},
-    "pages": {"words", "proof", "ui", "api", "concerns", "parts", "printing", "front"} | FEATURES | TASK_FOLDERS,
-}
+# The folders of the web console's TypeScript, lowest layer first. A folder may import only from lower layers, so folders
+# cannot form a cycle. The entry points are in the folder "".
+CONSOLE_LAYERS = [
+    {"words/en"},
+    {"words", "proof"},
+    {"formats", "keys", "ui"},
+    {"api"},
+    {"account", "concerns", "documents", "records"},
+    {"checking", "forms", "tables"},
+    {"frame", "signing"},
+    {"bulk", "charts", "confidential", "custody", "front", "printing"},
+    {"certificate", "enrolment", "evidence", "explorer", "governance", "issuing", "library", "queue", "trader"},
+    {"pages"},
+    {""},
+]
+MAY_IMPORT = {folder: set().union(*CONSOLE_LAYERS[:at]) for at, layer in enumerate(CONSOLE_LAYERS) for folder in layer}
+# The verifiers stand alone, and the components know nothing about the ledger.
+MAY_IMPORT.update({"proof": set(), "ui": {"words"}})
 # The modules that may include the generated gRPC stubs.
 RPC_MODULES = {"node/api", "cli/nodes", "cli/import"}
 # RocksDB is used only by the store, its tests, the disk benchmark and the simulated disks.
@@ -316,15 +309,37 @@ def text_violations(path, lines):
             yield number, "switched-off", f"tests may not be disabled: {line.strip()[:60]}"
 
 
-def import_violations(path, lines):
-    """Yields each import that breaks the layers of the web console."""
-    module = os.path.dirname(path)[len(WEB_CONSOLE) + 1 :]
+def console_imports(path, lines):
+    """Yields (imported file, line number) for each import within the web console, also if it imports only types."""
     for number, line in enumerate(lines, 1):
         for target in IMPORT.findall(line):
-            other = os.path.relpath(os.path.normpath(os.path.join(os.path.dirname(path), target)), WEB_CONSOLE)
-            other = os.path.dirname(other)
-            if module and other != module and not other.startswith("..") and other not in MAY_IMPORT.get(module, set()):
-                yield number, "include-graph", f"{WEB_CONSOLE}/{module} may not import {other or 'an entry point'}"
+            other = os.path.normpath(os.path.join(os.path.dirname(path), target))
+            if other.startswith(WEB_CONSOLE + "/") and not other.endswith(".json"):
+                yield other + ".ts", number
+
+
+def import_violations(path, lines):
+    """Yields each import that breaks the layers of the web console."""
+    folder = os.path.dirname(os.path.relpath(path, WEB_CONSOLE))
+    if folder not in MAY_IMPORT:
+        yield 1, "no-module", f"add {WEB_CONSOLE}/{folder} to CONSOLE_LAYERS"
+        return
+    for imported, number in console_imports(path, lines):
+        other = os.path.dirname(os.path.relpath(imported, WEB_CONSOLE))
+        if other != folder and other not in MAY_IMPORT[folder]:
+            yield number, "include-graph", f"{WEB_CONSOLE}/{folder} may not import {other or 'an entry point'}"
+
+
+def cycle_violations(rule, verb, edges):
+    """Yields one cycle if there is any. An edge is (user, used, place), where the place is a file and a line number."""
+    graph = {}
+    for user, used, place in edges:
+        graph.setdefault(used, {}).setdefault(user, place)
+    try:
+        graphlib.TopologicalSorter(graph).prepare()
+    except graphlib.CycleError as error:
+        cycle = error.args[1]
+        yield f"{graph[cycle[1]][cycle[0]]}: {rule}: {f' {verb} '.join(cycle)}"
 
 
 def view_violations(lines):
@@ -356,17 +371,13 @@ def ledger_includes(path, lines):
 
 def ledger_layer_violations(includes):
     """Yields each include that breaks the layers of the rules, and one include cycle if there is any."""
-    graph = {}
+    edges = []
     for folder, other, path, number in includes:
         if folder == LEDGER_LOWEST or other == LEDGER_HIGHEST:
             yield f"{path}:{number}: ledger-layers: {folder} may not include {other}"
         else:
-            graph.setdefault(other, {}).setdefault(folder, f"{path}:{number}")
-    try:
-        graphlib.TopologicalSorter(graph).prepare()
-    except graphlib.CycleError as error:
-        cycle = error.args[1]
-        yield f"{graph[cycle[1]][cycle[0]]}: include-cycle: {' includes '.join(cycle)}"
+            edges.append((folder, other, f"{path}:{number}"))
+    yield from cycle_violations("include-cycle", "includes", edges)
 
 
 def folder_violations(paths):
@@ -423,6 +434,7 @@ def findings(root):
     """Returns every violation in the tree."""
     violations = list(folder_violations(files_under(root)))
     includes = []
+    imports = []
     for path in files_under(root):
         if not path.endswith(TEXT_SUFFIXES) or path.startswith(DATA_FOLDERS):
             continue
@@ -441,6 +453,7 @@ def findings(root):
             found += word_violations(path, text)
         if path.endswith(".ts") and path.startswith(WEB_CONSOLE + "/"):
             found += import_violations(path, lines)
+            imports += [(path, other, f"{path}:{number}") for other, number in console_imports(path, lines)]
         if path.endswith(".sql"):
             found += view_violations(lines)
         if path.endswith(".md"):
@@ -448,7 +461,7 @@ def findings(root):
         else:
             found += citation_violations(root, lines)
         violations += [f"{path}:{number}: {rule}: {what}" for number, rule, what in sorted(found)]
-    return violations + list(ledger_layer_violations(includes))
+    return [*violations, *ledger_layer_violations(includes), *cycle_violations("import-cycle", "imports", imports)]
 
 
 def main(arguments):

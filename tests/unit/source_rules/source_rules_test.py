@@ -3,6 +3,7 @@
 It does not cover what the compiler, the linker and clang-tidy enforce, such as link dependencies and naming style.
 """
 
+import graphlib
 import os
 import sys
 import tempfile
@@ -48,7 +49,7 @@ class BadTrees(unittest.TestCase):
                     "consensus/b.h": HEADER + '#include "proto/a.h"\n// double, TODAY, std::mutex in a comment\n',
                     "node/api/c.cc": '#include "node/runtime/daemon/d.h"\n#include "kimberlite/v1/service.grpc.pb.h"\n',
                     "node/main.cc": '#include "node/api/c.h"\n',
-                    "node/console/parts/f.ts": "import {a} from '../keys/b';\nimport * as c from '../../../proto/text/c.json';\n",
+                    "node/console/forms/f.ts": "import {a} from '../keys/b';\nimport * as c from '../../../proto/text/c.json';\n",
                     "node/tables/views/g.sql": "SELECT validity_days FROM parameters_now;\n",
                     "storage/e.cc": "#include <rocksdb/db.h>\n#include <mutex>\n",
                     "README.md": "# There\n[a](proto/a.h) [web](https://example.org) [here](#there)\n```\n[not a link](nowhere)\n```\n",
@@ -88,9 +89,43 @@ class BadTrees(unittest.TestCase):
         self.assert_breaks("no-module", "cli/x/y.h", HEADER)
 
     def test_web_console_layers(self):
-        for module, other in [("parts", "pages"), ("proof", "keys"), ("words", "parts"), ("formats", "keys")]:
+        for module, other in [
+            ("signing", "pages"),
+            ("forms", "signing"),
+            ("documents", "forms"),
+            ("queue", "issuing"),
+            ("proof", "keys"),
+            ("words", "records"),
+            ("formats", "keys"),
+            ("ui", "proof"),
+        ]:
             self.assert_breaks("include-graph", f"node/console/{module}/x.ts", f"import {{y}} from '../{other}/y';\n")
-        self.assert_breaks("include-graph", "node/console/keys/x.ts", "import type {y} from '../keeper';\n")
+        self.assert_breaks("include-graph", "node/console/keys/x.ts", "import type {y} from '../console';\n")
+        self.assert_breaks("no-module", "node/console/parts/x.ts", "export const a = 1;\n")
+
+    def test_web_console_folders_cannot_import_each_other(self):
+        graphlib.TopologicalSorter(source_rules.MAY_IMPORT).prepare()
+        files = {
+            "node/console/forms/a.ts": "import {b} from '../signing/b';\n",
+            "node/console/signing/c.ts": "import {d} from '../forms/d';\n",
+        }
+        self.assertEqual(self.rules_broken_by(files), ["include-graph"])
+
+    def test_web_console_files_cannot_import_each_other(self):
+        chain = {
+            "node/console/forms/a.ts": "import {b} from './b';\nimport {c} from './c';\n",
+            "node/console/forms/b.ts": "import {c} from './c';\n",
+        }
+        self.assertEqual(self.rules_broken_by(chain), [])
+        for closing in [
+            "import {a} from './a';",
+            "import type {A} from './a';",
+            "import {\n  a\n} from '../forms/a';",
+            "export {b} from './b';",
+            "const a = await import('./a');",
+        ]:
+            with self.subTest(closing=closing):
+                self.assertEqual(self.rules_broken_by({**chain, "node/console/forms/c.ts": closing + "\n"}), ["import-cycle"])
 
     def test_crowded_folder(self):
         crowd = {f"cli/home/x{number}.cc": "int a;\n" for number in range(source_rules.SOURCES_MAX)}
@@ -186,7 +221,7 @@ class BadTrees(unittest.TestCase):
         for text in ("(SELECT rules_number FROM network) >= 3", "rules_number = 2", "rules_number IN (1, 2)"):
             self.assert_breaks("rules-version", "node/tables/views/x.sql", f"SELECT {text};\n")
         for text in ("ledger.status.rules >= 3", "status['rules'] === 2", "rulesVersion < 3"):
-            self.assert_breaks("rules-version", "node/console/parts/x.ts", f"const isNew = {text};\n")
+            self.assert_breaks("rules-version", "node/console/forms/x.ts", f"const isNew = {text};\n")
 
     def test_allowed_uses_of_a_rules_version(self):
         self.assertEqual(

@@ -1,4 +1,4 @@
-// The English labels (field_), hints (hint_) and choices (option_) of the fields of events. forms/labels.ts explains
+// The English labels (field_), hints (hint_) and choices (option_) of the fields of events. records/labels.ts explains
 // the keys. A hint must add to its label, and must suit a web form.
 export const fieldTexts = {
   // Fields that many events have.

@@ -1,9 +1,7 @@
 // Generates an event's form from the schema. The labels and hints come from words/en/fields.ts.
+import {isAccepted, isConfidential} from '../api/confidentiality';
 import {Ledger} from '../api/ledger';
 import {Attachment, AttachmentSource, distinctAttachments} from '../documents/attachments';
-import {inputFor} from '../forms/groups';
-import {FormContext, Input, isMandatory, valueInput} from '../forms/inputs';
-import {fieldErrorOf} from '../forms/refusals';
 import {carriesValue, valueField} from '../proof/prices';
 import {EventKind, Field, Fields, Json, Schema} from '../proof/wire';
 import {Child, h} from '../ui/dom';
@@ -11,7 +9,10 @@ import {FieldError, formCard} from '../ui/fields';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
-import {isAccepted, isConfidential} from './confidentiality';
+import {inputFor} from './groups';
+import {FormContext, Input} from './input_types';
+import {isMandatory, valueInput} from './inputs';
+import {fieldErrorOf} from './refusals';
 
 /// A form's initial values and options.
 export interface Presets {

@@ -1,9 +1,8 @@
 // Adapts the actions on a certificate's page to trade with a participant that does not use this ledger.
 import {Row} from '../api/ledger';
 import {Fields} from '../proof/wire';
+import {Action, Actions} from '../signing/actions';
 import {TextKey, translate} from '../words/words';
-
-import {Action, Actions} from './actions';
 
 /// For each side of a shipment, the labels of its events when the other side signs them on its behalf.
 const labelsOnBehalf: Record<'exporter'|'importer', Partial<Record<string, TextKey>>> = {

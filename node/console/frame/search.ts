@@ -1,12 +1,11 @@
 // The search box in the header, the lookup of heights and ids that it shares with the explorer, and links to the
 // certificate list.
 import {Ledger, Query, Refusal} from '../api/ledger';
+import {foundId, idsOf} from '../checking/border_check';
 import {capitals, certificateId, plainSigns, printedNumberOf} from '../formats/codes';
 import {h} from '../ui/dom';
 import {navigate} from '../ui/router';
 import {capitalized, count, optionalText, translate, translateName} from '../words/words';
-
-import {foundId, idsOf} from './border_check';
 
 /// Returns the URL of the certificate list with these conditions.
 export function certificatesPage(query: Query = {}): string {

@@ -2,9 +2,8 @@
 // draft is stored as an office note and appears on /today. On other nodes it is saved as a file.
 import {Ledger} from '../api/ledger';
 import {Fields} from '../proof/wire';
-
-import {isOwnNodeOffice, namesOf, notesOn, postNote} from './notes';
-import {saveFile} from './save_file';
+import {isOwnNodeOffice, namesOf, notesOn, postNote} from '../records/notes';
+import {saveFile} from '../ui/save_file';
 
 /// Drafts are stored as office notes (notes.ts) under this subject.
 const about = 'draft';

@@ -1,7 +1,10 @@
 // The workflow from a form to a signed event: the user fills in the form, checks the review, and signs.
+import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
+import {parameterDefaults} from '../api/parameter_defaults';
 import {publicationOffer} from '../documents/reports';
-import {reviewEvent, reviewExactEvents} from '../forms/event_review';
+import {eventForm, EventForm, Presets} from '../forms/event_form';
+import {afterPriceWarning} from '../forms/price_warning';
 import {loadFigures, withoutMeasurements} from '../forms/receipts';
 import {carriesValue} from '../proof/prices';
 import {Fields} from '../proof/wire';
@@ -11,14 +14,8 @@ import {closeStep, openStep} from '../ui/step';
 import {actionLabel, moment, translate} from '../words/words';
 
 import {complete, warningsAbout} from './completion';
-import {afterPriceWarning} from './confidentiality';
-import {EventForm, eventForm, Presets} from './form';
-import {parameterDefaults} from './parameter_defaults';
-import {reviewPresets} from './review_texts';
-import {SavedInput} from './saved_input';
-
-export {reviewEvent, reviewEvents, reviewExactEvents} from '../forms/event_review';
-export {fieldErrorOf} from '../forms/refusals';
+import {reviewEvent, reviewExactEvents} from './event_review';
+import {reviewPresets} from './unpublished_texts';
 
 /// Shows a form below its heading and `above`, in one column, and moves the focus to its first field.
 function showForm(place: HTMLElement, heading: HTMLElement, form: EventForm, above?: Child): void {

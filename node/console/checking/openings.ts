@@ -1,11 +1,11 @@
 // Reveals a certificate's confidential values with seeds from the node. The browser recomputes each value against its
 // commitment, so it never trusts the node's own figures.
+import {localConsoleHeaders} from '../account/local_console';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {amountOf} from '../proof/decode';
 import {OpenedValue, openValue, revealPrices} from '../proof/value';
 import {Fields, fromHex, hundredths, Json, Schema} from '../proof/wire';
 
-import {localConsoleHeaders} from './local_console';
 import {decodeQrPayload, toBase64Url} from './qr_payload';
 
 /// Seeds by commitment, both in hexadecimal.

@@ -1,29 +1,10 @@
-// Tells whether the network has confidential values, and whether the user may send prices to the node that serves the
-// page.
+// Asks for the user's consent before a price is sent to the node of another government.
+import {isForeignNode} from '../api/confidentiality';
 import {Ledger} from '../api/ledger';
+import {localizedNames} from '../api/participant_names';
 import {h, replace} from '../ui/dom';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
-
-import {localizedNames} from './check';
-
-/// The local console sets this tag if its genesis file has confidential values. It then encrypts prices itself. A
-/// relayed status could deny that values are confidential.
-const encryptsLocally = document.querySelector('meta[name="kimberlite-local-completion"]') !== null;
-
-export function isConfidential({status}: Ledger): boolean {
-  return encryptsLocally || status.confidential_values === true;
-}
-
-/// Returns true if the network accepts the event or field.
-export function isAccepted(ledger: Ledger, what: {since?: number, confidential_only?: boolean}): boolean {
-  return ledger.supports(what) && (!what.confidential_only || isConfidential(ledger));
-}
-
-/// Returns true if a node of another government would see the prices that the user types.
-export function isForeignNode(ledger: Ledger): boolean {
-  return isConfidential(ledger) && !encryptsLocally && ledger.key?.party !== ledger.status.participant;
-}
 
 /// The public key whose user has agreed to send prices to this node. A reload clears it.
 let agreedKey = '';

@@ -1,21 +1,20 @@
 // Keeps a review's findings, dissents and comments in the browser until the report is published. The ledger gets a
 // salted digest, and the user gets the text as a file in the format that the command line uses.
+import {isConfidential} from '../api/confidentiality';
 import {Ledger, Refusal} from '../api/ledger';
-import {fieldLabel} from '../forms/labels';
+import {prove} from '../api/proofs';
+import {readTextFile} from '../formats/text_file';
+import {Presets} from '../forms/event_form';
 import {kindOf} from '../proof/prices';
 import {sha256} from '../proof/sha2';
 import {encode, Fields, fromHex, Schema, toHex} from '../proof/wire';
+import {eventTable} from '../records/event_table';
+import {fieldLabel} from '../records/labels';
 import {Child, h, replace} from '../ui/dom';
 import {card, padded} from '../ui/layout';
+import {saveFile} from '../ui/save_file';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
-
-import {isConfidential} from './confidentiality';
-import {eventTable} from './event_table';
-import {Presets} from './form';
-import {prove} from './proofs';
-import {saveFile} from './save_file';
-import {readTextFile} from './text_file';
 
 const saltBytes = 32;
 /// The most findings that `review.publish` can reveal.

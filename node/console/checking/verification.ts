@@ -1,5 +1,6 @@
 // Verifies in the browser that the data on a page matches a state proof signed by the validators.
 import {Ledger, Row} from '../api/ledger';
+import {genesisOf, prove} from '../api/proofs';
 import {Proven} from '../proof/proof';
 import {Fields, Json, toHex} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
@@ -9,7 +10,6 @@ import {alertBox} from '../ui/status';
 import {count, moment, TextKey, translate, translateName} from '../words/words';
 
 import {fetchSeeds, revealRecord} from './openings';
-import {genesisOf, prove} from './proofs';
 
 /// A table column, the field of the proven record that it must equal, and its label.
 type ShownField = [string, string, TextKey];

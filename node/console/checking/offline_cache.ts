@@ -1,11 +1,11 @@
 // The offline cache of the public page. It stores the page's files, the keys of all issuing offices and part of the
 // schema, so that the browser can verify the signature in a certificate's QR code without a connection.
 import {Ledger} from '../api/ledger';
+import {genesisOf, prove} from '../api/proofs';
 import {Schema, toHex} from '../proof/wire';
 import {wordsPath} from '../words/language';
 import {language} from '../words/words';
 
-import {genesisOf, prove} from './proofs';
 import {qrEventKinds} from './qr_payload';
 
 export interface IssuingKey {

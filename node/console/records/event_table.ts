@@ -1,8 +1,9 @@
 // Renders an event as a readable table, both for previews and for signed events.
-import {choiceLabel, fieldLabel} from '../forms/labels';
 import {EventKind, Field, Fields, hundredths, Json, Schema} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {actionLabel, carats, day, dollars, moment, translate} from '../words/words';
+
+import {choiceLabel, fieldLabel} from './labels';
 
 /// Renders an event's fields as a table. `names` maps participant codes to names, and `companyOf` returns the name
 /// for the pseudonym of one of the node's own traders. `digestCell` renders the digest in the field `name`.

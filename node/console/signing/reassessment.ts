@@ -1,9 +1,9 @@
 // Assesses events again at the moment of signing, because a review can stay open while a concern arises.
+import {batches} from '../api/batches';
 import {Ledger} from '../api/ledger';
 import {Assessment, Concern} from '../concerns/concern';
 import {Fields} from '../proof/wire';
 
-import {batches} from './batches';
 import {complete} from './completion';
 
 /// Limits for one request to /v1/complete, which accepts 128 KiB.

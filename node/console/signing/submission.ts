@@ -1,11 +1,12 @@
 // Signs one event once, and resends the same signed bytes until the ledger accepts or refuses them. A second signature
 // would have another nonce, so the ledger could accept the event twice. Until its outcome is known, the envelope is
 // stored encrypted in the browser, so that it survives a reload.
+import {SavedInput} from '../account/saved_input';
 import {sendEnvelope} from '../api/envelopes';
 import {Ledger, refusalFrom} from '../api/ledger';
-import {signWithoutPrices} from '../parts/encryption';
-import {SavedInput} from '../parts/saved_input';
 import {Fields, fromHex, toHex} from '../proof/wire';
+
+import {signWithoutPrices} from './encryption';
 
 /// Maximum number of envelopes without an outcome that are stored per key. The oldest is dropped first.
 const unansweredMax = 20;

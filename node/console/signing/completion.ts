@@ -1,13 +1,13 @@
 // Client for /v1/complete, which fills in an event's default values and warns about unusual input.
+import {localConsoleHeaders} from '../account/local_console';
 import {nowMs} from '../api/clock';
+import {isConfidential} from '../api/confidentiality';
 import {Ledger, Refusal, RefusalJson} from '../api/ledger';
 import {Assessment, assessmentIn} from '../concerns/concern';
+import {maySendPrices} from '../forms/price_warning';
 import {hasPrice, valueField} from '../proof/prices';
 import {Fields, Json} from '../proof/wire';
 import {amount, translate, translateMessage} from '../words/words';
-
-import {isConfidential, maySendPrices} from './confidentiality';
-import {localConsoleHeaders} from './local_console';
 
 interface WarningJson {
   doubt: string;

@@ -1,26 +1,17 @@
 // The public check of a certificate number. It shows the verdict, and the values that a genuine printed certificate
 // must have.
 import {Ledger, Row} from '../api/ledger';
+import {localizedNames} from '../api/participant_names';
 import {Assessment, hasStop} from '../concerns/concern';
 import {concernList, uncheckedLine} from '../concerns/panel';
+import {vouchingNotes} from '../records/vouching';
 import {Child, h, link, replace} from '../ui/dom';
-import {loadConcernTexts, participantName, TextKey, translate} from '../words/words';
+import {loadConcernTexts, TextKey, translate} from '../words/words';
 
 import {foundId, loadCheck, recordButton, recordList} from './border_check';
 import {checkQrCode, QrCheckResult} from './qr_check';
 import {ScannedCode} from './qr_payload';
 import {contactLine, showVerdict, verdictOf, worst} from './verdict';
-import {vouchingNotes} from './vouching';
-
-/// Returns the participants' localised names, by code.
-export async function localizedNames(ledger: Ledger): Promise<Map<string, string>> {
-  return namesByCode(await ledger.query('participants'));
-}
-
-/// Like localizedNames(), for rows of the table `participants`.
-export function namesByCode(rows: Row[]): Map<string, string> {
-  return new Map(rows.map((row) => [String(row['code']), participantName(String(row['code']), String(row['name']))]));
-}
 
 /// The text to show for each result that the node returns when it compares a typed weight with the ledger.
 const weights: Record<string, TextKey> = {

@@ -1,8 +1,9 @@
 // Fetches the genesis document and state proofs, and verifies them in the browser.
-import {Ledger} from '../api/ledger';
 import {decodeRecord} from '../proof/decode';
 import {checkProof, Genesis, ProofError, Proven, readGenesis} from '../proof/proof';
 import {Fields} from '../proof/wire';
+
+import {Ledger} from './ledger';
 
 let known: Promise<Genesis>|undefined;
 

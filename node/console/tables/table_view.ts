@@ -1,18 +1,18 @@
 // Renders table query results as HTML and CSV, with readable column headings and units.
+import {isConfidential} from '../api/confidentiality';
 import {Ledger, Query, Row, Table} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
+import {certificateLink} from '../records/certificate_link';
+import {originNames, originsIn, territoryName} from '../records/origins';
 import {Child, h, link, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {card} from '../ui/layout';
+import {saveFile} from '../ui/save_file';
 import {Column, dataTable} from '../ui/table';
 import {actionLabel, amount, capitalized, day, dutyHeading, moment, participantName, translate, translateName} from '../words/words';
 
-import {certificateLink} from './certificate_link';
-import {isConfidential} from './confidentiality';
-import {originNames, originsIn, territoryName} from './origins';
-import {saveFile} from './save_file';
 import {isStatusColumn, Missing, missingDollars, reportedFigure, statusCell, unreportedText, withoutPlaceholders} from './table_cells';
 
 const unitOf = (column: string) => /^(?:(.+?)_)??(?:(?:weight|value)_)?(centicarats|cents)$/.exec(column);

@@ -1,30 +1,31 @@
 // Prepares typed events for the review step, and signs them in one envelope.
 import {loadCompanyNames} from '../api/company_names';
+import {isConfidential} from '../api/confidentiality';
 import {dryRunEnvelope} from '../api/envelopes';
 import {Ledger, Refusal} from '../api/ledger';
+import {localizedNames} from '../api/participant_names';
 import {Assessment, withCompanies} from '../concerns/concern';
 import {concernPanel} from '../concerns/panel';
 import {additionOf, Attachment, attachmentCard, audienceWarning, uploadAll, uploadedLines} from '../documents/attachments';
-import {stateTag} from '../parts/certificate_link';
-import {localizedNames} from '../parts/check';
-import {complete} from '../parts/completion';
-import {isConfidential} from '../parts/confidentiality';
-import {shareDraft} from '../parts/drafts';
-import {EncryptionCheck} from '../parts/encryption';
-import {eventTable} from '../parts/event_table';
-import {hasNewConcerns} from '../parts/reassessment';
-import {Progress, reportNewConcern, showReview} from '../parts/review';
-import {PrivateText, savePrivateText, withoutPrivateText} from '../parts/review_texts';
+import {jsonPath} from '../forms/refusals';
 import {kindOf, valueField, withoutPrices} from '../proof/prices';
 import {EventKind, Fields, Json, Schema} from '../proof/wire';
+import {stateTag} from '../records/certificate_link';
+import {eventTable} from '../records/event_table';
 import {Child, h, replace} from '../ui/dom';
 import {card} from '../ui/layout';
+import {Progress} from '../ui/progress';
 import {alertBox} from '../ui/status';
 import {closeStep, extendNotice, openStep, showNotice} from '../ui/step';
 import {actionLabel, optionalText, translate} from '../words/words';
 
-import {jsonPath} from './refusals';
+import {complete} from './completion';
+import {shareDraft} from './drafts';
+import {EncryptionCheck} from './encryption';
+import {hasNewConcerns} from './reassessment';
+import {reportNewConcern, showReview} from './review_step';
 import {Submission} from './submission';
+import {PrivateText, savePrivateText, withoutPrivateText} from './unpublished_texts';
 
 export interface ReviewOptions {
   /// Called once the events are on the ledger, with the first event as the node completed it. The review has closed and

@@ -1,15 +1,15 @@
 // Builds and checks the event to sign on a network with confidential values. The node or the local console encrypts the
 // price. The page takes only the encrypted value from its response, and opens that value again with the returned seed.
+import {isConfidential} from '../api/confidentiality';
 import {signEnvelopes} from '../api/envelopes';
 import {Ledger, Refusal, refusalFrom} from '../api/ledger';
+import {prove} from '../api/proofs';
 import {carriesValue, hasPrice, isUnset, kindOf, valueField, withoutPrices} from '../proof/prices';
 import {OpenedValue, openValue} from '../proof/value';
 import {encode, Fields, hundredths, Json, Schema, toHex} from '../proof/wire';
 import {translate} from '../words/words';
 
 import {Completed} from './completion';
-import {isConfidential} from './confidentiality';
-import {prove} from './proofs';
 
 /// Returns true if the opened value has the event's prices. If `isPartial` is set, the event may omit some of them.
 function hasAmounts(event: Fields, {cents, lineCents}: OpenedValue, isPartial: boolean): boolean {

@@ -3,14 +3,14 @@ import {nowMs} from '../api/clock';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {openValue, revealPrices} from '../proof/value';
 import {Fields, hundredths, Json, Schema, toHex} from '../proof/wire';
+import {eventTable} from '../records/event_table';
+import {confidentialText} from '../records/vouching';
 import {Child, h} from '../ui/dom';
 import {amount, day, moment, participantName, TextKey, translate} from '../words/words';
 
-import {eventTable} from './event_table';
 import {OfflineCache} from './offline_cache';
 import {BadSignature, decodeQrPayload, fromBase64Url, QrPayload, ScannedCode} from './qr_payload';
 import {showVerdict, Verdict, verdictByName} from './verdict';
-import {confidentialText} from './vouching';
 
 /// The result of checking a QR code: a verdict if the check failed, and details to show below the verdict.
 export interface QrCheckResult {

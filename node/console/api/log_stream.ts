@@ -1,6 +1,6 @@
 // Follows the ledger's log as server-sent events, so that pages can update live. After a disconnect the stream resumes
 // from the last entry received, so no change is missed.
-import {Ledger, openStream, Refusal} from '../api/ledger';
+import {Ledger, openStream, Refusal} from './ledger';
 
 /// Bounds of the exponential backoff between reconnection attempts.
 const pauseMsMin = 1_000;

@@ -2,14 +2,14 @@
 // warnings, then what will be signed, and only then the Sign button, so that nobody signs with a warning out of view.
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
+import {localizedNames} from '../api/participant_names';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {pageHead} from '../ui/layout';
+import {Progress, progressBar} from '../ui/progress';
 import {alertBox} from '../ui/status';
-import {count, translate, translateCount} from '../words/words';
-
-import {localizedNames} from './check';
+import {translate, translateCount} from '../words/words';
 
 /// A row that will not be signed.
 export interface OmittedRow {
@@ -17,9 +17,6 @@ export interface OmittedRow {
   text?: Child;     ///< says how to fix it
   actions?: Child;  ///< buttons
 }
-
-/// Reports that `done` of `total` rows have been sent. `text` replaces the usual words, for other units than rows.
-export type Progress = (done: number, total: number, text?: string) => void;
 
 export interface Signing {
   label: string;    ///< the button's text, which begins with "Sign" and names the action
@@ -84,12 +81,6 @@ async function failure({mayBeRecorded}: Signing, error: unknown): Promise<HTMLEl
   return alertBox(
       isUnknown ? 'attention' : 'blocked', h('h3', {}, translate(isUnknown ? 'maybe_recorded' : 'nothing_recorded')),
       h('p', {class: 'reason'}, messageOf(error)));
-}
-
-export function progressBar(
-    done: number, total: number,
-    text = translate('sending_progress', {done: count(done), total: count(total)})): Child {
-  return h('label', {class: 'row'}, h('progress', {value: done, max: total}), text);
 }
 
 /// Renders the Sign button. It shows its progress in `status`, and its errors in `problem`.

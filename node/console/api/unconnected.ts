@@ -1,6 +1,7 @@
 // Tells participants that use this ledger from those that do not. All functions take rows of the table `participants`.
-import {Row} from '../api/ledger';
 import {Field} from '../proof/wire';
+
+import {Row} from './ledger';
 
 export const isUnconnected = (participant: Row|undefined) => Boolean(participant?.['unconnected']);
 

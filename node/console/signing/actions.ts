@@ -1,5 +1,6 @@
 // Fetches and renders the actions that the signed-in key may take on a record now (/v1/actions).
 import {Ledger} from '../api/ledger';
+import {Presets} from '../forms/event_form';
 import {Fields} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
@@ -8,7 +9,6 @@ import {openStep} from '../ui/step';
 import {actionLabel, translate} from '../words/words';
 
 import {carryOut, startEvent} from './event_workflow';
-import {Presets} from './form';
 
 /// An event that the key may sign. The node sets the fields below, and a page may add options for the form.
 export interface Action extends Partial<Pick<Presets, 'hidden'|'required'|'label'|'notice'|'info'>> {
