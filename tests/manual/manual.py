@@ -18,6 +18,10 @@ A comment on the line before a step changes how it is run:
     <!-- test: exit 4 -->          the step must end with this exit status
     <!-- test: retry -->           the step is safe to repeat, and is repeated until its output matches
     <!-- test: skip, REASON -->    no test can run the step
+
+This comment stands alone, where a page tells its reader to start a sandbox:
+
+    <!-- test: sandbox OPTIONS --> the tutorial's steps that start a sandbox run here, with these options, if any
 """
 
 import dataclasses
@@ -32,6 +36,9 @@ import time
 STEP_SECONDS_MAX = 120
 RETRY_SECONDS_MAX = 30
 DIRECTIVE = re.compile(r"<!-- test: (background|retry|exit \d+|skip, .+) -->")
+SANDBOX = re.compile(r"<!-- test: sandbox((?: --[a-z-]+)*) -->")
+TUTORIAL = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../deploy/manual/tutorial.md")
+SANDBOX_HEADING = "2. Start a test network"
 LOCAL_ADDRESS = re.compile(r"127\.0\.0\.1:\d+")
 VARYING = [
     (re.compile(r"\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z| UTC)?)?"), "<time>"),
@@ -74,12 +81,22 @@ def read_steps(page):
                 fence, block, indent, start = text[3:], [], line.index("`"), number
             elif line.startswith("#"):
                 heading, awaits_output = line.lstrip("#").strip(), False
+            elif sandbox := SANDBOX.fullmatch(text):
+                steps += sandbox_steps(heading, number, sandbox[1])
+                awaits_output = False
             elif text.startswith("<!-- test"):
                 found = DIRECTIVE.fullmatch(text)
                 if not found:
                     raise Mismatch(f"{page}:{number}: unknown directive: {text}")
                 directive = found[1]
     return steps
+
+
+def sandbox_steps(heading, line, options):
+    """Returns the tutorial's two steps that start a sandbox and select it, as if they were at this place of a page."""
+    start, select = (step for step in read_steps(TUTORIAL) if step.heading == SANDBOX_HEADING)
+    start.commands = f"{start.commands.rstrip()}{options}\n"
+    return [dataclasses.replace(step, heading=heading, line=line) for step in (start, select)]
 
 
 def normalize(line):

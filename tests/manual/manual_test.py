@@ -45,6 +45,16 @@ class ManualTest(unittest.TestCase):
         server = self.step("echo at 127.0.0.1:9001; sleep 600", "at 127.0.0.1:7300", "<!-- test: background -->")
         self.run_page(server + self.step("a=127.0.0.1:7300; echo p${a#*:}", "p9001"))
 
+    def test_takes_the_steps_that_start_a_sandbox_from_the_tutorial(self):
+        with tempfile.NamedTemporaryFile("w", encoding="utf-8") as page:
+            page.write("## Practise\n\n<!-- test: sandbox --unconnected -->\n" + self.step("true", ""))
+            page.flush()
+            start, select, own = manual.read_steps(page.name)
+        self.assertEqual((start.heading, start.directive), ("Practise", "background"))
+        self.assertEqual(start.commands, "kimberlite sandbox start --unconnected\n")
+        self.assertIn("KIMBERLITE_HOME=", select.commands)
+        self.assertEqual((own.commands, own.directive), ("true\n", ""))
+
     def test_rejects_unknown_directives_and_pages_without_steps(self):
         for text in (self.step("true", "", "<!-- test: skip -->"), "# Title\n"):
             with self.subTest(text), self.assertRaises(manual.Mismatch):
