@@ -40,7 +40,7 @@ const std::vector<Setting>& settings() {
        "that allows fewer than 4 validators (a development network)."},
       {"node.libsodium_only", "`false`",
        "If `true`, the node verifies every signature with libsodium instead of its faster built-in code. The results "
-       "are the same, but peak throughput is about 30% lower."},
+       "are the same, but peak throughput is lower."},
       {"listen.peer", "required",
        "Address (host:port) on which the node accepts connections from other nodes, with mutual TLS."},
       {"listen.grpc", "required",
@@ -56,7 +56,8 @@ const std::vector<Setting>& settings() {
        "it is not set, both ports are unencrypted."},
       {"tls.key_file", "none",
        "PEM file with the private key of `tls.certificate_file`. The node reloads both files when they change."},
-      {"access.readers", "`[\"local\"]`, or none if `listen.public_address` is set",
+      {"access.readers",
+       "`[\"local\"]` if `listen.public_address` is not set or its host name ends in `localhost`, and otherwise none",
        "Client addresses that may read a members-only network without a key, over gRPC and HTTP. Each entry is "
        "`\"local\"` (this machine), an IP address, or a range such as `\"10.2.0.0/16\"`. If a proxy runs on this "
        "machine, `\"local\"` lets every visitor of the proxy read the ledger.",
@@ -77,7 +78,7 @@ const std::vector<Setting>& settings() {
        "Sender's address of the notifications, such as `\"kp-office@example.org\"`. It is required with "
        "`mail.sendmail`. Messages contain links, and invitations are sent, only if `listen.public_address` is set."},
       {"mail.office", "none",
-       "Address at which the office is notified of new enrolments, applications and discrepancies."},
+       "Address at which the office is notified of new enrolments and applications, and of problems with shipments."},
       {"documents.kilobytes_per_second", "`256`",
        "Maximum rate at which the node fetches documents from other nodes, and separately at which it sends them, from "
        "32 to 1000000. Keep it well below the speed of the node's connection. It does not limit clients."},
