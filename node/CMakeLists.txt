@@ -70,6 +70,8 @@ target_link_libraries(kimberlite_runtime
 # Bundles and embeds the web console: three scripts for the public page, a script for all other pages, two workers, the
 # standalone verifier and their style sheets.
 find_program(ESBUILD esbuild REQUIRED)
+# The bundler finds this library through console/tsconfig.json.
+find_file(QRCODE_GENERATOR qrcode.js PATHS /usr/share/nodejs/qrcode-generator NO_DEFAULT_PATH REQUIRED)
 file(GLOB console CONFIGURE_DEPENDS console/*.ts console/*/*.ts console/words/en/*.ts console/styles/*.css
      console/*.cmake)
 # Each file in console/pages is a page, and the file name is the page's URL path.
@@ -90,12 +92,12 @@ endforeach()
 add_custom_command(
   OUTPUT "${console_folder}/console.cc"
   COMMAND "${ESBUILD}" --bundle --minify --target=es2021 --log-level=warning "--outdir=${console_folder}"
-          "--entry-names=[name]" console.ts public.ts preload.ts offline.ts worker.ts keeper.ts verifier.ts
-          styles/base.css styles/console.css styles/verifier.css
+          "--entry-names=[name]" console.ts public.ts preload.ts offline.ts verifier.ts
+          worker=offline_worker.ts keeper=key_worker.ts styles/base.css styles/console.css styles/verifier.css
   COMMAND "${CMAKE_COMMAND}" "-DOUT=${console_folder}/console.cc"
           "-DFILES=${console_files}" "-DPAGES=${pages}" -P embed.cmake
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/console"
-  DEPENDS ${console} "${CMAKE_SOURCE_DIR}/proto/text/countries.json"
+  DEPENDS ${console} console/tsconfig.json "${QRCODE_GENERATOR}" "${CMAKE_SOURCE_DIR}/proto/text/countries.json"
   COMMENT "Building the pages"
   VERBATIM)
 

@@ -19,8 +19,12 @@ import sys
 import urllib.parse
 from pathlib import Path
 
-# Headers of the libraries that are compiled into the programs.
-COMPILED_IN = ["/usr/include/boost/version.hpp", "/usr/include/CLI/CLI.hpp"]
+# One file of each library that is compiled into the programs or bundled into their web console.
+COMPILED_IN = [
+    "/usr/include/boost/version.hpp",
+    "/usr/include/CLI/CLI.hpp",
+    "/usr/share/nodejs/qrcode-generator/qrcode.js",
+]
 CA_CERTIFICATES = "/usr/share/ca-certificates/mozilla"
 # The tarball uses the system's build of these packages. Name resolution and the modules of hardware tokens need it.
 SYSTEM_PACKAGES = {"libc6", "libgcc-s1", "libstdc++6"}

@@ -24,7 +24,7 @@ test('codes equal the node’s in every module, if it chooses the same mask', as
   const formatOf = (modules) => modules.filter((module) => /^[4-9] 12$/.test(module)).join();
   for (const length of [625, ...capacities.filter((capacity) => capacity < 1_000), 998])
     for (let round = 0;; ++round) {
-      assert.ok(round < textsMax, 'the node never chose this mask');
+      assert.ok(round < textsMax, 'the two encoders never chose the same mask');
       const text = randomText(length, round);
       const drawing = await (await fetch(`http://${nodes.IN}/v1/code?text=${text}`)).text();
       const [expected, actual] = [drawing.match(/(?<=M)\d+ \d+/g), darkModules(encodeQr(text))];
@@ -34,18 +34,30 @@ test('codes equal the node’s in every module, if it chooses the same mask', as
     }
 });
 
-test('each version holds its capacity, and can be scanned', () => {
+/// Draws the rows of a code as a picture, and returns the text that zbarimg reads from it.
+function scan(rows) {
   const [file, scale] = [join(process.env.HOME_FOLDER, 'qr.pgm'), 3];
+  const width = scale * (rows.length + 2 * quietZone);
+  const moduleAt = (pixel) => Math.floor(pixel / scale) - quietZone;
+  const pixels =
+      Buffer.alloc(width * width).map((_, at) => rows[moduleAt(at / width)]?.[moduleAt(at % width)] ? 0 : 255);
+  writeFileSync(file, Buffer.concat([Buffer.from(`P5 ${width} ${width} 255\n`), pixels]));
+  return readQrCode(file);
+}
+
+test('a short address with letters beyond ASCII gets a small code, in UTF-8', () => {
+  const text = 'https://кимберли.example/receipt/#IN-0000001';
+  const rows = encodeQr(text);
+  assert.equal(rows.length, 17 + 4 * 4);
+  assert.equal(scan(rows), text);
+});
+
+test('each version holds its capacity, and can be scanned', () => {
   for (const [index, capacity] of capacities.entries()) {
     const text = randomText(capacity, 0);
     const rows = encodeQr(text);
     assert.equal(rows.length, 17 + 4 * (10 + index));
-    const width = scale * (rows.length + 2 * quietZone);
-    const moduleAt = (pixel) => Math.floor(pixel / scale) - quietZone;
-    const pixels =
-        Buffer.alloc(width * width).map((_, at) => rows[moduleAt(at / width)]?.[moduleAt(at % width)] ? 0 : 255);
-    writeFileSync(file, Buffer.concat([Buffer.from(`P5 ${width} ${width} 255\n`), pixels]));
-    assert.equal(readQrCode(file), text);
+    assert.equal(scan(rows), text);
   }
   assert.equal(qrBytesMax, capacities.at(-1));
   assert.throws(() => encodeQr(randomText(qrBytesMax + 1, 0)), /at most 1370 bytes/);

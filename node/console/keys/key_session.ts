@@ -19,8 +19,8 @@ interface Secret extends SignedInKey {
   secret: KeyPair['secret']|CryptoKey;
 }
 
-/// A page's request to the key worker (keeper.ts), normally a call of a KeySession method. The response has the same
-/// id.
+/// A page's request to the key worker (key_worker.ts), normally a call of a KeySession method. The response has the
+/// same id.
 export interface WorkerRequest {
   id: number;
   name: 'open'|'close'|'current'|'use'|'sign'|'draftSecret'|'lock'|'leave';

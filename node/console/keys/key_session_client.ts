@@ -1,4 +1,4 @@
-// Client for the shared worker that holds the signed-in key (keeper.ts). If the browser lacks or forbids shared
+// Client for the shared worker that holds the signed-in key (key_worker.ts). If the browser lacks or forbids shared
 // workers, each page holds the key itself.
 import {translate} from '../words/words';
 
