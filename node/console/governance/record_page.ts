@@ -29,7 +29,7 @@ import {RecordFields} from './record_fields';
 
 /// The events that usually come next on a record, in order of preference. They get a button, and all others go into
 /// the menu.
-const usualEvents = [
+const likelyNextEvents = [
   'motion.close',       'motion.support',
   'motion.object',      'meeting.sign_in',
   'key.approve',        'review.answer',
@@ -60,11 +60,11 @@ async function actionsOf(context: Context, kind: string, id: string, key: string
   const {ledger, done} = context;
   if (!ledger.key) return null;
   const {next, actions} = await actionsOn(ledger, key);
-  const rank = ({event, decided}: {event: string, decided: boolean}) => decided ? -1 : usualEvents.indexOf(event);
-  const usual = usualEvents.map((event) => ({event, participant: '', duty: ''}));
+  const rank = ({event, decided}: {event: string, decided: boolean}) => decided ? -1 : likelyNextEvents.indexOf(event);
+  const likely = likelyNextEvents.map((event) => ({event, participant: '', duty: ''}));
   const sorted = [...actions].sort((one, other) => rank(one) - rank(other));
   return actionButtons(
-      ledger, {next: [...next, ...usual], actions: sorted}, done, {others: proposals(context, kind, id)});
+      ledger, {next: [...next, ...likely], actions: sorted}, done, {others: proposals(context, kind, id)});
 }
 
 /// Renders an open motion's number of supporters, and the exact event that the motion authorises.

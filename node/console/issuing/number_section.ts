@@ -10,7 +10,7 @@ import {translate} from '../words/words';
 import {Answers, Section, sectionOf, textInput, textOf} from './controls';
 import {FormContext} from './form_context';
 
-const usualDigits = 7;
+const defaultDigits = 7;
 
 function numberAfter(number: Row[string]): string {
   return String(number).replace(/\d+$/, (digits) => String(Number(digits) + 1).padStart(digits.length, '0'));
@@ -21,7 +21,7 @@ export async function nextNumber({ledger, party}: FormContext): Promise<string> 
   const office = {exporter: party, issuing_body: ledger.key?.holder ?? ''};
   const [last] = await ledger.query('parcels', {...office, order: '-issued', limit: 1});
   const [prefix] = last ? [] : await ledger.query('prefixes_holders', {participant: party, order: '-from', limit: 1});
-  const zeros = '0'.repeat(Number(prefix?.['digits'] || usualDigits));
+  const zeros = '0'.repeat(Number(prefix?.['digits'] || defaultDigits));
   const number = numberAfter(last?.['number'] ?? `${prefix?.['key'] ?? party}-${zeros}`);
   // Another office of the same participant may already have used that number.
   if ((await ledger.query('certificates', {number})).length === 0) return number;

@@ -17,9 +17,10 @@ import {capitalized, optionalText, translate, translateName} from '../words/word
 /// Returns the columns that add nothing to the others. The values of `figureColumns` appear in an anomaly's `detail`.
 /// The table of certificates is wide, so it names vouchers only if some are one-sided.
 function redundantColumns(name: string, {rows}: Table): string[] {
-  const usual = ['vouched_by', 'receipt_vouched_by'].filter((column) => !rows.some((row) => isOneSided(row[column])));
+  const vouchers =
+      ['vouched_by', 'receipt_vouched_by'].filter((column) => !rows.some((row) => isOneSided(row[column])));
   return [
-    ...figureColumns, ...name === 'certificates' ? ['printed_number', ...usual] : [],
+    ...figureColumns, ...name === 'certificates' ? ['printed_number', ...vouchers] : [],
     ...rows.some(({origins}) => origins) ? ['origin'] : []
   ];
 }

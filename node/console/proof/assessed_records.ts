@@ -1,7 +1,7 @@
 // Decodes the proven state records in which concerns.ts and restrictions.ts look for concerns. The field numbers are
 // those of the schema, which never change.
-import {states} from './custody_records';
 import {Message, readRecordValue, Shape} from './reader';
+import {certificateFields, integer, licenceFields, lotFields, states} from './record_shapes';
 
 /// A concern as the node reports it (node/guidance/concerns/concern.h), without its English texts.
 export interface ProvenConcern {
@@ -30,8 +30,6 @@ const workOfEmptyFile = 256 * workPerRecord;
 /// The assessment compares the entries of some lists with each other. This many comparisons count as one unit of work.
 const comparisonsPerUnit = 512;
 
-const integer = 2n ** 64n - 1n;
-
 const acknowledgement: Shape = {
   2: ['centicarats', integer],
   4: ['parcels', integer],
@@ -46,36 +44,23 @@ const historyLine: Shape = {
   5: ['cause', 'text'],
 };
 const certificate: Shape = {
-  1: ['number', 'text'],
-  2: ['state', integer],
-  3: ['exporter', 'text'],
-  4: ['importer', 'text'],
-  6: ['basis', integer],
-  7: ['origin', 'text'],
-  8: ['centicarats', integer],
+  ...certificateFields,
   10: ['parcels', integer],
   11: ['hsLines', [{1: ['code', 'text']}]],
   12: ['sources', [{1: ['name', 'text']}]],
   14: ['expiryDay', integer],
   21: ['issuedMs', integer],
   22: ['shippedMs', integer],
-  24: ['receivedMs', integer],
   25: ['receivedCenticarats', integer],
   27: ['receivedParcels', integer],
-  28: ['drawnCenticarats', integer],
   30: ['acknowledgement', acknowledgement],
   31: ['unchecked', integer],
   35: ['history', [historyLine]],
-  37: ['zone', 'text'],
   38: ['lateCause', 'text'],
   40: ['measures', ['text']],
   42: ['secondPapers', integer],
   45: ['earlierAcknowledgements', [acknowledgement]],
   46: ['dispute', {1: ['cause', 'text'], 2: ['atMs', integer], 5: ['closedMs', integer]}],
-  47: ['origins', ['text']],
-  48: ['unknownOrigin', integer],
-  52: ['presentedTwice', integer],
-  53: ['printedNumber', 'text'],
   57: ['contest', {1: ['cause', 'text'], 2: ['atMs', integer]}],
 };
 const incidentReport: Shape = {
@@ -89,18 +74,11 @@ const incidentReport: Shape = {
 /// The shapes by the first part of the state key.
 const shapes = {
   certificate,
-  'lot': {
-    3: ['origin', 'text'],
-    4: ['centicarats', integer],
-    5: ['drawnCenticarats', integer],
-    6: ['origins', ['text']],
-    7: ['unknownOrigin', integer],
-  } as Shape,
+  'lot': lotFields,
   'licence': {
+    ...licenceFields,
     1: ['id', 'text'],
     2: ['participant', 'text'],
-    5: ['area', 'text'],
-    7: ['revokedMs', integer],
     8: ['cause', 'text'],
   } as Shape,
   'incident': {

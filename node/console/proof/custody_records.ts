@@ -2,6 +2,7 @@
 // never change, so no schema from a node is needed.
 import {Step} from './chain';
 import {Message, readRecordValue, Shape} from './reader';
+import {certificateFields, integer, licenceFields, lotFields, states} from './record_shapes';
 import {Rejection} from './rejection';
 
 /// The carats that a record drew from the record `name`.
@@ -35,7 +36,6 @@ export interface Licence {
 const recordTextBytesMax = 2048;
 const utf8 = new TextEncoder();
 
-const integer = 2n ** 64n - 1n;
 const dayMs = 86_400_000;
 const productionBasis = 1n;
 
@@ -44,36 +44,19 @@ const draw: Shape = {
   2: ['centicarats', integer],
 };
 const certificate: Shape = {
-  1: ['number', 'text'],
-  2: ['state', integer],
-  3: ['exporter', 'text'],
-  4: ['importer', 'text'],
-  6: ['basis', integer],
-  7: ['origin', 'text'],
-  8: ['centicarats', integer],
+  ...certificateFields,
   12: ['sources', [draw]],
   13: ['issueDay', integer],
-  24: ['receivedMs', integer],
-  28: ['drawnCenticarats', integer],
   33: ['replaces', 'text'],
   34: ['replacedBy', 'text'],
-  37: ['zone', 'text'],
-  47: ['origins', ['text']],
-  48: ['unknownOrigin', integer],
   49: ['vouchedBy', integer],
   50: ['receiptVouchedBy', integer],
-  52: ['presentedTwice', integer],
-  53: ['printedNumber', 'text'],
   57: ['contest', {}],
 };
 const lot: Shape = {
+  ...lotFields,
   1: ['lot', 'text'],
   2: ['holder', 'text'],
-  3: ['origin', 'text'],
-  4: ['centicarats', integer],
-  5: ['drawnCenticarats', integer],
-  6: ['origins', ['text']],
-  7: ['unknownOrigin', integer],
 };
 const tradeNote: Shape = {
   1: ['id', 'text'],
@@ -87,16 +70,11 @@ const tradeNote: Shape = {
   12: ['signedMs', integer],
 };
 const licence: Shape = {
+  ...licenceFields,
   3: ['kind', 'text'],
-  5: ['area', 'text'],
-  7: ['revokedMs', integer],
 };
 
-/// The names of the enums CertificateState and Voucher, from the value 1 on.
-export const states = [
-  'pending_coapproval', 'issued', 'voided', 'expired', 'shipped', 'arrived', 'held', 'confirmed', 'confirmed_short',
-  'refused', 'returning', 'returned', 'lost', 'replaced', 'seized', 'forfeited', 'closed_by_review'
-];
+/// The names of the enum Voucher, from the value 1 on.
 const vouchers = ['exporter', 'importer', 'importer_only', 'exporter_only', 'opening_stock'];
 
 /// Returns an enum value's name, or undefined if it is not set. A value of a newer release is returned as its number.

@@ -125,7 +125,9 @@ class BadTrees(unittest.TestCase):
             "const a = await import('./a');",
         ]:
             with self.subTest(closing=closing):
-                self.assertEqual(self.rules_broken_by({**chain, "node/console/forms/c.ts": closing + "\n"}), ["import-cycle"])
+                self.assertEqual(
+                    self.rules_broken_by({**chain, "node/console/forms/c.ts": closing + "\n"}), ["import-cycle"]
+                )
 
     def test_crowded_folder(self):
         crowd = {f"cli/home/x{number}.cc": "int a;\n" for number in range(source_rules.SOURCES_MAX)}
