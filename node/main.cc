@@ -47,10 +47,6 @@ constexpr rlim_t kOpenFilesWarningThreshold = 4'096;
 constexpr std::chrono::microseconds kStatusInterval = std::chrono::seconds(10);
 constexpr int kPingsPerWatchdogTimeout = 3;
 
-std::string software() {
-  return "kimberlited " + std::string(release_version());
-}
-
 int report_fatal_error(const Error& error, int code) {
   print_fatal_message("kimberlited: " + printable_lines(error.to_string()));
   return code;
@@ -123,7 +119,7 @@ struct Servers {
 
 Result<Servers> start(const runtime::Configuration& configuration, const std::function<void(const Error&)>& ended) {
   Servers servers;
-  TRY_ASSIGN(auto node, runtime::Node::start(configuration, software(), ended));
+  TRY_ASSIGN(auto node, runtime::Node::start(configuration, node_software(), ended));
   servers.node = std::move(node);
   const api::CertificateFiles certificate{configuration.tls_certificate_file, configuration.tls_key_file};
   TRY_ASSIGN(auto http,
@@ -173,7 +169,7 @@ int run(const std::string& file) {
   raise_open_files();
   disable_core_dumps();
   if (configuration->sync_by_snapshot) {
-    if (auto made = runtime::make_store_from_snapshot(*configuration, software()); !made)
+    if (auto made = runtime::make_store_from_snapshot(*configuration, node_software()); !made)
       return report_fatal_error(made.error(), kExitRefused);
   }
   const sigset_t signals = block_signals();

@@ -82,4 +82,10 @@ target_include_directories(kimberlite_proto PUBLIC "${CMAKE_SOURCE_DIR}")
 target_link_libraries(kimberlite_proto
   PUBLIC kimberlite_schema Boost::headers absl::strings
   PRIVATE kimberlite_warnings OpenSSL::Crypto PkgConfig::sodium PkgConfig::utf8proc ZLIB::ZLIB)
-set_source_files_properties(base/release.cc PROPERTIES COMPILE_DEFINITIONS "KIMBERLITE_RELEASE=\"${PROJECT_VERSION}\"")
+set(releases_file "${CMAKE_SOURCE_DIR}/deploy/release/releases.txt")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${releases_file}")
+file(STRINGS "${releases_file}" releases REGEX "^[0-9]")
+list(GET releases -1 previous_release)
+string(REGEX MATCH "^[0-9]+\\.[0-9]+" previous_series "${previous_release}")
+set_source_files_properties(base/release.cc PROPERTIES COMPILE_DEFINITIONS
+  "KIMBERLITE_RELEASE=\"${PROJECT_VERSION}\";KIMBERLITE_OLDEST_RELEASE=\"${previous_series}.0\"")

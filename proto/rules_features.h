@@ -79,14 +79,6 @@ enum class RulesFeature : std::uint8_t {
   /// Texts in events must not contain line breaks or escape sequences.
   kPrintableTextOnly,
 
-  // Version 2: the peer protocol. Look these features up with the newest rules version that the peer supports, not with
-  // the network's version.
-
-  /// The peer understands the message that announces whether a node votes.
-  kPeerVotingStatus,
-  /// The peer understands the message `cosigned_checkpoint`. Older peers disconnect when they receive it.
-  kPeerCosignedCheckpoints,
-
   // Version 3: certificates.
 
   /// The prefix registry states whether certificate numbers have 7 or 8 digits. Without this feature they have 7.
@@ -185,12 +177,6 @@ enum class RulesFeature : std::uint8_t {
   kSaltedRecords,
   /// Each party has a daily quota of envelope bytes (`daily_kilobytes`).
   kWriteQuota,
-
-  // Version 3: the peer protocol.
-
-  /// The peer accepts the quorum certificate of a disaster recovery, which has signatures by root keys instead of
-  /// validators' votes.
-  kPeerDisasterRecovery,
 
   // Version 4: motions and meetings.
 
@@ -301,8 +287,6 @@ inline constexpr auto kRulesFeatures = std::to_array<RulesFeatureRow>({
     {RulesFeature::kCandidateNodes, "candidate_nodes", 2},
     {RulesFeature::kUnknownPartyIsNotAParticipant, "unknown_party_is_not_a_participant", 2},
     {RulesFeature::kPrintableTextOnly, "printable_text_only", 2},
-    {RulesFeature::kPeerVotingStatus, "peer_voting_status", 2},
-    {RulesFeature::kPeerCosignedCheckpoints, "peer_cosigned_checkpoints", 2},
     {RulesFeature::kPrefixDigits, "prefix_digits", 3},
     {RulesFeature::kCertificatesFromBeforeJoining, "certificates_from_before_joining", 3},
     {RulesFeature::kReceiptNeedsValueAndParcels, "receipt_needs_value_and_parcels", 3},
@@ -339,7 +323,6 @@ inline constexpr auto kRulesFeatures = std::to_array<RulesFeatureRow>({
     {RulesFeature::kVisibleTextOnly, "visible_text_only", 3},
     {RulesFeature::kSaltedRecords, "salted_records", 3},
     {RulesFeature::kWriteQuota, "write_quota", 3},
-    {RulesFeature::kPeerDisasterRecovery, "peer_disaster_recovery", 3},
     {RulesFeature::kMeetingNotice, "meeting_notice", 4},
     {RulesFeature::kReservedMatters, "reserved_matters", 4},
     {RulesFeature::kMotionDurationLimit, "motion_duration_limit", 4},

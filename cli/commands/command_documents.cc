@@ -166,7 +166,7 @@ void print_file_check(std::ostream& out, const FileCheck& check) {
 ExitCode report_file_check(const Context& context, const std::string& text) {
   const auto check = look_up_file(context, text);
   if (!check) {
-    // This exit code must mean only that nothing cites the file, and not that a node of an older release lacks a table.
+    // This exit code must mean only that nothing cites the file, and not that a table or a URL was not found.
     const ExitCode code = exit_code_of(check.error().reason);
     return context.report(check.error(), code == ExitCode::kNotFound ? ExitCode::kUnreachable : code);
   }

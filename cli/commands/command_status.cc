@@ -140,7 +140,6 @@ void print_rules(std::ostream& out, const v1::GetStatusResponse& status) {
 /// Prints all validators as one node sees them. The validators cannot be queried directly, because most nodes accept
 /// status requests only from their own office.
 void print_validators(std::ostream& out, const v1::GetStatusResponse& status) {
-  if (status.validators().empty()) return;  // Older releases do not send this list.
   Table table({"validator", ">height", "software", ">supported rules", "status"});
   for (const auto& one : status.validators()) {
     const bool is_behind = one.final_height() < status.final_height();
@@ -180,8 +179,9 @@ void print_status_table(const Context& context, const std::vector<NodeStatusResp
   for (const auto& response : responses) {
     if (!response.status) {
       const Error& why = response.status.error();
-      table.add({response.address.name, "", "", "", "", "", "", "", "",
-                 (why.reason == Reason::WRONG_NETWORK ? "" : "not responding: ") + why.message});
+      const bool responds = why.reason == Reason::WRONG_NETWORK || why.reason == Reason::RELEASE_TOO_OLD;
+      table.add(
+          {response.address.name, "", "", "", "", "", "", "", "", (responds ? "" : "not responding: ") + why.message});
       continue;
     }
     const auto& status = *response.status;

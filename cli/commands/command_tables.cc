@@ -323,11 +323,7 @@ void print_chain_concerns(const Context& context, const TableOptions& options) {
   }
   const auto concerns = ChainConcerns::from_node(context, options.subject);
   if (concerns) return concerns->print(context.out);
-  // A node of an older release takes the path for the name of a table.
-  const std::string cause = concerns.error().field == "table"
-                                ? "the node runs an older release. Choose another one with --node."
-                                : printable(concerns.error().message);
-  context.out << "Concerns were not checked: " << cause << "\n\n";
+  context.out << "Concerns were not checked: " << printable(concerns.error().message) << "\n\n";
 }
 
 /// Prints the text output of `trace`. The first page of each table comes after the concerns. That of the steps is

@@ -12,12 +12,7 @@
 namespace kimberlite::cli {
 
 Result<std::string> fetch_evidence(const Context& context, const std::string& number, bool with_related) {
-  auto file = download_from_nodes(context, "/v1/custody/" + number + (with_related ? "?related=1" : ""));
-  // A node of an older release takes the path for the name of a table.
-  if (!file && file.error().field == "table")
-    return fail(Reason::NOT_FOUND, "--custody",
-                "the node runs an older release, which has no evidence files. Choose another one with --node.");
-  return file;
+  return download_from_nodes(context, "/v1/custody/" + number + (with_related ? "?related=1" : ""));
 }
 
 Result<std::string> compare_network(const GenesisDocument& genesis, const TrustedNetwork& trusted) {

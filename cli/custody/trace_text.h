@@ -8,7 +8,7 @@
 
 namespace kimberlite::cli {
 
-/// Returns false if `steps` come from a node of an older release, which names no vouchers and computes no shares.
+/// Returns false if `steps` come from an SQLite file of a release before 0.4.0, which has no vouchers and no shares.
 bool has_vouchers(const tables::QueryResult& steps);
 
 /// Returns the table `trace` with all origins in the column `origin`, and with its flags as text in a column `remarks`.

@@ -31,10 +31,16 @@ using ResponseParser = http::response_parser<http::buffer_body>;
 
 constexpr std::uint32_t kHeadBytesMax = 16 * 1024;
 constexpr std::size_t kRelayPieceBytes = 64 * 1024;
+constexpr std::size_t kStatusBytesMax = 4 * 1024 * 1024;
 /// Timeout for receiving the response headers. A node processes a request for at most 10 seconds.
 constexpr std::int64_t kHeadTimeoutMs = 30'000;
 /// Timeout for each read of the body. A node's event stream sends data at least every 15 seconds.
 constexpr std::int64_t kIdleTimeoutMs = 60'000;
+
+/// Every page begins with this request, so the local console checks the node's release in the response.
+bool is_status_request(const ConsoleRequest& request) {
+  return request.method() == http::verb::get && request.target() == "/v1/status";
+}
 
 /// Returns the request to send to the node: the browser's method, target and body, with only the necessary headers.
 ConsoleRequest make_upstream_request(const HttpAuthority& node, const ConsoleRequest& request) {
@@ -47,7 +53,8 @@ ConsoleRequest make_upstream_request(const HttpAuthority& node, const ConsoleReq
   if (const auto last = request["Last-Event-ID"]; !last.empty()) upstream.set("Last-Event-ID", last);
   if (is_document_request(request)) {
     if (const auto range = request[http::field::range]; !range.empty()) upstream.set(http::field::range, range);
-  } else if (request[http::field::accept_encoding].find("gzip") != boost::beast::string_view::npos) {
+  } else if (!is_status_request(request) &&
+             request[http::field::accept_encoding].find("gzip") != boost::beast::string_view::npos) {
     upstream.set(http::field::accept_encoding, "gzip");
   }
   upstream.body() = request.body();
@@ -78,22 +85,41 @@ Result<void> read_head(NodeConnection& node, boost::beast::flat_buffer& buffer, 
   return unreadable("too many interim responses");
 }
 
-void relay_body(NodeConnection& node, boost::beast::flat_buffer& buffer, ResponseParser& parser,
-                BrowserConnection& browser, const std::function<bool()>& superseded) {
-  const bool is_stream = parser.get()[http::field::content_type].starts_with("text/event-stream");
+/// Passes the body to `on_piece`, until it ends or `should_end` returns true. Returns false if the connection fails or
+/// `on_piece` returns false.
+bool read_body(NodeConnection& node, boost::beast::flat_buffer& buffer, ResponseParser& parser,
+               const std::function<bool(std::string_view)>& on_piece, const std::function<bool()>& should_end) {
   std::string piece(kRelayPieceBytes, '\0');
-  while (!parser.is_done() && !(is_stream && superseded())) {
+  while (!parser.is_done() && !should_end()) {
     parser.get().body() = {.data = piece.data(), .size = piece.size(), .more = true};
     node.expires_after(kIdleTimeoutMs);
     error_code error;
     http::read_some(node, buffer, parser, error);
     const std::size_t bytes = piece.size() - parser.get().body().size;
-    if (bytes > 0 && !browser.write_piece(std::string_view(piece).substr(0, bytes))) return;
+    if (bytes > 0 && !on_piece(std::string_view(piece).substr(0, bytes))) return false;
     // Nodes close a TLS stream without sending close_notify.
     if (error == boost::asio::ssl::error::stream_truncated && parser.need_eof()) break;
-    if (error && error != http::error::need_buffer) return;
+    if (error && error != http::error::need_buffer) return false;
   }
-  browser.end_stream();
+  return true;
+}
+
+void relay_body(NodeConnection& node, boost::beast::flat_buffer& buffer, ResponseParser& parser,
+                BrowserConnection& browser, const std::function<bool()>& superseded) {
+  const bool is_stream = parser.get()[http::field::content_type].starts_with("text/event-stream");
+  const auto write = [&](std::string_view piece) { return browser.write_piece(piece); };
+  if (read_body(node, buffer, parser, write, [&] { return is_stream && superseded(); })) browser.end_stream();
+}
+
+/// Returns the body of the node's status. Fails with RELEASE_TOO_OLD or UNAVAILABLE.
+Result<std::string> read_status(NodeConnection& node, const HttpAuthority& name, boost::beast::flat_buffer& buffer,
+                                ResponseParser& parser) {
+  std::string body;
+  const auto append = [&](std::string_view piece) { return body.append(piece).size() <= kStatusBytesMax; };
+  if (!read_body(node, buffer, parser, append, [] { return false; }))
+    return unreadable("its status is incomplete or too long");
+  TRY(check_release_in_status(body, name.to_string()));
+  return body;
 }
 
 /// Relays the request to one node, and returns true. If the node responds with 503 and the callback `may_retry` returns
@@ -115,7 +141,12 @@ Result<bool> relay_to_node(NodeConnection& node, const HttpAuthority& name, cons
              is_document_request(request)
                  ? document_head_for_browser(parser->get(), length ? std::optional(*length) : std::nullopt)
                  : head_for_browser(parser->get()));
-  if (browser.begin_stream(head)) relay_body(node, buffer, *parser, browser, superseded);
+  if (is_status_request(request)) {
+    TRY_ASSIGN(const auto status, read_status(node, name, buffer, *parser));
+    if (browser.begin_stream(head) && (status.empty() || browser.write_piece(status))) browser.end_stream();
+  } else if (browser.begin_stream(head)) {
+    relay_body(node, buffer, *parser, browser, superseded);
+  }
   return true;
 }
 

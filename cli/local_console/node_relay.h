@@ -15,8 +15,8 @@ namespace kimberlite::cli {
 /// is no longer ready, repeats the request at a ready node. When another node is selected, ends a running event stream,
 /// so that the browser reconnects.
 ///
-/// Fails with UNAVAILABLE if no node can be reached, or if response_filter.h rejects the response. The browser has then
-/// received nothing.
+/// Fails with UNAVAILABLE if no node can be reached, or if response_filter.h rejects the response. Fails with
+/// RELEASE_TOO_OLD if the request is for the status of a node that is too old. The browser has then received nothing.
 Result<void> relay(NodeSelector& selector, const ConsoleRequest& request, BrowserConnection& browser);
 /// Like relay(), but never uses another node than the one with this index.
 Result<void> relay_only_to(const ConsoleNodes& nodes, std::size_t index, const ConsoleRequest& request,

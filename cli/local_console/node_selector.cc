@@ -20,7 +20,7 @@ std::size_t select_node(const ConsoleNodes& nodes) {
     const NodeAddress& node = nodes.addresses[at];
     const auto body =
         HttpGet(node.http, std::min(nodes.timeout_ms, kStatusCheckTimeoutMs), {}, node.tls).get("/v1/status");
-    if (!body) continue;
+    if (!body || !check_release_in_status(*body, node.http)) continue;
     const auto status = parse_object(*body, "status");
     const auto* progressing = status ? status->if_contains("progressing") : nullptr;
     if (progressing != nullptr && progressing->is_bool() && progressing->get_bool()) return at;

@@ -19,7 +19,6 @@ std::optional<v1::RefusalDetail> refusal_in(const std::string& details) {
     for (const auto& detail : status.details())
       if (detail.UnpackTo(&refusal)) return refusal;
   }
-  if (refusal.ParseFromString(details)) return refusal;
   return std::nullopt;
 }
 

@@ -13,9 +13,8 @@ namespace kimberlite::cli {
 
 /// Converts the status of a failed call to an Error. REQUIRES: the call failed.
 ///
-/// A node puts its error in the status details, encoded as service.proto specifies. Releases before 0.2.0 send a bare
-/// RefusalDetail there instead. A status without details comes from a proxy or from gRPC itself, and its reason is
-/// derived from the status code.
+/// A node puts its error in the status details, encoded as service.proto specifies. A status without details comes
+/// from a proxy or from gRPC itself, and its reason is derived from the status code.
 ///
 /// If the node names no field, `Error::field` is set to `address`.
 Error error_of_call(const grpc::Status& status, const std::string& address);

@@ -15,6 +15,7 @@
 #include "cli/nodes/web_proxy.h"
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "proto/base/encoding.h"
+#include "proto/base/release.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/messages/request_limit.h"
 
@@ -138,6 +139,11 @@ void begin_call(const std::shared_ptr<grpc::Channel>& channel, Request request, 
         });
 }
 
+Result<v1::GetStatusResponse> unless_too_old(Result<v1::GetStatusResponse> status, const std::string& address) {
+  if (status) TRY(check_node_release(status->software(), address));
+  return status;
+}
+
 }  // namespace
 
 NodeClient::NodeClient(const NodeAddress& address, std::int64_t timeout_ms)
@@ -224,15 +230,20 @@ Result<v1::StateProof> NodeClient::prove(const std::string& key, bool with_relat
 }
 
 Result<v1::GetStatusResponse> NodeClient::status() {
-  return stubs_->call<v1::GetStatusResponse>(*stubs_->node, &v1::Node::Stub::GetStatus, v1::GetStatusRequest(),
-                                             timeout_ms_, address_);
+  return unless_too_old(stubs_->call<v1::GetStatusResponse>(*stubs_->node, &v1::Node::Stub::GetStatus,
+                                                            v1::GetStatusRequest(), timeout_ms_, address_),
+                        address_.grpc);
 }
 
 void NodeClient::status(std::function<void(Result<v1::GetStatusResponse>)> completion) {
   const auto start = [this](auto* context, const auto* sent_request, auto* response, auto done) {
     stubs_->node->async()->GetStatus(context, sent_request, response, std::move(done));
   };
-  begin_call(stubs_->channel, v1::GetStatusRequest(), timeout_ms_, address_.grpc, start, std::move(completion));
+  auto check = [address = address_.grpc, done = std::move(completion)](Result<v1::GetStatusResponse> response) {
+    done(unless_too_old(std::move(response), address));
+  };
+  begin_call<v1::GetStatusResponse>(stubs_->channel, v1::GetStatusRequest(), timeout_ms_, address_.grpc, start,
+                                    std::move(check));
 }
 
 Result<void> NodeClient::check_network(const std::optional<Digest>& chain_id) {

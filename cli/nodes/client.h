@@ -44,10 +44,11 @@ class NodeClient {
   /// Returns all serialized records whose keys start with `prefix`.
   Result<StateChanges> values(const std::string& prefix);
   Result<v1::ListStateResponse> list(const std::string& prefix, const std::string& page_token, std::uint32_t page_size);
-  /// `with_related` requests StateProof.related, which a node of an older release never adds.
+  /// `with_related` requests StateProof.related, which a node of release 0.4.0 never adds.
   Result<v1::StateProof> prove(const std::string& key, bool with_related = false);
+  /// Fails with RELEASE_TOO_OLD if check_node_release() refuses the node.
   Result<v1::GetStatusResponse> status();
-  /// Requests the status asynchronously. Calls `completion` as the asynchronous submit() does.
+  /// Like status(), but asynchronous. Calls `completion` as the asynchronous submit() does.
   void status(std::function<void(Result<v1::GetStatusResponse>)> completion);
   /// Checks that the node serves the network with this chain id, and does nothing if `chain_id` is unset. Fails with
   /// WRONG_NETWORK or the errors of status().

@@ -36,6 +36,13 @@ std::optional<Error> parse_error_body(const std::string& body) {
   return Error{*reason, text_at(value.get_object(), "field"), text_at(value.get_object(), "message")};
 }
 
+Result<void> check_release_in_status(const std::string& body, const std::string& address) {
+  boost::system::error_code no_json;
+  const auto status = boost::json::parse(body, no_json);
+  if (no_json || !status.is_object() || !status.get_object().contains("software")) return {};
+  return check_node_release(text_at(status.get_object(), "software"), address);
+}
+
 HttpGet::HttpGet(const std::string& host_port, std::int64_t timeout_ms, std::shared_ptr<const AccessKey> access_key,
                  std::string tls)
     : authority_(host_port),
@@ -47,10 +54,21 @@ HttpGet::HttpGet(const std::string& host_port, std::int64_t timeout_ms, std::sha
 HttpGet::~HttpGet() = default;
 
 void HttpGet::fetch_node_identity() {
-  if (!access_key_ || node_) return;
+  if (access_key_) fetch_status();
+}
+
+Result<void> HttpGet::check_release() {
+  fetch_status();
+  return release_check_;
+}
+
+void HttpGet::fetch_status() {
+  if (node_) return;
   node_.emplace();  // Prevents recursion: the status request below is sent without an access token.
+  const std::string body = get("/v1/status").value_or("{}");
+  release_check_ = check_release_in_status(body, authority_);
   boost::system::error_code no_json;
-  const auto status = boost::json::parse(get("/v1/status").value_or("{}"), no_json);
+  const auto status = boost::json::parse(body, no_json);
   if (no_json || !status.is_object()) return;
   const boost::json::object& fields = status.get_object();
   node_ = text_at(fields, "participant");
@@ -93,7 +111,7 @@ Result<HttpGet::Head> HttpGet::head(const std::string& target, std::string_view 
 
 Result<std::string> HttpGet::authorization() {
   fetch_node_identity();
-  if (!node_ || node_->empty()) return "";
+  if (!access_key_ || node_->empty()) return "";
   return access_key_->authorization(*node_, node_clock_ahead_ms_);
 }
 

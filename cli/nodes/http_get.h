@@ -24,6 +24,9 @@ class AccessKey;
 
 /// Parses a node's JSON error response. Returns nullopt for any other body.
 std::optional<Error> parse_error_body(const std::string& body);
+/// Applies check_node_release() to the body of /v1/status from the node at `address`. Accepts any other body, such as a
+/// proxy's page, because it says nothing about the node.
+Result<void> check_release_in_status(const std::string& body, const std::string& address);
 
 class HttpGet {
  public:
@@ -59,6 +62,9 @@ class HttpGet {
   /// Returns the Authorization header for this node, or "" if there is no access key or the node does not state its
   /// participant. Fails if the key cannot sign.
   Result<std::string> authorization();
+  /// Fails with RELEASE_TOO_OLD if the node's status shows that. The status is requested at most once, and a client
+  /// with an access key needs it anyway.
+  Result<void> check_release();
 
  private:
   /// Closes the connection, and returns an UNAVAILABLE error that names the URL.
@@ -69,6 +75,7 @@ class HttpGet {
   /// Makes one request without retrying. Passes the body to `on_chunk` if that is set, and returns it otherwise.
   Result<std::string> get_once(const std::string& target, const ChunkHandler& on_chunk, std::uint64_t bytes_max);
   void fetch_node_identity();
+  void fetch_status();
 
   std::string authority_;
   std::optional<HttpAuthority> server_;  ///< nullopt if authority_ is not a valid address
@@ -77,6 +84,7 @@ class HttpGet {
   std::string tls_;
   std::optional<std::string> node_;  ///< the participant code that the node reports; empty if unknown
   std::int64_t node_clock_ahead_ms_{};
+  Result<void> release_check_;
   std::unique_ptr<NodeConnection> connection_;
   std::string stale_reason_;
   bool waits_for_tables_{};

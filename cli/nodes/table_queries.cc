@@ -55,6 +55,17 @@ bool is_own_node(const Context& context, const ClientConfig& config, const NodeA
   return status && std::ranges::count(parties, status->participant()) > 0;
 }
 
+/// Runs `request`, but fails with RELEASE_TOO_OLD if the node is too old. Without an access key, that check costs a
+/// request. It is then made only if the node rejects `request`, as an old node does with a path that it lacks.
+template <typename Response, typename Request>
+Result<Response> request_if_supported(HttpGet& http, bool has_access_key, const Request& request) {
+  if (has_access_key) TRY(http.check_release());
+  Result<Response> result = request(http);
+  if (!result && (result.error().reason == Reason::NOT_FOUND || result.error().reason == Reason::BAD_REQUEST))
+    TRY(http.check_release());
+  return result;
+}
+
 /// Runs `request` on the default node, with failover to the others. On a network with confidential values, a query
 /// that has a typed price goes only to the reader's own node. A response for which `is_stale` returns true is
 /// used only if no node has a current one.
@@ -77,7 +88,7 @@ Result<Response> request_from_nodes(const Context& context, const tables::Query&
     }
     HttpGet http(node.http, context.timeout_ms(), node.access_key, node.tls);
     http.wait_for_tables();
-    Result<Response> result = request(http);
+    Result<Response> result = request_if_supported<Response>(http, node.access_key != nullptr, request);
     if (result && is_stale && is_stale(*result)) {
       if (!stale) stale = *std::move(result);
       continue;
@@ -129,11 +140,7 @@ Result<tables::QueryResult> query_all_rows(const Context& context, tables::Query
   query.limit = tables::kRowsMax;
   auto all = query_tables(context, query, file);
   for (std::size_t page = 1; all && all->more && page < kPagesMax; ++page) {
-    query.offset += tables::kRowsMax;  // Nodes of older releases page by offset and send no `next`.
-    if (!all->next.empty()) {
-      TRY_ASSIGN(auto next_query, tables::parse_query(all->next));
-      query = std::move(next_query);
-    }
+    TRY_ASSIGN(query, tables::parse_query(all->next));
     auto next = query_tables(context, query, file);
     if (!next) return next;
     all->more = next->more;

@@ -6,6 +6,7 @@ ExitCode exit_code_of(Reason reason) {
   switch (reason) {
     case Reason::UNAVAILABLE:
     case Reason::OVERLOADED:
+    case Reason::RELEASE_TOO_OLD:
     case Reason::NO_SPACE:
     case Reason::DOCUMENT_MISSING:
     case Reason::DOCUMENT_REFUSED:

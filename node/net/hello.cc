@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "kimberlite/v1/peer.pb.h"
+#include "proto/base/release.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/messages/strict.h"
 
@@ -42,6 +43,13 @@ std::string encode_hello(const Digest& chain_id, std::string_view software, Time
   return serialize_canonical(message);
 }
 
+std::string encode_refusing_hello(const Digest& chain_id) {
+  v1::PeerMessage message;
+  message.mutable_hello()->set_chain_id(chain_id.view().data(), Digest::kSize);
+  message.mutable_hello()->set_protocol(kPeerProtocol + 1);
+  return serialize_canonical(message);
+}
+
 Result<PeerHello> read_hello(std::string_view frame, const Digest& chain_id, TimeMs now) {
   v1::PeerMessage message;
   TRY(parse_strict(frame, message));
@@ -66,6 +74,7 @@ Result<PeerHello> read_hello(std::string_view frame, const Digest& chain_id, Tim
                 "the peer uses protocol version " + std::to_string(hello.protocol()) + ", but this node uses version " +
                     std::to_string(kPeerProtocol) + ". Upgrade the node that uses the older version.");
   }
+  TRY(check_node_release(hello.software(), "hello.software"));
   if (hello.clock_ms() < 0) {
     return fail(Reason::FIELD_OUT_OF_RANGE, "hello.clock_ms",
                 "the peer's clock shows a time before 1970 (" + std::to_string(hello.clock_ms()) +

@@ -72,7 +72,7 @@ struct NetworkOptions {
   std::function<std::uint64_t()> final_height;
 };
 
-/// The content of a peer's Hello, whose chain id and protocol have been checked.
+/// The content of a peer's Hello, whose chain id, protocol and release have been checked.
 struct PeerHello {
   std::string software;
   std::int64_t clock_offset_ms{};  ///< the peer's wall clock minus ours

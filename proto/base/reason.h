@@ -130,6 +130,7 @@ namespace kimberlite {
   X(NODES_NOT_READY)          \
   X(RULES_TOO_NEW)            \
   X(PASS_REFUSED)             \
+  X(RELEASE_TOO_OLD)          \
   /* storage */               \
   X(STORE_OTHER_NETWORK)      \
   X(STORE_NEWER_FORMAT)       \

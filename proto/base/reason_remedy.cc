@@ -263,6 +263,8 @@ std::string_view reason_remedy(Reason reason) {
       return "Install a release that supports the network's rules version. No data is lost.";
     case Reason::PASS_REFUSED:
       return "Sign a new access token for this node with a valid key, and check this computer's clock.";
+    case Reason::RELEASE_TOO_OLD:
+      return "Ask the node's operator to upgrade it. Until then, use another node, or a client of that node's release.";
     case Reason::STORE_OTHER_NETWORK:
       return "Configure the node with the data folder and genesis file of the same network.";
     case Reason::STORE_NEWER_FORMAT:

@@ -9,7 +9,7 @@ namespace kimberlite::guidance {
 
 std::optional<v1::Contact> find_contact(const ledger::Context& context, std::string_view participant,
                                         std::string_view office) {
-  // The state may be that of a remote node of an older release, which can refuse to read an unknown kind of record.
+  // Earlier rules versions have no contacts, and a read from a remote state costs a request.
   if (participant.empty() || context.rules_version < event_kind_of(*v1::ContactPublish::descriptor())->since)
     return std::nullopt;
   const auto record = context.transaction.find<v1::ContactsRecord>(ledger::acting_participant(context, participant));

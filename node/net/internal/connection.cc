@@ -125,9 +125,16 @@ void Connection::on_secured() {
                  Fault::kPeer);
   const auto hello = owner_.secured(*this);
   if (!hello) return close(hello.error(), Fault::kPeer);
-  const auto header = frame_header(hello->size());
-  write(std::string(header.data(), header.size()) + *hello);
+  if (owner_.was_too_old(*peer_key()))
+    withheld_hello_ = *hello;
+  else
+    write_hello(*hello);
   read_more();
+}
+
+void Connection::write_hello(const std::string& hello) {
+  const auto header = frame_header(hello.size());
+  write(std::string(header.data(), header.size()) + hello);
 }
 
 void Connection::write_more() {
@@ -181,8 +188,11 @@ Result<void> Connection::on_payload(std::string payload) {
     owner_.received(*this, std::move(payload));
     return {};
   }
-  TRY_ASSIGN(const auto hello, read_hello(payload, chain_id_, wall_clock_now()));
-  owner_.established(shared_from_this(), hello);
+  const auto hello = read_hello(payload, chain_id_, wall_clock_now());
+  if (const auto ours = std::exchange(withheld_hello_, std::nullopt))
+    write_hello(!hello && hello.error().reason == Reason::RELEASE_TOO_OLD ? encode_refusing_hello(chain_id_) : *ours);
+  if (!hello) return std::unexpected(hello.error());
+  owner_.established(shared_from_this(), *hello);
   established_ = true;
   timer_.cancel();
   decoder_.set_payload_bytes_max(kFrameBytesMax);

@@ -34,6 +34,9 @@ class ConnectionOwner {
   /// Called when the TLS handshake has finished with an accepted key. Returns our serialised Hello, or an error to
   /// close the connection without sending anything.
   virtual Result<std::string> secured(Connection& connection) = 0;
+  /// Returns whether the peer's release was too old when it last sent a Hello. The connection then reads the peer's
+  /// Hello first, so that it can answer with a refusal if the peer has not been upgraded.
+  [[nodiscard]] virtual bool was_too_old(const PublicKey& /*peer*/) const { return false; }
   /// Called when the Hello exchange has finished.
   virtual void established(const std::shared_ptr<Connection>& connection, const PeerHello& hello) = 0;
   /// Called for each frame received after the Hello.
@@ -75,6 +78,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void start_timer();
   void handshake(Role role);
   void on_secured();
+  void write_hello(const std::string& hello);
   void write(std::string bytes);
   void on_read(const boost::system::error_code& error, std::size_t bytes);
   Result<void> on_payload(std::string payload);
@@ -90,6 +94,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   FrameDecoder decoder_;
   std::array<char, 16 * 1024> read_buffer_{};  // the maximum payload of a TLS record
   std::string write_buffer_;
+  std::optional<std::string> withheld_hello_;  // our Hello, while it waits for the peer's
   std::optional<Error> end_after_write_;
   bool established_{};
   bool reading_{};

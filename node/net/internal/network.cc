@@ -330,6 +330,10 @@ Result<std::string> Network::secured(Connection& connection) {
   return encode_hello(options_.chain_id, options_.software, wall_clock_now(), options_.final_height());
 }
 
+bool Network::was_too_old(const PublicKey& peer) const {
+  return peers_[index_by_key_.at(peer)]->is_too_old;
+}
+
 void Network::established(const std::shared_ptr<Connection>& connection, const PeerHello& hello) {
   // Repeat the check from secured(). A peer could open many connections at once and delay their Hellos, and only the
   // first of them may succeed.
@@ -352,6 +356,7 @@ void Network::established(const std::shared_ptr<Connection>& connection, const P
   // every new connection.
   if (!is_outgoing) peer.refused_until = peer.connected_at + back_off(peer);
   peer.reported.clear();
+  peer.is_too_old = false;
   peer.link.open();
   handlers_.connected(index, hello);
 }
@@ -376,6 +381,7 @@ void Network::closed(const std::shared_ptr<Connection>& connection, const Error&
   if (accepted) refuse(why.without_remedy());
   for (std::size_t i = 0; i < count(); ++i) {
     Peer& peer = *peers_[i];
+    if (why.reason == Reason::RELEASE_TOO_OLD && connection->peer_key() == peer.key) peer.is_too_old = true;
     if (peer.connection == connection) return connection_lost(i, why, fault);
     if (peer.outgoing == connection) {
       peer.outgoing.reset();

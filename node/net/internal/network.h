@@ -77,6 +77,7 @@ class Network final : public PeerNetwork, private ConnectionOwner {
     std::shared_ptr<Connection> outgoing;
     boost::asio::steady_timer retry;
     unsigned failures{};  ///< consecutive failures, for the back-off
+    bool is_too_old{};    ///< its release was refused, and it has not connected since
     SteadyTime connected_at;
     SteadyTime refused_until;  ///< the peer may not reconnect before this time
     std::string reported;      ///< the last connection error reported to the handler
@@ -91,6 +92,7 @@ class Network final : public PeerNetwork, private ConnectionOwner {
 
   // ConnectionOwner
   Result<std::string> secured(Connection& connection) override;
+  [[nodiscard]] bool was_too_old(const PublicKey& peer) const override;
   void established(const std::shared_ptr<Connection>& connection, const PeerHello& hello) override;
   void received(Connection& connection, std::string payload) override;
   bool may_read(Connection& connection) override;

@@ -41,7 +41,6 @@
 #include "node/runtime/sync/peer_request_handler.h"
 #include "node/runtime/sync/state_snapshots.h"
 #include "proto/genesis/genesis.h"
-#include "proto/rules_features.h"
 #include "proto/validators/epoch_chain.h"
 
 namespace kimberlite::v1 {
@@ -175,7 +174,7 @@ class Core {
   void peer_disconnected(std::size_t peer, const Error& why);
   void deliver(std::size_t peer, PeerInput input);
   /// Updates the peer's known log size and clock offset from a verified checkpoint signature.
-  void on_checkpoint_signature(std::size_t peer, LogSize size, const std::optional<Cosignature>& cosignature);
+  void on_checkpoint_signature(std::size_t peer, LogSize size, const Cosignature& cosignature);
   /// Penalizes a peer for a message that no honest node would send: counts the reason, logs it, and closes the
   /// connection.
   void punish(std::size_t peer, const Error& why);
@@ -282,7 +281,6 @@ class Core {
   void forget_decided();
 
   // Peer messages (core_peers.cc).
-  [[nodiscard]] bool peer_supports(std::size_t peer, RulesFeature feature) const;
   void send_initial_state(std::size_t peer);
   void receive(std::size_t peer, const consensus::Message& message, Epoch message_epoch);
   void send(const consensus::Outgoing& outgoing);

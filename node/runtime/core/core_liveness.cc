@@ -11,9 +11,8 @@
 namespace kimberlite::runtime {
 namespace {
 
-// Returns the message that tests whether a peer is alive. Earlier releases close the connection on an unknown message,
-// so the probe is an ordinary request that all releases support: one for the link of an epoch that does not exist.
-// Serving it involves the peer's core thread and store, and the response is only a few bytes.
+// Returns the message that tests whether a peer is alive. It is an ordinary request, for the link of an epoch that does
+// not exist. Serving it involves the peer's core thread and store, and the response is only a few bytes.
 v1::PeerMessage liveness_probe() {
   v1::PeerMessage message;
   message.mutable_epoch_links_request()->set_first_epoch(std::numeric_limits<std::uint64_t>::max());

@@ -3,7 +3,6 @@
 #include <boost/asio/post.hpp>
 #include <chrono>
 #include <optional>
-#include <set>
 #include <utility>
 #include <variant>
 
@@ -15,7 +14,6 @@
 #include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
 #include "proto/messages/envelope.h"
-#include "proto/rules_features.h"
 
 namespace kimberlite::runtime {
 namespace {
@@ -51,12 +49,6 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
   eligibility_.reevaluate();
 }
 
-// A peer that has never connected supports no optional message.
-bool Core::peer_supports(std::size_t peer, RulesFeature feature) const {
-  const auto info = peer_info_.find(peer);
-  return info != peer_info_.end() && has_feature(info->second.rules, feature);
-}
-
 void Core::send_initial_state(std::size_t peer) {
   if (const auto validator = membership_.validator_of(peer)) step(consensus::PeerConnected{*validator});
   // Inform the peer that the previous epoch has ended. The new epoch may have no traffic yet that would reveal this.
@@ -77,9 +69,10 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
   epochs_.reset_peer(peer);
   PeerInfo& note = peer_info_[peer];
   note = note.without_connection();
-  if (why.reason == Reason::UNKNOWN_KEY) note.key_error = why.message;
+  const bool is_too_old = why.reason == Reason::RELEASE_TOO_OLD;
+  if (is_too_old || why.reason == Reason::UNKNOWN_KEY) note.refusal = why.message;
   note.disconnect_reason = why.message;
-  log_event(Level::kInfo, "peer_disconnected",
+  log_event(is_too_old ? Level::kWarn : Level::kInfo, "peer_disconnected",
             {{"participant", membership_.name_of(peer)}, {"why", describe_peer_error(why)}});
   // A validator that was never connected is left to report_offline_validators().
   const auto validator = membership_.validator_of(peer);
@@ -129,13 +122,13 @@ void Core::punish(std::size_t peer, const Error& why) {
 
 // A signature's timestamp normally updates the estimate of the peer's clock. Right after connecting, the timestamp is
 // ignored: the signature may be old, and the Hello message has just supplied the peer's time.
-void Core::on_checkpoint_signature(std::size_t peer, LogSize size, const std::optional<Cosignature>& cosignature) {
+void Core::on_checkpoint_signature(std::size_t peer, LogSize size, const Cosignature& cosignature) {
   constexpr std::chrono::seconds kInitialStatePeriod{5};
   PeerInfo& note = peer_info_[peer];
   if (size <= note.signed_size) return;
   note.signed_size = size;
-  if (cosignature && NodeClock::now() - note.connected_at > kInitialStatePeriod)
-    note.clock_ms = static_cast<std::int64_t>(cosignature->time_s) * 1'000 - steady_now_ms().value;
+  if (NodeClock::now() - note.connected_at > kInitialStatePeriod)
+    note.clock_ms = static_cast<std::int64_t>(cosignature.time_s) * 1'000 - steady_now_ms().value;
 }
 
 // Passes a verified message to consensus. Drops it if the epoch has changed since it was verified.
@@ -241,19 +234,13 @@ bool Core::encode_proposal(const consensus::Proposal& proposal, v1::Proposal& ou
   return true;
 }
 
-// Peers on release 0.1.0 get the checkpoint signature without the timestamped cosignature, because they close the
-// connection on an unknown message. That release reports no rules version, and counts as version 1.
 void Core::send_checkpoint(const CheckpointVote& vote, std::optional<std::size_t> peer) {
-  v1::PeerMessage cosigned;
-  encode(vote, *cosigned.mutable_cosigned_checkpoint());
-  v1::PeerMessage plain;
-  encode(vote, *plain.mutable_checkpoint_signature());
-  const auto cosigned_bytes = frame_of(cosigned);
-  const auto plain_bytes = frame_of(plain);
-  for (const std::size_t each : peer ? std::set{*peer} : connections_.peers())
-    connections_.network().send(
-        each, net::Priority::kEnvelope,
-        peer_supports(each, RulesFeature::kPeerCosignedCheckpoints) ? cosigned_bytes : plain_bytes);
+  v1::PeerMessage message;
+  encode(vote, *message.mutable_cosigned_checkpoint());
+  if (peer)
+    connections_.send(*peer, net::Priority::kEnvelope, message);
+  else
+    connections_.send_to_all(net::Priority::kEnvelope, message);
 }
 
 void Core::on_envelopes(std::size_t peer, const EnvelopesFrame& frame) {

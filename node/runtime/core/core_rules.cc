@@ -57,8 +57,8 @@ std::optional<ledger::Refusal> Core::refuse_early_envelope(const OpenedEnvelope&
 }
 
 // Returns true if a peer's envelope must stay out of the pool, for one of two reasons:
-// - It needs a rules version that is not active yet. This node would forward it, and a peer on release 0.1.0
-//   disconnects the sender of such an envelope.
+// - It needs a rules version that is not active yet. This node would forward it, also to peers whose release lacks
+//   that version and cannot read it.
 // - It activates a rules version that this release does not support. Dropping it keeps this node from voting for it.
 //   New rules therefore begin only if a quorum supports them, whatever the Chair signs.
 bool Core::needs_future_rules(const OpenedEnvelope& envelope) const {

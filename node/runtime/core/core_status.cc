@@ -50,7 +50,7 @@ std::optional<std::string> Core::offline_reason(consensus::ValidatorIndex valida
   const bool is_ours = validator == membership_.own_index();
   const PeerInfo* note = peer_info_of(validator);
   if (!is_ours) {
-    if (note != nullptr && note->key_error) return note->key_error;
+    if (note != nullptr && note->refusal) return note->refusal;
     const auto peer = membership_.peer_of(validator);
     if (!peer || !connections_.is_connected(*peer)) return "";
   }
@@ -77,7 +77,7 @@ ValidatorStatus Core::status_of(consensus::ValidatorIndex validator, std::int64_
   const PeerInfo* note = peer_info_of(validator);
   if (validator == membership_.own_index()) {
     out.height = execution_.final_state().tip().height;
-    out.software = "kimberlited " + std::string(release_version());
+    out.software = node_software();
     out.rules = ledger::newest_supported_rules_version();
     out.clock_ahead_ms = -median_ms;
   } else if (note != nullptr) {

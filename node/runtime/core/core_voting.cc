@@ -9,7 +9,6 @@
 #include "node/runtime/platform/clock.h"
 #include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
-#include "proto/rules_features.h"
 
 namespace kimberlite::runtime {
 
@@ -26,7 +25,6 @@ void Core::announce_voting_status() {
 }
 
 void Core::send_voting_status(std::size_t peer) {
-  if (!peer_supports(peer, RulesFeature::kPeerVotingStatus)) return;
   v1::PeerMessage message;
   message.mutable_standing()->set_votes(announced_voting_);
   connections_.send(peer, net::Priority::kVote, message);
@@ -73,7 +71,6 @@ void Core::start_epoch_consensus() {
 }
 
 void Core::send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate) {
-  if (!certificate.recovery_proof.empty() && !peer_supports(peer, RulesFeature::kPeerDisasterRecovery)) return;
   v1::PeerMessage message;
   encode(certificate, *message.mutable_certificate());
   connections_.send(peer, net::Priority::kVote, message);

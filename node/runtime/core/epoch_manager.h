@@ -48,7 +48,6 @@ class EpochManager {
     std::function<View()> final_view;
     /// Passes a frame back to the inbox, to be verified against the current epoch's validators.
     std::function<void(std::size_t peer, std::shared_ptr<const net::Frame>)> replay_frame;
-    /// Sends a certificate to a peer, unless the peer's release is too old to understand it.
     std::function<void(std::size_t peer, const consensus::QuorumCertificate&)> send_certificate;
     /// Checks whether a peer's finalization from a past epoch proves a fork. Not called for the block that closed that
     /// epoch in the local log.

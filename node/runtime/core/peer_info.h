@@ -20,11 +20,11 @@ struct PeerInfo {
   std::optional<std::int64_t> clock_ms{};  ///< its wall clock minus the local steady clock
   SteadyTime connected_at;
   PeerLiveness liveness{};
-  bool votes{true};                      ///< the voting status that it last reported
-  bool punished{};                       ///< true once it has been penalized on this connection
-  std::optional<std::string> key_error;  ///< set if either side rejected the other's key
-  std::string disconnect_reason;         ///< empty if it is connected or no attempt has failed
-  std::size_t fork_certificates{};       ///< certificates that may prove a fork, verified or sent on this connection
+  bool votes{true};                    ///< the voting status that it last reported
+  bool punished{};                     ///< true once it has been penalized on this connection
+  std::optional<std::string> refusal;  ///< set if either side rejected the other's key, or its release is too old
+  std::string disconnect_reason;       ///< empty if it is connected or no attempt has failed
+  std::size_t fork_certificates{};     ///< certificates that may prove a fork, verified or sent on this connection
 
   /// Returns a copy with only the fields that outlast a connection.
   [[nodiscard]] PeerInfo without_connection() const {

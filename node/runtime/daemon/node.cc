@@ -354,7 +354,7 @@ class RunningNode final : public Node {
     return {.connected =
                 [this](std::size_t peer, const net::PeerHello& hello) {
                   boost::asio::post(context_, [this, peer, hello] { core().peer_connected(peer, hello); });
-                  documents_.peer_connected(peer, hello.rules);
+                  documents_.peer_connected(peer);
                 },
             .disconnected =
                 [this](std::size_t peer, const Error& why) {

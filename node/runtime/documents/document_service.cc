@@ -52,13 +52,13 @@ void DocumentService::post(const std::function<void(Inbox&)>& add) {
 }
 
 // Only a peer's latest connection matters, so a new event replaces everything that is queued for the peer.
-void DocumentService::peer_connected(std::size_t peer, std::uint32_t rules) {
-  PeerEvents events{true, rules, {}};
+void DocumentService::peer_connected(std::size_t peer) {
+  PeerEvents events{true, true, {}};
   post([&](Inbox& inbox) { std::swap(inbox.peers[peer], events); });
 }
 
 void DocumentService::peer_disconnected(std::size_t peer) {
-  PeerEvents events{true, std::nullopt, {}};
+  PeerEvents events{true, false, {}};
   post([&](Inbox& inbox) { std::swap(inbox.peers[peer], events); });
 }
 
@@ -138,8 +138,8 @@ void DocumentService::run(net::PeerNetwork& network) {
 
 void DocumentService::deliver(const Inbox& inbox, Replicator& replicator, net::PeerNetwork& network) {
   for (const auto& [peer, events] : inbox.peers)
-    if (events.rules)
-      replicator.connected(peer, *events.rules);
+    if (events.is_connected)
+      replicator.connected(peer);
     else if (events.has_connection_changed)
       replicator.disconnected(peer);
   for (const DocumentId& id : inbox.changed) replicator.refresh(id);

@@ -47,7 +47,7 @@ class DocumentService {
   void stop();
 
   /// These three functions take the events of net::NetworkHandlers. REQUIRES: is_document_frame() accepts the frame.
-  void peer_connected(std::size_t peer, std::uint32_t rules);
+  void peer_connected(std::size_t peer);
   void peer_disconnected(std::size_t peer);
   void receive(std::size_t peer, std::shared_ptr<const net::Frame> frame);
   /// Takes the writes of a final block. REQUIRES: the snapshot already includes that block.
@@ -70,7 +70,7 @@ class DocumentService {
  private:
   struct PeerEvents {
     bool has_connection_changed{};
-    std::optional<std::uint32_t> rules;  // the new connection's rules version, or nullopt if there is no connection
+    bool is_connected{};  // true if the change is a new connection
     std::vector<std::shared_ptr<const net::Frame>> frames;
   };
   struct Inbox {

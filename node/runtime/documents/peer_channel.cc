@@ -7,7 +7,6 @@
 
 #include "node/access/read_access.h"
 #include "node/runtime/documents/file_io.h"
-#include "proto/messages/schema.h"
 #include "proto/messages/strict.h"
 
 namespace kimberlite::runtime::documents {
@@ -46,11 +45,9 @@ v1::DocumentMessage holding_message(bool has_file) {
   return message;
 }
 
-void PeerChannel::connected(std::size_t peer, std::uint32_t rules) {
-  peers_.erase(peer);
-  if (rules < event_kind_of(*v1::DocumentAdd::descriptor())->since) return;
+void PeerChannel::connected(std::size_t peer) {
   const net::PeerState known = network_.states().at(peer);
-  peers_.emplace(peer, Peer{known.participant, known.key});
+  peers_.insert_or_assign(peer, Peer{known.participant, known.key});
 }
 
 bool PeerChannel::is_eligible(std::size_t peer) {

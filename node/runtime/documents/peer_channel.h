@@ -30,14 +30,13 @@ class PeerChannel {
   /// `network` must outlive the channel.
   explicit PeerChannel(net::PeerNetwork& network) : network_(network) {}
 
-  /// Records a new connection to a peer that supports rules versions up to `rules`.
-  void connected(std::size_t peer, std::uint32_t rules);
+  void connected(std::size_t peer);
   void disconnected(std::size_t peer) { peers_.erase(peer); }
   /// Sets the state against which peers are checked.
   void use_state(std::shared_ptr<const storage::Snapshot> state) { state_ = std::move(state); }
 
-  /// Returns true if the peer is connected, understands DocumentMessages, and has the current node key of a current
-  /// participant. A node with a replaced key, or of a former participant, can stay connected but gets no document.
+  /// Returns true if the peer is connected and has the current node key of a current participant. A node with a
+  /// replaced key, or of a former participant, can stay connected but gets no document.
   bool is_eligible(std::size_t peer);
   /// Returns true if no catch-up data is waiting to be sent to the peer.
   [[nodiscard]] bool is_idle(std::size_t peer) const;

@@ -24,9 +24,9 @@ void Replicator::advance(std::shared_ptr<const storage::Snapshot> state, TimeMs 
   channel_.use_state(state_);
 }
 
-void Replicator::connected(std::size_t peer, std::uint32_t rules) {
+void Replicator::connected(std::size_t peer) {
   disconnected(peer);
-  channel_.connected(peer, rules);
+  channel_.connected(peer);
   fetcher_.connected(now_);
 }
 

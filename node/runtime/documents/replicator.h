@@ -32,7 +32,7 @@ class Replicator {
   /// Sets the state and the steady clock's time that the following calls use. Call it before any other function.
   void advance(std::shared_ptr<const storage::Snapshot> state, TimeMs now);
 
-  void connected(std::size_t peer, std::uint32_t rules);
+  void connected(std::size_t peer);
   void disconnected(std::size_t peer);
   void receive(std::size_t peer, const DocumentId& id, const v1::DocumentMessage& message);
   /// Reacts to a change of the document's record or file, and tells the peers if the node now has the file.

@@ -89,7 +89,7 @@ Result<void> Checkpoints::add(std::size_t peer, const CheckpointVote& vote) {
   if (!verify_checkpoint_signature(checkpoint, vote.key, vote.signature))
     return fail(Reason::BAD_SIGNATURE, "signature",
                 "the checkpoint's signature is invalid. The peer is faulty or runs an incompatible release.");
-  if (vote.cosignature && !verify_cosignature(checkpoint.text(), vote.key, *vote.cosignature))
+  if (!verify_cosignature(checkpoint.text(), vote.key, vote.cosignature))
     return fail(Reason::BAD_SIGNATURE, "cosignature",
                 "the checkpoint's cosignature is invalid. The peer is faulty or runs an incompatible release.");
   std::vector<std::function<void()>> calls;
@@ -118,12 +118,8 @@ void Checkpoints::record_vote(const CheckpointVote& vote) {
     detect_contradiction(vote, votes);
     votes.push_back(vote);
   }
-  if (vote.size >= complete_.size) {
-    auto& signatures =
-        collected_[vote.size][vote.root].try_emplace(vote.key, Signatures{vote.signature, {}}).first->second;
-    // a repeated vote can add a cosignature if its signer has upgraded
-    if (!signatures.cosignature) signatures.cosignature = vote.cosignature;
-  }
+  if (vote.size >= complete_.size)
+    collected_[vote.size][vote.root].try_emplace(vote.key, Signatures{vote.signature, vote.cosignature});
   if (votes.size() <= kCheckpointVotesPerSignerMax) return;
   forget(votes.front());
   votes.pop_front();
@@ -159,7 +155,7 @@ Checkpoints::Note Checkpoints::write_note(LogSize size, const Digest& root, cons
     if (found == signers.end()) continue;
     const auto& [signature, cosignature] = found->second;
     signatures.push_back({validator.key, signature});
-    if (cosignature) cosignatures.push_back(cosignature_line(cosigner_key(validator, origin_), *cosignature));
+    cosignatures.push_back(cosignature_line(cosigner_key(validator, origin_), cosignature));
   }
   const std::size_t lines_left = kClientNoteLinesMax - std::min(kClientNoteLinesMax, signatures.size());
   if (cosignatures.size() > lines_left) cosignatures.resize(lines_left);

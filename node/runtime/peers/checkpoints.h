@@ -38,7 +38,7 @@ struct CheckpointVote {
   Digest root;
   PublicKey key;
   Signature signature;
-  std::optional<Cosignature> cosignature;  ///< absent if the sender runs release 0.1.0
+  Cosignature cosignature;
 };
 
 /// Two signatures by one validator on different roots for the same log size. An honest node never produces such a pair,
@@ -119,7 +119,7 @@ class Checkpoints {
  private:
   struct Signatures {
     Signature signature;
-    std::optional<Cosignature> cosignature;
+    Cosignature cosignature;
   };
   using Signers = std::map<PublicKey, Signatures>;
   [[nodiscard]] bool is_known_signer(const PublicKey& key) const {

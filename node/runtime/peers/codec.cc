@@ -79,10 +79,9 @@ void encode(const CheckpointVote& vote, v1::CheckpointSignature& out) {
 }
 
 void encode(const CheckpointVote& vote, v1::CosignedCheckpoint& out) {
-  KIMBERLITE_ASSERT(vote.cosignature.has_value(), "this node's own checkpoint votes have a cosignature");
   encode(vote, *out.mutable_checkpoint());
-  out.set_time_s(vote.cosignature->time_s);
-  out.set_cosignature(std::string(vote.cosignature->signature.view()));
+  out.set_time_s(vote.cosignature.time_s);
+  out.set_cosignature(std::string(vote.cosignature.signature.view()));
 }
 
 Result<consensus::Vote> decode(const v1::Vote& vote) {

@@ -51,27 +51,17 @@ Result<PeerInput> open_proposal(const v1::Proposal& message) {
   return ProposalFrame{{block, vote, View{message.parent_view()}}, message.record_leaf(), std::move(ids)};
 }
 
-Result<CheckpointVote> open_checkpoint(const v1::CheckpointSignature& message) {
-  TRY_ASSIGN(auto root, digest_field("root", message.root()));
-  const auto key = PublicKey::from_bytes(message.public_key());
-  const auto signature = Signature::from_bytes(message.signature());
-  if (!key || !signature)
-    return fail(Reason::MALFORMED, "checkpoint",
-                "in a peer's checkpoint, a key must have 32 bytes, and a signature 64 bytes. The peer is faulty or "
-                "runs an incompatible release.");
-  return CheckpointVote{LogSize{message.size()}, root, *key, *signature, {}};
-}
-
 Result<CheckpointVote> open_checkpoint(const v1::CosignedCheckpoint& message) {
-  auto vote = open_checkpoint(message.checkpoint());
-  if (!vote) return vote;
+  const v1::CheckpointSignature& checkpoint = message.checkpoint();
+  TRY_ASSIGN(auto root, digest_field("root", checkpoint.root()));
+  const auto key = PublicKey::from_bytes(checkpoint.public_key());
+  const auto signature = Signature::from_bytes(checkpoint.signature());
   const auto cosignature = Signature::from_bytes(message.cosignature());
-  if (!cosignature)
-    return fail(Reason::MALFORMED, "cosignature",
-                "a signature must have 64 bytes, but the one on a peer's checkpoint does not. The peer is faulty or "
+  if (!key || !signature || !cosignature)
+    return fail(Reason::MALFORMED, "checkpoint",
+                "in a peer's checkpoint, a key must have 32 bytes, and each signature 64 bytes. The peer is faulty or "
                 "runs an incompatible release.");
-  vote->cosignature = Cosignature{message.time_s(), *cosignature};
-  return vote;
+  return CheckpointVote{LogSize{checkpoint.size()}, root, *key, *signature, {message.time_s(), *cosignature}};
 }
 
 // Decodes a certificate without checking its signatures or its relevance.
@@ -312,10 +302,9 @@ Result<bool> PeerInbox::open_envelopes(std::size_t peer, FrameJob& job) {
 Result<std::optional<PeerInput>> PeerInbox::open_without_envelopes(std::size_t peer, const FrameJob& job) const {
   const v1::PeerMessage& message = *job.message;
   if (message.has_snapshot_offer() || message.has_state_chunk() || message.has_epoch_links()) return std::nullopt;
-  if (message.has_checkpoint_signature() || message.has_cosigned_checkpoint()) {
-    TRY_ASSIGN(auto vote, message.has_cosigned_checkpoint() ? open_checkpoint(message.cosigned_checkpoint())
-                                                            : open_checkpoint(message.checkpoint_signature()));
-    parts_.verified(vote.cosignature ? 2 : 1);
+  if (message.has_cosigned_checkpoint()) {
+    TRY_ASSIGN(auto vote, open_checkpoint(message.cosigned_checkpoint()));
+    parts_.verified(2);  // the signature and the cosignature
     TRY(parts_.checkpoint(peer, vote));
     return std::nullopt;
   }

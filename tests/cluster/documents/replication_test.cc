@@ -5,7 +5,6 @@
 #include <filesystem>
 #include <string>
 
-#include "node/net/hello.h"
 #include "proto/base/civil_time.h"
 #include "proto/messages/strict.h"
 #include "tests/cluster/documents/document_network.h"
@@ -195,29 +194,16 @@ TEST(DocumentReplication, AWithdrawnFileLeavesEveryDiskAfterThirtyDays) {
   EXPECT_EQ(network.get("EC", network.office("EC"), "BW", report).status, 410U);
 }
 
-/// Connects to a node in the place of a validator whose release supports rules versions up to `rules`.
-std::unique_ptr<net::RawPeer> connect_with_rules(DocumentNetwork& network, const ByzantinePeer& validator,
-                                                 const std::string& node, std::uint32_t rules) {
-  std::unique_ptr<net::RawPeer> peer;
-  const TimeMs now{network.client(node).status()->ledger_time_ms()};
-  const std::string hello =
-      net::encode_hello(network.genesis().chain_id, net::software_with_rules("test", rules), now, 0);
-  // A node refuses a peer for a moment after its previous connection.
-  const auto connects = [&] {
-    peer = std::make_unique<net::RawPeer>(port_of(network.peer_address(node)));
-    return peer->handshake(validator.key()) && peer->write_frame(hello) && peer->read_frame();
-  };
-  if (!wait_until(kWaitTimeoutMs, connects)) throw std::runtime_error("the node refused the connection");
-  return peer;
-}
-
 TEST(DocumentReplication, WrongBytesFromAPeerAreDroppedAndStopNoBlock) {
   DocumentNetwork network;
   start_ready(network);
   const std::vector<std::string> order = in_connection_order(network);
   const std::string& node = order[1];
   const ByzantinePeer byzantine(network, order[0]);
-  const auto peer = connect_with_rules(network, byzantine, node, 4);
+  std::unique_ptr<net::RawPeer> peer;
+  // A node refuses a peer for a moment after its previous connection.
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs,
+                         [&] { return (peer = byzantine.connect(node, std::chrono::seconds(30))) != nullptr; }));
   const std::string report = random_bytes(1'000);
   ASSERT_EQ(network.list(node, network.office("BW"), report, "public"), "final");
   for (bool has_sent_piece = false; !has_sent_piece;) {
@@ -242,28 +228,6 @@ TEST(DocumentReplication, WrongBytesFromAPeerAreDroppedAndStopNoBlock) {
   malformed.mutable_document()->set_party("../..");
   ASSERT_TRUE(peer->write_frame(serialize_canonical(malformed)));
   EXPECT_TRUE(network.reports(node, "kimberlite_peer_faults_total 1"));
-}
-
-TEST(DocumentReplication, APeerOfRulesVersion3GetsNoMessageThatItWouldReject) {
-  DocumentNetwork network;
-  start_ready(network);
-  const std::vector<std::string> order = in_connection_order(network);
-  const std::string& node = order[1];
-  const ByzantinePeer older(network, order[0]);
-  const auto peer = connect_with_rules(network, older, node, 3);
-  const std::string report = random_bytes(100'000);
-  network.add(order[2], report);
-  ASSERT_TRUE(network.serves(node, "BW", report));
-  commit(network, node, 1);
-  std::size_t frames = 0;
-  const auto inspect = [&](const std::string& frame) {
-    v1::PeerMessage message;
-    EXPECT_TRUE(message.ParseFromString(frame) && !message.has_document());
-    ++frames;
-  };
-  peer->begin_flood(true);
-  for (int round = 0; round < 3; ++round) ASSERT_TRUE(peer->listen(std::chrono::milliseconds(100), inspect));
-  EXPECT_GT(frames, 2U);
 }
 
 }  // namespace

@@ -134,7 +134,10 @@ std::string ByzantinePeer::vote_frame(v1::VoteKind kind, std::uint64_t epoch, st
 std::string ByzantinePeer::checkpoint_frame(LogSize size, const Digest& root) const {
   const Checkpoint checkpoint{network_.genesis().genesis->network_name(), size, root};
   v1::PeerMessage message;
-  auto& out = *message.mutable_checkpoint_signature();
+  auto& cosigned = *message.mutable_cosigned_checkpoint();
+  cosigned.set_time_s(static_cast<std::uint64_t>(net::wall_clock_now().value / 1'000));
+  cosigned.set_cosignature(std::string(cosign_note(checkpoint.text(), cosigned.time_s(), key_).signature.view()));
+  auto& out = *cosigned.mutable_checkpoint();
   out.set_size(size.value);
   out.set_root(std::string(root.view()));
   out.set_public_key(std::string(key_.public_key().view()));

@@ -10,6 +10,7 @@
 #include "cli/nodes/http_get.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/peer.pb.h"
+#include "node/net/hello.h"
 #include "tests/cluster/harness/byzantine_peer.h"
 #include "tests/cluster/harness/cluster_test.h"
 
@@ -129,7 +130,7 @@ TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
   v1::PeerMessage garbage_envelope;
   garbage_envelope.mutable_envelopes()->add_envelopes("garbage");
   v1::PeerMessage short_checkpoint;
-  short_checkpoint.mutable_checkpoint_signature()->set_root("short");
+  short_checkpoint.mutable_cosigned_checkpoint()->mutable_checkpoint()->set_root("short");
   struct Row {
     std::string name;
     std::string bytes;  // Sent after the Hello, including length prefixes.
@@ -167,6 +168,31 @@ TEST_F(HostilePeers, ValidatorThatBreaksTheProtocol) {
   network_.start(attacker_);
   ASSERT_TRUE(network_.wait_ready(attacker_, kWaitTimeoutMs)) << network_.describe();
   EXPECT_TRUE(network_.wait_equal(number, kWaitTimeoutMs)) << network_.describe();
+}
+
+TEST_F(HostilePeers, OldReleaseIsRefusedAndReportedUntilItIsUpgraded) {
+  const ByzantinePeer old(network_, attacker_);
+  const auto why_offline = [&] {
+    const auto status = network_.client(target_).status();
+    if (!status) return std::string();
+    return std::ranges::find(status->validators(), attacker_, &v1::ValidatorStatus::participant)->why();
+  };
+  // The old node reconnects, as a real one does.
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
+    net::RawPeer peer(target_port());
+    if (peer.handshake(old.key()))
+      peer.write_frame(net::encode_hello(network_.genesis().chain_id, "kimberlited 0.3.0, rules 3", TimeMs{}, 0));
+    EXPECT_TRUE(peer.wait_closed());
+    return why_offline().contains("runs release 0.3.0");
+  })) << why_offline();
+  const auto printed = network_.run_cli({"status", "--json"});
+  EXPECT_TRUE(printed.output.contains("Ask that node's operator to upgrade it")) << printed.output;
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return read(network_.log_file(target_)).contains("RELEASE_TOO_OLD"); }));
+  expect_serving(1);
+
+  network_.start(attacker_);
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return metric(network_, target_, "kimberlite_peers_connected") == 3; }));
+  EXPECT_TRUE(network_.wait_equal(1, kWaitTimeoutMs)) << network_.describe();
 }
 
 /// A peer that is far ahead may be honest, so the node counts the votes that it cannot use but stays connected.

@@ -1,6 +1,7 @@
-// A network of the last release is upgraded to this build, one node after another, under load. Halfway, the next rules
-// version begins, so that both builds must agree under both versions. The newest version, which that release lacks,
-// can begin only after the last upgrade. This is a program of its own, because it needs that release's daemon:
+// A network of the last release is upgraded to this build, one node after another, under load. Meanwhile two rules
+// versions begin, the second being that release's newest, so that both builds must agree under three versions. A
+// version that the release lacks can begin only after the last upgrade. This is a program of its own, because it needs
+// that release's daemon:
 //   KIMBERLITE_PREVIOUS=$(tests/cluster/previous-daemon) build/release/tests/cluster/upgrade_tests
 #include <gtest/gtest.h>
 #include <signal.h>
@@ -29,7 +30,7 @@ std::string peer_faults(DaemonNetwork& network, const std::string& code) {
   return name == std::string::npos ? "" : metrics->substr(name + 1, metrics->find('\n', name + 1) - name - 1);
 }
 
-TEST(Upgrade, BothBuildsAgreeUnderBothRulesVersions) {
+TEST(Upgrade, BothBuildsAgreeWhileTheRulesVersionRises) {
   const char* previous = std::getenv("KIMBERLITE_PREVIOUS");
   ASSERT_NE(previous, nullptr) << "set KIMBERLITE_PREVIOUS to what tests/cluster/previous-daemon prints";
   constexpr std::size_t kFirstNumber = 1;
@@ -39,44 +40,58 @@ TEST(Upgrade, BothBuildsAgreeUnderBothRulesVersions) {
   Load load(network, kFirstNumber, kEnvelopes);
   ASSERT_TRUE(load.wait_more(kBetweenSteps)) << network.describe();
 
-  const std::string& halfway = network.codes()[1];
   const std::string& last = network.codes().back();
-  std::string expected = "NOT_YET_IN_FORCE";
-  for (const auto& code : network.codes()) {
+  const std::uint32_t newest_of_both = test::must(network.client(last).status())->rules_known();
+  const auto begin_rules = [&](const std::string& through, std::uint32_t version) {
+    ASSERT_TRUE(wait_rules_known(network, through, version, kWaitTimeoutMs)) << network.describe();
+    ASSERT_EQ(submit_for_outcome(network, through, sign_rules_begin(network, version)), "final");
+    ASSERT_TRUE(load.wait_more(kBetweenSteps)) << version << network.describe();
+  };
+  const auto upgrade = [&](const std::string& code) {
     ASSERT_EQ(network.signal(code, SIGTERM), 0) << code;
     network.upgrade(code);
     network.start(code);
     ASSERT_TRUE(network.wait_ready(code, kWaitTimeoutMs)) << code << network.describe();
+    // Readiness needs only a quorum. This waits for the Hello of every peer, so neither build has refused the other.
+    ASSERT_TRUE(wait_rules_known(network, code, newest_of_both, kWaitTimeoutMs)) << network.describe();
     ASSERT_TRUE(load.wait_more(kBetweenSteps)) << code << network.describe();
-    EXPECT_EQ(submit_for_outcome(network, code, sign_meeting_convene(network, code, "AT-" + code)), expected) << code;
     run_cli_checked(network, {"status"});
-    if (code == halfway) {
-      ASSERT_TRUE(wait_rules_known(network, code, kRulesAfterUpgrade, kWaitTimeoutMs)) << network.describe();
-      ASSERT_EQ(submit_for_outcome(network, code, sign_rules_begin(network, kRulesAfterUpgrade)), "final");
-      ASSERT_TRUE(load.wait_more(kBetweenSteps)) << code << network.describe();
-      expected = "final";
-      EXPECT_EQ(submit_for_outcome(network, last, sign_meeting_convene(network, last, "AT-OLD-NODE")), expected);
-    }
-    if (code != last) {
-      ASSERT_TRUE(wait_rules_known(network, code, kRulesAfterUpgrade, kWaitTimeoutMs)) << network.describe();
-      for (const std::string& through : {code, last})
-        EXPECT_EQ(submit_for_outcome(network, through, sign_rules_begin(network, kNewestRulesVersion)),
-                  "NODES_NOT_READY")
-            << through;
-    }
-    // Check the nodes of the previous release too, because they disconnect a peer that sends an unknown message.
+  };
+  // Check the nodes of the previous release too, because they disconnect a peer that sends an unknown message.
+  const auto expect_no_faults = [&] {
     for (const auto& each : network.codes()) EXPECT_EQ(peer_faults(network, each), "kimberlite_peer_faults 0") << each;
-  }
+  };
+  const auto expect_meeting = [&](const std::string& upgraded, const std::string& outcome) {
+    for (const std::string& through : {upgraded, last})
+      EXPECT_EQ(submit_for_outcome(network, through, sign_meeting_convene(network, through, "AT-" + through)), outcome);
+  };
 
-  ASSERT_TRUE(wait_rules_known(network, last, kNewestRulesVersion, kWaitTimeoutMs)) << network.describe();
-  ASSERT_EQ(submit_for_outcome(network, last, sign_rules_begin(network, kNewestRulesVersion)), "final");
-  ASSERT_TRUE(load.wait_more(kBetweenSteps)) << network.describe();
+  ASSERT_NO_FATAL_FAILURE(upgrade(network.codes()[0]));
+  expect_meeting(network.codes()[0], "NOT_YET_IN_FORCE");
+  expect_no_faults();
+
+  ASSERT_NO_FATAL_FAILURE(upgrade(network.codes()[1]));
+  ASSERT_NO_FATAL_FAILURE(begin_rules(network.codes()[1], kRulesAfterUpgrade));
+  expect_meeting(network.codes()[1], "final");
+  ASSERT_NO_FATAL_FAILURE(begin_rules(last, newest_of_both));
+  expect_no_faults();
+
+  ASSERT_NO_FATAL_FAILURE(upgrade(network.codes()[2]));
+  const bool has_new_rules = kNewestRulesVersion > newest_of_both;
+  if (has_new_rules)
+    for (const std::string& through : {network.codes()[2], last})
+      EXPECT_EQ(submit_for_outcome(network, through, sign_rules_begin(network, kNewestRulesVersion)), "NODES_NOT_READY")
+          << through;
+  expect_no_faults();
+
+  ASSERT_NO_FATAL_FAILURE(upgrade(last));
+  if (has_new_rules) ASSERT_NO_FATAL_FAILURE(begin_rules(last, kNewestRulesVersion));
   EXPECT_EQ(test::must(network.client(last).status())->rules(), kNewestRulesVersion);
 
   load.stop();
   EXPECT_EQ(load.refusals(), std::vector<std::string>{});
   ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
-  for (const auto& code : network.codes()) EXPECT_EQ(peer_faults(network, code), "kimberlite_peer_faults 0") << code;
+  expect_no_faults();
   for (const auto& code : network.codes()) {
     const auto note = cli::HttpGet(network.address(code).http, kHttpMs).get("/checkpoint");
     ASSERT_TRUE(note) << note.error().to_string();

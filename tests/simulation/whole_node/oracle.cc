@@ -179,7 +179,6 @@ void Oracle::sent(NodeId node, const PublicKey& key, const std::shared_ptr<const
   last_frame_ = frame;
   v1::PeerMessage message;
   if (!message.ParseFromString(*frame)) throw Violation("S3", node_name(node) + " sent a frame that cannot be parsed");
-  if (message.has_checkpoint_signature()) return check_checkpoint(node, message.checkpoint_signature());
   if (message.has_cosigned_checkpoint()) return check_checkpoint(node, message.cosigned_checkpoint().checkpoint());
   const v1::Vote* vote = nullptr;
   if (message.has_vote()) vote = &message.vote().vote();
@@ -257,8 +256,6 @@ std::string describe_frame(const std::string& frame) {
              std::to_string(message.certificate().epoch()) + " view " + std::to_string(message.certificate().view());
     case v1::PeerMessage::kEnvelopes:
       return std::to_string(message.envelopes().envelopes_size()) + " envelopes";
-    case v1::PeerMessage::kCheckpointSignature:
-      return "checkpoint of " + std::to_string(message.checkpoint_signature().size());
     case v1::PeerMessage::kCosignedCheckpoint:
       return "checkpoint of " + std::to_string(message.cosigned_checkpoint().checkpoint().size());
     case v1::PeerMessage::kLogRangeRequest:

@@ -1,4 +1,4 @@
-// Tests how the client interprets failed gRPC calls from current nodes, older nodes, proxies and gRPC itself.
+// Tests how the client interprets failed gRPC calls from nodes, proxies and gRPC itself.
 #include "cli/nodes/call_error.h"
 
 #include <grpcpp/support/status.h>
@@ -27,13 +27,11 @@ std::string packed(const v1::RefusalDetail& refusal) {
   return status.SerializeAsString();
 }
 
-TEST(CallError, DecodesCurrentAndLegacyDetails) {
-  for (const std::string& details : {packed(wrong_network()), wrong_network().SerializeAsString()}) {
-    const Error error = error_of_call({grpc::StatusCode::FAILED_PRECONDITION, "text", details}, kNode);
-    EXPECT_EQ(error.reason, Reason::WRONG_NETWORK);
-    EXPECT_EQ(error.field, "chain_id");
-    EXPECT_EQ(error.message, "another one");
-  }
+TEST(CallError, DecodesTheDetails) {
+  const Error error = error_of_call({grpc::StatusCode::FAILED_PRECONDITION, "text", packed(wrong_network())}, kNode);
+  EXPECT_EQ(error.reason, Reason::WRONG_NETWORK);
+  EXPECT_EQ(error.field, "chain_id");
+  EXPECT_EQ(error.message, "another one");
 }
 
 TEST(CallError, FallsBackToStatusCodeForUnknownReason) {

@@ -14,6 +14,7 @@
 
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "proto/base/reason.h"
+#include "proto/base/release.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -61,6 +62,7 @@ class FakeNode {
   struct Node : v1::Node::Service {
     grpc::Status GetStatus(grpc::ServerContext*, const v1::GetStatusRequest*, v1::GetStatusResponse* status) override {
       status->set_log_size(5);
+      status->set_software(node_software());
       return grpc::Status::OK;
     }
   };

@@ -51,9 +51,7 @@ TEST(RulesFeatures, Version2IsFrozen) {
                                                "recovery_keys",
                                                "candidate_nodes",
                                                "unknown_party_is_not_a_participant",
-                                               "printable_text_only",
-                                               "peer_voting_status",
-                                               "peer_cosigned_checkpoints"};
+                                               "printable_text_only"};
   EXPECT_THAT(features_added_by(2), testing::UnorderedElementsAreArray(released));
 }
 
@@ -93,8 +91,7 @@ TEST(RulesFeatures, Version3IsFrozen) {
                                                "per_party_entry_limit",
                                                "visible_text_only",
                                                "salted_records",
-                                               "write_quota",
-                                               "peer_disaster_recovery"};
+                                               "write_quota"};
   EXPECT_THAT(features_added_by(3), testing::UnorderedElementsAreArray(released));
 }
 

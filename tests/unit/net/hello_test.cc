@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "kimberlite/v1/peer.pb.h"
+#include "proto/base/release.h"
 #include "proto/messages/strict.h"
 #include "tests/world/must.h"
 
@@ -17,9 +18,9 @@ const Digest kTheirs = sha256("their network");
 constexpr TimeMs kNow{1'000'000};
 
 TEST(Hello, RoundTrips) {
-  const auto hello = read_hello(encode_hello(kOurs, "kimberlited 0.1", TimeMs{1'002'500}, 77), kOurs, kNow);
+  const auto hello = read_hello(encode_hello(kOurs, node_software(), TimeMs{1'002'500}, 77), kOurs, kNow);
   ASSERT_TRUE(hello.has_value()) << hello.error().to_string();
-  EXPECT_EQ(hello->software, "kimberlited 0.1");
+  EXPECT_EQ(hello->software, node_software());
   EXPECT_EQ(hello->clock_offset_ms, 2500);
   EXPECT_EQ(hello->final_height, 77U);
 }
@@ -40,7 +41,7 @@ TEST(Hello, OtherChainIsRefusedNamingBoth) {
 /// Returns a serialised Hello, modified by `alter`.
 std::string altered(const std::function<void(v1::Hello&)>& alter) {
   v1::PeerMessage message;
-  EXPECT_TRUE(message.ParseFromString(encode_hello(kOurs, "x", kNow, 1)));
+  EXPECT_TRUE(message.ParseFromString(encode_hello(kOurs, node_software(), kNow, 1)));
   alter(*message.mutable_hello());
   return serialize_canonical(message);
 }
@@ -52,6 +53,35 @@ TEST(Hello, OtherProtocolIsRefusedNamingBoth) {
   EXPECT_EQ(hello.error().field, "hello.protocol");
   EXPECT_NE(hello.error().message.find("the peer uses protocol version 2"), std::string::npos);
   EXPECT_NE(hello.error().message.find("this node uses version 1"), std::string::npos);
+}
+
+/// Returns the message with which a Hello that has this software text is refused, or "" if it is accepted.
+std::string release_refusal(const std::string& software) {
+  const auto hello = read_hello(encode_hello(kOurs, software, kNow, 0), kOurs, kNow);
+  if (hello) return "";
+  EXPECT_EQ(hello.error().reason, Reason::RELEASE_TOO_OLD) << software;
+  return hello.error().message;
+}
+
+TEST(Hello, PreviousAndAllLaterReleasesAreAccepted) {
+  const std::string previous = "kimberlited " + std::string(oldest_supported_release());
+  for (const std::string& software :
+       {software_with_rules(previous, 4), node_software(), std::string("kimberlited 0.100.0, rules 9"),
+        std::string("kimberlited 10.0.0-rc1")})
+    EXPECT_EQ(release_refusal(software), "") << software;
+}
+
+TEST(Hello, OlderReleaseIsRefusedNamingBoth) {
+  EXPECT_TRUE(release_refusal("kimberlited 0.1.0").contains("runs release 0.1.0"));
+  const std::string message = release_refusal("kimberlited 0.3.10, rules 3");
+  EXPECT_TRUE(message.contains("runs release 0.3.10")) << message;
+  EXPECT_TRUE(message.contains(std::string(oldest_supported_release()) + " or later")) << message;
+}
+
+TEST(Hello, PeerThatStatesNoReleaseIsRefused) {
+  for (const char* software : {"", "kimberlited ", "kimberlited 9.9", "kimberlited 9.9.x", "kimberlited -9.9.9",
+                               "kimberlited 99999999999.0.0", "other 9.9.9"})
+    EXPECT_TRUE(release_refusal(software).contains("does not state its release")) << software;
 }
 
 TEST(Hello, ChainIdOfAnotherLengthIsRefused) {
@@ -88,7 +118,8 @@ TEST(Hello, BytesThatAreNoMessageAreRefused) {
 }
 
 TEST(Hello, TrailingUnknownFieldIsRefused) {
-  EXPECT_EQ(test::error_of(read_hello(encode_hello(kOurs, "x", kNow, 1) + std::string("\xfa\x07\x00", 3), kOurs, kNow))
+  EXPECT_EQ(test::error_of(
+                read_hello(encode_hello(kOurs, node_software(), kNow, 1) + std::string("\xfa\x07\x00", 3), kOurs, kNow))
                 .reason,
             Reason::UNKNOWN_FIELD);
 }

@@ -13,6 +13,7 @@
 #include "node/net/frame.h"
 #include "node/net/hello.h"
 #include "node/net/internal/wall_clock.h"
+#include "proto/base/release.h"
 #include "tests/unit/net/raw_peer.h"
 #include "tests/unit/net/test_node.h"
 
@@ -34,7 +35,7 @@ TEST_F(PeerNetworkTest, NodesConnectAndExchange) {
   TestNode connecting(initiator_, only_listener(listening.port()));
   ASSERT_TRUE(listening.wait_connects(1));
   ASSERT_TRUE(connecting.wait_connects(1));
-  EXPECT_EQ(connecting.hellos()[0].software, "test node");
+  EXPECT_EQ(connecting.hellos()[0].software, node_software());
   EXPECT_EQ(connecting.hellos()[0].final_height, 42U);
   EXPECT_LT(std::abs(connecting.hellos()[0].clock_offset_ms), kClockOffsetMaxMs);
 
@@ -179,7 +180,7 @@ TEST_F(PeerNetworkTest, APeersClockIsMeasured) {
   RawPeer peer(listening.port());
   ASSERT_TRUE(peer.handshake(initiator_));
   constexpr std::int64_t kHourMs = 3'600'000;
-  peer.write_frame(encode_hello(test_chain_id(), "late", TimeMs{wall_clock_now().value - kHourMs}, 0));
+  peer.write_frame(encode_hello(test_chain_id(), node_software(), TimeMs{wall_clock_now().value - kHourMs}, 0));
   ASSERT_TRUE(listening.wait_connects(1));
   EXPECT_LT(listening.hellos()[0].clock_offset_ms, -kHourMs + 60'000);
   EXPECT_GT(listening.hellos()[0].clock_offset_ms, -kHourMs - 60'000);

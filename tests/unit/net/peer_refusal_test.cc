@@ -314,6 +314,39 @@ TEST_F(PeerRefusalTest, WrongChainIsReportedOnBothSides) {
   }
 }
 
+// Old releases.
+
+TestNode::Setup old_release() {
+  return {.software = "kimberlited 0.3.0, rules 3"};
+}
+
+/// Checks that `current` reports the release of `old`, and that `old` ends up reporting a newer protocol.
+void expect_both_learn_why(TestNode& current, TestNode& old) {
+  EXPECT_TRUE(current.wait_until([&] { return current.state(0).last_error.contains("runs release 0.3.0"); }));
+  EXPECT_TRUE(old.wait_until([&] { return old.state(0).last_error.contains("the peer uses protocol version 2"); }));
+  EXPECT_TRUE(current.hellos().empty());
+  EXPECT_LE(old.hellos().size(), 1U) << "only the first attempt looks like a connection";
+}
+
+TEST_F(PeerRefusalTest, OldReleaseThatConnectsIsRefusedUntilItIsUpgraded) {
+  TestNode old(initiator_, {{&listener_, node_.port()}}, old_release());
+  expect_both_learn_why(node_, old);
+  ASSERT_TRUE(node_.wait_refused(3));
+  ASSERT_EQ(node_.disconnects().size(), 1U) << "repeated attempts are not reported";
+  EXPECT_EQ(node_.disconnects()[0].reason, Reason::RELEASE_TOO_OLD);
+  old.stop();
+  TestNode upgraded(initiator_, {{&listener_, node_.port()}});
+  EXPECT_TRUE(node_.wait_connects(1));
+  EXPECT_TRUE(upgraded.wait_connects(1));
+  EXPECT_TRUE(upgraded.disconnects().empty()) << "its first attempt succeeds";
+}
+
+TEST_F(PeerRefusalTest, OldReleaseThatListensIsRefused) {
+  TestNode old(greater_, {{&initiator_, 1}}, old_release());
+  TestNode current(initiator_, {{&greater_, old.port()}});
+  expect_both_learn_why(current, old);
+}
+
 // Floods.
 
 TEST_F(PeerRefusalTest, HandshakeFloodDoesNotAffectConnectedPeer) {

@@ -18,6 +18,7 @@
 #include "node/net/hello.h"
 #include "node/net/internal/wall_clock.h"
 #include "node/net/tls_identity.h"
+#include "proto/base/release.h"
 
 namespace kimberlite::net {
 namespace {
@@ -77,7 +78,7 @@ bool RawPeer::handshake(SSL_CTX* context) {
 }
 
 bool RawPeer::exchange_hellos(const Digest& chain_id) {
-  return write_frame(encode_hello(chain_id, "raw peer", wall_clock_now(), 0)) && read_frame().has_value();
+  return write_frame(encode_hello(chain_id, node_software(), wall_clock_now(), 0)) && read_frame().has_value();
 }
 
 void RawPeer::write_plain(std::string_view bytes) {

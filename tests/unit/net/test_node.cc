@@ -32,7 +32,7 @@ Digest test_chain_id() {
 }
 
 std::string raw_hello() {
-  return encode_hello(test_chain_id(), "raw peer", wall_clock_now(), 7);
+  return encode_hello(test_chain_id(), node_software(), wall_clock_now(), 7);
 }
 
 TestNode::TestNode(const SecretKey& key, const std::vector<Known>& peers, Setup setup)
@@ -44,7 +44,7 @@ TestNode::TestNode(const SecretKey& key, const std::vector<Known>& peers, Setup 
                              "127.0.0.1:" + std::to_string(peer.port), peer.initiator});
   }
   options.chain_id = setup.chain_id;
-  options.software = "test node";
+  options.software = setup.software;
   options.final_height = [] { return std::uint64_t{42}; };
   NetworkHandlers handlers;
   handlers.connected = [this](std::size_t, const PeerHello& hello) {

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "node/net/peer_network.h"
+#include "proto/base/release.h"
 #include "proto/crypto/ed25519.h"
 
 namespace kimberlite::net {
@@ -37,6 +38,7 @@ class TestNode {
     Digest chain_id = test_chain_id();
     std::uint16_t port = 0;  ///< 0 picks a free port
     bool keep_frames = false;
+    std::string software = node_software();
   };
 
   TestNode(const SecretKey& key, const std::vector<Known>& peers, Setup setup);

@@ -20,6 +20,12 @@ const Checkpoints::Contradicted kExpectNoContradiction = [](const CheckpointCont
   ADD_FAILURE() << pair.signer.participant << " contradicts itself";
 };
 
+CheckpointVote checkpoint_vote(const SecretKey& key, std::uint64_t size, const Digest& root) {
+  const Checkpoint checkpoint{kOrigin, LogSize{size}, root};
+  return {checkpoint.size, root, key.public_key(), sign_checkpoint(checkpoint, key),
+          cosign_note(checkpoint.text(), kTime, key)};
+}
+
 struct World {
   std::vector<SecretKey> keys;
   ValidatorSet validators;
@@ -44,14 +50,8 @@ struct World {
         [this](const CheckpointContradiction& pair) { contradictions.push_back(pair); });
   }
 
-  /// Returns a vote without a cosignature, as release 0.1.0 sends it.
   CheckpointVote vote(std::size_t by, std::uint64_t size, const Digest& root) const {
-    return {LogSize{size}, root, keys[by].public_key(), sign_checkpoint({kOrigin, LogSize{size}, root}, keys[by]), {}};
-  }
-  CheckpointVote cosigned_vote(std::size_t by, std::uint64_t size, const Digest& root) const {
-    CheckpointVote made = vote(by, size, root);
-    made.cosignature = cosign_note(Checkpoint{kOrigin, LogSize{size}, root}.text(), kTime, keys[by]);
-    return made;
+    return checkpoint_vote(keys[by], size, root);
   }
   /// Returns the indices of the validators that cosigned the note.
   std::vector<std::size_t> cosigners(const std::string& note) const {
@@ -197,22 +197,19 @@ TEST(Checkpoints, KeepsCosignaturesInASeparateNote) {
   World world;
   const Digest root = sha256("root");
   world.checkpoints->sign(LogSize{5}, root, world.keys[0]);
-  ASSERT_TRUE(world.checkpoints->add(kPeer, world.cosigned_vote(1, 5, root)));
+  ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(1, 5, root)));
   ASSERT_TRUE(world.checkpoints->add(kPeer, world.vote(2, 5, root)));
   const Checkpoints::Note note = world.checkpoints->newest();
-  EXPECT_EQ(world.cosigners(note.cosigned), (std::vector<std::size_t>{0, 1}));
+  EXPECT_EQ(world.cosigners(note.cosigned), (std::vector<std::size_t>{0, 1, 2}));
   EXPECT_TRUE(verify_checkpoint(note.cosigned, kOrigin, world.validators, 3));
   EXPECT_EQ(parse_note(note.bytes)->signatures.size(), 3U) << "readers of release 0.1.0 do not accept cosignatures";
-  // The third validator is upgraded, restarts, and resends its vote with a cosignature.
-  ASSERT_TRUE(world.checkpoints->add(kPeer, world.cosigned_vote(2, 5, root)));
-  EXPECT_EQ(world.cosigners(world.checkpoints->newest().cosigned), (std::vector<std::size_t>{0, 1, 2}));
 }
 
 TEST(Checkpoints, ForgedCosignaturesAreRefused) {
   World world;
   const Digest root = sha256("root");
-  CheckpointVote forged = world.cosigned_vote(1, 5, root);
-  ++forged.cosignature->time_s;
+  CheckpointVote forged = world.vote(1, 5, root);
+  ++forged.cosignature.time_s;
   const Error error = test::error_of(world.checkpoints->add(kPeer, forged));
   EXPECT_EQ(error.reason, Reason::BAD_SIGNATURE);
   EXPECT_EQ(error.field, "cosignature");
@@ -223,7 +220,7 @@ TEST(Checkpoints, LimitsNoteLinesWithManyValidators) {
   World world(60);
   const Digest root = sha256("root");
   world.checkpoints->sign(LogSize{5}, root, world.keys[0]);
-  for (std::size_t by = 1; by < 60; ++by) ASSERT_TRUE(world.checkpoints->add(by, world.cosigned_vote(by, 5, root)));
+  for (std::size_t by = 1; by < 60; ++by) ASSERT_TRUE(world.checkpoints->add(by, world.vote(by, 5, root)));
   const std::string note = world.checkpoints->newest().cosigned;
   EXPECT_EQ(parse_note(note)->signatures.size(), kClientNoteLinesMax);
   EXPECT_TRUE(verify_checkpoint(note, kOrigin, world.validators, 60));
@@ -284,9 +281,7 @@ TEST(Checkpoints, IgnoresUnknownKeysAndRejectsForgeries) {
   world.checkpoints->sign(LogSize{5}, root, world.keys[0]);
   for (int i = 0; i < 3; ++i) {
     const auto unknown_key = SecretKey::generate();
-    EXPECT_TRUE(world.checkpoints->add(
-        kPeer,
-        {LogSize{5}, root, unknown_key.public_key(), sign_checkpoint({kOrigin, LogSize{5}, root}, unknown_key), {}}));
+    EXPECT_TRUE(world.checkpoints->add(kPeer, checkpoint_vote(unknown_key, 5, root)));
   }
   EXPECT_TRUE(world.published.empty());
   auto forged = world.vote(1, 5, root);
@@ -458,13 +453,7 @@ TEST_F(NextEpoch, KeepsOneUnknownKeySignaturePerPeer) {
   constexpr std::size_t kAnother = 8;
   add(4, 11);
   const auto unknown_key = SecretKey::generate();
-  for (int i = 0; i < 3; ++i) {
-    ASSERT_TRUE(world_.checkpoints->add(kAnother, {LogSize{11},
-                                                   root_,
-                                                   unknown_key.public_key(),
-                                                   sign_checkpoint({kOrigin, LogSize{11}, root_}, unknown_key),
-                                                   {}}));
-  }
+  for (int i = 0; i < 3; ++i) ASSERT_TRUE(world_.checkpoints->add(kAnother, checkpoint_vote(unknown_key, 11, root_)));
   add(2, 11);
   add(3, 11);
   begin();

@@ -97,7 +97,7 @@ class DocumentReplication : public testing::Test {
     publish_state();
     for (const auto& node : nodes_)
       for (std::size_t peer = 0; peer < count; ++peer)
-        if (peer != node->index) node->replicator.connected(peer, 4);
+        if (peer != node->index) node->replicator.connected(peer);
   }
 
   void publish_state() {
@@ -205,7 +205,7 @@ TEST_F(DocumentReplication, MovesOnFromPeersThatAlterOrWithholdPieces) {
   EXPECT_FALSE(node_gets_file(5, 100));
   EXPECT_EQ(asked, (std::set<std::size_t>{0, 1, 2, 3}));
   is_honest_node_reachable = true;
-  nodes_[5]->replicator.connected(4, 4);
+  nodes_[5]->replicator.connected(4);
   EXPECT_TRUE(node_gets_file(5, 40));
 }
 

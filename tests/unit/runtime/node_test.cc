@@ -16,6 +16,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/runtime/daemon/startup.h"
+#include "proto/base/release.h"
 #include "proto/log/block.h"
 #include "tests/unit/runtime/test_network.h"
 #include "tests/world/must.h"
@@ -451,7 +452,7 @@ TEST(Node, SecondProcessOnTheSameDataIsRefused) {
   network.start("BW");
   auto second = network.configuration("BW");
   second.listen_peer = "127.0.0.1:0";
-  const Error error = test::error_of(Node::start(second, "test"));
+  const Error error = test::error_of(Node::start(second, node_software()));
   EXPECT_EQ(error.reason, Reason::STORE_LOCKED) << error.to_string();
 }
 
@@ -459,7 +460,7 @@ TEST(Node, KeyOfAnotherParticipantIsRefused) {
   TestNetwork network(kFour);
   auto configuration = network.configuration("BW");
   configuration.participant = "EC";
-  EXPECT_EQ(test::error_of(Node::start(configuration, "test")).reason, Reason::UNKNOWN_KEY);
+  EXPECT_EQ(test::error_of(Node::start(configuration, node_software())).reason, Reason::UNKNOWN_KEY);
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "node/runtime/daemon/node.h"
+#include "proto/base/release.h"
 #include "tests/unit/runtime/test_network.h"
 
 namespace kimberlite::runtime {
@@ -32,7 +33,7 @@ TEST(SnapshotStart, ANodeJoinsAndItsVoteCounts) {
   network.set_node_key("IN", key);
   for (int i = 0; i < 10; ++i) issue("AE");
 
-  const auto made = make_store_from_snapshot(network.configuration("IN"), "test");
+  const auto made = make_store_from_snapshot(network.configuration("IN"), node_software());
   ASSERT_TRUE(made) << made.error().to_string();
   network.start("IN");
   const auto joined_at = network.node("IN").snapshot()->tip().height.value;
@@ -49,7 +50,7 @@ TEST(SnapshotStart, ANodeJoinsAndItsVoteCounts) {
   EXPECT_EQ(*one->leaves(LogIndex{}, 1'000, 1U << 30U), *other->leaves(LogIndex{}, 1'000, 1U << 30U));
   // The call does nothing if a store already exists.
   network.stop("IN");
-  EXPECT_TRUE(make_store_from_snapshot(network.configuration("IN"), "test"));
+  EXPECT_TRUE(make_store_from_snapshot(network.configuration("IN"), node_software()));
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "node/runtime/platform/clock.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
+#include "proto/base/release.h"
 #include "tests/world/genesis.h"
 
 namespace kimberlite::runtime {
@@ -60,7 +61,7 @@ std::string TestNetwork::next_address() {
 }
 
 Node& TestNetwork::start(const std::string& code) {
-  auto node = Node::start(configurations_.at(code), "test");
+  auto node = Node::start(configurations_.at(code), node_software());
   EXPECT_TRUE(node) << (node ? "" : node.error().to_string());
   return *(nodes_[code] = *std::move(node));
 }
