@@ -5,7 +5,7 @@ import {Fields} from '../proof/wire';
 import {isOwnNodeOffice, namesOf, notesOn, postNote} from '../records/notes';
 import {saveFile} from '../ui/save_file';
 
-/// Drafts are stored as office notes (notes.ts) under this subject.
+/// Drafts are stored as office notes (records/notes.ts) under this subject.
 const about = 'draft';
 
 export interface Draft {
