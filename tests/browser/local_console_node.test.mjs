@@ -1,7 +1,7 @@
 // Tests that a Byzantine node cannot use the local console to run scripts or obtain signatures. The node is a mock in
 // this test that sends hostile responses for some URLs, and forwards all other requests to a real node.
 import assert from 'node:assert/strict';
-import {execFileSync} from 'node:child_process';
+import {execFile, execFileSync} from 'node:child_process';
 import {once} from 'node:events';
 import {mkdtempSync, readdirSync, readFileSync} from 'node:fs';
 import {request} from 'node:http';
@@ -10,9 +10,11 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 import {createServer as createTlsServer} from 'node:tls';
+import {promisify} from 'node:util';
 import {gunzipSync} from 'node:zlib';
 
 import {Browser} from './support/browser.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole} from './support/local_console.mjs';
 import {kimberlite, nodes} from './support/office.mjs';
 
@@ -213,6 +215,29 @@ test('ends the stream when a node with TLS disconnects', async () => {
     await other.end();
     node.close();
   }
+});
+
+test('the page and the commands refuse a node whose release is too old, until it is upgraded', async (context) => {
+  const proxy = await FaultProxy.open(nodes.BW);
+  context.after(() => proxy.stop());
+  proxy.change = (path, content) =>
+      path === '/v1/status' ? JSON.stringify({...JSON.parse(content), software: 'kimberlited 0.3.0'}) : undefined;
+  proxy.intercept = (path, request, content, response) => path.startsWith('/v1/latest_totals') &&
+      response.writeHead(404).end('{"reason": "NOT_FOUND", "field": "table", "message": "no such table"}');
+  const global = ['--http', `127.0.0.1:${proxy.port}`];
+  const other = await LocalConsole.start(browser, {global});
+  context.after(() => other.end());
+  await browser.go(`${other.origin}/participants`);
+  await browser.see('runs release 0.3.0');
+  await browser.see('operator to upgrade it');
+
+  const command = ['--home', process.env.HOME_FOLDER, ...global, 'query', 'latest_totals'];
+  await assert.rejects(
+      promisify(execFile)(process.env.KIMBERLITE, command), {code: 3, stderr: /RELEASE_TOO_OLD.*runs release 0\.3\.0/});
+
+  proxy.change = () => undefined;
+  await browser.go(`${other.origin}/participants`);
+  await browser.see('Botswana');
 });
 
 test('a truncated response reaches the client as truncated', async () => {

@@ -208,7 +208,7 @@ test('the list keeps its filters in the URL, and explains an empty result', asyn
   await browser.see('No certificates match “Atlantis”. Check the spelling or clear the filters.');
 });
 
-test('a late report is overdue and links to its form, also at a node of an older release', async (context) => {
+test('a late report is overdue and links to its form, also at a node of release 0.4.0', async (context) => {
   const proxy = await FaultProxy.open(nodes.AE);
   context.after(() => proxy.stop());
   const report = {
@@ -219,10 +219,8 @@ test('a late report is overdue and links to its form, also at a node of an older
     event: 'stats.trade',
     days_late: 9
   };
-  proxy.intercept = (path, body, content, response) => path.startsWith('/v1/work_queue') &&
-      response.writeHead(404).end(JSON.stringify({reason: 'NOT_FOUND', message: 'there is no such table'}));
   proxy.change = (path, content) =>
-      path.startsWith('/v1/today') ? JSON.stringify({...JSON.parse(content), rows: [report]}) : undefined;
+      path.startsWith('/v1/work_queue') ? JSON.stringify({...JSON.parse(content), rows: [report]}) : undefined;
   await browser.signIn(new URL(proxy.address).host, keyFile('AE', 'root'));
   await browser.click('.tabs a[href*="list=overdue"]');
   await browser.see('Overdue since 31 May 2007');

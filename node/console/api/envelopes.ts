@@ -34,8 +34,7 @@ async function payloadsOf(ledger: Ledger, all: Fields[][]): Promise<Uint8Array[]
 /// Dry-runs the events, and returns the records as they would be afterwards. Signs and stores nothing. Throws Refusal.
 export async function dryRunEnvelope(ledger: Ledger, events: Fields[]): Promise<{records: Record<string, Fields>}> {
   const [payload] = await payloadsOf(ledger, [events]);
-  // Use the alias of /v1/dry-run, because the local console may relay this request to a node of an older release.
-  const response = await ledger.request(`/v1/trial?key=${ledger.key?.publicKey}`, payload) as Fields;
+  const response = await ledger.request(`/v1/dry-run?key=${ledger.key?.publicKey}`, payload) as Fields;
   if (response['accepted'] !== true) throw refusalFrom(response as unknown as RefusalJson);
   return response as unknown as {records: Record<string, Fields>};
 }

@@ -58,12 +58,11 @@ export interface Status {
   checkpoint_signatures: number;
   peers: {participant: string, address: string, connected?: boolean}[];
   away: string[];
-  /// Use validatorsOf() in network_health.ts, which also handles nodes of older releases.
-  validators?: {participant: string, why?: string, final_height?: number, software?: string, rules?: number}[];
+  validators: {participant: string, why?: string, final_height?: number, software?: string, rules?: number}[];
   public_address: string;  ///< the public URL of this node's web console; empty if none is configured
   confidential_values?: boolean;
-  operator_contact?: string;         ///< free text from the node's settings; empty if none is configured
-  log_readers?: 'public'|'members';  ///< who may read the log; a node of an older release does not report it
+  operator_contact?: string;        ///< free text from the node's settings; empty if none is configured
+  log_readers: 'public'|'members';  ///< who may read the log
 }
 
 /// Maximum number of rows in one response from a node.

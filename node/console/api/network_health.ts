@@ -23,10 +23,8 @@ export interface NetworkHealth {
   canLoseOne: boolean;  ///< true if the network would continue with one more validator offline
 }
 
-export function validatorsOf({validators, peers, away, participant: own, validator: isValidator}: Status): Validator[] {
-  // A node of an older release lists only its peers.
-  const all: NonNullable<Status['validators']> = validators ?? [...isValidator ? [{participant: own}] : [], ...peers];
-  return all.map(({participant, software, rules, final_height: height, why}) => {
+export function validatorsOf({validators, peers, away}: Status): Validator[] {
+  return validators.map(({participant, software, rules, final_height: height, why}) => {
     const peer = peers.find((one) => one.participant === participant);
     return {
       participant,

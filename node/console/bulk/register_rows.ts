@@ -93,7 +93,7 @@ async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed)
   if (!completed.record) {
     await applyResult(check, row, completed);
     row.fault = obstacle || row.fault;
-    // A node of an older release ignores what the row says about its printed certificate.
+    // A node of release 0.4.0 ignores what the row says about its printed certificate.
     if (!completed.plan && (row.source.record ?? row.source.record_fault)) row.fault = translate('register_old_node');
     return;
   }

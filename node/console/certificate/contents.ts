@@ -43,7 +43,7 @@ async function earlierReports(ledger: Ledger, number: string, steps: Row[]): Pro
   return rows.flatMap((row) => acknowledgementIn(row, '') ?? []);
 }
 
-/// The page is usable without these rows, and an older node does not have all of them.
+/// The page is usable without these rows, so a refusal yields none.
 function optional<T>(rows: Promise<T[]>): Promise<T[]> {
   return rows.catch((error: unknown) => {
     if (error instanceof Refusal) return [];

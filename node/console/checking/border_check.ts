@@ -16,12 +16,6 @@ export function idsOf(checked: Row): string[] {
   return String(checked['ids'] ?? '').split(', ').filter(Boolean);
 }
 
-/// Returns the id of the certificate that a /v1/check row describes, or undefined if the ledger has none. A node of an
-/// older release has no column `id`.
-export function foundId(checked: Row): Row[string] {
-  return checked['id'] ?? (checked['genuine'] === 'yes' ? checked['number'] : undefined);
-}
-
 /// Renders links to all certificates that share the checked number, or returns null unless there are several.
 export function recordList(checked: Row): HTMLElement|null {
   const ids = idsOf(checked);

@@ -8,7 +8,7 @@ import {vouchingNotes} from '../records/vouching';
 import {Child, h, link, replace} from '../ui/dom';
 import {loadConcernTexts, TextKey, translate} from '../words/words';
 
-import {foundId, loadCheck, recordButton, recordList} from './border_check';
+import {loadCheck, recordButton, recordList} from './border_check';
 import {checkQrCode, QrCheckResult} from './qr_check';
 import {ScannedCode} from './qr_payload';
 import {contactLine, showVerdict, verdictOf, worst} from './verdict';
@@ -63,7 +63,7 @@ export async function showChecked(
       const [again, now] = await loadCheck(ledger, {number, carats});
       await draw(again, now, h('p', {}, translate(weights[String(again['weight'])] ?? 'weight_altered')));
     };
-    const id = foundId(result);
+    const id = result['id'];
     const history = id ? h('p', {}, h('a', {href: `/certificate/${id}`}, translate('history'))) : null;
     // A forged QR code replaces the node's instruction, and with it the office to call.
     const contacts = [verdict.name === ofNode.name ? contactLine(result, 'call') : null, contactLine(result, 'issuer')];

@@ -1,5 +1,5 @@
 // The page of a chain of custody. It shows the node's tables at once, and then checks them against the evidence file.
-import {Ledger, Refusal, tablePage} from '../api/ledger';
+import {Ledger, Refusal} from '../api/ledger';
 import {namesByCode} from '../api/participant_names';
 import {idsOf} from '../checking/border_check';
 import {verifiedMark} from '../checking/verification';
@@ -159,11 +159,6 @@ class CustodyPage {
 async function whyNoChain(ledger: Ledger, number: string, refusal: Refusal): Promise<Child> {
   if (refusal.reason === 'NOT_FOUND' && refusal.field === 'number')
     return alertBox('attention', translate('certificate_not_found'));
-  // The local console may relay to a node of an older release, which has only the table `trace`.
-  if (refusal.reason === 'NOT_FOUND') {
-    const trace = link(tablePage('trace', {number}), translate('custody_view_trace'));
-    return alertBox('progress', translate('custody_unsupported'), ' ', trace);
-  }
   const ids = refusal.reason === 'BAD_REQUEST' ? idsOf((await ledger.query('check', {number}))[0] ?? {}) : [];
   if (ids.length < 2) throw refusal;
   return alertBox(

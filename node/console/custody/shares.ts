@@ -7,7 +7,7 @@ import {placeNames, voucherMark} from './step_texts';
 import {voucherOf} from './steps';
 
 /// Renders the shares that are traced to a mine, to a country only, and not at all. Returns null if there are no shares
-/// of the kind "reach", as on a node of an older release.
+/// of the kind "reach".
 export function reachFigures(shares: Share[]): HTMLElement|null {
   const reaches = shares.filter(({kind}) => kind === 'reach');
   if (reaches.length === 0) return null;

@@ -1,5 +1,5 @@
 // A participant's traders: their keys from the ledger, joined with the companies and invitations of the office's node.
-import {Ledger, Refusal, Row} from '../api/ledger';
+import {Ledger, Row} from '../api/ledger';
 import {companies, Companies, Invitation, invitations, isOwnOfficer} from '../api/office';
 import {tag, Tone} from '../ui/status';
 import {TextKey, translate} from '../words/words';
@@ -13,26 +13,16 @@ export interface Trader {
 
 export interface Directory {
   traders: Trader[];
-  /// False at another participant's node and at a node of an older release. The traders then have only their keys.
+  /// False at another participant's node. The traders then have only their keys.
   hasOfficeRecords: boolean;
   sendsMail: boolean;
-}
-
-/// Returns the response to a request for office records, or undefined if the node's release does not have them.
-export async function ifSupported<T>(request: Promise<T>): Promise<T|undefined> {
-  try {
-    return await request;
-  } catch (error) {
-    if (error instanceof Refusal && error.reason === 'NOT_FOUND') return undefined;
-    throw error;
-  }
 }
 
 /// Loads the traders of the signed-in officer's participant. Throws Refusal.
 export async function loadDirectory(ledger: Ledger): Promise<Directory> {
   // The table `traders` would not do, because it is empty on a network without a trader registry.
   const keyRows = ledger.query('keys', {party: ledger.key?.party ?? '', kind: 'trader'});
-  const records = isOwnOfficer(ledger) ? ifSupported(Promise.all([companies(ledger), invitations(ledger)])) : undefined;
+  const records = isOwnOfficer(ledger) ? Promise.all([companies(ledger), invitations(ledger)]) : undefined;
   const [keys, office] = await Promise.all([keyRows, records]);
   const byId = new Map<string, Trader>();
   const traderOf = (id: string) => byId.get(id) ?? byId.set(id, {id, keys: [], invitations: []}).get(id) as Trader;

@@ -15,7 +15,6 @@ import {translate} from '../words/words';
 
 import {copyButton} from './codes';
 import {contactFields, saveIfValid} from './company_form';
-import {ifSupported} from './directory';
 import {backupCard} from './new_key';
 
 function identityCard({name, address}: Company): HTMLElement {
@@ -56,7 +55,7 @@ async function keyCards({status}: Ledger, {publicKey}: Key): Promise<Child> {
 }
 
 export async function showOwnCompany(ledger: Ledger, page: HTMLElement, key: Key): Promise<void> {
-  const records = isOwnTrader(ledger) ? await ifSupported(companies(ledger)) : undefined;
+  const records = isOwnTrader(ledger) ? await companies(ledger) : undefined;
   const keys = await keyCards(ledger, key);
   const company = records?.companies.find(({trader}) => trader === key.holder);
   const missing = alertBox('progress', translate(records ? 'own_details_missing' : 'own_details_elsewhere'));

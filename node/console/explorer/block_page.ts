@@ -5,7 +5,7 @@ import {backLink, card, emptyState, facts, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {count, translate} from '../words/words';
 
-import {absenceNote, Context, digest, epochLink, explanation, numberInAddress, partyLink, timeLabel, timeOf, wholeNumber} from './context';
+import {absenceNote, Context, digest, epochLink, explanation, forbiddenNote, numberInAddress, partyLink, timeLabel, timeOf, wholeNumber} from './context';
 import {Block, isAbsent, loadBlock, loadEvents} from './data';
 import {eventList, eventPaging, neighbours, rowsPerPage} from './tables';
 
@@ -42,7 +42,7 @@ async function events(context: Context, {height, first_index: from, envelopes}: 
   const [last, to] = [from + envelopes - 1, numberInAddress('to')];
   const cursor = {to: Math.min(to ?? last, last), skip: numberInAddress('skip') ?? 0};
   const found = await loadEvents(context.ledger, rowsPerPage, cursor, {from, height});
-  if (isAbsent(found)) return card(title, absenceNote(context, found));
+  if (isAbsent(found)) return card(title, forbiddenNote(context));
   return [
     card(title, [explanation('event_explained'), eventList(context, found.rows)]),
     eventPaging(`/block/${height}`, to === undefined, found.older)

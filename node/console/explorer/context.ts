@@ -58,13 +58,15 @@ export function explanation(text: TextKey): HTMLElement {
   return h('p', {class: 'explanation'}, translate(text));
 }
 
+/// Renders the sentence that replaces what the reader may not see.
+export function forbiddenNote({ledger}: Context): HTMLElement {
+  return emptyState(translate('explorer_members_only'), ledger.key ? null : link('/signin', translate('sign_in')));
+}
+
 /// Renders the sentence that replaces what the node did not return. `missing` is the text for a thing that the ledger
 /// does not have.
-export function absenceNote({ledger}: Context, absence: Absence, missing?: string): HTMLElement {
-  if (absence === 'forbidden')
-    return emptyState(translate('explorer_members_only'), ledger.key ? null : link('/signin', translate('sign_in')));
-  // The status has had `log_readers` since the release that added the explorer's paths.
-  return emptyState(missing && ledger.status.log_readers ? missing : translate('explorer_old_server'));
+export function absenceNote(context: Context, absence: Absence, missing: string): HTMLElement {
+  return absence === 'forbidden' ? forbiddenNote(context) : emptyState(missing);
 }
 
 /// Returns the whole number in `text`, or undefined if the text is anything else.

@@ -47,24 +47,31 @@ export interface Evidence {
   more: boolean;
 }
 
-/// Why there is nothing to show. "missing" also results from a path that a node of an older release lacks.
+/// Why there is nothing to show.
 export type Absence = 'forbidden'|'missing';
 
 export function isAbsent(result: unknown): result is Absence {
   return result === 'forbidden' || result === 'missing';
 }
 
-/// Returns the result of `request`, or the reason for its absence. Throws all other errors.
-export function orAbsence<T>(request: Promise<T>): Promise<T|Absence> {
+/// Returns the result of `request`, or "forbidden" if the reader may not see it. Throws all other errors.
+function orForbidden<T>(request: Promise<T>): Promise<T|'forbidden'> {
   return request.catch((error: unknown) => {
     if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') return 'forbidden';
+    throw error;
+  });
+}
+
+/// Returns the result of `request`, or the reason for its absence. Throws all other errors.
+export function orAbsence<T>(request: Promise<T>): Promise<T|Absence> {
+  return orForbidden(request).catch((error: unknown) => {
     if (error instanceof Refusal && error.reason === 'NOT_FOUND') return 'missing';
     throw error;
   });
 }
 
-function get<T>(ledger: Ledger, path: string): Promise<T|Absence> {
-  return orAbsence(ledger.request(path) as Promise<unknown>as Promise<T>);
+function get<T>(ledger: Ledger, path: string): Promise<T> {
+  return ledger.request(path) as Promise<unknown>as Promise<T>;
 }
 
 function pageQuery(limit: number, before: number|undefined): string {
@@ -72,27 +79,27 @@ function pageQuery(limit: number, before: number|undefined): string {
 }
 
 /// Returns the newest blocks below the height `before`, newest first.
-export async function loadBlocks(ledger: Ledger, limit: number, before?: number): Promise<Block[]|Absence> {
-  const response = await get<{blocks: Block[]}>(ledger, `/v1/blocks?${pageQuery(limit, before)}`);
+export async function loadBlocks(ledger: Ledger, limit: number, before?: number): Promise<Block[]|'forbidden'> {
+  const response = await orForbidden(get<{blocks: Block[]}>(ledger, `/v1/blocks?${pageQuery(limit, before)}`));
   return isAbsent(response) ? response : response.blocks;
 }
 
 export function loadBlock(ledger: Ledger, heightOrDigest: string): Promise<Block|Absence> {
-  return get(ledger, `/v1/block/${heightOrDigest}`);
+  return orAbsence(get<Block>(ledger, `/v1/block/${heightOrDigest}`));
 }
 
 /// Returns the newest epochs below the number `before`, newest first.
-export async function loadEpochs(ledger: Ledger, limit: number, before?: number): Promise<Epoch[]|Absence> {
-  const response = await get<{epochs: Epoch[]}>(ledger, `/v1/epochs?${pageQuery(limit, before)}`);
+export async function loadEpochs(ledger: Ledger, limit: number, before?: number): Promise<Epoch[]|'forbidden'> {
+  const response = await orForbidden(get<{epochs: Epoch[]}>(ledger, `/v1/epochs?${pageQuery(limit, before)}`));
   return isAbsent(response) ? response : response.epochs;
 }
 
 export function loadEpoch(ledger: Ledger, epoch: number): Promise<Epoch|Absence> {
-  return get(ledger, `/v1/epoch/${epoch}`);
+  return orAbsence(get<Epoch>(ledger, `/v1/epoch/${epoch}`));
 }
 
 /// Returns the evidence that the node has detected, and the reports on the ledger if the reader may see them.
-export function loadEvidence(ledger: Ledger): Promise<Evidence|Absence> {
+export function loadEvidence(ledger: Ledger): Promise<Evidence> {
   return get(ledger, '/v1/misbehaviour');
 }
 
@@ -111,10 +118,10 @@ export interface EventPage {
 /// until the tables include the block `height`.
 export async function loadEvents(
     ledger: Ledger, limit: number, {to, skip}: EventCursor,
-    {from = 0, height}: {from?: number, height?: number} = {}): Promise<EventPage|Absence> {
+    {from = 0, height}: {from?: number, height?: number} = {}): Promise<EventPage|'forbidden'> {
   // The table's own cursor, `after`, would make the node read all newer rows first.
   const range = {'log_index.from': from, 'log_index.to': to, order: '-log_index', offset: skip, limit: limit + 1};
-  const all = await orAbsence(ledger.query('events', {...range, ...height ? {wait_for: height} : {}}));
+  const all = await orForbidden(ledger.query('events', {...range, ...height ? {wait_for: height} : {}}));
   if (isAbsent(all)) return all;
   const [rows, next] = [all.slice(0, limit), all[limit]];
   if (!next) return {rows, older: undefined};

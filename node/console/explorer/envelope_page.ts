@@ -11,7 +11,7 @@ import {navigationSignal, redraw} from '../ui/router';
 import {alertBox, tag, Tone} from '../ui/status';
 import {count, optionalText, translate} from '../words/words';
 
-import {absenceNote, blockLink, Context, digest, numberInAddress, partyLink, timeLabel, timeOf} from './context';
+import {blockLink, Context, digest, forbiddenNote, numberInAddress, partyLink, timeLabel, timeOf} from './context';
 import {isAbsent, orAbsence} from './data';
 import {loadStoredEvents, StoredEvent} from './event_fields';
 import {recordKeysOf} from './event_records';
@@ -102,8 +102,7 @@ async function finalParts(context: Context, id: string, {height = 0, log_index: 
   const table = await orAbsence(ledger.table('events', query));
   const [first] = isAbsent(table) ? [] : table.rows;
   if (isAbsent(table) || !first) {
-    const note =
-        skip > 0 && !isAbsent(table) ? emptyState(translate('events_none')) : absenceNote(context, 'forbidden');
+    const note = skip > 0 && !isAbsent(table) ? emptyState(translate('events_none')) : forbiddenNote(context);
     return {content: [details(), card(translate('events_title'), note)]};
   }
   const schema = await ledger.schema();

@@ -10,7 +10,7 @@ import {Absence, Contradiction, Epoch, Evidence, isAbsent} from './data';
 
 export interface Incidents {
   epochs: Epoch[]|Absence;  ///< the newest epochs
-  evidence: Evidence|Absence;
+  evidence: Evidence;
   hidesReports: boolean;  ///< true if the reader may not see which evidence has been reported on the ledger
 }
 
@@ -37,11 +37,6 @@ function contradiction(context: Context, one: Contradiction, hidesReports: boole
 
 function evidenceAlerts(context: Context, {evidence, hidesReports}: Incidents): Child {
   const title = h('strong', {}, translate('misbehaviour_title'));
-  if (isAbsent(evidence)) {
-    // A node of an older release reports only the number of cases that it has detected.
-    const cases = context.ledger.status.evidence;
-    return cases > 0 ? alertBox('blocked', title, h('p', {}, translateCount('misbehaviour_cases', cases))) : null;
-  }
   const {evidence: all, recovery_conflicts: conflicts, more} = evidence;
   const list = h('ul', {}, all.map((one) => contradiction(context, one, hidesReports)));
   return [

@@ -4,7 +4,7 @@ import {Child, h, replace} from '../ui/dom';
 import {backLink, pageHead} from '../ui/layout';
 import {TextKey, translate} from '../words/words';
 
-import {absenceNote, Context, numberInAddress} from './context';
+import {Context, forbiddenNote, numberInAddress} from './context';
 import {isAbsent, loadBlocks, loadEpochs, loadEvents} from './data';
 import {blockTable, epochTable, eventList, eventPaging, neighbours, rowsPerPage} from './tables';
 
@@ -27,7 +27,7 @@ function numberedPaging(path: string, shown: number[], newest: number): Child {
 export async function showBlockList(context: Context, page: HTMLElement): Promise<void> {
   const {ledger} = context;
   const blocks = await loadBlocks(ledger, rowsPerPage, numberInAddress('before'));
-  if (isAbsent(blocks)) return showList(page, 'blocks_title', 'block_explained', absenceNote(context, blocks));
+  if (isAbsent(blocks)) return showList(page, 'blocks_title', 'block_explained', forbiddenNote(context));
   const paging = numberedPaging('/explorer/blocks', blocks.map(({height}) => height), ledger.status.final_height);
   showList(page, 'blocks_title', 'block_explained', blockTable(context, blocks), paging);
 }
@@ -35,7 +35,7 @@ export async function showBlockList(context: Context, page: HTMLElement): Promis
 export async function showEpochList(context: Context, page: HTMLElement): Promise<void> {
   const {ledger} = context;
   const epochs = await loadEpochs(ledger, rowsPerPage, numberInAddress('before'));
-  if (isAbsent(epochs)) return showList(page, 'epochs_title', 'epoch_explained', absenceNote(context, epochs));
+  if (isAbsent(epochs)) return showList(page, 'epochs_title', 'epoch_explained', forbiddenNote(context));
   const paging = numberedPaging('/explorer/epochs', epochs.map(({epoch}) => epoch), ledger.status.epoch);
   showList(page, 'epochs_title', 'epoch_explained', epochTable(context, epochs), paging);
 }
@@ -47,7 +47,7 @@ export async function showEventList(context: Context, page: HTMLElement): Promis
   // A trader would get the events of its own certificates, which must not pass for the whole list.
   const isPartial = ledger.key?.kind === 'trader' && await loadBlocks(ledger, 1) === 'forbidden';
   const events = isPartial ? 'forbidden' : await loadEvents(ledger, rowsPerPage, cursor);
-  if (isAbsent(events)) return showList(page, 'events_title', 'event_explained', absenceNote(context, events));
+  if (isAbsent(events)) return showList(page, 'events_title', 'event_explained', forbiddenNote(context));
   const paging = eventPaging('/explorer/events', to === undefined, events.older);
   showList(page, 'events_title', 'event_explained', eventList(context, events.rows), paging);
 }

@@ -11,8 +11,8 @@ import {navigationSignal} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {TextKey, translate} from '../words/words';
 
-import {absenceNote, Context, explanation} from './context';
-import {Absence, Block, Epoch, EventPage, Evidence, isAbsent, loadBlocks, loadEpochs, loadEvents, loadEvidence} from './data';
+import {Context, explanation, forbiddenNote} from './context';
+import {Block, Epoch, EventPage, Evidence, isAbsent, loadBlocks, loadEpochs, loadEvents, loadEvidence} from './data';
 import {incidentAlerts, incidentSummary} from './incidents';
 import {LiveRegion} from './live';
 import {searchForm} from './search_page';
@@ -29,13 +29,13 @@ const epochsMax = 100;
 
 /// A result that is requested again only when its version changes, or after a failure.
 class Cached<T> {
-  result: T|Absence|Error|undefined;
+  result: T|Error|undefined;
   private version: string|number|undefined;
 
-  constructor(private readonly load: () => Promise<T|Absence>) {}
+  constructor(private readonly load: () => Promise<T>) {}
 
   async refresh(version: string|number): Promise<void> {
-    // The reader's rights and the node's release rarely change while a page is open.
+    // The reader's rights rarely change while a page is open.
     if (version === this.version || isAbsent(this.result)) return;
     try {
       this.result = await this.load();
@@ -60,9 +60,9 @@ class Overview {
     node: new LiveRegion({id: 'server'}),
   };
   private readonly body: HTMLElement;
-  private readonly blocks: Cached<Block[]>;
-  private readonly events: Cached<EventPage>;
-  private readonly epochs: Cached<Epoch[]>;
+  private readonly blocks: Cached<Block[]|'forbidden'>;
+  private readonly events: Cached<EventPage|'forbidden'>;
+  private readonly epochs: Cached<Epoch[]|'forbidden'>;
   private readonly evidence: Cached<Evidence>;
 
   constructor(private readonly context: Context) {
@@ -103,14 +103,15 @@ class Overview {
     this.body.hidden = true;
   }
 
-  private content<T>({result}: Cached<T>, render: (result: T) => Child): Child {
+  private content<T>({result}: Cached<T|'forbidden'>, render: (result: T) => Child): Child {
     if (result === undefined) return emptyState(translate('loading'));
     if (result instanceof Error) return alertBox('blocked', result.message);
-    return isAbsent(result) ? absenceNote(this.context, result) : render(result);
+    return isAbsent(result) ? forbiddenNote(this.context) : render(result);
   }
 
-  private listCard<T>(name: 'blocks'|'events'|'epochs', explained: TextKey, list: Cached<T>, render: (all: T) => Child):
-      void {
+  private listCard<T>(
+      name: 'blocks'|'events'|'epochs', explained: TextKey, list: Cached<T|'forbidden'>,
+      render: (all: T) => Child): void {
     const all = isAbsent(list.result) ? null : link(`/explorer/${name}`, translate(`${name}_all`));
     this.regions[name].update(
         card(translate(`${name}_latest`), [explanation(explained), this.content(list, render)], all));

@@ -1,7 +1,7 @@
 // The search box in the header, the lookup of heights and ids that it shares with the explorer, and links to the
 // certificate list.
 import {Ledger, Query, Refusal} from '../api/ledger';
-import {foundId, idsOf} from '../checking/border_check';
+import {idsOf} from '../checking/border_check';
 import {capitals, certificateId, plainSigns, printedNumberOf} from '../formats/codes';
 import {h} from '../ui/dom';
 import {navigate} from '../ui/router';
@@ -52,7 +52,7 @@ export function recordMatch(key: string): Match {
 /// Returns the certificates with this number. It uses the public check, which every reader may call.
 export async function certificatesWith(ledger: Ledger, number: string|undefined): Promise<Match[]> {
   const [checked] = number ? await ledger.query('check', {number}) : [];
-  const id = checked && foundId(checked);
+  const id = checked?.['id'];
   if (!checked || !id) return [];
   const isRecordId = number !== printedNumberOf(String(number));
   return [...new Set([id, ...isRecordId ? [] : idsOf(checked)])].map((one) => recordMatch(`certificate/${one}`));

@@ -1,6 +1,5 @@
 // The front page's form that checks a certificate, by its typed number or its scanned QR code.
 import {Ledger, Refusal} from '../api/ledger';
-import {foundId} from '../checking/border_check';
 import {loadOfflineCache} from '../checking/offline_cache';
 import {showChecked} from '../checking/public_check';
 import {checkQrCodeOffline} from '../checking/qr_check';
@@ -55,7 +54,7 @@ export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode): HTMLE
       const ledger = await opening;
       const mayExist = async () => {
         const [checked = {}] = await ledger.query('check', {number});
-        return foundId(checked) !== undefined || checked['verdict'] === 'not_connected';
+        return checked['id'] !== undefined || checked['verdict'] === 'not_connected';
       };
       if (meant && !await mayExist()) return replace(verdict, notANumber(meant));
       await showChecked(ledger, verdict, number, code);

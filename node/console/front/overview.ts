@@ -18,10 +18,10 @@ const measuresMax = 5;
 /// The kinds of measure under which some trade continues.
 const partialMeasures = ['monitored_export', 'partial_export'];
 
-/// Returns a table's rows, or the refusal if the visitor may not read the table or a node of an older release lacks it.
+/// Returns a table's rows, or the refusal if the visitor may not read the table.
 async function rowsOrRefusal(ledger: Ledger, table: string, query: Query = {}): Promise<Row[]|Refusal> {
   return ledger.query(table, query).catch((error: unknown) => {
-    if (error instanceof Refusal && ['NOT_A_PARTICIPANT', 'NOT_FOUND'].includes(error.reason)) return error;
+    if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') return error;
     throw error;
   });
 }
@@ -42,7 +42,7 @@ function participantsFigure(ledger: Ledger, participants: Row[]): HTMLElement {
 function totals(rows: Row[]|Refusal, participants: HTMLElement): Child {
   const row = rows instanceof Refusal ? undefined : rows[0];
   if (!row) {
-    const isRestricted = rows instanceof Refusal && rows.reason === 'NOT_A_PARTICIPANT';
+    const isRestricted = rows instanceof Refusal;
     const published = link('/figures?list=published', translate('front_published'));
     return h(
         'section', {id: 'totals', class: 'card cols'}, h('dl', {class: 'stats'}, participants),

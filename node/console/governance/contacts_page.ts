@@ -1,5 +1,5 @@
 // The public directory of contact details, with the buttons that publish, change and withdraw them.
-import {Refusal, Row} from '../api/ledger';
+import {Row} from '../api/ledger';
 import {contactLink} from '../checking/verdict';
 import {Fields} from '../proof/wire';
 import {startEvent} from '../signing/event_workflow';
@@ -12,14 +12,6 @@ import {actionLabel, day, TextKey, translate} from '../words/words';
 import {Context} from './context';
 
 const [publish, withdraw] = ['contact.publish', 'contact.withdraw'];
-
-/// Returns no rows if the node is of an older release, which lacks the table.
-async function loadContacts({ledger}: Context): Promise<Row[]> {
-  return ledger.query('contacts_offices').catch((error: unknown) => {
-    if (error instanceof Refusal && error.reason === 'NOT_FOUND') return [];
-    throw error;
-  });
-}
 
 /// Returns the codes of the participants whose contact details the signed-in key keeps, because it is the Chair's root
 /// key and they are not connected.
@@ -99,7 +91,7 @@ export async function showContactDirectory(context: Context, page: HTMLElement):
   const byName = (one: unknown, other: unknown) =>
       nameOf(String(one)).localeCompare(nameOf(String(other)), document.documentElement.lang);
   const members = participants.filter(({withdrawn}) => !ledger.hasPassed(withdrawn)).map(({code}) => code).sort(byName);
-  const all = await loadContacts(context);
+  const all = await context.ledger.query('contacts_offices');
   // A former participant's details are shown only to those who can withdraw them.
   const contacts = all.filter((one) => members.includes(one['participant']) || mayChange(context, one))
                        .sort((one, other) => byName(one['participant'], other['participant']));

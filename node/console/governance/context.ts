@@ -41,10 +41,10 @@ export function isForbidden(error: unknown): error is Refusal {
   return error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
 }
 
-/// Returns the result of a request, or undefined if the reader may not see it or the node is too old to have it.
+/// Returns the result of a request, or undefined if the reader may not see it.
 export function unlessForbidden<T>(request: Promise<T>): Promise<T|undefined> {
   return request.catch((error: unknown) => {
-    if (isForbidden(error) || (error instanceof Refusal && error.reason === 'NOT_FOUND')) return undefined;
+    if (isForbidden(error)) return undefined;
     throw error;
   });
 }

@@ -40,7 +40,7 @@ async function tradersOf(ledger: Ledger, participant: string): Promise<string[]>
   return (await orElse(ledger.query('traders', {participant}), [])).map(({trader}) => String(trader));
 }
 
-/// Returns true if the node belongs to the user's participant, and its release keeps private records.
+/// Returns true if the node belongs to the user's participant, and can read its private records.
 export async function hasOfficeRecords(ledger: Ledger): Promise<boolean> {
   return (isOwnOfficer(ledger) || isOwnTrader(ledger)) && orElse(companies(ledger).then(() => true), false);
 }

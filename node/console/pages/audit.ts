@@ -80,7 +80,6 @@ export async function showAudit(ledger: Ledger, page: HTMLElement): Promise<void
   replace(
       page,
       h('div', {class: 'audit stack'}, pageHead(translate('front_audit'), {lead: translate('audit_lead')}),
-        readers ? alertBox('progress', translate(`audit_readers_${readers}`)) : null,
-        genesisCheck(ledger, genesis, fingerprint), evidenceCheck(), logCheck(ledger, fingerprint),
-        readers === 'members' ? membersCard(ledger) : null));
+        alertBox('progress', translate(`audit_readers_${readers}`)), genesisCheck(ledger, genesis, fingerprint),
+        evidenceCheck(), logCheck(ledger, fingerprint), readers === 'members' ? membersCard(ledger) : null));
 }

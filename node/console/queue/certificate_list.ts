@@ -28,7 +28,7 @@ function companiesOn(ledger: Ledger, rows: Row[]): Promise<CompanyNames> {
 
 /// Downloads all pages, with all columns and the names of the companies. The file is named after the page.
 async function saveList(ledger: Ledger, list: Selection): Promise<void> {
-  const table = await ledger.fullTable(list.table, list.query);
+  const table = await ledger.fullTable('parcels', list.query);
   const companies = await companiesOn(ledger, table.rows);
   const names = [
     [translate('list_exporting_company'), translate('list_importing_company')],
@@ -97,7 +97,7 @@ export async function showCertificateList(ledger: Ledger, page: HTMLElement): Pr
   const {conditions, order, limit, offset} = query;
   const [countries, states] = await Promise.all([localizedNames(ledger), certificateStates(ledger)]);
   const list = await selectCertificates(ledger, conditions, order, {party: countries, state: states});
-  const {rows} = await ledger.table(list.table, {...list.query, limit, offset});
+  const {rows} = await ledger.table('parcels', {...list.query, limit, offset});
   const total = Number(list.totals['rows']);
   const idOf = (row: Row) => String(row['number']);
   const [companies, assessments] = await Promise.all([companiesOn(ledger, rows), loadConcerns(ledger, rows.map(idOf))]);

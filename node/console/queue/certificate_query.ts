@@ -1,6 +1,6 @@
 // Turns the URL of the certificate list into a query of the view `parcels`. The node searches numbers, seals and
 // companies. This module resolves the names of countries and states in the user's language.
-import {Ledger, Query, Refusal, Row} from '../api/ledger';
+import {Ledger, Query, Row} from '../api/ledger';
 import {searchKey} from '../frame/search';
 
 /// The node's limit on the certificates of each kind of match (kSearchCandidatesMax in node/tables/search.h).
@@ -12,7 +12,6 @@ const partLettersMin = 4;
 export type NamedCodes = Record<'party'|'state', Map<string, string>>;
 
 export interface Selection {
-  table: string;
   query: Query;
   totals: Row;       ///< `rows`, `weight_centicarats` and, unless some value is unknown, `value_cents`
   meaning?: string;  ///< the country or state that the search text was taken for
@@ -26,13 +25,6 @@ function issuedIn(month: string): Query {
   return {'issued.from': `${month}-01`, 'issued.to': last.toISOString().slice(0, 10)};
 }
 
-/// Searches a node of an older release, which cannot filter or add up its results.
-async function olderSearch(ledger: Ledger, text: string): Promise<Selection> {
-  const rows = await ledger.query('search', {text});
-  const weight = rows.reduce((all, row) => all + Number(row['weight_centicarats']), 0);
-  return {table: 'search', query: {text}, totals: {rows: rows.length, weight_centicarats: weight}};
-}
-
 /// Returns the query for the list's conditions, and its totals. Besides the columns of `parcels`, the conditions may be
 /// `text` and `month`. A whole name of a country or state takes precedence over the node's search, and the beginning of
 /// a word in such a name counts only if that search finds nothing. Throws Refusal.
@@ -42,7 +34,6 @@ export async function selectCertificates(
   const [text, key] = [typed.trim(), searchKey(typed)];
   const filters = {...others, ...issuedIn(month)};
   const select = async(more: Query): Promise<Selection> => ({
-    table: 'parcels',
     query: {...filters, ...more, order: '-issued', ...order},
     totals: await ledger.sums('parcels', {...filters, ...more})
   });
@@ -55,12 +46,6 @@ export async function selectCertificates(
   const hasWord = (name: string) => key.length >= partLettersMin &&
       name.split(/[\s-]+/).some((_, at, words) => searchKey(words.slice(at).join('')).startsWith(key));
   if (!text) return select({});
-  try {
-    const found = await selectNamed((name) => searchKey(name) === key) ?? await select({text});
-    return found.meaning || found.totals['rows'] ? found : await selectNamed(hasWord) ?? found;
-  } catch (error) {
-    const isRejected = error instanceof Refusal && error.reason === 'BAD_REQUEST';
-    if (isRejected && Object.keys(filters).length === 0) return olderSearch(ledger, text);
-    throw error;
-  }
+  const found = await selectNamed((name) => searchKey(name) === key) ?? await select({text});
+  return found.meaning || found.totals['rows'] ? found : await selectNamed(hasWord) ?? found;
 }

@@ -70,16 +70,12 @@ export async function loadDuties(ledger: Ledger, isWholeParticipant = false): Pr
       ledger.query(view, {participant: party, ...office ? {office} : {}, order: 'due'})
           .then((rows) => rows.map(withIdAndPage))
           .then((rows): Duties => office ? {rows, office} : {rows});
-  const orElse = (reasons: string[], next: () => Promise<Duties>) => (error: unknown) => {
-    if (error instanceof Refusal && reasons.includes(error.reason)) return next();
-    throw error;
-  };
   const office = kind === 'body' && !isWholeParticipant ? holder : undefined;
-  // An applicant for membership may read only `today`. The local console may also relay to a node of an older release,
-  // which has no view `work_queue`, and may reject the condition `office`.
-  return load('work_queue', office)
-      .catch(orElse(['NOT_FOUND', 'NOT_A_PARTICIPANT'], () => load('today', office)))
-      .catch(orElse(['BAD_REQUEST'], () => load('today')));
+  return load('work_queue', office).catch((error: unknown) => {
+    // An applicant for membership may read only `today`.
+    if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') return load('today', office);
+    throw error;
+  });
 }
 
 /// Loads the private records that wait for `office`, or for any office. The ledger's duties must stay usable without
@@ -88,7 +84,7 @@ async function loadOfficeRecords(ledger: Ledger, office: string|undefined): Prom
   let isIncomplete = false;
   const orNone = <T>(request: Promise<T[]>) => request.catch((error: unknown): T[] => {
     if (!(error instanceof Refusal)) throw error;
-    isIncomplete ||= error.reason !== 'NOT_FOUND';  // a node of an older release has no such records
+    isIncomplete = true;
     return [];
   });
   if (!isOwnOfficer(ledger)) return {applications: [], enrolments: [], remarks: [], drafts: [], isIncomplete};

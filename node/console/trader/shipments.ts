@@ -3,8 +3,7 @@ import {Ledger, Refusal, Row} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {Application, applications, isOwnTrader, Remark, remarks} from '../api/office';
 
-/// Returns undefined if the node refuses the request, for example because it is of an older release. Still throws if
-/// the node does not respond.
+/// Returns undefined if the node refuses the request. Still throws if the node does not respond.
 export async function unlessRefused<T>(request: Promise<T>): Promise<T|undefined> {
   try {
     return await request;

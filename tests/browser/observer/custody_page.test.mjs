@@ -195,14 +195,6 @@ test('altered evidence is neither called verified nor saved', async () => {
   assert.doesNotMatch(await browser.text(), new RegExp(`${verified}|was saved`));
 });
 
-test('a node of an older release leads to its table', async () => {
-  proxy.intercept = (path, _sent, _content, response) => path.startsWith('/v1/custody_links') &&
-      response.writeHead(404).end('{"reason":"NOT_FOUND","field":"table","message":"there is no table"}');
-  await open(subject);
-  await browser.press('View the chain as a table');
-  await browser.see('declaration of opening stock');
-});
-
 test('a large chain collapses, expands by keyboard and pointer, and is verified only on request', async () => {
   const chain = randomChain(7, 3_000);
   const requested = [];

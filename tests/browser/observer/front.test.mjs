@@ -51,15 +51,6 @@ test('the front page shows the totals, the network and the measures in plain wor
   await browser.until('the footer names the operator', async () => (await textOf('.foot')).includes('Botswana'));
 });
 
-test('the front page works with a node that lacks the newer tables', async () => {
-  proxy.intercept = (path, request, content, response) => /^\/v1\/(latest_totals|contacts_offices)/.test(path) &&
-      response.writeHead(404).end('{"reason": "NOT_FOUND", "message": "no such table"}');
-  await open('/', '#totals');
-  assert.match(await textOf('#totals'), /^Participants[^]*View the published statistics$/);
-  assert.doesNotMatch(await textOf('main'), /no such table|available only/);
-  proxy.intercept = () => false;
-});
-
 test('the contact in the node’s settings appears as text', async () => {
   const contact = 'Help desk <b>+267 555 0100</b>';
   proxy.change = (path, content) =>

@@ -1,8 +1,6 @@
 // The English texts of the page of a chain of custody, apart from those that the standalone verifier also uses.
 export const custodyPageTexts = {
   custody_back: 'Certificate {number}',
-  custody_unsupported: 'This server runs an older release, which cannot draw the chain of custody.',
-  custody_view_trace: 'View the chain as a table',
   custody_download: 'Download evidence',
   custody_saved: 'The evidence file {file} was saved.',
   custody_verified: 'Signatures verified in this browser',

@@ -137,8 +137,7 @@ export const enrolmentTexts = {
   view_all_traders: 'View all traders',
   no_office_records:
       'This website shows only trader IDs and keys. To see company names or invite traders, use your own ' +
-      'authority’s website. If you are already on that website, its software is out of date. Ask the administrator ' +
-      'to update it.',
+      'authority’s website.',
   no_traders: 'There are no traders yet. Invite a trader to add the first one.',
   no_traders_match: 'No traders match. Check the spelling or clear the filters.',
   traders_shown: 'Traders shown: {shown} of {total}',

@@ -6,7 +6,6 @@ export const explorerTexts = {
   explorer_resume: 'Resume updates',
   explorer_members_only:
       'On this network, only the participants’ authorities and observers can view blocks and events.',
-  explorer_old_server: 'This server’s software is too old to provide this information.',
   explorer_time: 'Time',
   explorer_time_real: 'Time (real)',
   explorer_time_simulated: 'Time (simulated)',
@@ -154,8 +153,6 @@ export const explorerTexts = {
   misbehaviour_checkpoints: 'Its server signed two different ledger summaries for the same number of entries ({size}).',
   misbehaviour_reported: 'Reported on the ledger on {time} ({who}).',
   misbehaviour_unreported: 'This has not been reported on the ledger.',
-  misbehaviour_cases: 'This server has detected {count} cases.',
-  misbehaviour_cases_one: 'This server has detected {count} case.',
   misbehaviour_more: 'There are more cases than this page can list.',
   misbehaviour_found: 'There is evidence. See the top of this page.',
   misbehaviour_none: 'None. This server has detected no case, and no case has been reported on the ledger.',
