@@ -111,7 +111,7 @@ Result<HttpGet::Head> HttpGet::head(const std::string& target, std::string_view 
 
 Result<std::string> HttpGet::authorization() {
   fetch_node_identity();
-  if (!access_key_ || node_->empty()) return "";
+  if (!access_key_ || !node_ || node_->empty()) return "";
   return access_key_->authorization(*node_, node_clock_ahead_ms_);
 }
 

@@ -14,7 +14,7 @@ namespace kimberlite::tables {
 /// The HTTP header in which a node explains why a result may be stale.
 inline constexpr std::string_view kStaleHeader = "Kimberlite-Doubt";
 /// The HTTP header in which a client lets a query wait, for a number of milliseconds, until the tables include the
-/// node's newest final block. It is not a query parameter, because nodes of older releases reject unknown parameters.
+/// node's newest final block.
 inline constexpr std::string_view kWaitHeader = "Kimberlite-Wait-Ms";
 
 struct QueryResult {

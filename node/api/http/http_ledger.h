@@ -29,7 +29,7 @@ inline constexpr std::string_view kEnvelopePath = "/v1/envelope";
 inline constexpr std::string_view kEnvelopesPath = "/v1/envelopes";
 /// The path that dry-runs an unsigned envelope payload.
 inline constexpr std::string_view kDryRunPath = "/v1/dry-run";
-/// A deprecated alias of kDryRunPath. Older releases serve only this path.
+/// A deprecated alias of kDryRunPath. Older clients use it.
 inline constexpr std::string_view kDryRunAliasPath = "/v1/trial";
 
 /// Returns true if `path` accepts POST requests.

@@ -9,6 +9,7 @@
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/http_get.h"
