@@ -16,7 +16,7 @@ die() {
 }
 
 # now_s prints the Unix time in seconds. span SECONDS formats a duration, such as "2 min 05 s".
-now_s() { date +%s; }
+now_s() { printf '%s\n' "$EPOCHSECONDS"; }
 span() {
   local seconds=$1
   if [ "$seconds" -lt 60 ]; then printf '%d s' "$seconds"; else printf '%d min %02d s' $((seconds / 60)) $((seconds % 60)); fi
