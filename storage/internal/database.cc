@@ -25,7 +25,6 @@ rocksdb::DBOptions database_options(rocksdb::Env& env, bool create) {
   rocksdb::DBOptions options;
   options.env = &env;
   options.create_if_missing = create;
-  options.create_missing_column_families = create;
   options.paranoid_checks = true;
   options.wal_recovery_mode = rocksdb::WALRecoveryMode::kTolerateCorruptedTailRecords;
   options.track_and_verify_wals_in_manifest = true;
@@ -178,10 +177,7 @@ Result<std::shared_ptr<Database>> Database::open_with(const std::filesystem::pat
   std::vector<std::string> names;
   const rocksdb::Status listed = rocksdb::DB::ListColumnFamilies(options, directory.string(), &names);
   if (!listed.ok() && !create) return database_error(listed, directory.string());
-  if (create) {
-    for (const std::string_view name : kFamilyNames)
-      if (std::ranges::find(names, name) == names.end()) names.emplace_back(name);
-  }
+  if (names.empty()) names.push_back(rocksdb::kDefaultColumnFamilyName);
   const std::shared_ptr<rocksdb::Cache> cache = rocksdb::NewLRUCache(kBlockCacheBytes);
   std::vector<rocksdb::ColumnFamilyDescriptor> descriptors;
   descriptors.reserve(names.size());
@@ -200,16 +196,30 @@ Result<std::shared_ptr<Database>> Database::open_with(const std::filesystem::pat
   database->rocks_.reset(rocks);
   database->is_secondary_ = access == Access::kSecondary;
   database->cache_ = cache;
-  for (std::size_t index = 0; index < names.size(); ++index) {
-    if (const auto family = family_named(names[index])) {
-      database->families_[static_cast<std::size_t>(*family)] = handles[index];
-      database->range_deletions_[static_cast<std::size_t>(*family)] =
-          database->may_hold_range_deletions(handles[index]);
-    } else {
-      database->unknown_.push_back(handles[index]);
-    }
-  }
+  for (rocksdb::ColumnFamilyHandle* handle : handles) database->adopt(handle);
+  if (create) TRY(database->create_missing_families());
   return database;
+}
+
+void Database::adopt(rocksdb::ColumnFamilyHandle* handle) {
+  const auto named = family_named(handle->GetName());
+  if (!named) return unknown_.push_back(handle);
+  families_[static_cast<std::size_t>(*named)] = handle;
+  range_deletions_[static_cast<std::size_t>(*named)] = may_hold_range_deletions(handle);
+}
+
+// RocksDB's option create_missing_column_families would write and verify the file of all options again for each family,
+// which takes most of the time of creating a store.
+Result<void> Database::create_missing_families() {
+  std::vector<rocksdb::ColumnFamilyDescriptor> missing;
+  for (std::size_t index = 0; index < kFamilies; ++index)
+    if (families_[index] == nullptr)
+      missing.emplace_back(std::string(kFamilyNames[index]), family_options(static_cast<Family>(index), cache_));
+  std::vector<rocksdb::ColumnFamilyHandle*> handles;
+  const rocksdb::Status status = rocks_->CreateColumnFamilies(missing, &handles);
+  for (rocksdb::ColumnFamilyHandle* handle : handles) adopt(handle);
+  if (!status.ok()) return database_error(status, rocks_->GetName());
+  return {};
 }
 
 Database::~Database() {

@@ -113,6 +113,9 @@ class Database {
   Database() = default;
   static Result<std::shared_ptr<Database>> open_with(const std::filesystem::path& directory,
                                                      const rocksdb::DBOptions& options, Access access);
+  /// Takes ownership of the handle of an open column family.
+  void adopt(rocksdb::ColumnFamilyHandle* handle);
+  Result<void> create_missing_families();
   /// Like database_error(), but also records corruption for damage().
   [[nodiscard]] std::unexpected<Error> read_error(const rocksdb::Status& status, Family family) const;
   /// Returns true if a table of the family has range deletions, or if the table properties cannot be read.
