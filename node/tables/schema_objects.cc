@@ -1,6 +1,10 @@
 #include "node/tables/schema_objects.h"
 
+#include <absl/strings/ascii.h>
+#include <sqlite3.h>
+
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
 #include "node/tables/schema_tables.h"
@@ -24,7 +28,7 @@ constexpr const char* kEvents =
     "INTEGER, "
     "replay INTEGER)";
 
-std::string statements() {
+std::string build_schema_sql() {
   std::string all = std::string(kEvents) + ";";
   for (const RecordKind& kind : record_kinds())
     for (const MessageTable& table : record_tables(kind)) all += create_statement(table) + ";";
@@ -36,23 +40,56 @@ std::string statements() {
   return all;
 }
 
+const std::string& schema_sql() {
+  static const std::string kSql = build_schema_sql();
+  return kSql;
+}
+
+/// Removes the white space and the comment lines at the start of `sql`.
+void skip_to_statement(std::string_view& sql) {
+  while (sql.starts_with("--") || sql.starts_with(' ') || sql.starts_with('\n'))
+    sql.remove_prefix(sql.starts_with("--") ? std::min(sql.find('\n'), sql.size()) : 1);
+}
+
+/// Removes the first statement from `sql`, and returns it without its semicolon. Earlier semicolons can be part of a
+/// comment, a string or a trigger.
+std::string take_statement(std::string_view& sql) {
+  std::size_t end = sql.find(';');
+  while (end != std::string_view::npos && sqlite3_complete(std::string(sql.substr(0, end + 1)).c_str()) == 0)
+    end = sql.find(';', end + 1);
+  KIMBERLITE_ASSERT(end != std::string_view::npos, "every statement of the schema ends with a semicolon");
+  std::string statement(sql.substr(0, end));
+  sql.remove_prefix(end + 1);
+  return statement;
+}
+
+/// REQUIRES: `statement` starts with "CREATE KIND NAME". The name may be in double quotes.
+SchemaObject object_created_by(std::string statement) {
+  const std::size_t kind = statement.find(' ') + 1;
+  const std::size_t kind_end = statement.find(' ', kind);
+  const std::size_t name = statement.find_first_not_of(" \"", kind_end);
+  const std::size_t name_end = statement.find_first_of(" \"(\n", name);
+  return {absl::AsciiStrToLower(statement.substr(kind, kind_end - kind)), statement.substr(name, name_end - name),
+          std::move(statement)};
+}
+
 }  // namespace
 
-// Running the SQL in an in-memory database splits it into statements, in exactly the form that a file stores.
+// Running the SQL would split it too, but would take as long as creating the file. A test compares the two results.
 const SchemaObjects& expected_schema() {
   static const SchemaObjects kObjects = [] {
-    auto memory = Database::open(":memory:", Database::Mode::kWrite);
-    KIMBERLITE_ASSERT(memory && memory->run(statements()), "the SQL for the tables and views is valid");
-    auto objects = read_schema(*memory);
-    KIMBERLITE_ASSERT(objects, "the schema of an in-memory database can be read");
-    return *std::move(objects);
+    SchemaObjects objects;
+    std::string_view sql = schema_sql();
+    for (skip_to_statement(sql); !sql.empty(); skip_to_statement(sql))
+      objects.push_back(object_created_by(take_statement(sql)));
+    return objects;
   }();
   return kObjects;
 }
 
 const std::string& schema_fingerprint() {
   constexpr std::size_t kDigits = 16;
-  static const std::string kVersion = sha256(statements()).hex().substr(0, kDigits);
+  static const std::string kVersion = sha256(schema_sql()).hex().substr(0, kDigits);
   return kVersion;
 }
 

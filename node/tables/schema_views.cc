@@ -162,14 +162,15 @@ std::string parameters_now() {
   const google::protobuf::Descriptor& parameters = *v1::Parameters::descriptor();
   for (int index = 0; index < parameters.field_count(); ++index) {
     const std::string& name = parameters.field(index)->name();
-    columns.push_back(absl::StrCat("  coalesce((SELECT value FROM begun WHERE parameter = '", name,
-                                   "' ORDER BY day DESC, entry DESC LIMIT 1), parameters_", name, ") AS ", name));
+    columns.push_back(
+        absl::StrCat("  coalesce(max(iif(parameter = '", name, "', value, NULL)), parameters_", name, ") AS ", name));
   }
-  return "CREATE VIEW parameters_now AS\n"
-         "WITH begun AS (SELECT c.*, iif(parameter_changes_by_date, julianday(\"from\"), 0) AS day "
-         "FROM network_parameter_changes c, tables, rules_features "
-         "WHERE julianday(\"from\") <= julianday(tables.clock))\nSELECT\n" +
-         absl::StrJoin(columns, ",\n") + "\nFROM network;";
+  return "CREATE VIEW parameters_now AS SELECT\n" + absl::StrJoin(columns, ",\n") +
+         "\nFROM network LEFT JOIN (\n"
+         "  SELECT parameter, value, row_number() OVER (PARTITION BY parameter\n"
+         "    ORDER BY iif(parameter_changes_by_date, julianday(\"from\"), 0) DESC, entry DESC) AS place\n"
+         "  FROM network_parameter_changes, tables, rules_features WHERE julianday(\"from\") <= julianday(clock)\n"
+         ") ON place = 1 GROUP BY key;";
 }
 
 /// Returns the view `rules_features`: one row, with a column for each feature that is true if the network's rules

@@ -310,7 +310,8 @@ Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height 
                 "the query tables are ahead of the store (the node's database). They include blocks that are missing "
                 "from this node's "
                 "ledger. The node will update the tables after it has fetched the missing blocks.");
-  if (filling.have_records())
+  // Without a block, the records are those of the genesis state.
+  if (filling.have_records() && store->tip().height > Height{})
     TRY(filling.catch_up([] { return std::vector<tables::TableBlock>(); }, records_of(*store),
                          tables::LedgerTables::Records::kAll));
   return filling.finish_writing();

@@ -82,7 +82,7 @@ WITH due AS (
   SELECT d.*, cents IS NOT NULL AND (certificates, centicarats) <>
            (iif(flow = 'export', exports, imports), iif(flow = 'export', exported_centicarats, imported_centicarats))
            AS differs
-  FROM public_dollars d LEFT JOIN shown USING (year, participant)
+  FROM public_dollars d LEFT JOIN years USING (year, participant)
 )
 SELECT year, participant, mined_centicarats, iif(shows_mined, mined_cents, NULL) AS mined_cents,
        iif(e.differs, e.certificates, exports) AS exports,
@@ -106,7 +106,7 @@ SELECT year, participant, mined_centicarats, iif(shows_mined, mined_cents, NULL)
        iif(e.differs, exported_centicarats, NULL) AS reported_export_centicarats,
        iif(i.differs, imports, NULL) AS reported_imports,
        iif(i.differs, imported_centicarats, NULL) AS reported_import_centicarats
-FROM value_privacy, (SELECT year, participant FROM shown UNION SELECT year, participant FROM confidential)
+FROM value_privacy, (SELECT year, participant FROM years UNION SELECT year, participant FROM confidential)
 LEFT JOIN shown USING (year, participant)
 LEFT JOIN (SELECT * FROM confidential WHERE flow = 'export') e USING (year, participant)
 LEFT JOIN (SELECT * FROM confidential WHERE flow = 'import') i USING (year, participant)
@@ -139,14 +139,12 @@ WHERE p.withdrawn IS NULL OR julianday(p.withdrawn) > julianday(clock) GROUP BY 
 -- certificate state and measure, and for each reported figure that differs from the ledger.
 CREATE VIEW yearbook AS
 WITH totals(participant, year, place, item, certificates, centicarats, cents, is_incomplete, coverage) AS (
-  SELECT participant, year, 1, 'Mined, as reported', NULL, mined_centicarats, mined_cents, incomplete LIKE 'production%', NULL
-  FROM summary
-  UNION ALL
-  SELECT participant, year, 2, 'Exported', exports, exported_centicarats, exported_cents, incomplete LIKE '%trade', coverage
-  FROM summary
-  UNION ALL
-  SELECT participant, year, 3, 'Imported', imports, imported_centicarats, imported_cents, incomplete LIKE '%trade', coverage
-  FROM summary
+  SELECT participant, year, place, CASE place WHEN 1 THEN 'Mined, as reported' WHEN 2 THEN 'Exported' ELSE 'Imported' END,
+         CASE place WHEN 2 THEN exports WHEN 3 THEN imports END,
+         CASE place WHEN 1 THEN mined_centicarats WHEN 2 THEN exported_centicarats ELSE imported_centicarats END,
+         CASE place WHEN 1 THEN mined_cents WHEN 2 THEN exported_cents ELSE imported_cents END,
+         incomplete LIKE iif(place = 1, 'production%', '%trade'), iif(place = 1, NULL, coverage)
+  FROM summary CROSS JOIN (SELECT 1 AS place UNION ALL SELECT 2 UNION ALL SELECT 3)
 ), lines(participant, year, part, place, section, item, certificates, centicarats, cents, note) AS (
   SELECT participant, year, 1, place, 'The year', item, certificates, centicarats, cents,
          coalesce(coverage, CASE WHEN centicarats IS NULL THEN 'not known' WHEN is_incomplete THEN 'incomplete' END)

@@ -57,15 +57,16 @@ LEFT JOIN proven_quarters alone ON alone.key = prefix || quarter AND is_current;
 CREATE VIEW public_dollars AS
 WITH reports AS MATERIALIZED (
   SELECT r.* FROM value_privacy CROSS JOIN public_reports r WHERE is_confidential AND exported_certificates IS NOT NULL
-), proven AS MATERIALIZED (
-  SELECT p.*, substr(period, 1, 4) AS year FROM value_privacy CROSS JOIN proven_spans p, tables, rule_constants
+), public_proofs AS MATERIALIZED (
+  SELECT p.key, participant, flow, from_period, substr(period, 1, 4) AS year
+  FROM value_privacy CROSS JOIN proven_totals p, tables, rule_constants
   WHERE is_confidential
     AND date(substr(period, 1, 4) || '-01-01', (3 * (substr(period, 6) + proven_total_delay_quarters)) || ' months') <= clock
     AND ((participant, period) IN (SELECT participant, period FROM reports)
          OR participant || substr(period, 1, 4) NOT IN (SELECT participant || substr(period, 1, 4) FROM reports))
 ), covered AS MATERIALIZED (  -- The year in which each proven quarter counts.
   SELECT p.participant, p.flow, year, t.period AS quarter, t.entries
-  FROM proven p CROSS JOIN encrypted_totals t ON t.key BETWEEN p.participant || '-' || p.flow || '-' || from_period AND p.key
+  FROM public_proofs p CROSS JOIN encrypted_totals t ON t.key BETWEEN p.participant || '-' || p.flow || '-' || from_period AND p.key
 ), late AS MATERIALIZED (  -- The years in which each late value is added and subtracted, and whether it is the first one's own.
   SELECT l.participant, l.flow, b.year AS added, r.year AS subtracted,
          g.year IS b.year AND substr(goods, 1, 4) = b.year AS is_own
@@ -75,13 +76,14 @@ WITH reports AS MATERIALIZED (
   LEFT JOIN covered g ON g.participant = l.participant AND g.flow = l.flow AND g.quarter = goods
 ), with_other_goods AS (
   SELECT participant || flow || year FROM covered WHERE entries > 0 AND quarter < year
-  UNION SELECT participant || flow || added FROM late WHERE added <> coalesce(subtracted, '') AND NOT is_own
-  UNION SELECT participant || flow || subtracted FROM late WHERE subtracted <> coalesce(added, '')
+  UNION
+  SELECT participant || flow || iif(is_added, added, subtracted) FROM late, (SELECT 1 AS is_added UNION ALL SELECT 0)
+  WHERE iif(is_added, added <> coalesce(subtracted, '') AND NOT is_own, subtracted <> coalesce(added, ''))
 ), parts(participant, flow, period, span, certificates, centicarats, cents, is_proven, recorded_entries, omitted_entries,
          unchecked_entries) AS (
   SELECT participant, flow, period, iif(from_period = period, period, from_period || '-' || period), certificates,
          centicarats, value_cents, 1, recorded_entries, omitted_entries, unchecked_entries
-  FROM proven
+  FROM value_privacy CROSS JOIN proven_spans WHERE is_confidential AND key IN (SELECT key FROM public_proofs)
   UNION ALL
   SELECT participant, flow, period, period, iif(flow = 'export', exported_certificates, imported_certificates),
          min(iif(flow = 'export', exported_centicarats, imported_centicarats), 1000000000000000),

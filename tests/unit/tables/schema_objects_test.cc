@@ -14,6 +14,17 @@
 namespace kimberlite::tables {
 namespace {
 
+// Otherwise a node would find a changed schema at every start.
+TEST(SchemaObjectsTest, ExpectedObjectsAreThoseThatSqliteStores) {
+  Database database = Database::open(":memory:", Database::Mode::kWrite).value();
+  const Result<void> applied = apply_schema(database, expected_schema());
+  ASSERT_TRUE(applied) << applied.error().to_string();
+  const SchemaObjects stored = read_schema(database).value();
+  ASSERT_EQ(stored.size(), expected_schema().size());
+  for (std::size_t at = 0; at < stored.size(); ++at)
+    EXPECT_TRUE(stored[at] == expected_schema()[at]) << stored[at].statement << "\n" << expected_schema()[at].statement;
+}
+
 TEST(SchemaObjectsTest, EveryDerivedTableHasARecomputingView) {
   // The epoch links fill recovery_signatures each time the tables are opened.
   std::set<std::string> filled{"events", "recovery_signatures", "tables"};
