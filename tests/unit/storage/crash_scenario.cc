@@ -1,19 +1,13 @@
 #include "tests/unit/storage/crash_scenario.h"
 
-#include <unistd.h>
+#include <atomic>
+#include <memory>
+#include <utility>
 
-#include <cstdio>
-
+#include "proto/base/assert.h"
 #include "storage/internal/database_store.h"
 
 namespace kimberlite::storage::testing {
-namespace {
-
-void acknowledge(int to, char what) {
-  if (::write(to, &what, 1) != 1) ::_exit(1);
-}
-
-}  // namespace
 
 CrashRound crash_round(ChainBuilder& chain, int number) {
   CrashRound round;
@@ -32,36 +26,44 @@ CrashRound crash_round(ChainBuilder& chain, int number) {
   return round;
 }
 
-int run_crash_child(const std::filesystem::path& folder, const PowerCut& cut, CutFrom from, int acknowledge_to) {
+Crashes crashes_of_script(const std::filesystem::path& folder, CutWhile phase, const std::vector<PowerCut>& cuts) {
+  std::set<Crash> distinct;
+  std::size_t reports = 0;
+  std::atomic<std::size_t> committed{0};
+  std::atomic<std::size_t> bodies_put{0};
+  const auto report = [&](FolderImage files) {
+    distinct.insert(Crash{committed.load(), bodies_put.load(), std::move(files)});
+    ++reports;
+  };
   ForgetfulEnv disk;
-  if (from == CutFrom::kOpening) disk.arm(cut);
   std::unique_ptr<Store> store;
   const auto open = [&] {
     store.reset();
     Result<std::unique_ptr<Store>> opened = open_store(test_options(folder), disk.env());
-    if (!opened) {
-      std::fprintf(stderr, "%s\n", opened.error().to_string().c_str());
-      ::_exit(1);
-    }
+    KIMBERLITE_ASSERT(opened, opened ? "" : opened.error().to_string());
     store = std::move(*opened);
   };
+  if (phase == CutWhile::kCreating) disk.report_power_cuts(folder, cuts, report);
   open();
-  acknowledge(acknowledge_to, kOpened);
-  if (from == CutFrom::kFirstCommit) disk.arm(cut);
+  if (phase == CutWhile::kCommittingWithoutSyncs) disk.ignore_syncs();
+  disk.report_power_cuts(folder, phase == CutWhile::kCreating ? std::vector<PowerCut>() : cuts, report);
   for (int number = 0; number < kCrashRounds; ++number) {
     bool reopen = false;
     {
       ChainBuilder chain(store->snapshot());
       const CrashRound round = crash_round(chain, number);
-      if (!store->put_bodies(round.bodies)) return 1;
-      acknowledge(acknowledge_to, kBodiesPut);
-      if (!store->commit(round.blocks, round.finalization)) return 1;
-      acknowledge(acknowledge_to, kCommitted);
+      const Result<void> put = store->put_bodies(round.bodies);
+      KIMBERLITE_ASSERT(put, "the script stores its bodies");
+      ++bodies_put;
+      const Result<void> done = store->commit(round.blocks, round.finalization);
+      KIMBERLITE_ASSERT(done, "the script commits its blocks");
+      ++committed;
       reopen = round.reopen_after;
     }
     if (reopen) open();
   }
-  return 0;
+  store.reset();
+  return {std::move(distinct), reports / cuts.size()};
 }
 
 }  // namespace kimberlite::storage::testing

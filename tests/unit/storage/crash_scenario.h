@@ -1,8 +1,9 @@
-// The scripted writes of the child process in the crash tests. The parent uses the same script to work out what must
-// survive.
+// The scripted writes of the crash tests. The tests use the same script to work out what must survive.
 #pragma once
 
-#include <cstdint>
+#include <cstddef>
+#include <filesystem>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -11,15 +12,6 @@
 #include "tests/unit/storage/test_chain.h"
 
 namespace kimberlite::storage::testing {
-
-/// First argument that makes the test program run as the crashing child.
-inline constexpr const char* kCrashChildFlag = "--crash-child";
-
-/// Values of the child's fifth argument, which selects when and how the power cut happens.
-inline constexpr const char* kCutOpening = "opening";
-inline constexpr const char* kCutCommitting = "committing";
-inline constexpr const char* kCutLeavingZeros = "committing-and-zeros-are-left";
-inline constexpr const char* kCutIgnoringSyncs = "committing-on-a-lying-disk";
 
 /// One round of the script: stores bodies, commits their blocks in one batch, and optionally reopens the store.
 struct CrashRound {
@@ -33,16 +25,23 @@ inline constexpr int kCrashRounds = 5;
 /// Returns round `number`, built on the blocks that `chain` has built so far.
 CrashRound crash_round(ChainBuilder& chain, int number);
 
-/// The one-byte acknowledgements that the child writes after each completed operation.
-inline constexpr char kOpened = 'o';
-inline constexpr char kBodiesPut = 'b';
-inline constexpr char kCommitted = 'c';
+/// What a power cut left on the disk, and how many operations of the script had returned before it.
+struct Crash {
+  std::size_t committed{};
+  std::size_t bodies_put{};
+  FolderImage files;
+  friend auto operator<=>(const Crash&, const Crash&) = default;
+};
 
-/// The point from which file system steps are counted toward the power cut.
-enum class CutFrom { kOpening, kFirstCommit };
+struct Crashes {
+  std::set<Crash> distinct;  ///< Many steps leave the same files, which need to be checked only once.
+  std::size_t steps{};
+};
 
-/// Runs all rounds in `folder` and exits at the power cut. Writes acknowledgements to the file descriptor
-/// `acknowledge_to`. Returns 0 if the script ended before the cut.
-int run_crash_child(const std::filesystem::path& folder, const PowerCut& cut, CutFrom from, int acknowledge_to);
+enum class CutWhile { kCreating, kCommitting, kCommittingWithoutSyncs };
+
+/// Creates a store in `folder`, runs all rounds and closes the store. Returns the result of each of the `cuts` at each
+/// file operation of the given phase.
+Crashes crashes_of_script(const std::filesystem::path& folder, CutWhile phase, const std::vector<PowerCut>& cuts);
 
 }  // namespace kimberlite::storage::testing

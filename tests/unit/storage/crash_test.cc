@@ -3,12 +3,10 @@
 // be complete, and the store must accept further commits. Does not cover disks that ignore syncs, or directory entries
 // that reappear after a rename.
 #include <gtest/gtest.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 #include <algorithm>
+#include <fstream>
 #include <limits>
-#include <tuple>
 
 #include "storage/internal/database_store.h"
 #include "tests/unit/storage/crash_scenario.h"
@@ -18,41 +16,14 @@ namespace kimberlite::storage {
 namespace {
 
 using testing::ChainBuilder;
+using testing::Crash;
+using testing::Crashes;
+using testing::crashes_of_script;
 using testing::CrashRound;
+using testing::CutWhile;
 using testing::ForgetfulEnv;
 using testing::TemporaryFolder;
 using testing::test_options;
-
-struct Crash {
-  int exit_code{};
-  std::string acknowledged;
-
-  [[nodiscard]] std::size_t count(char what) const {
-    return static_cast<std::size_t>(std::ranges::count(acknowledged, what));
-  }
-};
-
-// Runs this program as the crashing child and waits for it to exit.
-Crash crash(const std::filesystem::path& folder, std::uint64_t at_step, std::uint64_t torn_percent, const char* what) {
-  int ends[2];
-  EXPECT_EQ(::pipe(ends), 0);
-  const pid_t child = ::fork();
-  if (child == 0) {
-    ::close(ends[0]);
-    ::execl("/proc/self/exe", "unit_storage", testing::kCrashChildFlag, folder.c_str(), std::to_string(at_step).c_str(),
-            std::to_string(torn_percent).c_str(), what, std::to_string(ends[1]).c_str(), static_cast<char*>(nullptr));
-    ::_exit(1);
-  }
-  ::close(ends[1]);
-  Crash result;
-  char byte = 0;
-  while (::read(ends[0], &byte, 1) == 1) result.acknowledged.push_back(byte);
-  ::close(ends[0]);
-  int status = 0;
-  EXPECT_EQ(::waitpid(child, &status, 0), child);
-  result.exit_code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-  return result;
-}
 
 // The expected content of the store after a number of rounds.
 struct Expected {
@@ -112,31 +83,39 @@ void expect_whole(const Store& store, const Expected& expected) {
   EXPECT_EQ(store.finalization(), expected.finalization);
 }
 
-class CrashScenarioTest : public ::testing::Test {
+class CrashTest : public ::testing::Test {
  protected:
   void SetUp() override {
     expected_ = expectations(folder_.path() / "expected");
     ASSERT_EQ(expected_.back().height, 7U);
   }
 
-  // Crashes at `step` and checks the store. Returns whether the power cut happened.
-  bool crash_at(std::uint64_t step, std::uint64_t torn_percent, const char* what = testing::kCutCommitting) {
-    SCOPED_TRACE("step " + std::to_string(step) + ", torn " + std::to_string(torn_percent) + "%, " + what);
-    const std::filesystem::path folder = folder_.path() / "crashed";
+  [[nodiscard]] std::filesystem::path script_folder() const { return folder_.path() / "script"; }
+
+  // Returns a folder with the files that the crash left.
+  [[nodiscard]] std::filesystem::path restore(const Crash& crash) const {
+    std::filesystem::path folder = folder_.path() / "crashed";
     std::filesystem::remove_all(folder);
-    const Crash result = crash(folder, step, torn_percent, what);
-    EXPECT_TRUE(result.exit_code == testing::kPowerCutExitCode || result.exit_code == 0) << result.exit_code;
-    check(folder, result);
-    return result.exit_code == testing::kPowerCutExitCode;
+    std::filesystem::create_directory(folder);
+    for (const auto& [name, bytes] : crash.files) std::ofstream(folder / name, std::ios::binary) << bytes;
+    return folder;
   }
 
-  void check(const std::filesystem::path& folder, const Crash& crashed) {
+  void check_each(const Crashes& crashes) {
+    for (const Crash& crash : crashes.distinct) {
+      std::string files;
+      for (const auto& [name, bytes] : crash.files) files += " " + name + ":" + std::to_string(bytes.size());
+      SCOPED_TRACE("after " + std::to_string(crash.committed) + " commits, with the files" + files);
+      check(restore(crash), crash.committed, crash.bodies_put);
+      if (HasFailure()) return;
+    }
+  }
+
+  void check(const std::filesystem::path& folder, std::size_t committed, std::size_t bodies_put) {
     ForgetfulEnv disk;
     const auto store = open_store(test_options(folder), disk.env());
     ASSERT_TRUE(store) << store.error().to_string();
     EXPECT_FALSE((*store)->height_before_loss());
-    const std::size_t committed = crashed.count(testing::kCommitted);
-    const std::size_t bodies_put = crashed.count(testing::kBodiesPut);
     // The round in progress may be fully present: written, but not yet acknowledged.
     const std::uint64_t height = (*store)->snapshot()->tip().height.value;
     std::size_t round = committed;
@@ -160,67 +139,34 @@ class CrashScenarioTest : public ::testing::Test {
   std::vector<Expected> expected_;
 };
 
-using CrashCanaryTest = CrashScenarioTest;
-
-// The steps are split into this many interleaved shards, to keep each test short. The test parameters are the torn
-// percentage and the shard.
-constexpr std::uint64_t kShards = 5;
-class CrashTest : public CrashScenarioTest,
-                  public ::testing::WithParamInterface<std::tuple<std::uint64_t, std::uint64_t>> {};
-
-TEST_P(CrashTest, AtEveryStepOfSeveralCommits) {
-  const auto [torn_percent, shard] = GetParam();
-  std::uint64_t step = shard;
-  while (crash_at(step, torn_percent) && !HasFailure()) step += kShards;
-  EXPECT_GT(step, 50U) << "the test covers five commits and the reopening between them";
+TEST_F(CrashTest, AtEveryStepOfSeveralCommits) {
+  const Crashes crashes =
+      crashes_of_script(script_folder(), CutWhile::kCommitting, {{0, false}, {37, false}, {100, false}});
+  EXPECT_GT(crashes.steps, 50U) << "the test covers five commits and the reopening between them";
+  check_each(crashes);
+  check(script_folder(), testing::kCrashRounds, testing::kCrashRounds);
 }
 
-INSTANTIATE_TEST_SUITE_P(Torn, CrashTest,
-                         ::testing::Combine(::testing::Values(0, 37, 100),
-                                            ::testing::Range<std::uint64_t>(0, kShards)));
-
-class CrashLeavingZerosTest : public CrashTest {};
-
-TEST_P(CrashLeavingZerosTest, AtEveryStepOfSeveralCommits) {
-  const auto [torn_percent, shard] = GetParam();
-  std::uint64_t step = shard;
-  while (crash_at(step, torn_percent, testing::kCutLeavingZeros) && !HasFailure()) step += kShards;
-  EXPECT_GT(step, 50U);
+TEST_F(CrashTest, LeavingZerosAtEveryStepOfSeveralCommits) {
+  const Crashes crashes = crashes_of_script(script_folder(), CutWhile::kCommitting, {{0, true}, {50, true}});
+  EXPECT_GT(crashes.steps, 50U);
+  check_each(crashes);
 }
 
-INSTANTIATE_TEST_SUITE_P(Torn, CrashLeavingZerosTest,
-                         ::testing::Combine(::testing::Values(0, 50), ::testing::Range<std::uint64_t>(0, kShards)));
-
-class CrashWhileOpeningTest : public CrashTest {};
-
-TEST_P(CrashWhileOpeningTest, AtEveryStepOfStoreCreation) {
-  const auto [torn_percent, shard] = GetParam();
-  const std::filesystem::path folder = folder_.path() / "counted";
-  std::uint64_t step = shard;
-  for (bool opened = false; !opened && !HasFailure(); step += kShards) {
-    std::filesystem::remove_all(folder);
-    const Crash result = crash(folder, step, torn_percent, testing::kCutOpening);
-    ASSERT_EQ(result.exit_code, testing::kPowerCutExitCode);
-    opened = result.count(testing::kOpened) > 0;
-    SCOPED_TRACE("step " + std::to_string(step));
-    check(folder, result);
-  }
-  EXPECT_GT(step, 20U);
+TEST_F(CrashTest, AtEveryStepOfStoreCreation) {
+  const Crashes crashes = crashes_of_script(script_folder(), CutWhile::kCreating, {{0, false}, {50, false}});
+  EXPECT_GT(crashes.steps, 20U);
+  check_each(crashes);
 }
-
-INSTANTIATE_TEST_SUITE_P(Torn, CrashWhileOpeningTest,
-                         ::testing::Combine(::testing::Values(0, 50), ::testing::Range<std::uint64_t>(0, kShards)));
 
 // A canary: on a disk that ignores syncs, acknowledged commits must be lost. This shows that the other tests can fail.
-TEST_F(CrashCanaryTest, DetectsDiskThatIgnoresSyncs) {
-  const std::filesystem::path folder = folder_.path() / "lied";
-  const Crash result = crash(folder, 20, 0, testing::kCutIgnoringSyncs);
-  ASSERT_EQ(result.exit_code, testing::kPowerCutExitCode);
-  const std::size_t committed = result.count(testing::kCommitted);
-  ASSERT_GT(committed, 0U);
+TEST_F(CrashTest, DetectsDiskThatIgnoresSyncs) {
+  const Crashes crashes = crashes_of_script(script_folder(), CutWhile::kCommittingWithoutSyncs, {{0, false}});
+  const auto crash = std::ranges::find(crashes.distinct, std::size_t{1}, &Crash::committed);
+  ASSERT_TRUE(crash != crashes.distinct.end());
   ForgetfulEnv disk;
-  const auto store = open_store(test_options(folder), disk.env());
-  EXPECT_TRUE(!store || (*store)->snapshot()->tip().height.value < expected_[committed].height);
+  const auto store = open_store(test_options(restore(*crash)), disk.env());
+  EXPECT_TRUE(!store || (*store)->snapshot()->tip().height.value < expected_[1].height);
 }
 
 }  // namespace

@@ -1,17 +1,16 @@
 #include "tests/unit/storage/forgetful_env.h"
 
 #include <rocksdb/file_system.h>
-#include <unistd.h>
 
-#include <filesystem>
-#include <map>
 #include <mutex>
-#include <string>
 #include <utility>
+
+#include "proto/base/assert.h"
 
 namespace kimberlite::storage::testing {
 
-// Tracks how much of each written file would survive a power cut.
+// Tracks how much of each written file would survive a power cut. Each file operation holds the mutex throughout, so
+// that no other thread changes a file while step() reads the folder.
 struct ForgetfulEnv::State {
   struct File {
     std::uint64_t size{};
@@ -20,34 +19,39 @@ struct ForgetfulEnv::State {
   };
 
   std::mutex mutex;
-  bool armed{};
-  PowerCut cut;
-  std::uint64_t steps{};
   std::map<std::string, File> files;
+  bool ignores_syncs{};
+  std::filesystem::path folder;
+  std::vector<PowerCut> cuts;
+  std::function<void(FolderImage)> report;
 
-  // Counts one operation on a file, and cuts the power if this is the chosen step.
-  void step(const std::string& name) {
-    const std::scoped_lock lock(mutex);
-    if (!armed) return;
-    if (steps++ == cut.at_step) power_cut(name);
+  void step(const std::string& current_file) const {
+    for (const PowerCut& cut : cuts) report(left_by(cut, current_file));
   }
 
-  [[noreturn]] void power_cut(const std::string& current_file) {
-    std::error_code error;
-    for (const auto& [name, file] : files) {
-      const std::uint64_t torn = name == current_file ? (file.size - file.synced) * cut.torn_percent / 100 : 0;
-      if (!file.named && file.synced + torn == 0) {
-        std::filesystem::remove(name, error);
-      } else if (file.synced + torn < file.size) {
-        std::filesystem::resize_file(name, file.synced + torn, error);
-        if (cut.lengths_stay) std::filesystem::resize_file(name, file.size, error);
+  [[nodiscard]] FolderImage left_by(const PowerCut& cut, const std::string& current_file) const {
+    FolderImage image;
+    for (const auto& entry : std::filesystem::directory_iterator(folder)) {
+      const std::string name = entry.path().filename().string();
+      // RocksDB never reads its diagnostic logs, which change between any two steps.
+      if (name.starts_with("LOG")) continue;
+      std::string bytes;
+      KIMBERLITE_ASSERT(rocksdb::ReadFileToString(rocksdb::Env::Default(), entry.path().string(), &bytes).ok(),
+                        "a file of the store can be read");
+      if (const auto tracked = files.find(entry.path().string()); tracked != files.end()) {
+        const File& file = tracked->second;
+        const std::uint64_t unsynced = tracked->first == current_file ? file.size - file.synced : 0;
+        const std::uint64_t kept = file.synced + unsynced * cut.torn_percent / 100;
+        if (!file.named && kept == 0) continue;
+        bytes.resize(kept);
+        if (cut.lengths_stay) bytes.resize(file.size);
       }
+      image.emplace(name, std::move(bytes));
     }
-    ::_exit(kPowerCutExitCode);
+    return image;
   }
 
   void change(const std::string& name, const auto& what) {
-    const std::scoped_lock lock(mutex);
     const auto found = files.find(name);
     if (found != files.end()) what(found->second);
   }
@@ -59,7 +63,7 @@ using rocksdb::IODebugContext;
 using rocksdb::IOOptions;
 using rocksdb::IOStatus;
 
-// Skips the real sync, which makes the tests a hundred times faster. The page cache survives _exit anyway.
+// Skips the real sync, which makes the tests a hundred times faster.
 template <typename State>
 class ForgetfulFile final : public rocksdb::FSWritableFileOwnerWrapper {
  public:
@@ -67,6 +71,7 @@ class ForgetfulFile final : public rocksdb::FSWritableFileOwnerWrapper {
       : FSWritableFileOwnerWrapper(std::move(target)), name_(std::move(name)), state_(std::move(state)) {}
 
   IOStatus Append(const rocksdb::Slice& data, const IOOptions& options, IODebugContext* debug) override {
+    const std::scoped_lock lock(state_->mutex);
     IOStatus status = FSWritableFileOwnerWrapper::Append(data, options, debug);
     state_->change(name_, [&](auto& file) { file.size += data.size(); });
     state_->step(name_);
@@ -77,10 +82,11 @@ class ForgetfulFile final : public rocksdb::FSWritableFileOwnerWrapper {
     return Append(data, options, debug);
   }
   IOStatus Sync(const IOOptions& options, IODebugContext* debug) override {
+    const std::scoped_lock lock(state_->mutex);
     IOStatus status = FSWritableFileOwnerWrapper::Flush(options, debug);
     state_->step(name_);
     state_->change(name_, [this](auto& file) {
-      if (!state_->cut.ignores_syncs) file.synced = file.size;
+      if (!state_->ignores_syncs) file.synced = file.size;
     });
     return status;
   }
@@ -90,6 +96,7 @@ class ForgetfulFile final : public rocksdb::FSWritableFileOwnerWrapper {
     return IOStatus::OK();
   }
   IOStatus Close(const IOOptions& options, IODebugContext* debug) override {
+    const std::scoped_lock lock(state_->mutex);
     state_->step(name_);
     return FSWritableFileOwnerWrapper::Close(options, debug);
   }
@@ -106,8 +113,8 @@ class ForgetfulDirectory final : public rocksdb::FSDirectory {
       : name_(std::move(name)), state_(std::move(state)) {}
 
   IOStatus Fsync(const IOOptions& /*options*/, IODebugContext* /*debug*/) override {
-    state_->step(name_);
     const std::scoped_lock lock(state_->mutex);
+    state_->step(name_);
     for (auto& [name, file] : state_->files) file.named = true;
     return IOStatus::OK();
   }
@@ -128,13 +135,11 @@ class ForgetfulFileSystem final : public rocksdb::FileSystemWrapper {
 
   IOStatus NewWritableFile(const std::string& name, const rocksdb::FileOptions& options,
                            std::unique_ptr<rocksdb::FSWritableFile>* result, IODebugContext* debug) override {
+    const std::scoped_lock lock(state_->mutex);
     std::unique_ptr<rocksdb::FSWritableFile> target;
     IOStatus status = FileSystemWrapper::NewWritableFile(name, options, &target, debug);
     if (!status.ok()) return status;
-    {
-      const std::scoped_lock lock(state_->mutex);
-      state_->files[name] = {};
-    }
+    state_->files[name] = {};
     state_->step(name);
     *result = std::make_unique<ForgetfulFile<State>>(std::move(target), name, state_);
     return status;
@@ -145,25 +150,22 @@ class ForgetfulFileSystem final : public rocksdb::FileSystemWrapper {
     return IOStatus::OK();
   }
   IOStatus DeleteFile(const std::string& name, const IOOptions& options, IODebugContext* debug) override {
+    const std::scoped_lock lock(state_->mutex);
     state_->step(name);
     IOStatus status = FileSystemWrapper::DeleteFile(name, options, debug);
-    const std::scoped_lock lock(state_->mutex);
     state_->files.erase(name);
     return status;
   }
   IOStatus RenameFile(const std::string& from, const std::string& to, const IOOptions& options,
                       IODebugContext* debug) override {
+    const std::scoped_lock lock(state_->mutex);
     state_->step(from);
     IOStatus status = FileSystemWrapper::RenameFile(from, to, options, debug);
-    {
-      const std::scoped_lock lock(state_->mutex);
-      auto file = state_->files.extract(from);
-      if (file) {
-        file.key() = to;
-        file.mapped().named = true;  // a rename may become durable at any time, even immediately
-        state_->files.erase(to);
-        state_->files.insert(std::move(file));
-      }
+    if (auto file = state_->files.extract(from)) {
+      file.key() = to;
+      file.mapped().named = true;  // a rename may become durable at any time, even immediately
+      state_->files.erase(to);
+      state_->files.insert(std::move(file));
     }
     state_->step(to);
     return status;
@@ -185,10 +187,17 @@ rocksdb::Env& ForgetfulEnv::env() {
   return *env_;
 }
 
-void ForgetfulEnv::arm(const PowerCut& cut) {
+void ForgetfulEnv::report_power_cuts(const std::filesystem::path& folder, std::vector<PowerCut> cuts,
+                                     std::function<void(FolderImage)> report) {
   const std::scoped_lock lock(state_->mutex);
-  state_->armed = true;
-  state_->cut = cut;
+  state_->folder = folder;
+  state_->cuts = std::move(cuts);
+  state_->report = std::move(report);
+}
+
+void ForgetfulEnv::ignore_syncs() {
+  const std::scoped_lock lock(state_->mutex);
+  state_->ignores_syncs = true;
 }
 
 }  // namespace kimberlite::storage::testing

@@ -1,29 +1,31 @@
-// A RocksDB environment that simulates a power cut. It tracks how much of each file has been synced. At the chosen step
-// it discards all unsynced data and ends the process with _exit. For a torn tail, it can keep part of the unsynced data
-// of the file being written.
+// A RocksDB environment that simulates power cuts. It tracks how much of each file has been synced, and at each file
+// operation it reports the files that a power cut at that step would leave. For a torn tail, it can keep part of the
+// unsynced data of the file being written.
 #pragma once
 
 #include <rocksdb/env.h>
 
 #include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <map>
 #include <memory>
+#include <string>
+#include <vector>
 
 namespace kimberlite::storage::testing {
 
 struct PowerCut {
-  /// Index, from 0, of the file operation (append, sync, rename, ...) at which the power is cut.
-  std::uint64_t at_step{UINT64_MAX};
   /// Percentage of the current file's unsynced bytes that still reach the disk.
   std::uint64_t torn_percent{};
   /// Files keep their length, with zeros in place of the lost data.
   bool lengths_stay{};
-  /// Simulates a broken disk whose syncs do nothing, to show that the tests can fail.
-  bool ignores_syncs{};
 };
 
-inline constexpr int kPowerCutExitCode = 77;
+/// The contents of a folder's files, by file name.
+using FolderImage = std::map<std::string, std::string>;
 
-/// Wraps the real environment. Steps are not counted until arm() is called.
+/// Wraps the real environment. Thread-safe.
 class ForgetfulEnv {
  public:
   ForgetfulEnv();
@@ -32,8 +34,12 @@ class ForgetfulEnv {
   ForgetfulEnv& operator=(const ForgetfulEnv&) = delete;
 
   [[nodiscard]] rocksdb::Env& env();
-  /// Starts counting steps, and cuts the power at the step given in `cut`.
-  void arm(const PowerCut& cut);
+  /// From now on, at each file operation (append, sync, rename, ...), calls `report` with what each of the `cuts` would
+  /// leave of `folder`. The calls come from any thread, one at a time. Replaces the previous arguments.
+  void report_power_cuts(const std::filesystem::path& folder, std::vector<PowerCut> cuts,
+                         std::function<void(FolderImage)> report);
+  /// From now on, simulates a broken disk whose syncs do nothing, to show that the tests can fail.
+  void ignore_syncs();
 
  private:
   struct State;

@@ -148,6 +148,12 @@ void tear_last_record(std::uint64_t count) {
   }
   const std::string after = disk->current;
   for (std::size_t bytes = 0; bytes <= kJournalBlockBytes; ++bytes) {
+    // A byte that the write does not change gives the same file as the previous tear.
+    const auto is_changed = [&](unsigned half) {
+      const std::size_t last = offset_of(count + 1, half) + bytes - 1;
+      return before[last] != after[last];
+    };
+    if (bytes > 0 && bytes < kJournalBlockBytes && !is_changed(0) && !is_changed(1)) continue;
     // Either only the first copy was started, or both are torn at the same byte.
     for (const unsigned copies : {1U, 2U}) {
       disk->current = before;
