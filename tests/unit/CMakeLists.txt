@@ -11,10 +11,10 @@ function(kimberlite_unit_test module processes)
   kimberlite_cases(unit_${module} unit ${processes})
 endfunction()
 
-# The programs with several shards spend most of their time waiting for disks or peers.
+# Several shards keep each ctest entry short. Each shard repeats the set-up that its tests share.
 kimberlite_unit_test(proto 1 test_world OpenSSL::Crypto PkgConfig::sodium)
 kimberlite_unit_test(consensus 1 kimberlite_consensus)
-kimberlite_unit_test(storage 6 kimberlite_storage RocksDB::rocksdb-shared)
+kimberlite_unit_test(storage 2 kimberlite_storage RocksDB::rocksdb-shared)
 kimberlite_unit_test(ledger 1 test_ledger Boost::headers)
 # Tests the changes of rules version 3. The `ledger` tests name the version that they apply to, or use the newest.
 kimberlite_unit_test(rules_3 1 kimberlite_guidance test_ledger Boost::headers)
@@ -25,7 +25,7 @@ kimberlite_unit_test(hostile_actor 1 kimberlite_guidance test_ledger Boost::head
 kimberlite_unit_test(guidance 1 kimberlite_guidance test_ledger)
 target_sources(unit_guidance PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
 kimberlite_unit_test(access 1 kimberlite_access test_ledger)
-kimberlite_unit_test(tables 1 test_ledger kimberlite_tables)
+kimberlite_unit_test(tables 2 test_ledger kimberlite_tables)
 # The table tests use the scenario year of the ledger tests as their input.
 target_sources(unit_tables PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_runner.cc)
 # They build the events for participants that are not connected as the tests of rules version 4 do.
@@ -48,16 +48,21 @@ kimberlite_unit_test(registers 1 kimberlite_registers test_world PkgConfig::zip)
 kimberlite_unit_test(net 3 kimberlite_net)
 # This test replaces a function of the C library, so it must be compiled separately.
 set_source_files_properties(net/outlived_certificate_test.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-kimberlite_unit_test(runtime 4 kimberlite_runtime test_ledger RocksDB::rocksdb-shared)
+kimberlite_unit_test(runtime 3 kimberlite_runtime test_ledger RocksDB::rocksdb-shared)
 # The Core tests wire up a core in the same way as the whole-node simulator.
 target_sources(unit_runtime PRIVATE ${CMAKE_SOURCE_DIR}/tests/simulation/whole_node/process.cc)
 target_sources(unit_runtime PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
 kimberlite_unit_test(api 1 kimberlite_api)
 # The HTTP tests fill a real store with the fixture of the storage tests.
 target_sources(unit_api PRIVATE storage/test_chain.cc)
+target_sources(unit_api PRIVATE runtime/normal_priority.cc)
+target_link_options(unit_api PRIVATE LINKER:--wrap=setpriority)
+target_link_options(unit_runtime PRIVATE LINKER:--wrap=setpriority)
 kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_ledger)
 target_sources(unit_cli PRIVATE proto/sample_proof.cc proto/samples.cc)
-kimberlite_use_jemalloc(unit_confidential unit_custody unit_ledger unit_partial_adoption unit_tables)
+target_link_options(unit_cli PRIVATE LINKER:--wrap=PKCS5_PBKDF2_HMAC)
+kimberlite_use_jemalloc(unit_confidential unit_custody unit_hostile_actor unit_ledger unit_partial_adoption unit_rules_3
+  unit_rules_4 unit_runtime unit_storage unit_tables)
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME source_rules

@@ -18,7 +18,7 @@ def tagged(tag, data):
     return sha256(tag.encode(), b"\n", data)
 
 
-# --- Ed25519 verification (RFC 8032, section 5.1.7), affine and slow ---
+# --- Ed25519 verification (RFC 8032, section 5.1.7), in affine coordinates ---
 P = 2**255 - 19
 L = 2**252 + 27742317777372353535851937790883648493
 D = -121665 * pow(121666, P - 2, P) % P
@@ -27,7 +27,7 @@ D = -121665 * pow(121666, P - 2, P) % P
 def point_add(a, b):
     (x1, y1), (x2, y2) = a, b
     t = D * x1 * x2 * y1 * y2 % P
-    return ((x1 * y2 + x2 * y1) * pow(1 + t, P - 2, P) % P, (y1 * y2 + x1 * x2) * pow(1 - t, P - 2, P) % P)
+    return ((x1 * y2 + x2 * y1) * pow(1 + t, -1, P) % P, (y1 * y2 + x1 * x2) * pow(1 - t, -1, P) % P)
 
 
 def point_multiply(scalar, point):

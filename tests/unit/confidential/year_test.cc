@@ -96,6 +96,12 @@ const ConfidentialYear& confidential_year() {
   return kYear;
 }
 
+/// Returns the totals of the year if no member holds any back.
+const std::vector<v1::ProvenTotalRecord>& disclosed_totals() {
+  static const std::vector<v1::ProvenTotalRecord> kTotals = confidential_year().publish(true);
+  return kTotals;
+}
+
 TEST(ConfidentialYear, ProvesTheExpectedTotals) {
   std::map<std::string, std::int64_t> expected;
   std::ifstream file(data_folder() + "expected-totals.csv");
@@ -108,7 +114,7 @@ TEST(ConfidentialYear, ProvesTheExpectedTotals) {
   }
   std::erase_if(expected, [](const auto& entry) { return entry.second == 0; });
   std::map<std::string, std::int64_t> proven;
-  for (const v1::ProvenTotalRecord& total : confidential_year().publish(true)) {
+  for (const v1::ProvenTotalRecord& total : disclosed_totals()) {
     EXPECT_EQ(total.omitted_entries(), 0U);
     proven[absl::StrCat(total.participant(), total.flow() == v1::TRADE_FLOW_EXPORT ? " export " : " import ",
                         total.period())] = total.value_cents();
@@ -182,7 +188,7 @@ TEST(ConfidentialYear, HoldingBackGivesNoGovernmentAForeignPrice) {
   EXPECT_EQ(count_revealed(totals, year.members), 0);
   EXPECT_EQ(count_revealed(totals, {""}), 0);
   // The same elimination does find prices if nothing is held back.
-  EXPECT_EQ(count_revealed(year.publish(true), {""}), 49);
+  EXPECT_EQ(count_revealed(disclosed_totals(), {""}), 49);
 }
 
 std::string varint_of(std::uint64_t number) {

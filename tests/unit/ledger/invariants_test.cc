@@ -14,6 +14,7 @@
 #include "tests/unit/ledger/carats_oracle.h"
 #include "tests/unit/ledger/invariants.h"
 #include "tests/unit/ledger/random_events.h"
+#include "tests/world/full_run.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::test {
@@ -69,8 +70,23 @@ TEST(Invariants, RandomHistoriesReachEveryEventAndEveryState) {
   std::map<std::string, int> accepted;
   std::map<std::string, int> refused;
   std::map<std::string, int> reached;
+  const auto gaps = [&] {
+    std::vector<std::string> all;
+    for (const EventKind& kind : event_kinds()) {
+      const std::string name(kind.name);
+      if (name == "clock.advance") continue;  // This world uses the wall clock.
+      // Only the events of event.proto are generated.
+      if (kind.type->file() != v1::Event::descriptor()->file()) continue;
+      if (!accepted.contains(name)) all.push_back(name + " was never accepted");
+      if (!refused.contains(name)) all.push_back(name + " was never refused");
+    }
+    for (const v1::CertificateState state : all_states())
+      if (const std::string name(state_name(state)); !reached.contains(name))
+        all.push_back(name + " was never reached");
+    return all;
+  };
   FixedChoices choices;
-  for (int history = 0; history < 60; ++history) {
+  for (int history = 0; history < 60 && (is_full_run() || !gaps().empty()); ++history) {
     World world;
     CaratsOracle oracle(small_genesis());
     for (int length = 0; length < 150; ++length) {
@@ -83,16 +99,7 @@ TEST(Invariants, RandomHistoriesReachEveryEventAndEveryState) {
     for (const v1::CertificateRecord& certificate : world.state().certificates())
       ++reached[std::string(state_name(certificate.state()))];
   }
-  for (const EventKind& kind : event_kinds()) {
-    const std::string name(kind.name);
-    if (name == "clock.advance") continue;  // This world uses the wall clock.
-    // Only the events of event.proto are generated.
-    if (kind.type->file() != v1::Event::descriptor()->file()) continue;
-    EXPECT_GT(accepted[name], 0) << name << " was never accepted";
-    EXPECT_GT(refused[name], 0) << name << " was never refused";
-  }
-  for (const v1::CertificateState state : all_states())
-    EXPECT_GT(reached[std::string(state_name(state))], 0) << state_name(state) << " was never reached";
+  EXPECT_EQ(gaps(), std::vector<std::string>{});
 }
 
 /// Returns a random sequence of events on one certificate, generated in a separate world.

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "kimberlite/v1/meetings.pb.h"
+#include "tests/world/full_run.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::ledger {
@@ -338,7 +339,7 @@ void take_step(History& history, std::mt19937_64& random) {
 TEST(Reviews, InvariantsHoldInRandomHistories) {
   std::mt19937_64 random(7);
   int published = 0;
-  for (int count = 0; count < 200; ++count) {
+  for (int count = 0; count < 200 && (test::is_full_run() || published <= 20); ++count) {
     History history;
     for (int step = 0; step < 300; ++step) {
       take_step(history, random);

@@ -135,9 +135,19 @@ TEST(Scenario, JanuaryGetsItsVerdicts) {
   EXPECT_EQ(january.carats_differences, std::vector<std::string>{});
 }
 
+const Played& played_year() {
+  static const Played kYear = Player(kDefaultRulesVersion).play(kLastOfTheYear);
+  return kYear;
+}
+
+const Played& played_year_under_version_1() {
+  static const Played kYear = Player(1).play(kLastOfTheYear);
+  return kYear;
+}
+
 // The year has 8,683 lines: 64 go into the genesis document and 8,619 are events.
 TEST(Scenario, TheYearGetsItsVerdicts) {
-  const Played year = Player(kDefaultRulesVersion).play(kLastOfTheYear);
+  const Played& year = played_year();
   EXPECT_EQ(year.understood, 8619);
   EXPECT_EQ(year.not_understood, Counts{});
   EXPECT_EQ(year.differing, Counts{});
@@ -188,7 +198,7 @@ TEST(Scenario, WorkUnderVersion2MatchesItsRelease) {
 //   accepted, and its two lifts find no measure.
 // - Congo (1): its attempt to issue before readmission fails with UNKNOWN_KEY instead of NOT_A_PARTICIPANT.
 TEST(Scenario, YearUnderVersion1) {
-  const Played year = Player(1).play(kLastOfTheYear);
+  const Played& year = played_year_under_version_1();
   EXPECT_EQ(year.understood, 8312);
   EXPECT_EQ(year.not_understood, (Counts{{"chair.handover", 3},
                                          {"chair.select_vice", 2},
@@ -213,7 +223,7 @@ TEST(Scenario, StateRootsMatchGoldenVectors) {
       "# State roots of the year in deploy/quickstart/data/scenario-2007.ndjson, by line. One that changes is a change "
       "of the rules.\n"
       "# To write the file anew: KIMBERLITE_WRITE_VECTORS=1 unit_ledger --gtest_filter=Scenario.*\n" +
-      Player(1).play(kLastOfTheYear).roots;
+      played_year_under_version_1().roots;
   if (std::getenv("KIMBERLITE_WRITE_VECTORS") != nullptr) std::ofstream(path, std::ios::binary) << computed;
   std::ostringstream on_file;
   on_file << std::ifstream(path, std::ios::binary).rdbuf();
@@ -221,8 +231,7 @@ TEST(Scenario, StateRootsMatchGoldenVectors) {
 }
 
 TEST(Scenario, ReplayGivesTheSameState) {
-  EXPECT_TRUE(Player(kDefaultRulesVersion).play(kLastOfTheYear).records ==
-              Player(kDefaultRulesVersion).play(kLastOfTheYear).records);
+  EXPECT_TRUE(played_year().records == Player(kDefaultRulesVersion).play(kLastOfTheYear).records);
 }
 
 }  // namespace

@@ -145,8 +145,12 @@ class TableWriterTest : public testing::Test {
     network_.reset();
   }
 
+  /// The first test builds the file, and the others start with a copy.
   void SetUp() override {
+    const auto original = network_->folder() / "fresh";
+    if (std::filesystem::exists(original)) return std::filesystem::copy(original, file_.parent_path());
     follow();
+    std::filesystem::copy(file_.parent_path(), original);
     fresh_ = content(file_).value();
     reads_.leaves = 0;
     reads_.records = 0;
@@ -196,9 +200,9 @@ class TableWriterTest : public testing::Test {
   static constexpr std::uint64_t kCertificates = 5;
   static inline std::unique_ptr<TestNetwork> network_;
   static inline std::unique_ptr<storage::Store> store_;
+  static inline std::vector<std::string> fresh_;  ///< The content of a freshly built file.
   test::TemporaryFolder folder_;
   const std::filesystem::path file_ = folder_.path() / "tables" / "ledger.sqlite";
-  std::vector<std::string> fresh_;
   Reads reads_;
 };
 

@@ -8,10 +8,12 @@
 #include <future>
 #include <thread>
 
+#include "node/ledger/genesis_state.h"
 #include "node/runtime/platform/clock.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/release.h"
+#include "tests/unit/tables/empty_tables.h"
 #include "tests/world/genesis.h"
 
 namespace kimberlite::runtime {
@@ -25,6 +27,13 @@ constexpr std::int64_t kWeight = 100'00;
 
 std::string key_file(const SecretKey& key) {
   return "kimberlite-key-v1 " + to_base64(key.seed()) + "\n";
+}
+
+/// Writes the query tables that a node builds at its first start, which would take half of a typical test's time.
+void write_genesis_tables(const std::filesystem::path& file, const GenesisDocument& genesis) {
+  tables::LedgerTables first = tables::open_empty_tables(file, genesis.chain_id);
+  EXPECT_TRUE(first.add_genesis(ledger::genesis_state(genesis), TimeMs{genesis.genesis->genesis_time_ms()}));
+  EXPECT_TRUE(first.finish_writing());
 }
 
 }  // namespace
@@ -54,6 +63,13 @@ TestNetwork::TestNetwork(std::vector<std::string> codes, std::int64_t heartbeat_
   }
   genesis_ = test::document_of(genesis);
   write(folder_.path() / "genesis.json", genesis_.bytes);
+  const auto genesis_tables = folder_.path() / "genesis.sqlite";
+  write_genesis_tables(genesis_tables, genesis_);
+  for (const std::string& code : codes_) {
+    const auto folder = configurations_.at(code).data_dir / "tables";
+    std::filesystem::create_directories(folder);
+    std::filesystem::copy_file(genesis_tables, folder / "ledger.sqlite");
+  }
 }
 
 std::string TestNetwork::next_address() {

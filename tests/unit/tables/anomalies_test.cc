@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <fstream>
 #include <memory>
 #include <random>
@@ -257,11 +258,22 @@ class RandomLedger {
   int serial_[4]{};
 };
 
+/// Returns the tables of a random ledger, which the first call builds. Tests must not modify them.
+const std::filesystem::path& random_ledger_tables() {
+  static const test::TemporaryFolder kFolder;
+  static const std::filesystem::path kFile = [] {
+    std::filesystem::path file = kFolder.path() / "tables.sqlite";
+    const RandomLedger ledger(file, 7);
+    return file;
+  }();
+  return kFile;
+}
+
 class AnomaliesTest : public testing::Test {
  protected:
   AnomaliesTest() {
     const auto file = folder_.path() / "tables.sqlite";
-    const RandomLedger ledger(file, 7);
+    std::filesystem::copy_file(random_ledger_tables(), file);
     database_ = std::make_unique<Database>(Database::open(file, Database::Mode::kWrite).value());
     run("INSERT INTO network(key, parameters_confirmation_clock_days) VALUES ('network', 30);"
         "INSERT INTO participants(key, code, role) VALUES ('AE', 'AE', 'trader'), ('BW', 'BW', 'producer');"

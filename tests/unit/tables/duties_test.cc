@@ -1,6 +1,7 @@
 // Tests the duties in the view `today` against the real ledger rules: which event starts and ends each duty, on which
 // page it is done, and which party has the duty if the usual party may not act.
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_split.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -311,12 +312,22 @@ const DutyScenarios& duty_scenarios() {
   return kPlays;
 }
 
-/// Returns the due date of the party's duty, or "none" if the party does not have the duty.
-std::string due(LedgerWithTables& played, const DutyScenario& play, const std::string& duty) {
-  const Lines rows = played.rows("SELECT due FROM today WHERE duty = '" + duty + "' AND participant = '" + play.party +
-                                 "' AND about = '" + play.about + "'");
+struct OpenDuty {
+  std::string due = "none";
+  std::string record = {};
+  std::string page = {};
+};
+
+/// Returns the party's duty, whose due date is "none" if the party does not have it. A scenario needs only this one
+/// query, because compiling it takes longer than the rest of the scenario.
+OpenDuty open_duty(LedgerWithTables& played, const DutyScenario& play, const std::string& duty) {
+  const Lines rows =
+      played.rows(absl::StrCat("SELECT printf('%s|%s|%s', due, record, page) FROM today WHERE duty = '", duty,
+                               "' AND participant = '", play.party, "' AND about = '", play.about, "'"));
   EXPECT_LE(rows.size(), 1U) << duty;
-  return rows.empty() ? "none" : rows.front();
+  if (rows.empty()) return {};
+  const Lines cells = absl::StrSplit(rows.front(), '|');
+  return {cells.at(0), cells.at(1), cells.at(2)};
 }
 
 /// Returns the page on which the duty of a scenario is done. `record` is the kind of record that the duty is about.
@@ -351,17 +362,16 @@ TEST(Duties, StartAndEndWithTheDeclaredEvents) {
     std::string until = "none";
     std::string last;
     for (const ScenarioStep& act : play.acts) {
-      EXPECT_EQ(due(played, play, duty), until) << "after " << last;
+      EXPECT_EQ(open_duty(played, play, duty).due, until) << "after " << last;
       last = act.play(played);
-      if (until != "none" || due(played, play, duty) == "none") continue;
-      until = due(played, play, duty);
+      const OpenDuty open = open_duty(played, play, duty);
+      if (until != "none" || open.due == "none") continue;
+      until = open.due;
       EXPECT_EQ(last, play.begins);
-      const std::string row = absl::StrCat(" FROM today WHERE duty = '", duty, "' AND about = '", play.about, "'");
-      EXPECT_EQ(played.rows("SELECT page" + row).at(0),
-                expected_page(duty, event, played.rows("SELECT record" + row).at(0), play.about));
+      EXPECT_EQ(open.page, expected_page(duty, event, open.record, play.about));
     }
     EXPECT_NE(until, "none") << "the duty was never assigned";
-    EXPECT_NE(due(played, play, duty), until) << "the duty did not end";
+    EXPECT_NE(open_duty(played, play, duty).due, until) << "the duty did not end";
     EXPECT_EQ(last, event);
   }
 }

@@ -9,6 +9,7 @@
 
 #include "node/tables/ledger_tables.h"
 #include "node/tables/rows.h"
+#include "tests/unit/tables/empty_tables.h"
 #include "tests/world/temporary_folder.h"
 
 namespace kimberlite::tables {
@@ -19,9 +20,9 @@ class HandmadeTablesTest : public testing::Test {
 
   explicit HandmadeTablesTest(const std::string& clock) {
     const auto file = folder_.path() / "tables.sqlite";
-    EXPECT_TRUE(LedgerTables::open(file, Digest()).value().close());
+    write_empty_tables(file);
     database_.emplace(*Database::open(file, Database::Mode::kWrite));
-    run("PRAGMA synchronous = OFF");
+    run("PRAGMA synchronous = OFF; PRAGMA journal_mode = DELETE");
     run("UPDATE tables SET clock = '" + clock + "'");
     run("INSERT INTO network(key, parameters_confirmation_clock_days) VALUES ('network', 30)");
   }
@@ -33,7 +34,7 @@ class HandmadeTablesTest : public testing::Test {
 
   /// Runs an SQL query with `about` as its parameter. Returns the first three columns of each row, separated by spaces.
   Lines lines_of(const std::string& sql, const std::string& about) {
-    auto rows = database_->prepare(sql);
+    auto rows = database_->prepare_cached(sql);
     if (!rows) return {rows.error().to_string()};
     rows->bind(0, about);
     Lines all;

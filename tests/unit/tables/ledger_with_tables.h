@@ -13,6 +13,7 @@
 #include "node/ledger/genesis_state.h"
 #include "node/tables/ledger_tables.h"
 #include "node/tables/row_filter.h"
+#include "tests/unit/tables/empty_tables.h"
 #include "tests/world/genesis.h"
 #include "tests/world/ledger.h"
 #include "tests/world/temporary_folder.h"
@@ -25,7 +26,7 @@ class LedgerWithTables {
   /// The tables have the confidential values that `keyring` opens.
   explicit LedgerWithTables(const v1::Genesis& genesis, std::shared_ptr<const Keyring> keyring = nullptr)
       : world(genesis),
-        tables_(LedgerTables::open(file(), Digest()).value()),
+        tables_(open_empty_tables(file())),
         reader_(Database::open(file(), Database::Mode::kRead).value()) {
     tables_.use_keyring(std::move(keyring));
     EXPECT_TRUE(tables_.add_genesis(ledger::genesis_state(test::document_of(genesis)), world.now()));

@@ -124,7 +124,7 @@ TEST_F(DollarSpans, AnAnomalyDoesNotRepeatWithheldDollars) {
 using TextRows = std::vector<std::vector<std::string>>;
 
 TextRows text_rows(Database& database, const std::string& query) {
-  Statement statement = database.prepare(query).value();
+  Statement statement = database.prepare_cached(query).value();
   TextRows rows;
   while (statement.step().value()) {
     std::vector<std::string>& row = rows.emplace_back();

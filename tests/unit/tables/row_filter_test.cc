@@ -140,10 +140,11 @@ TEST(RowFilter, AnObserverSeesNoDollarsOfACertificate) {
     const Query parsed_query = parse_query(name + "?limit=1000" + (of_one ? "&number=BW-0002601" : "")).value();
     const auto result = open_rows_as(database, reader, parsed_query)->page();
     ASSERT_TRUE(result) << name << ": " << result.error().to_string();
-    EXPECT_EQ(result->columns, run_query(whole, parsed_query)->columns) << name;
+    const QueryResult unfiltered = run_query(whole, parsed_query).value();
+    EXPECT_EQ(result->columns, unfiltered.columns) << name;
     EXPECT_EQ(to_csv(*result), to_csv(open_rows_as(other, reader, parsed_query)->page().value()))
         << name << " depends on prices";
-    differ += to_csv(run_query(whole, parsed_query).value()) != to_csv(*result) ? 1 : 0;
+    differ += to_csv(unfiltered) != to_csv(*result) ? 1 : 0;
     for (std::size_t column = 0; column < result->columns.size(); ++column)
       for (const auto& row : result->rows)
         EXPECT_TRUE(!result->columns[column].ends_with("cents") || row[column].is_null) << name;
@@ -228,20 +229,25 @@ TEST(RowFilter, ObserverSeesUnpublishedReportsOnlyOfOwnTeam) {
   const std::filesystem::path file = folder.path() / "tables.sqlite";
   std::filesystem::copy_file(test::year_tables(), file);
   write_reviews(file);
-  const auto rows = [&](const Reader& reader, const std::string& table) {
+  const auto opened_for = [&](const Reader& reader) {
     auto database = Database::open(file, Database::Mode::kRead).value();
     EXPECT_TRUE(apply_row_filter(database, reader));
+    return database;
+  };
+  Database member = opened_for({AccessScope::kEverything});
+  Database on_the_team = opened_for({AccessScope::kWithoutDollars, "WDC"});
+  Database other_observer = opened_for({AccessScope::kWithoutDollars, "CSC"});
+  const auto rows = [&](Database& database, const std::string& table) {
     const std::string place = table.starts_with("event") ? "log_index.from=1000001" : "key.from=RV-&key.to=RV-Z";
     return query_page(database, table + "?" + place).rows.size();
   };
   for (const char* table : {"reviews_findings", "reviews_comments", "reviews_signatures", "event_review_report",
                             "event_review_report_findings", "event_review_comment", "event_review_sign"}) {
-    EXPECT_EQ(rows({AccessScope::kEverything}, table), 3U) << table;
-    EXPECT_EQ(rows({AccessScope::kWithoutDollars, "WDC"}, table), 2U) << table;
-    EXPECT_EQ(rows({AccessScope::kWithoutDollars, "CSC"}, table), 1U) << table;
+    EXPECT_EQ(rows(member, table), 3U) << table;
+    EXPECT_EQ(rows(on_the_team, table), 2U) << table;
+    EXPECT_EQ(rows(other_observer, table), 1U) << table;
   }
-  EXPECT_EQ(rows({AccessScope::kWithoutDollars, "CSC"}, "reviews"), 3U)
-      << "the existence of a review is not confidential";
+  EXPECT_EQ(rows(other_observer, "reviews"), 3U) << "the existence of a review is not confidential";
 }
 
 TEST(RowFilter, AnApplicantSeesOnlyOpenTablesAndItsOwnReviews) {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "node/access/dollar_fields.h"
+#include "node/tables/connection_pool.h"
 #include "node/tables/csv.h"
 #include "node/tables/refusals.h"
 #include "node/tables/row_filter.h"
@@ -33,12 +34,12 @@ class TablePolicyTest : public HandmadeTablesTest {
 
   /// Returns the result of a query as CSV, or the error, as a node would serve it to `reader`.
   std::string query_as(const Reader& reader, const std::string& target) {
-    Database database = Database::open(folder_.path() / "tables.sqlite", Database::Mode::kRead).value();
-    EXPECT_TRUE(apply_row_filter(database, reader));
-    auto rows = open_rows_as(database, reader, parse_query(target).value());
+    const ConnectionPool::Lease database = pool_.borrow(folder_.path() / "tables.sqlite", {}, reader).value();
+    auto rows = open_rows_as(*database, reader, parse_query(target).value());
     return rows ? to_csv(rows->page().value()) : rows.error().to_string();
   }
 
+  ConnectionPool pool_;
   const std::vector<Reader> readers_{{AccessScope::kEverything},
                                      {AccessScope::kWithoutDollars, "WDC"},
                                      {AccessScope::kOwnParcels, "BW", "T"},

@@ -16,6 +16,7 @@
 #include "node/tables/refusals.h"
 #include "node/tables/row_filter.h"
 #include "proto/confidential/prices.h"
+#include "tests/unit/tables/empty_tables.h"
 #include "tests/world/confidential.h"
 #include "tests/world/genesis.h"
 #include "tests/world/ledger.h"
@@ -69,6 +70,7 @@ class ValueTablesTest : public testing::Test {
   /// Writes a file as a running node does, which it reopens before each block.
   Path written_with(const Keyring& keyring) {
     Path file = new_file();
+    write_empty_tables(file, world_chain_id());
     const auto open = [&] {
       LedgerTables tables = LedgerTables::open(file, world_chain_id()).value();
       if (!keyring.empty()) tables.use_keyring(std::make_shared<const Keyring>(keyring));
@@ -127,17 +129,21 @@ class ValueTablesTest : public testing::Test {
     return found ? to_csv(found->page().value()) : found.error().to_string();
   }
 
-  /// Returns the results for every declared table and view, and for queries that test a guess.
-  Results everything_served(const Path& file, const Path& opened, const access::Reader& reader) {
+  /// Returns a query for every declared table and view, and queries that test a guess.
+  static Lines all_targets() {
     Lines targets{"", "search?text=BW-0000002", "trace?number=BW-0000002", "shares?number=BW-0000002"};
     for (const std::string table : {"certificates", "parcels", "exports", "event_cert_issue", "certificates_values"})
       for (const char* query : {"?value_cents=22222202", "?value_cents.from=20000000", "?order=-value_cents", "?sums="})
         targets.push_back(table + query);
     for (const auto policies : {record_table_policies(), event_table_policies(), view_policies()})
       for (const TablePolicy& policy : policies) targets.emplace_back(policy.name);
+    return targets;
+  }
+
+  Results everything_served(const Path& file, const Path& opened, const access::Reader& reader) {
     const ConnectionPool::Lease database = pool_.borrow(file, refusals_, reader, opened).value();
     Results results;
-    for (const std::string& target : targets) results[target] = served(*database, reader, target);
+    for (const std::string& target : all_targets()) results[target] = served(*database, reader, target);
     return results;
   }
 
@@ -284,10 +290,11 @@ TEST_F(ValueTablesTest, OtherReadersSeeWhatANodeWithoutKeysShows) {
     SCOPED_TRACE(name);
     // This leaves a connection to the decrypted values in the pool.
     ASSERT_THAT(served(file, opened, own_office, "parcels"), testing::HasSubstr("22222202"));
-    const Results results = everything_served(file, opened, reader);
-    expect_same_results(results, everything_served(file, {}, reader));
-    for (const auto& [target, result] : results)
-      EXPECT_THAT(result, testing::Not(testing::ContainsRegex("1111110|22222202"))) << target;
+    for (const std::string& target : all_targets()) {
+      const std::string result = served(file, opened, reader, target);
+      EXPECT_EQ(result, served(file, {}, reader, target)) << target;
+      EXPECT_FALSE(result.contains("1111110") || result.contains("22222202")) << target << ": " << result;
+    }
   }
 }
 
