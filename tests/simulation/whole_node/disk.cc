@@ -1,5 +1,7 @@
 #include "tests/simulation/whole_node/disk.h"
 
+#include <rocksdb/file_system.h>
+#include <rocksdb/options.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -50,6 +52,22 @@ bool misdirect(std::string& bytes, simulation::Random& random) {
   return true;
 }
 
+// Declines RocksDB's record of its options. Writing and verifying that file takes most of the time of opening a store.
+// Nothing reads it later. Newer versions of RocksDB fail without it, and so still get it.
+class WithoutOptionsFiles final : public rocksdb::FileSystemWrapper {
+ public:
+  using FileSystemWrapper::FileSystemWrapper;
+
+  [[nodiscard]] const char* Name() const override { return "WithoutOptionsFiles"; }
+  rocksdb::IOStatus NewWritableFile(const std::string& name, const rocksdb::FileOptions& options,
+                                    std::unique_ptr<rocksdb::FSWritableFile>* result,
+                                    rocksdb::IODebugContext* debug) override {
+    static const bool kIsOptional = !rocksdb::DBOptions().fail_if_options_file_error;
+    if (kIsOptional && name.contains("/OPTIONS-")) return rocksdb::IOStatus::NotSupported();
+    return FileSystemWrapper::NewWritableFile(name, options, result, debug);
+  }
+};
+
 class ImageFile final : public storage::JournalFile {
  public:
   explicit ImageFile(std::shared_ptr<JournalImage> image) : image_(std::move(image)) {}
@@ -80,7 +98,8 @@ Disk::Disk(const Digest& chain_id, StateChanges genesis_state, std::uint64_t jou
       genesis_state_(std::move(genesis_state)),
       snapshots_folder_(new_folder()),
       journal_bytes_(journal_bytes),
-      files_(rocksdb::NewMemEnv(rocksdb::Env::Default())) {}
+      files_(rocksdb::NewMemEnv(rocksdb::Env::Default())),
+      store_files_(rocksdb::NewCompositeEnv(std::make_shared<WithoutOptionsFiles>(files_->GetFileSystem()))) {}
 
 Disk::~Disk() {
   close();
@@ -92,13 +111,13 @@ bool Disk::has_store() const {
 }
 
 std::unique_ptr<storage::StoreImport> Disk::open_import() {
-  auto opened = storage::open_import({kFolder, chain_id_, genesis_state_}, *files_);
+  auto opened = storage::open_import({kFolder, chain_id_, genesis_state_}, *store_files_);
   KIMBERLITE_ASSERT(opened, opened ? "" : opened.error().to_string());
   return *std::move(opened);
 }
 
 Result<std::unique_ptr<storage::Store>> Disk::open_store() {
-  return storage::open_store({kFolder, chain_id_, genesis_state_}, *files_);
+  return storage::open_store({kFolder, chain_id_, genesis_state_}, *store_files_);
 }
 
 // Mirrors node startup (node/runtime/daemon/startup.cc), with in-memory files.

@@ -98,6 +98,7 @@ class Disk {
   std::filesystem::path snapshots_folder_;
   std::uint64_t journal_bytes_;
   std::unique_ptr<rocksdb::Env> files_;
+  std::unique_ptr<rocksdb::Env> store_files_;  ///< `files_` as the store uses them.
   std::unique_ptr<storage::Store> store_;
   std::map<PublicKey, std::shared_ptr<JournalImage>> journals_;
   std::optional<Backup> backup_;

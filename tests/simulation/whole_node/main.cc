@@ -2,12 +2,15 @@
 // command that reproduces a failing seed, and ends with a table of the injected faults. Not covered: TLS, sockets, the
 // API, races between threads (see tests/unit and tests/cluster), and disks that return errors.
 #include "node/runtime/platform/log.h"
+#include "proto/crypto/frequent_signer.h"
 #include "tests/simulation/program.h"
 #include "tests/simulation/whole_node/checks.h"
 #include "tests/simulation/whole_node/run.h"
 
 int main(int argc, char** argv) {
   using namespace kimberlite;
+  // The fast signature check would bypass the cache in wrappers/signatures.cc, which is faster still.
+  frequent_signers().set_libsodium_only(true);
   return simulation::run_program(
       {.name = "node_simulation",
        .description = "Deterministic simulation of whole nodes under faults.",
