@@ -226,6 +226,7 @@ LINK = re.compile(r"\]\(([^)\s]+)\)")
 MANUAL_PAGE = re.compile(r"\bmanual/[\w/-]+\.md\b")
 
 
+@functools.cache
 def module_of(path):
     """Returns the deepest module that contains the path, or None."""
     module = max((module for module in MAY_INCLUDE if path.startswith(module + "/")), key=len, default=None)
@@ -354,6 +355,8 @@ def rules_version_violations(path, text):
         return
     is_sql = path.endswith(".sql")
     code = re.sub(r"--.*" if is_sql else r"//.*", "", text)
+    if "rules" not in code.lower():
+        return
     for found in (SQL_VERSION_COMPARISON if is_sql else VERSION_COMPARISON).finditer(code):
         number = code.count("\n", 0, found.start()) + 1
         yield number, "rules-version", f"check a feature of {FEATURE_TABLE} instead of {' '.join(found.group().split())}"
