@@ -3,8 +3,12 @@ import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue, keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
+const network = await startNetwork({validators: ['AE', 'BW', 'EC']});
+const {nodes} = network;
 const numbers = (first, length) => Array.from({length}, (_, at) => `BW-000${first + at}`);
 const arrivals = numbers(9101, 10);
 /// These arrive in the European Community, whose importers must confirm delivery before the office confirms receipt.
@@ -28,12 +32,12 @@ after(() => browser?.close());
 
 test('a batch prefills nothing, and lists all errors', async () => {
   await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
-  await browser.go(`http://${nodes.AE}/several/receipt.confirm?numbers=${arrivals}`);
+  await browser.visit(`http://${nodes.AE}/several/receipt.confirm?numbers=${arrivals}`);
   await browser.see('Enter the weights of 10 arriving shipments');
   const filled = `return [...document.querySelectorAll('.several input')]
       .filter((input) => input.type === 'radio' ? input.checked : input.value).length`;
   assert.equal(await browser.run(filled), 0);
-  await weigh(arrivals[4], 'much\uE007');
+  await browser.enter(`input[name="${arrivals[4]}"]`, 'much');
   assert.equal(await browser.run('return document.activeElement.name'), arrivals[5], 'Enter moves to the next row');
   await browser.press('Continue');
   assert.deepEqual(await texts('.error-summary li'), [
@@ -45,8 +49,7 @@ test('a batch prefills nothing, and lists all errors', async () => {
 });
 
 test('a tenfold typo and an overweight are on the screen when the review opens, and are not signed', async () => {
-  await browser.command(
-      'Emulation.setDeviceMetricsOverride', {width: 1280, height: 720, deviceScaleFactor: 1, mobile: false});
+  await browser.setWidth(1280, 720);
   await browser.reload();
   await browser.see('Enter the weights of 10 arriving shipments');
   browser.clicks = 0;
@@ -82,14 +85,14 @@ test('a tenfold typo and an overweight are on the screen when the review opens, 
   assert.equal(record(arrivals[3]).received_usd, '82000.00');
   await browser.setWidth(1100);
   await browser.press('Print import receipts (8)');
-  await browser.until('each has a sheet', () => browser.run('return document.querySelectorAll(".sheet").length === 8'));
+  await browser.waitFor('each has a sheet', 'return document.querySelectorAll(".sheet").length === 8');
   const pages = (await browser.print()).toString('latin1').match(/\/Type\s*\/Page\b/g);
   assert.equal(pages.length, 8, 'each on a page of its own');
 });
 
 test('the officer holds goods with broken seals and records a shortfall from the review', async () => {
   const [short, broken] = arrivals.slice(7);
-  await browser.go(`http://${nodes.AE}/several/receipt.confirm`);
+  await browser.visit(`http://${nodes.AE}/several/receipt.confirm`);
   await weigh(short, '150');
   await weigh(broken, '1500');
   await browser.choose(`seals-${broken}`, 'no');
@@ -108,10 +111,10 @@ test('the officer holds goods with broken seals and records a shortfall from the
   await browser.find('form.event');
   await browser.press('Continue');
   await sign();
-  await browser.until('the queue opens', () => browser.run('return location.pathname === "/today"'));
+  await browser.waitFor('the queue opens', 'return location.pathname === "/today"');
   assert.deepEqual([record(broken).state, record(short).state], ['held', 'confirmed_short']);
   assert.deepEqual([record(short).received_carats, record(short).received_parcels], ['150.00', 1]);
-  await browser.go(`http://${nodes.AE}/certificate/${broken}`);
+  await browser.visit(`http://${nodes.AE}/certificate/${broken}`);
   await browser.find('#hold-reason');
   assert.deepEqual(
       await texts('#hold-reason q'), ['Weighed by the office: 1,500.00 ct. Parcels counted: 2. Seals broken.']);
@@ -119,7 +122,7 @@ test('the officer holds goods with broken seals and records a shortfall from the
 
 test('shipments and arrivals are signed in batches, and a reason goes only where it is needed', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
-  await browser.go(`http://${nodes.BW}/several/cert.ship?numbers=${others.slice(0, 2)}`);
+  await browser.visit(`http://${nodes.BW}/several/cert.ship?numbers=${others.slice(0, 2)}`);
   await browser.type(`input[name="${others[0]}"]`, 'A-1; A-2');
   await browser.type(`input[name="${others[1]}"]`, 'A-3');
   await browser.press('Continue');
@@ -136,13 +139,13 @@ test('shipments and arrivals are signed in batches, and a reason goes only where
   };
   await rowsAt(nodes.EC, 'tables');
   await browser.signIn(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
-  await browser.go(`http://${nodes.EC}/several/cert.arrive?numbers=${others}`);
+  await browser.visit(`http://${nodes.EC}/several/cert.arrive?numbers=${others}`);
   await browser.see(`not waiting for this step, so they are not listed below: ${others[2]}`);
   await browser.press('Sign 2 arrivals');
   await browser.see('The arrival of 2 shipments is recorded.');
   kimberlite('send', JSON.stringify(report), '--as', 'EC', '--office', 'EC-TRADER-01');
   await rowsAt(nodes.EC, 'tables');
-  await browser.go(`http://${nodes.EC}/several/receipt.confirm`);
+  await browser.visit(`http://${nodes.EC}/several/receipt.confirm`);
   for (const number of others.slice(0, 2)) await weigh(number, '1500');
   await browser.press('All seals are intact');
   await browser.press('Continue');
@@ -161,7 +164,7 @@ test('shipments and arrivals are signed in batches, and a reason goes only where
 
 test('one click adds an import as the source of a re-export', async () => {
   await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
-  await browser.go(`http://${nodes.AE}/new`);
+  await browser.visit(`http://${nodes.AE}/new`);
   await browser.choose('basis', 'reexport');
   await browser.type('[name="hs_lines[0].weight_centicarats"]', '2000');
   await browser.click(`#stock-picker button[data-source="${arrivals[3]}"]`);
@@ -174,7 +177,7 @@ test('a certificate like the last one takes three fields', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   issue('BW-0009120', 'IN', {hs: [{hs: '710231', carats: '1500.00', usd: '88000.00'}]});
   await rowsAt(nodes.BW, 'tables');
-  await browser.go(`http://${nodes.BW}/new`);
+  await browser.visit(`http://${nodes.BW}/new`);
   await browser.press('India');
   await browser.see('Copied from BW-0009120');
   await browser.type('[name="hs_lines[0].weight_centicarats"]', '1480');
@@ -191,31 +194,30 @@ test('a certificate like the last one takes three fields', async () => {
 
 test('a certificate is found by its last digits, its seal and its trader', async () => {
   const look = async (text, found) => {
-    await browser.go(`http://${nodes.BW}/node`);
-    await browser.type('[role=search] input', `${text}\uE007`);
+    await browser.visit(`http://${nodes.BW}/node`);
+    await browser.enter('[role=search] input', text);
     await browser.see(found);
   };
   await look('9121', 'BW-0009121');
   await look('s-103', 'BW-0009103');
   await look('AE-TRADER-01', 'BW-0009104');
   await look('nobody', 'No certificates match');
-  await browser.go(`http://${nodes.BW}/certificates`);
+  await browser.visit(`http://${nodes.BW}/certificates`);
   await browser.see('BW-0009121');
   await browser.choose('importer', 'AE');
-  await browser.until(
-      'the choice stands in the address', () => browser.run('return location.search.includes("importer=AE")'));
+  await browser.waitFor('the choice stands in the address', 'return location.search.includes("importer=AE")');
   await browser.see('BW-0009101');
   assert.doesNotMatch(await browser.text(), /BW-0009121/);
 });
 
 test('an office stores notes and photographs, and sees its signers’ names', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
-  const photograph = `${process.env.HOME_FOLDER}/seal.png`;
+  const photograph = `${network.home}/seal.png`;
   await browser.screenshot(photograph);
-  await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
+  await browser.visit(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.click('.notes ~ div button');
   await browser.type('.notes ~ div textarea', 'The invoice <b>is</b> in folder 7');
-  await browser.type('#note-picture', photograph);
+  await browser.chooseFile('#note-picture', photograph);
   await browser.press('Save note');
   await browser.see('The invoice <b>is</b> in folder 7');
   await browser.find('.notes canvas');
@@ -224,27 +226,27 @@ test('an office stores notes and photographs, and sees its signers’ names', as
   await browser.type('textarea', 'Naledi Tau');
   await browser.press('Save note');
   await browser.find('.notes li');
-  await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
+  await browser.visit(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.see('Botswana · BW-AUTHORITY · Naledi Tau');
   await browser.press('Remove');
-  await browser.until('the note is gone', async () => !(await browser.text()).includes('folder 7'));
+  await until('the note is gone', async () => !(await browser.text()).includes('folder 7'));
   // An office of another participant cannot see or write notes on this node.
   await browser.signIn(nodes.BW, keyFile('AE', 'body-AE-AUTHORITY'));
-  await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
+  await browser.visit(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.see('History');
   assert.doesNotMatch(await browser.text(), /Add a note|Naledi/);
 });
 
 test('a colleague finds a draft in the work queue and signs it', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
-  await browser.go(`http://${nodes.BW}/certificate/BW-0009120`);
+  await browser.visit(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.press('Ship the goods');
   await browser.type('[name=seals]', 'S-9120');
   await browser.press('Continue');
   await browser.press('Save draft for a colleague');
   await browser.see('Your colleagues will find it in their work queue.');
   assert.equal(record('BW-0009120').state, 'issued');
-  await browser.go(`http://${nodes.BW}/today?list=drafts`);
+  await browser.visit(`http://${nodes.BW}/today?list=drafts`);
   await browser.see('Ship the goods');
   await browser.see('BW-0009120');
   await browser.press('Review');

@@ -1,7 +1,8 @@
-// Tests that the console reads key files that e-mail or Windows has changed. MODULES is the folder of the bundled
-// modules.
+// Tests that the console reads key files that e-mail or Windows has changed.
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
+
+import {importConsole} from './support/console_modules.mjs';
 
 // The parser localises its error messages, so it needs these browser globals.
 globalThis.localStorage ??= {
@@ -10,8 +11,7 @@ globalThis.localStorage ??= {
 globalThis.navigator ??= {
   languages: ['en']
 };
-const {readKeyFile} = await import(`${process.env.MODULES}/key_file.mjs`);
-const {readTextFile} = await import(`${process.env.MODULES}/text_file.mjs`);
+const {readKeyFile, readTextFile} = await importConsole(['keys/key_file', 'formats/text_file']);
 
 const bytes = Buffer.from(Array.from({length: 76}, (_, index) => index * 3));
 const key = `kimberlite-key-passphrase-v1 ${bytes.toString('base64')}\n`;

@@ -7,26 +7,26 @@ import {readFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import * as office from './support/office.mjs';
 
 const table = JSON.parse(readFileSync('tests/data/concerns.json', 'utf8'));
 const texts = JSON.parse(readFileSync('node/console/words/concerns/en.json', 'utf8'));
 /// The other cases need a network under older rules. The pages treat their concerns like any other.
 const cases = table.cases.filter(({network}) => !network);
 const [clean] = cases.filter(({code, stage}) => !code && stage === 'under_way').map(({number}) => number);
-let browser, network, office, node;
+let browser;
+
+const network =
+    await startNetwork({template: 'tests/data/concerns/network.toml', settings: '\n[access]\nreaders = []\n'});
+
+const node = network.nodes.EC;
 
 before(async () => {
-  network = startNetwork(() => readFileSync('tests/data/concerns/network.toml', 'utf8'), '\n[access]\nreaders = []\n');
-  node = network.nodes.EC;
-  office = await import('./support/office.mjs');
-  execFileSync('python3', ['tests/cluster/concerns/histories.py', process.env.KIMBERLITE, network.home]);
+  execFileSync('/usr/bin/python3', ['tests/cluster/concerns/histories.py', process.env.KIMBERLITE, network.home]);
   browser = await Browser.open();
 });
-after(async () => {
-  await browser?.close();
-  network?.bash('stop_network "$1"');
-});
+after(() => browser?.close());
 
 const signIn = (code, key = `body-${code}-AUTHORITY`) => browser.signIn(node, office.keyFile(code, key));
 const numberWith = (code, stage = 'under_way') => cases.find((one) => one.code === code && one.stage === stage).number;
@@ -35,20 +35,14 @@ const count = (selector) => browser.run('return document.querySelectorAll(argume
 
 /// Opens a page without loading the console again, and waits for `selector`.
 async function open(path, selector) {
-  await browser.run(
-      `document.querySelector('main').replaceChildren();
-       history.pushState(null, '', arguments[0]);
-       dispatchEvent(new PopStateEvent('popstate'));`,
-      path);
+  await browser.visit(`http://${node}${path}`);
   await browser.find(selector);
 }
 
 /// Returns what the element that matches `selector` shows. With a `number`, it is the table row that begins with it.
 function shownIn(selector, number) {
-  return browser.until(
-      `${selector} ${number ?? ''}`,
-      () => browser.run(
-          `const [selector, number] = arguments;
+  return browser.waitFor(
+      `${selector} ${number ?? ''}`, `const [selector, number] = arguments;
       const place = [...document.querySelectorAll(selector)].find((one) => !number || one.innerText.trim().split(/\\s/)[0] === number);
       const level = (one) => ['stop', 'check', 'note'].find((name) => one.classList.contains(name));
       return place && {
@@ -56,7 +50,7 @@ function shownIn(selector, number) {
         text: place.innerText,
         isSelectable: place.querySelector('[type=checkbox], [data-source]') !== null
       };`,
-          selector, number));
+      selector, number);
 }
 
 /// Asserts that exactly the case's concerns are shown, in the console's own words.
@@ -348,9 +342,8 @@ test('a number that was never issued leads to the form that reports it', async (
   await signIn('EC');
   await open('/#BW-0009999', '.verdict small');
   await browser.press('Officers: report this certificate');
-  await browser.until(
-      'the form has the number',
-      () => browser.run('return document.querySelector("form.event [name=number]")?.value === "BW-0009999"'));
+  await browser.waitFor(
+      'the form has the number', 'return document.querySelector("form.event [name=number]")?.value === "BW-0009999"');
 });
 
 test('a stop that arises during a review prevents the signature until the officer decides', async () => {

@@ -10,11 +10,13 @@ import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole, selectKey} from './support/local_console.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import * as office from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
 const number = 'BW-0000001';
 const hidden = 'Confidential: known to Botswana and India';
-let browser, network, office, proxy;
+let browser, proxy;
 /// The bodies of the requests that have passed through the proxy to Botswana's node.
 const requests = [];
 
@@ -31,11 +33,13 @@ role = "producer"
 connected = false
 `;
 
+const start = 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z\nparameters.confidential_values = true';
+const network = await startNetwork({
+  validators: ['BW', 'IN'],
+  change: (template) => template.replace('clock = "wall"', start).replace('"public"', '"members"') + morePartners
+});
+
 before(async () => {
-  const start = 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z\nparameters.confidential_values = true';
-  network = startNetwork(
-      (template) => template.replace('clock = "wall"', start).replace('"public"', '"members"') + morePartners);
-  office = await import('./support/office.mjs');
   [browser, proxy] = await Promise.all([Browser.open(), FaultProxy.open(network.nodes.BW)]);
   proxy.intercept = (_, body) => void requests.push(body.toString('latin1'));
   await browser.downloadTo(network.home);
@@ -43,7 +47,6 @@ before(async () => {
 after(async () => {
   await browser?.close();
   await proxy?.stop();
-  network?.bash('stop_network "$1"');
 });
 
 let node;
@@ -52,7 +55,7 @@ function signIn(at, code, key = `body-${code}-AUTHORITY`) {
   node = at === 'BW' ? new URL(proxy.address).host : network.nodes[at];
   return browser.signIn(node, office.keyFile(code, key));
 }
-const open = (path) => browser.go(`http://${node}/${path}`);
+const open = (path) => browser.visit(`http://${node}/${path}`);
 async function fill(fields) {
   for (const [name, value] of Object.entries(fields)) await browser.type(`main [name="${name}"]`, value);
 }
@@ -68,14 +71,8 @@ async function preview() {
 }
 async function sign() {
   await browser.click('.step:last-child .review button.primary');
-  await browser.until('it is signed', () => browser.run('return !document.querySelector(".review")'));
+  await browser.waitFor('it is signed', 'return !document.querySelector(".review")');
 }
-/// Waits until the tables of the current node have everything that is final at the node of `signer`.
-async function catchUp(signer) {
-  const {final_height: height} = await (await fetch(`http://${network.nodes[signer]}/v1/status`)).json();
-  await browser.until('the tables', async () => (await fetch(`http://${node}/v1/tables?wait_for=${height}`)).ok);
-}
-
 test('the page refuses an encrypted value that differs from the typed one', async () => {
   await signIn('BW', 'BW');
   await open('new');
@@ -112,7 +109,6 @@ test('an office reviews the price in plaintext, and signs it encrypted', async (
 
 test('the importing trader reads the price, and acknowledges the goods without it', async () => {
   await signIn('IN', 'IN', 'trader-IN-TRADER-01');
-  await catchUp('BW');
   await open(`certificate/${number}`);
   await see('US$20,524.27');
   await browser.act('receipt.acknowledge');
@@ -126,7 +122,6 @@ test('the importing trader reads the price, and acknowledges the goods without i
 
 test('another government’s node gets no price before the user accepts the warning', async () => {
   await signIn('BW', 'IN');
-  await catchUp('IN');
   await open(`certificate/${number}`);
   assert.doesNotMatch(await see('To see this value, sign in on your own government’s website'), /20,524/);
   await browser.act('receipt.confirm');
@@ -144,8 +139,8 @@ test('another government’s node gets no price before the user accepts the warn
       file,
       'Certificate number,Exporter,Date of issue,Date of receipt,Origin,HS code,Carats,Value (US$),Parcels\n' +
           'AO-0000123,AO,2007-03-01,2007-03-05,AO,710231,300.00,27123.45,1\n');
-  await open('import');
-  await browser.type('#register', file);
+  await browser.go(`http://${node}/import`);  // the page forgets that the user has accepted the warning
+  await browser.chooseFile('#register', file);
   await see('This server can see the prices that you enter');
   assert.ok(!requests.some((body) => body.includes('27123.45')));
 });
@@ -161,7 +156,7 @@ test('an importer confirms in a batch, and records and confirms from a register'
   await open(`certificate/${number}`);
   assert.match(await see('Your browser has verified the digital signatures'), /US\$20,524\.27[^]*US\$20,524\.27/);
   await open('import');
-  await browser.type('#register', join(network.home, 'imports.csv'));
+  await browser.chooseFile('#register', join(network.home, 'imports.csv'));
   await see('27,123.45');
   await sign();
   await open('certificate/AO-0000123-IN');
@@ -170,7 +165,6 @@ test('an importer confirms in a batch, and records and confirms from a register'
 
 test('a third government and an observer see who knows the price, and never a zero', async () => {
   await signIn('BW', 'WDC', 'observer');
-  await catchUp('IN');
   await open(`certificate/${number}`);
   assert.match(await see('Your browser has verified the digital signatures'), new RegExp(hidden));
   await signIn('BW', 'AE');
@@ -192,19 +186,19 @@ test('a third government and an observer see who knows the price, and never a ze
 });
 
 test('the local console encrypts a price itself, so the page needs no warning', async () => {
-  const localConsole = await LocalConsole.start(browser);
+  const localConsole = await LocalConsole.start();
   try {
     await localConsole.enter(browser);
     const key = await browser.run(
         `return [...document.querySelector('#desk-key').options].find((one) => one.text.includes('EC-AUTHORITY')).value`);
     await browser.choose('desk-key', key);
-    await browser.go(`${localConsole.origin}/import/AO-0000124`);
+    await browser.visit(`${localConsole.origin}/import/AO-0000124`);
     await fill({weight_centicarats: '10', value_cents: '950.50', parcels: '1'});
     await browser.choose('hs_lines[0].code', '710231');
     await browser.choose('issue_day', '2007-03-01');
     assert.match(await preview(), /950\.50[^]*The value is encrypted/);
     await sign();
-    await browser.go(`${localConsole.origin}/certificate/AO-0000124-EC`);
+    await browser.visit(`${localConsole.origin}/certificate/AO-0000124-EC`);
     await see('US$950.50');
   } finally {
     await localConsole.end();
@@ -232,7 +226,7 @@ test('findings and a dissent stay in the browser until the report is published',
   const findings = await browser.downloaded(`${id}.findings.json`);
 
   await openReview('IN');
-  await browser.type('#findings', findings);
+  await browser.chooseFile('#findings', findings);
   assert.match(
       await see('This file matches the findings that were signed'), /Findings are confidential until publication/);
   await browser.act('review.sign');
@@ -248,12 +242,12 @@ test('findings and a dissent stay in the browser until the report is published',
     office.send(observer, {action: 'review.sign', id, digest, findings_digest: record.findings_digest});
   office.kimberlite('clock', 'advance', '2007-08-01T08:00:00Z');
   await act('BW', 'review.publish');
-  await browser.type('#published-findings', findings);
+  await browser.chooseFile('#published-findings', findings);
   await see('Mines keep no records');
   await browser.choose('publish-report', 'unchanged');
   await preview();
   await sign();
-  await browser.until('the review is published', async () => !(await browser.text()).includes('until publication'));
+  await until('the review is published', async () => !(await browser.text()).includes('until publication'));
   await browser.see('Mines keep no records');
 });
 
@@ -309,7 +303,6 @@ test('an unchecked value is counted, and a restated weight stands apart from the
       'correct', 'BW-0000101', '--carats', '1400', '--usd', '80000', '--hs', '710231:1400:80000', '--cause', 'a slip');
 
   await signIn('BW', 'BW', 'root');
-  await catchUp('IN');
   await open(`record/${total}`);
   assert.match(await see('Exact sum · 1 value unchecked'), /Sum checked on/);
   await open('table/dollars');
@@ -327,7 +320,6 @@ test('an unchecked value is counted, and a restated weight stands apart from the
   await sign();
 
   office.kimberlite('clock', 'advance', '2008-06-01T08:00:00Z');
-  await catchUp('EC');
   await open('figures?list=published&year=2007');
   assert.match(
       await see('The latest reports state'),
@@ -345,12 +337,12 @@ test(
       office.send('EC', {action: 'cert.second_paper', number: reported, found: 'Presented in Antwerp'});
       const concerns = () => browser.run(
           `return [...document.querySelectorAll('.review [data-concern]')].map((one) => one.dataset.concern)`);
-      const localConsole = await LocalConsole.start(browser);
+      const localConsole = await LocalConsole.start();
       try {
         await localConsole.enter(browser);
         await selectKey(browser, 'BW · BW-TRADER-01');
         await browser.find('#incoming');
-        await browser.go(`${localConsole.origin}/my/${reported}?form=discrepancy`);
+        await browser.visit(`${localConsole.origin}/my/${reported}?form=discrepancy`);
         await browser.choose('arrived', 'yes');
         await fill({carats: '1500', parcels: '2', description: 'These are industrial stones'});
         await browser.choose('seals', 'yes');
@@ -360,7 +352,7 @@ test(
         await sign();
 
         await selectKey(browser, 'BW · BW-AUTHORITY');
-        await browser.go(`${localConsole.origin}/certificate/${reported}`);
+        await browser.visit(`${localConsole.origin}/certificate/${reported}`);
         await browser.act('receipt.confirm');
         await fill({weight_centicarats: '1500', parcels: '2'});
         await preview();

@@ -8,14 +8,16 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import * as office from './support/office.mjs';
 import {readQrCode} from './support/qr_code.mjs';
+import {until} from './support/wait.mjs';
 
 const [reexport, longest, tooLong, corrected, lost, replacement] =
     [1, 2, 3, 4, 5, 6].map((serial) => `IN-000000${serial}`);
 const knownTo = 'Confidential: known to India and European Community';
 const dollars = ['88,000.00', '8,000.00', '10,000.00', '70,000.00'];
-let browser, proxy, network, office, code, receiptCode;
+let browser, proxy, code, receiptCode;
 /// The paths and bodies of all requests that passed through the proxy.
 const requests = [];
 
@@ -28,15 +30,17 @@ function issueReexport(number, sourceCount) {
   office.issue(number, 'EC', {basis: 'reexport', origin: '', sources});
 }
 
+const origins = ['AO', 'BW', 'CD', 'ZA'];
+const lots = Array.from(
+    {length: sourcesMax},
+    (_, index) =>
+        `[[lots]]\nlot = "${lot(index)}"\nholder = "IN"\norigin = "${origins[index % 4]}"\ncarats = "1000.00"\n`);
+const network = await startNetwork({
+  validators: ['BW', 'IN'],
+  change: (template) => [template.replace('rules = 4', '$&\nparameters.confidential_values = true'), ...lots].join('\n')
+});
+
 before(async () => {
-  const origins = ['AO', 'BW', 'CD', 'ZA'];
-  const lots = Array.from(
-      {length: sourcesMax},
-      (_, index) =>
-          `[[lots]]\nlot = "${lot(index)}"\nholder = "IN"\norigin = "${origins[index % 4]}"\ncarats = "1000.00"\n`);
-  network = startNetwork(
-      (template) => [template.replace('rules = 4', '$&\nparameters.confidential_values = true'), ...lots].join('\n'));
-  office = await import('./support/office.mjs');
   issueReexport(reexport, 4);
   browser = await Browser.open();
   proxy = await FaultProxy.open(network.nodes.IN);
@@ -46,18 +50,16 @@ before(async () => {
 after(async () => {
   await browser?.close();
   await proxy?.stop().catch(() => undefined);
-  network?.bash('stop_network "$1"');
 });
 
 /// Waits until the node's tables have a certificate in this state.
-const waitFor = (node, number, state = 'issued') => browser.until(
+const waitFor = (node, number, state = 'issued') => until(
     `${number} is ${state}`,
     async () => (await office.rowsAt(node, `certificates?number=${number}`))[0]?.state === state);
 
 async function openPaper(address, path) {
   await browser.go(`${address}/paper/${path}`);
-  await browser.until(
-      'the code is drawn', () => browser.run('return document.querySelector(".code").complete !== false'));
+  await browser.waitFor('the code is drawn', 'return document.querySelector(".code").complete !== false');
 }
 
 /// Prints the page on one A4 sheet, scans it at 150 dots per inch, and returns the parts of the code's fragment.
@@ -127,7 +129,7 @@ test('the code of a corrected certificate does not reveal the earlier value', as
   const hs = [{hs: '710231', carats: '1490.00', usd: '91000.00'}];
   office.send(
       'IN', {action: 'cert.correct', number: corrected, carats: '1490.00', usd: '91000.00', hs, cause: 'TYPING ERROR'});
-  await browser.until(
+  await until(
       'the correction', async () => (await office.rowsAt(network.nodes.IN, `check?number=${corrected}`))[0].corrected);
   await openPaper(proxy.address, corrected);
   await browser.see('US$ 91,000.00');
@@ -177,9 +179,8 @@ test('offline, a code with three lines and four sources shows its value, and a w
   await browser.go(`${proxy.address}/today`);
   await browser.signOut();
   await check(code, ['GENUINE AND VALID', ...dollars]);
-  await browser.until('the page is cached', () => browser.runAsync(`
-    const done = arguments[0];
-    navigator.serviceWorker.getRegistration().then((worker) => done(worker?.active?.state === 'activated'));`));
+  await until('the page is cached', () => browser.run(`
+    return navigator.serviceWorker.getRegistration().then((worker) => worker?.active?.state === 'activated')`));
   await proxy.stop();
 
   const offline = ['the ledger cannot be reached', 'SIGNED'];

@@ -4,8 +4,10 @@ import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {issue, keyFile, nodes, rowsAt, send} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue, keyFile, rowsAt, send} from './support/office.mjs';
 
+const {nodes} = await startNetwork({validators: ['BW']});
 const number = 'IN-0000071';
 const today = new Date().toISOString().slice(0, 10);
 let browser;
@@ -18,7 +20,7 @@ before(async () => {
 after(async () => browser?.close());
 
 const signIn = (key) => browser.signIn(nodes.BW, keyFile('BW', key));
-const openCertificate = () => browser.go(`http://${nodes.BW}/certificate/${number}`);
+const openCertificate = () => browser.visit(`http://${nodes.BW}/certificate/${number}`);
 const textOf = (selector) => browser.run('return document.querySelector(arguments[0]).innerText', selector);
 const duties = async () =>
     (await rowsAt(nodes.BW, `today?participant=BW&about=${number}`)).map(({duty}) => duty).sort();
@@ -54,7 +56,7 @@ test('the office sees the report, and is warned before it confirms', async () =>
   await signIn('body-BW-AUTHORITY');
   await browser.press('Discrepancies');
   await browser.see(number);
-  await browser.go(`http://${nodes.BW}/several/receipt.confirm?numbers=${number}`);
+  await browser.visit(`http://${nodes.BW}/several/receipt.confirm?numbers=${number}`);
   await browser.type(`input[name="${number}"]`, '1500');
   await browser.find('[name=receipt_day]');
   await browser.click('#all-seals');
@@ -110,7 +112,7 @@ test('the trader disputes the receipt, and the office closes the dispute', async
 test('the office responds to a reported discrepancy, and the trader reads the response', async () => {
   const [report, response] = ['One <b>box</b> was wet', 'Noted <i>and</i> inspected'];
   await signIn('trader-BW-TRADER-01');
-  await browser.go(`http://${nodes.BW}/my/${number}?form=discrepancy`);
+  await browser.visit(`http://${nodes.BW}/my/${number}?form=discrepancy`);
   await browser.type('main textarea', report);
   await browser.click('main form button.primary');
   await browser.find('#notice');
@@ -132,7 +134,7 @@ test('the office responds to a reported discrepancy, and the trader reads the re
 
 test('an office is offered the form that registers a trader, with the command for the proof', async () => {
   await signIn('body-BW-AUTHORITY');
-  await browser.go(`http://${nodes.BW}/events/key.register`);
+  await browser.visit(`http://${nodes.BW}/events/key.register`);
   await browser.see('kimberlite keys prove FILE --party BW --for HOLDER');
   const controls = await browser.run('return [...document.querySelector("form.event").elements].map(({name}) => name)');
   assert.ok(controls.includes('proof') && !controls.includes('kind'), controls.join());

@@ -9,14 +9,16 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole} from './support/local_console.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import {keyFile, kimberlite, send} from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
 const start = 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z\nparameters.confidential_values = false';
 const secondObserver = '\n[[observers]]\ncode = "PAC"\nname = "Partnership Africa Canada"\nkind = "civil_society"\n';
-const network = startNetwork(
-    (template) => template.replace('clock = "wall"', start).replace('"public"', '"members"') + secondObserver,
-    '\n[access]\nreaders = []\n');
-const {keyFile, kimberlite, send} = await import('./support/office.mjs');
+const network = await startNetwork({
+  change: (template) => template.replace('clock = "wall"', start).replace('"public"', '"members"') + secondObserver,
+  settings: '\n[access]\nreaders = []\n'
+});
 
 const downloads = join(network.home, 'downloads');
 const id = 'RV-GH-2007';
@@ -34,7 +36,6 @@ before(async () => {
 after(async () => {
   await browser?.close();
   await Promise.all([proxy?.stop(), localConsole?.end()]);
-  network.bash('stop_network "$1"');
 });
 
 function makeFile(name, content) {
@@ -43,7 +44,7 @@ function makeFile(name, content) {
   return {path, content, digest: createHash('sha256').update(content).digest('hex')};
 }
 const uploads = () => posted.filter((path) => path.startsWith('/v1/document/'));
-const open = (path) => browser.go(`${proxy.address}/${path}`);
+const open = (path) => browser.visit(`${proxy.address}/${path}`);
 const signIn = (code, key = 'root') => browser.signIn(new URL(proxy.address).host, keyFile(code, key));
 async function textOf(selector) {
   await browser.find(selector);
@@ -78,22 +79,22 @@ test('a key file, an empty file and a file that is too large are refused before 
   await signIn('BW');
   await open(`record/review/${id}`);
   await browser.act('review.report');
-  await browser.type('[name=digest-file]', keyFile('BW', 'root'));
+  await browser.chooseFile('[name=digest-file]', keyFile('BW', 'root'));
   await browser.see('This file contains a secret key');
   await browser.press('Continue');
   assert.match(await textOf('.error-summary'), /This file contains a secret key/);
-  await browser.type('[name=digest-file]', makeFile('empty.pdf', '').path);
+  await browser.chooseFile('[name=digest-file]', makeFile('empty.pdf', '').path);
   await browser.see('This file is empty');
   const large = makeFile('large.pdf', '%PDF-').path;
   truncateSync(large, 32 * 1024 * 1024 + 1);
-  await browser.type('[name=digest-file]', large);
+  await browser.chooseFile('[name=digest-file]', large);
   await browser.see('too large to upload. The limit is 32 MB');
   assert.doesNotMatch(await browser.text(), /Who may read this file/);
   assert.deepEqual(uploads(), []);
 });
 
 test('the leader attaches the report for the governments and the team’s observers', async () => {
-  await browser.type('[name=digest-file]', report.path);
+  await browser.chooseFile('[name=digest-file]', report.path);
   await browser.see('Who may read this file?');
   await browser.type('[name="findings[0].section"]', 'IV');
   await browser.type('[name="findings[0].text"]', 'The mines keep records');
@@ -129,7 +130,7 @@ test('the Chair publishes the review and its own copy of the report in one envel
 
 test('a visitor without a key opens the report, and sees that its team signed it', async () => {
   await browser.signOut();
-  await open('');
+  await browser.go(`${proxy.address}/`);
   await browser.click('.onward a[href="/library"]');
   assert.match(await textOf('.published'), /^Ghana[^]*Report of the review RV-GH-2007[^]*2007/);
   await browser.press('Report of the review');
@@ -168,7 +169,7 @@ test('a valid proof of another record is refused', async () => {
 
 test('a dropped file is named with its record and signers, and is not uploaded', async () => {
   posted.length = 0;
-  await open('');
+  await browser.go(`${proxy.address}/`);
   await browser.find('.onward');
   await drop(report.path);
   await browser.see('This is the report that the review team signed');
@@ -186,7 +187,7 @@ test('a delegate adds a document, and an office widens its audience and withdraw
   kimberlite('key', 'register', key, '--as', 'BW', '--kind', 'delegate', '--holder', 'BW-MOE', '--to', until, '-y');
   await browser.signIn(new URL(proxy.address).host, key);
   await open('events/document.add');
-  await browser.type('[name=document-file]', makeFile('minutes.txt', 'The minutes').path);
+  await browser.chooseFile('[name=document-file]', makeFile('minutes.txt', 'The minutes').path);
   await browser.choose('document-audience', 'participants');
   await review();
   await sign();
@@ -220,21 +221,21 @@ test('HTML and SVG that are declared as PDF or PNG run nothing, at the node or a
     await open(`document/BW-${digest}`);
     await browser.see('This server does not have the file at the moment');
     await browser.press('Upload the file again');
-    await browser.type('[name=document-file]', path);
+    await browser.chooseFile('[name=document-file]', path);
     await browser.find('.chosen button');
     await browser.click('.step button.primary');
     await browser.see('The file is uploaded');
   }
-  localConsole = await LocalConsole.start(browser);
+  localConsole = await LocalConsole.start();
   for (const origin of [proxy.address, localConsole.origin]) {
     for (const {type, digest, content} of files) {
       const raw = `${origin}/v1/document/BW-${digest}`;
-      const {headers} = await browser.until('the file', () => fetch(raw).then((response) => response.ok && response));
+      const {headers} = await until('the file', () => fetch(raw).then((response) => response.ok && response));
       assert.equal(headers.get('content-type'), 'application/octet-stream');
       assert.match(headers.get('content-disposition'), /^attachment/);
       assert.match(headers.get('content-security-policy'), /sandbox/);
       assert.equal(headers.get('x-content-type-options'), 'nosniff');
-      await browser.go(`${origin}/document/BW-${digest}`);
+      await browser.visit(`${origin}/document/BW-${digest}`);
       await browser.press('Download the file');
       await browser.see('The file does not have the format that was declared for it');
       assert.equal(await saved(`document-BW-${digest.slice(0, 8)}.bin`), content);

@@ -8,9 +8,13 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {approve, enrol, invite, samplePassphrase, shownLink, sign} from './support/enrolment.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {keyFile, kimberlite, nodes, rowsAt} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {keyFile, kimberlite, rowsAt} from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
-const home = process.env.HOME_FOLDER;
+const network = await startNetwork({validators: ['AE', 'IN']});
+const {nodes} = network;
+const {home} = network;
 const node = nodes.AE;
 const company = {
   name: 'Sample <img src=x> & "Gems" FZE',
@@ -37,7 +41,7 @@ const keysOf = (holder) => rowsAt(node, `keys?party=AE&holder=${holder}`);
 const has = (browser, selector) => browser.run('return document.querySelector(arguments[0]) !== null', selector);
 const fitsPhone = async () => assert.ok(await phone.run('return document.documentElement.scrollWidth <= innerWidth'));
 /// Waits for `text` on a page that polls, without waiting for its timer.
-const seeSoon = (browser, text) => browser.until(
+const seeSoon = (browser, text) => until(
     `"${text}" on the page`,
     () =>
         browser.run('dispatchEvent(new Event("online")); return document.body.innerText.includes(arguments[0])', text));
@@ -139,11 +143,10 @@ test('the name is in no envelope, and at no other node', async () => {
       throw error;
     }
   };
-  await officer.until(
-      'another node has the key', async () => (await rowsAt(nodes.IN, `keys?holder=${trader}`)).length > 0);
+  await until('another node has the key', async () => (await rowsAt(nodes.IN, `keys?holder=${trader}`)).length > 0);
   assert.notDeepEqual(filesWith('IN', trader), []);
   for (const text of [company.name, company.email]) {
-    for (const other of ['BW', 'EC', 'IN']) assert.deepEqual(filesWith(other, text), []);
+    assert.deepEqual(filesWith('IN', text), []);
     const files = filesWith('AE', text);
     assert.ok(files.length > 0 && files.every((name) => name.startsWith('office.sqlite')), files.join(' '));
   }
@@ -170,8 +173,8 @@ test('a trader edits its contacts, and its backup opens in a browser and on the 
       'keys', 'prove', backup, '--party', 'AE', '--for', trader, '--passphrase-file', `${backup}.passphrase`);
   assert.equal(signed.trim(), proof);
 
-  await officer.go(`http://${nodes.EC}/company`);
-  await officer.type('#key-file', backup);
+  await officer.go(`http://${nodes.IN}/company`);
+  await officer.chooseFile('#key-file', backup);
   await officer.type('#file-passphrase', samplePassphrase);
   await officer.press('Sign in');
   await officer.see('To see your company’s details, sign in on the website of the office that registered your company');

@@ -2,28 +2,32 @@
 // nodes send e-mail.
 import assert from 'node:assert/strict';
 import {writeFileSync} from 'node:fs';
+import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {approve, enrol, invite} from './support/enrolment.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import * as office from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
-let network, node, office, officer, phone;
+let node, officer, phone;
+
+const sendmail = join(tmpdir(), 'discard-mail');
+writeFileSync(sendmail, '#!/bin/sh\ncat >/dev/null\n', {mode: 0o755});
+const network = await startNetwork({
+  validators: ['AE'],
+  change: (template) => template.replace('rules = 4', 'rules = 1'),
+  settings: `\n[mail]\nsendmail = "${sendmail}"\nfrom = "kp@example.org"\n`
+});
 
 before(async () => {
-  const sendmail = join(process.env.HOME_FOLDER, 'discard-mail');
-  writeFileSync(sendmail, '#!/bin/sh\ncat >/dev/null\n', {mode: 0o755});
-  network = startNetwork(
-      (template) => template.replace('rules = 4', 'rules = 1'),
-      `\n[mail]\nsendmail = "${sendmail}"\nfrom = "kp@example.org"\n`);
   node = network.nodes.AE;
-  office = await import('./support/office.mjs');
   [officer, phone] = await Promise.all([Browser.open(), Browser.open()]);
 });
 after(async () => {
   await Promise.all([officer?.close(), phone?.close()]);
-  network?.bash('stop_network "$1"');
 });
 
 const signIn = (key) => officer.signIn(node, office.keyFile('AE', key));
@@ -53,7 +57,7 @@ test('a trader turns its e-mail notifications off', async () => {
 
 test('without a trader registry, even a first key needs two officers', async () => {
   office.kimberlite('rules', 'begin', '4', '--yes');
-  await officer.until(
+  await until(
       'the node has the new rules', async () => (await (await fetch(`http://${node}/v1/status`)).json()).rules === 4);
   await signIn('body-AE-AUTHORITY');
   const {link, trader} = await invite(officer, node, {name: 'Placeholder Trading LLC'});

@@ -4,17 +4,17 @@ import {afterEach, beforeEach, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {LocalConsole} from './support/local_console.mjs';
-import {keyFile, nodes} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {keyFile} from './support/office.mjs';
 
+const {nodes} = await startNetwork({validators: ['EC']});
 const office = keyFile('EC', 'body-EC-AUTHORITY');
 let browser;
 
 beforeEach(async () => browser = await Browser.open());
 afterEach(async () => browser?.close());
 
-/// Runs `source` in every new page, before the page's own scripts.
-const first = (source) => browser.command('Page.addScriptToEvaluateOnNewDocument', {source});
-const setClock = (aheadMinutes) => first(`{
+const setClock = (aheadMinutes) => browser.beforeEachPage(`{
   const Real = Date, aheadMs = ${aheadMinutes} * 60_000;
   window.Date = class extends Real {
     constructor(...parts) { parts.length ? super(...parts) : super(Real.now() + aheadMs); }
@@ -33,7 +33,7 @@ for (const aheadMinutes of [20, -20]) {
 }
 
 test('the local console works with a clock that is an hour ahead', async (context) => {
-  const localConsole = await LocalConsole.start(browser);
+  const localConsole = await LocalConsole.start();
   context.after(() => localConsole.end());
   await setClock(60);
   await localConsole.enter(browser);
@@ -61,7 +61,7 @@ test('forms take local time and show it in UTC', async () => {
 });
 
 test('a browser without Ed25519 gets a list of supported browsers', async () => {
-  await first(`
+  await browser.beforeEachPage(`
     const known = crypto.subtle.importKey.bind(crypto.subtle);
     SubtleCrypto.prototype.importKey = async (format, key, algorithm, ...rest) => {
       if (algorithm.name === 'Ed25519') throw new DOMException('Operation is not supported', 'NotSupportedError');
@@ -73,7 +73,8 @@ test('a browser without Ed25519 gets a list of supported browsers', async () => 
 });
 
 test('saving a key in a private window shows an error', async () => {
-  await first(`IDBFactory.prototype.open = () => { throw new DOMException('A mutation operation was attempted'); };`);
+  await browser.beforeEachPage(
+      `IDBFactory.prototype.open = () => { throw new DOMException('A mutation operation was attempted'); };`);
   await browser.signIn(nodes.EC, office);
   await browser.press('Save this key in this browser');
   await browser.type('#new-passphrase', 'ten letters and more');

@@ -7,7 +7,8 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import * as office from './support/office.mjs';
 
 const approvalClicksMax = 4;
 const phoneWidth = 360;
@@ -25,15 +26,17 @@ const shipment = {
   ...consignee
 };
 const [ownLot, smallLot, othersLot] = ['BW-0000001', 'BW-0000002', 'BW-0000003'];
-let network, office, officer, phone, proxy, node;
+let officer, phone, proxy, node;
 /// Every request to India's node, as {path, body}.
 const requests = [];
 
+const network = await startNetwork({
+  validators: ['IN'],
+  change: (template) =>
+      template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = true')
+});
+
 before(async () => {
-  network = startNetwork(
-      (template) =>
-          template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = true'));
-  office = await import('./support/office.mjs');
   [officer, phone, proxy] = await Promise.all([Browser.open(), Browser.open(), FaultProxy.open(network.nodes.IN)]);
   proxy.intercept = (path, body) => void requests.push({path, body: body.toString('latin1')});
   node = proxy.address.slice('http://'.length);
@@ -57,14 +60,13 @@ before(async () => {
 after(async () => {
   for (const browser of [officer, phone]) await browser?.close();
   await proxy?.stop();
-  network?.bash('stop_network "$1"');
 });
 
-const open = (browser, path) => browser.go(`http://${node}/${path}`);
+const open = (browser, path) => browser.visit(`http://${node}/${path}`);
 const certificate = async (number) => (await office.rowsAt(network.nodes.IN, `certificates?number=${number}`))[0];
 
 const textOf = (browser, selector) =>
-    browser.until(selector, () => browser.run('return document.querySelector(arguments[0])?.innerText', selector));
+    browser.waitFor(selector, 'return document.querySelector(arguments[0])?.innerText', selector);
 
 const textsOf = (browser, selector) =>
     browser.run('return [...document.querySelectorAll(arguments[0])].map((one) => one.innerText.trim())', selector);
@@ -76,11 +78,10 @@ async function valuesOf(browser, ...names) {
       'return arguments[0].map((name) => document.querySelector("form.certificate")[name]?.value)', names);
 }
 
-const errorAt = (browser, name) => browser.until(
+const errorAt = (browser, name) => browser.waitFor(
     `an error at ${name}`,
-    () => browser.run(
-        'return document.getElementsByName(arguments[0])[0].closest(".field").querySelector(".error").innerText.trim()',
-        name));
+    'return document.getElementsByName(arguments[0])[0].closest(".field").querySelector(".error").innerText.trim()',
+    name);
 
 async function assertFitsPhone() {
   assert.ok(await phone.run('return document.documentElement.scrollWidth') <= phoneWidth, 'the page scrolls sideways');

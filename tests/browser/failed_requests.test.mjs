@@ -7,14 +7,17 @@ import {after, afterEach, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole, selectKey} from './support/local_console.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import * as office from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
-let browser, proxy, network, office;
+let browser, proxy;
 let certificates = 0;
 
+const network =
+    await startNetwork({validators: ['IN'], change: (template) => template.replace('rules = 4', 'rules = 2')});
+
 before(async () => {
-  network = startNetwork((template) => template.replace('rules = 4', 'rules = 2'));
-  office = await import('./support/office.mjs');
   browser = await Browser.open();
   proxy = await FaultProxy.open(network.nodes.IN);
   await browser.signIn(proxy.address.slice('http://'.length), office.keyFile('IN', 'body-IN-AUTHORITY'));
@@ -25,7 +28,6 @@ afterEach(() => {
 after(async () => {
   await browser?.close();
   await proxy?.stop().catch(() => undefined);
-  network?.bash('stop_network "$1"');
 });
 
 const unknown = 'This action may already be recorded';
@@ -77,7 +79,7 @@ async function reviewSupplement(address, number, {hasDraft = false} = {}) {
 
 async function signAndWait() {
   await browser.click('.review button.primary');
-  await browser.until('the review is gone', () => browser.run('return !document.querySelector(".review")'));
+  await browser.waitFor('the review is gone', 'return !document.querySelector(".review")');
 }
 
 function assertSentTwiceAndCountedOnce(envelopes, number) {
@@ -141,7 +143,7 @@ test('a refused envelope is reported as not recorded', async () => {
 
 test('the local console sends the same bytes again', async () => {
   const number = partlyReceived();
-  const localConsole = await LocalConsole.start(browser, {global: ['--http', proxy.address.slice('http://'.length)]});
+  const localConsole = await LocalConsole.start({global: ['--http', proxy.address.slice('http://'.length)]});
   try {
     await localConsole.enter(browser);
     await selectKey(browser, 'IN · IN-AUTHORITY');
@@ -161,7 +163,7 @@ test('a truncated record is reported as a failure, not as an unknown key', async
     second.intercept = (path, _, content, response) =>
         path.startsWith('/v1/record/') && (cutShort(response, content), true);
     await browser.go(`${second.address}/signin/key`);
-    await browser.type('#key-file', office.keyFile('IN', 'body-IN-AUTHORITY'));
+    await browser.chooseFile('#key-file', office.keyFile('IN', 'body-IN-AUTHORITY'));
     await browser.see(noResponse);
   });
 });
@@ -205,7 +207,7 @@ test('a page is redrawn while changes keep coming', async () => {
   await browser.signIn(proxy.address.slice('http://'.length), office.keyFile('IN', 'body-IN-AUTHORITY'));
   const streams = proxy.logRequests.length;
   await browser.go(`${proxy.address}/today?list=to_ship`);
-  await browser.until(
+  await until(
       'the page follows the log',
       () => proxy.logRequests.length > streams && proxy.logRequests.at(-1).response.headersSent);
   // The wait for a gap between changes is made endless, so that a pause of this machine cannot pass for such a gap.

@@ -3,11 +3,14 @@ import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {issue, nodes, rowsAt, send} from './support/office.mjs';
+import {importConsole} from './support/console_modules.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue, rowsAt, send} from './support/office.mjs';
 
+const {nodes} = await startNetwork({validators: ['BW']});
 const page = `http://${nodes.BW}/figures`;
 const year = String(new Date().getUTCFullYear());
-const {english} = await import(process.env.WORDS);
+const {english} = await importConsole(['words/words_en']);
 let browser;
 
 const rowsOf = (query) => rowsAt(nodes.BW, query);
@@ -36,7 +39,7 @@ before(async () => {
 after(async () => browser?.close());
 
 test('a participant and a year change bars, map and tables alike', async () => {
-  await browser.go(page);
+  await browser.visit(page);
   await browser.see(`Exported: ${await carats('flow=export')} carats`);
   assert.ok((await ways()).some((way) => way.startsWith('European Community → Botswana: ')));
 
@@ -56,7 +59,7 @@ test('a participant and a year change bars, map and tables alike', async () => {
 });
 
 test('the URL keeps the selection, and Back restores the previous one', async () => {
-  await browser.go(`${page}?participant=IN&year=${year}`);
+  await browser.visit(`${page}?participant=IN&year=${year}`);
   await browser.see(`Exported: ${await carats(`flow=export&participant=IN&year=${year}`)} carats`);
   assert.deepEqual(
       await browser.run('return [...document.querySelectorAll("main select")].map((select) => select.value)'),
@@ -65,24 +68,21 @@ test('the URL keeps the selection, and Back restores the previous one', async ()
   await browser.see(`European Community · ${year}`);
   await browser.back();
   await browser.see(`India · ${year}`);
-  await browser.go(`${page}?year=2007`);
+  await browser.visit(`${page}?year=2007`);
   await browser.see('No export figures reported');
   assert.doesNotMatch(await browser.text(), /: 0 carats/);
 });
 
 test('the CSV download has the selected rows, in carats', async () => {
-  await browser.go(`${page}?participant=IN`);
+  await browser.visit(`${page}?participant=IN`);
   await browser.see('Exported: ');
-  await browser.run(`URL.createObjectURL = (file) => (void file.text().then((text) => window.saved = text), 'blob:');`);
-  await browser.press('Download CSV');
-  const [head, ...lines] =
-      (await browser.until('it is saved', () => browser.run('return window.saved'))).trim().split('\r\n');
+  const [head, ...lines] = (await browser.savedBy('Download CSV')).trim().split('\r\n');
   assert.match(head, /^participant,.*,carats,/);
   assert.ok(lines.length > 0 && lines.every((line) => line.startsWith('IN,export,')), lines.join('\n'));
 });
 
 test('on a public network, a visitor reaches the published figures and the reviews', async () => {
-  await browser.go(`${page}?participant=GH`);
+  await browser.visit(`${page}?participant=GH`);
   await browser.press('Published statistics');
   await browser.see('Not reported. No figures have been published');
   assert.equal(await search(), '?list=published&participant=GH');
@@ -92,7 +92,7 @@ test('on a public network, a visitor reaches the published figures and the revie
 });
 
 test('anomalies are shown as sentences, with units and a link', async () => {
-  await browser.go(`${page}?participant=IN`);
+  await browser.visit(`${page}?participant=IN`);
   await browser.press('Anomalies');
   await browser.see('Skipped certificate numbers: 899,998 (from \u2066IN-8000002\u2069 to \u2066IN-8899999\u2069).');
   const [line] = await browser.run(`return [...document.querySelectorAll('.anomalies li')]
@@ -104,7 +104,7 @@ test('anomalies are shown as sentences, with units and a link', async () => {
 
 test('on a phone, the map names its countries in letters of normal size', async () => {
   await browser.setWidth(360);
-  await browser.go(`${page}?participant=IN`);
+  await browser.visit(`${page}?participant=IN`);
   await browser.find('.map text');
   const labels = await browser.run(`return [...document.querySelectorAll('.map text')]
     .map((label) => [label.textContent, label.getBoundingClientRect().height])`);

@@ -5,14 +5,16 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
-import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue, keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
 
+const {nodes} = await startNetwork({validators: ['IN']});
 let browser;
 
 before(async () => {
   browser = await Browser.open();
   await browser.signIn(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
-  await browser.go(`http://${nodes.IN}/new`);
+  await browser.visit(`http://${nodes.IN}/new`);
 });
 after(async () => browser?.close());
 
@@ -36,7 +38,7 @@ async function refused(name, typed, fault) {
 
 /// Opens the form at `path`, or else the form of the action `event` on the page at `path`.
 async function openForm(path, event) {
-  await browser.go(`http://${nodes.IN}${path}`);
+  await browser.visit(`http://${nodes.IN}${path}`);
   if (event) await browser.act(event);
   await browser.find('form.event');
 }
@@ -86,11 +88,10 @@ test('an irreversible event needs a reason and an extra confirmation', async () 
 
 test('the Enter key never signs, and Back keeps what was typed', async () => {
   await openForm('/certificate/IN-0000501', 'cert.ship');
-  await browser.type('[name=seals]', 'IN 10234; IN 10235\uE007');
+  await browser.enter('[name=seals]', 'IN 10234; IN 10235');
   await browser.find('.review');
   assert.equal(await browser.run('return document.activeElement.textContent'), 'Check before you sign');
-  const button = await browser.find('.review button.primary');
-  await browser.call('POST', `${browser.session}/element/${button}/value`, {text: '\uE007'});
+  await browser.pressKeys('.review button.primary', 'Enter');
   await browser.see('You cannot sign by pressing Enter.');
   await browser.press('Back');
   assert.deepEqual(await values('[name=seals]'), ['IN 10234; IN 10235']);
@@ -99,8 +100,7 @@ test('the Enter key never signs, and Back keeps what was typed', async () => {
 
 test('seals are split at semicolons, and the space bar signs', async () => {
   await browser.press('Continue');
-  const button = await browser.find('.review button.primary');
-  await browser.call('POST', `${browser.session}/element/${button}/value`, {text: ' '});
+  await browser.pressKeys('.review button.primary', ' ');
   await browser.see('Signed and recorded.');
   assert.deepEqual(record('IN-0000501').seals, ['IN 10234', 'IN 10235']);
 });
@@ -171,7 +171,7 @@ test('the most recent trader is suggested first', async () => {
 
 test('a refusal shows localised advice at its field', async () => {
   await browser.run('localStorage.setItem("kimberlite-language", "fr")');
-  await browser.go(`http://${nodes.IN}/new`);
+  await browser.visit(`http://${nodes.IN}/new`);
   await fillCertificate(browser, {
     number: 'IN-0000501',
     importer: 'EC',

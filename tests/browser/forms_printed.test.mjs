@@ -7,17 +7,23 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {issue, keyFile, nodes, rowsAt, send} from './support/office.mjs';
+import {languages} from './support/full_run.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue, keyFile, rowsAt, send} from './support/office.mjs';
 import {readQrCode} from './support/qr_code.mjs';
+import {until} from './support/wait.mjs';
 
-const folder = mkdtempSync(join(process.env.HOME_FOLDER, 'forms-'));
+const network = await startNetwork({validators: ['EC', 'IN']});
+const {nodes} = network;
+const folder = mkdtempSync(join(network.home, 'forms-'));
 const number = 'IN-0000801';
 const voided = 'IN-0000802';
 const received = 'IN-0000803';
 const long = 'IN-0000804';
 const largest = 'IN-0000805';
 const savedForm = join(folder, 'IN.form.json');
-const languages = ['fr', 'pt', 'ru', 'ar', 'zh', 'en'];
+/// The later tests need English.
+const englishLast = languages.toReversed();
 const mmPerPoint = 25.4 / 72;
 let browser;
 
@@ -32,11 +38,9 @@ before(async () => {
 after(async () => browser?.close());
 
 /// Prints the page, which must fit one sheet. Returns the sheet's size and each word's position, in millimetres.
-async function printed(options = {
-  shrinkToFit: false
-}) {
+async function printed({usesPageSize = true} = {}) {
   const file = join(folder, 'sheet.pdf');
-  writeFileSync(file, await browser.print(options));
+  writeFileSync(file, await browser.print({usesPageSize}));
   assert.match(execFileSync('pdfinfo', [file], {encoding: 'utf8'}), /^Pages: +1$/m);
   const text = execFileSync('pdftotext', ['-bbox', file, '-'], {encoding: 'utf8'});
   const [, width, height] = text.match(/<page width="([\d.]+)" height="([\d.]+)"/).map((value) => value * mmPerPoint);
@@ -61,22 +65,21 @@ function assertAt({words}, text, left, top) {
   assertNear(one.top, top, `${text} from the top`);
 }
 
-const enter = '\uE007';
-const put = (what, value) => browser.type(`[aria-label="${what}"]`, `${value}${enter}`);
+const put = (what, value) => browser.enter(`[aria-label="${what}"]`, String(value));
 const place = (name) => browser.run(
     `return [...document.querySelectorAll('[data-row="' + arguments[0] + '"] td input')].map((one) => Number(one.value))`,
     name);
 async function openSetting() {
-  await browser.go(`http://${nodes.IN}/form`);
+  await browser.visit(`http://${nodes.IN}/form`);
   await browser.find('[data-field=number]');
 }
 async function openOnForm(which) {
-  await browser.go(`http://${nodes.IN}/paper/${which}?form`);
+  await browser.visit(`http://${nodes.IN}/paper/${which}?form`);
   await browser.find('.own-form');
 }
 
 test('without a layout, the standard certificate is shown with a notice', async () => {
-  await browser.go(`http://${nodes.IN}/paper/${number}?form`);
+  await browser.visit(`http://${nodes.IN}/paper/${number}?form`);
   await browser.see('The pre-printed form has not been set up in this browser');
   await browser.find('.sheet');
   assert.ok(!(await browser.text()).includes('Print on a pre-printed form'));
@@ -87,27 +90,19 @@ test('fields are printed where they were put by typing, by keys and by the point
   await put('number: distance from left', '101,5');
   await put('number: distance from top', 33);
 
-  const box = Object.values(await browser.call(
-      'POST', `${browser.session}/element`, {using: 'css selector', value: '[data-field=authority]'}))[0];
+  const box = '[data-field=authority]';
   const [left, top] = await place('authority');
-  const [right, down, shift] = ['\uE014', '\uE015', '\uE008'];
-  await browser.call('POST', `${browser.session}/element/${box}/value`, {text: right + right + down + shift + right});
+  await browser.pressKeys(box, 'ArrowRight', 'ArrowRight', 'ArrowDown', 'Shift+ArrowRight');
   assert.deepEqual((await place('authority')).slice(0, 2), [left + 2.1, top + 1]);
 
-  const origin = {'element-6066-11e4-a52e-4f735466cecf': box};
-  const move = (x, y) => ({type: 'pointerMove', duration: 0, origin, x, y});
-  const press = [
-    move(0, 0), {type: 'pointerDown', button: 0}, {...move(-100, 200), origin: 'pointer'},
-    {type: 'pointerUp', button: 0}
-  ];
-  await browser.call('POST', `${browser.session}/actions`, {actions: [{type: 'pointer', id: 'mouse', actions: press}]});
+  await browser.drag(box, -100, 200);
   const [draggedLeft, draggedTop] = await place('authority');
   assertNear(draggedLeft, left + 2.1 - 100 * 25.4 / 96, 'dragged to the left');
   assertNear(draggedTop, top + 1 + 200 * 25.4 / 96, 'dragged down');
 
   for (const name of ['parcels', 'exporter_company', 'importer_company'])
     await browser.click(`[data-row=${name}] input[type=checkbox]`);
-  await browser.go(`http://${nodes.IN}/paper/${number}`);
+  await browser.visit(`http://${nodes.IN}/paper/${number}`);
   await browser.press('Print on a pre-printed form');
   await browser.find('.own-form');
   const sheet = await printed();
@@ -147,8 +142,8 @@ test('a layout file works in another browser and omits the printer offset', asyn
     browser = other;
     await browser.signIn(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
     await openSetting();
-    await browser.type('#form-file', savedForm);
-    await browser.until('the positions are there', async () => (await place('number'))[0] === 101.5);
+    await browser.chooseFile('#form-file', savedForm);
+    await until('the positions are there', async () => (await place('number'))[0] === 101.5);
     await openOnForm(number);
     const sheet = await printed();
     assertNear(sheet.width, 180, 'width of the sheet');
@@ -176,7 +171,7 @@ test('a wrong file and a wrong number are refused with their cause, and change n
   for (const [content, cause] of wrong) {
     const file = join(folder, 'wrong.json');
     writeFileSync(file, typeof content === 'string' ? content : JSON.stringify(content));
-    await browser.type('#form-file', file);
+    await browser.chooseFile('#form-file', file);
     await browser.see(cause);
   }
   await put('number: distance from left', 'far');
@@ -193,13 +188,13 @@ test('a scan is shown behind the fields and is not printed', async () => {
   await openSetting();
   const scan = join(folder, 'scan.png');
   await browser.screenshot(scan);
-  await browser.type('#form-scan', scan);
+  await browser.chooseFile('#form-scan', scan);
   await browser.find('.own-form canvas');
   await browser.command('Emulation.setEmulatedMedia', {media: 'print'});
   assert.equal(
       await browser.run('return getComputedStyle(document.querySelector(".own-form canvas")).display'), 'none');
   await browser.command('Emulation.setEmulatedMedia', {media: ''});
-  await browser.type('#form-scan', savedForm);
+  await browser.chooseFile('#form-scan', savedForm);
   await browser.see('IN.form.json is not an image that this browser can show');
   assert.deepEqual((await browser.loggedErrors()).filter((one) => one.includes('Content Security Policy')), []);
 });
@@ -211,8 +206,7 @@ test('a phone reads the longest code at the smallest size that the page allows',
   await openSetting();
   await put('QR code: width', 30);
   await openOnForm(long);
-  await browser.until(
-      'the code is drawn', () => browser.run('return document.querySelector(".code").naturalWidth > 0'));
+  await browser.waitFor('the code is drawn', 'return document.querySelector(".code").naturalWidth > 0');
   await printed();
   const picture = join(folder, 'sheet');
   execFileSync('pdftoppm', ['-r', '300', '-png', '-singlefile', join(folder, 'sheet.pdf'), picture]);
@@ -226,18 +220,17 @@ test('a void certificate is watermarked', async () => {
 });
 
 test('the officer’s name is printed on the office’s documents, which fit one page in every language', async () => {
-  await browser.go(`http://${nodes.IN}/paper/${number}`);
+  await browser.visit(`http://${nodes.IN}/paper/${number}`);
   await browser.type('[name=officer]', 'Asha');
-  for (const tag of languages) {
+  for (const tag of englishLast) {
     await browser.run('localStorage.setItem("kimberlite-language", arguments[0])', tag);
     await browser.reload();
-    await browser.until(
-        'the code is drawn', () => browser.run('return document.querySelector(".code").naturalWidth > 0'));
-    const {words} = await printed({page: {width: 21, height: 29.7}});
+    await browser.waitFor('the code is drawn', 'return document.querySelector(".code").naturalWidth > 0');
+    const {words} = await printed({usesPageSize: false});
     assert.ok(words.some(({word}) => word === 'Asha'), tag);
   }
   for (const [participant, name] of [['IN', 'Asha'], ['EC', '']]) {
-    await browser.go(
+    await browser.visit(
         `http://${nodes.IN}/table/yearbook?participant=${participant}&year=${new Date().getUTCFullYear()}`);
     await browser.see('For the authority');
     assert.equal(await browser.run('return document.querySelector(".officer").textContent'), name, participant);
@@ -265,7 +258,7 @@ function layoutOf(boxes, size = {}) {
 }
 
 test('an officer enters the consignee, whom both kinds of form then name', async () => {
-  await browser.go(`http://${nodes.IN}/paper/${number}`);
+  await browser.visit(`http://${nodes.IN}/paper/${number}`);
   await browser.see('The consignee’s name is missing');
   await browser.press('Edit the consignee');
   await browser.type('[name=party_name]', consignee.name);
@@ -297,15 +290,14 @@ test('the largest figures stay whole and inside their boxes, in every language',
   issue(largest, 'EC', {...figures, parcels: 65_535, hs: [{hs: '710231', ...figures}]});
   send('IN', {action: 'cert.ship', number: largest});
   send('EC', {action: 'receipt.confirm', number: largest, cause: 'AT THE COUNTER'});
-  await browser.until(
-      'the receipt', async () => (await rowsAt(nodes.IN, `certificates?number=${largest}`))[0]?.received);
+  await until('the receipt', async () => (await rowsAt(nodes.IN, `certificates?number=${largest}`))[0]?.received);
   await useLayout(layoutOf({carats: [20, 40, 25], usd: [180, 40, 60], parcels: [20, 60, 8]}));
-  for (const tag of languages) {
+  for (const tag of englishLast) {
     await browser.run('localStorage.setItem("kimberlite-language", arguments[0])', tag);
     for (const kind of ['', '?receipt']) {
-      await browser.go(`http://${nodes.IN}/paper/${largest}${kind}`);
+      await browser.visit(`http://${nodes.IN}/paper/${largest}${kind}`);
       await browser.find('.sheet');
-      const {words, width} = await printed({page: {width: 21, height: 29.7}, shrinkToFit: false});
+      const {words, width} = await printed();
       for (const figure of [weight, value]) {
         const whole = words.filter(({word, left, right}) => word === figure && left > 10 && right < width - 10);
         assert.equal(whole.length, 2, `${figure} in ${tag}${kind}`);
@@ -328,7 +320,7 @@ test('a form on which a figure cannot fit is not printed', async () => {
 
 test('the importing authority prints its confirmation with the officer’s name', async () => {
   await browser.signIn(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
-  await browser.go(`http://${nodes.EC}/paper/${received}`);
+  await browser.visit(`http://${nodes.EC}/paper/${received}`);
   assert.equal(await browser.run('return document.querySelector("[name=officer]")'), null, 'India signs this one');
   await browser.press('Print import receipt');
   await browser.see('Receipt of rough diamonds');
@@ -343,7 +335,7 @@ test('the importing authority prints its confirmation with the officer’s name'
     assert.ok(at('Duarte').top > words.find(({word}) => word.startsWith('____')).top);
   }
   await browser.signIn(nodes.EC, keyFile('EC', 'trader-EC-TRADER-01'));
-  await browser.go(`http://${nodes.EC}/paper/${received}?receipt`);
+  await browser.visit(`http://${nodes.EC}/paper/${received}?receipt`);
   await browser.see('Stamp');
   assert.ok(!(await browser.text()).includes('Your name'), 'a trader must not be asked for an officer’s name');
 });

@@ -4,8 +4,10 @@ import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {keyFile, nodes} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {keyFile} from './support/office.mjs';
 
+const {nodes} = await startNetwork({validators: ['AE']});
 let browser;
 
 before(async () => browser = await Browser.open());
@@ -43,8 +45,7 @@ test('on a phone the header is one line, and its menu leads to every page', asyn
   await browser.click('.top [aria-expanded]');
   assert.equal((await visibleLinks()).length, 8);
   await browser.click('.nav a[href="/stock"]');
-  await browser.until(
-      'the title names the page', () => browser.run('return /Stock.* – Kimberlite$/.test(document.title)'));
+  await browser.waitFor('the title names the page', 'return /Stock.* – Kimberlite$/.test(document.title)');
   assert.deepEqual(await visibleLinks(), []);
 });
 

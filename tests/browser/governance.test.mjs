@@ -8,10 +8,15 @@ import {after, before, test} from 'node:test';
 import {promisify} from 'node:util';
 
 import {Browser} from './support/browser.mjs';
-import {issue, keyFile, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
+import {importConsole} from './support/console_modules.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue, keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
+const network = await startNetwork({validators: ['EC']});
+const {nodes} = network;
 const node = nodes.EC;
-const {english} = await import(process.env.WORDS);
+const {english} = await importConsole(['words/words_en']);
 const {events} = await (await fetch(`http://${node}/v1/schema`)).json();
 let browser;
 
@@ -20,7 +25,7 @@ before(async () => {
 });
 after(async () => browser?.close());
 
-const open = (path) => browser.go(`http://${node}${path}`);
+const open = (path) => browser.visit(`http://${node}${path}`);
 const signIn = (party, key) => browser.signIn(node, keyFile(party, key));
 const all = (selector, value) =>
     browser.run(`return [...document.querySelectorAll(arguments[0])].map((one) => ${value})`, selector);
@@ -47,11 +52,7 @@ async function explore() {
                                 .filter((path) => governancePath.test(path));
   const paths = new Set(await links());
   for (const path of paths) {
-    await browser.run(
-        `document.querySelector('main').id = 'old';
-         history.pushState(null, '', arguments[0]);
-         dispatchEvent(new PopStateEvent('popstate'));`,
-        path);
+    await open(path);
     await browser.find(path === '/explorer' ? '#page #evidence' : '#page .card');
     assert.deepEqual(await all('main .records .alert', 'one.innerText'), [], path);
     for (const event of await all('main [data-event]', 'one.dataset.event')) offered.add(event);
@@ -132,7 +133,7 @@ test('a delegate, whose key gives no read access, supports the motion', async ()
   const ends = new Date(Date.now() + 30 * 86_400_000).toISOString().slice(0, 19) + 'Z';
   kimberlite('keys', 'new', file);
   kimberlite('key', 'register', file, '--as', 'IN', '--kind', 'delegate', '--holder', 'IN-RAO', '--to', ends, '-y');
-  await browser.until('the key', async () => (await rowsAt(node, 'keys?holder=IN-RAO')).length === 1);
+  await until('the key', async () => (await rowsAt(node, 'keys?holder=IN-RAO')).length === 1);
   await browser.signIn(node, file);
   await browser.press('Decisions');
   await browser.press('M-GOV');
@@ -169,10 +170,10 @@ test('a long list has pages, and opens a record by its ID', async () => {
       {action: 'licence.grant', kind: 'mine', holder: 'MINE-1', area: 'GH-AKWATIA', until_date: '2099-01-01'};
   const grant = (_, at) => promisify(execFile)(
       process.env.KIMBERLITE,
-      ['--home', process.env.HOME_FOLDER, 'send', JSON.stringify({...licence, id: id(at + 1)}), '--as', 'GH']);
+      ['--home', network.home, 'send', JSON.stringify({...licence, id: id(at + 1)}), '--as', 'GH']);
   await Promise.all(Array.from({length: 26}, grant));
   await signIn('GH', 'body-GH-AUTHORITY');
-  await browser.until('the licences', async () => (await rowsAt(node, 'licences?area=GH-AKWATIA')).length === 26);
+  await until('the licences', async () => (await rowsAt(node, 'licences?area=GH-AKWATIA')).length === 26);
   await open('/reports?list=mines');
   assert.doesNotMatch(await textOf('#licences'), new RegExp(id(26)));
   await browser.press('Next page');
@@ -187,7 +188,7 @@ test('a visitor sees names and plain words, and no zero for a missing figure', a
   issue('GH-0000071', 'EC');
   send('WDC', {action: 'cert.coapprove', number: 'GH-0000071'});
   send('GH', {action: 'cert.ship', number: 'GH-0000071'});
-  await browser.until('the export', async () => (await rowsAt(node, 'flows?participant=GH&flow=export')).length > 0);
+  await until('the export', async () => (await rowsAt(node, 'flows?participant=GH&flow=export')).length > 0);
   await browser.signOut();
   await open('/measures');
   assert.match(await textOf('#measures'), /Ghana\s+Monitored exports\s+An expert must approve each export/);

@@ -3,14 +3,17 @@
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {mkdtempSync, readdirSync, readFileSync, writeFileSync} from 'node:fs';
+import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {approve, enrol, invite} from './support/enrolment.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import * as office from './support/office.mjs';
 import {readQrCode} from './support/qr_code.mjs';
+import {until} from './support/wait.mjs';
 
 const tapsMax = 15;
 const phoneWidth = 360;
@@ -20,21 +23,23 @@ const company = {
   email: 'imports@example.org'
 };
 const [whole, short, voided, replaced, replacement] = [1, 2, 3, 4, 5].map((serial) => `BW-000000${serial}`);
-const folder = mkdtempSync(join(process.env.HOME_FOLDER, 'importer-'));
-let network, office, node, officer, phone, bank, proxy, trader, code;
+const folder = mkdtempSync(join(tmpdir(), 'importer-'));
+let node, officer, phone, bank, proxy, trader, code;
 /// The paths and bodies of all of the bank's requests.
 const bankRequests = [];
 
+const sendmail = join(folder, 'sendmail');
+writeFileSync(sendmail, `#!/bin/sh\ncd '${folder}' && cat > part.$$ && mv part.$$ mail.$$\n`, {mode: 0o755});
+const network = await startNetwork({
+  validators: ['EC', 'IN'],
+  change: (template) =>
+      template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false')
+          .replace(/(code = "IN"[^]*?)authority_only/, '$1importer_suffices'),
+  settings: `\n[access]\nreaders = []\n[mail]\nsendmail = "${sendmail}"\nfrom = "kp@example.org"\n`
+});
+
 before(async () => {
-  const sendmail = join(folder, 'sendmail');
-  writeFileSync(sendmail, `#!/bin/sh\ncd '${folder}' && cat > part.$$ && mv part.$$ mail.$$\n`, {mode: 0o755});
-  network = startNetwork(
-      (template) =>
-          template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false')
-              .replace(/(code = "IN"[^]*?)authority_only/, '$1importer_suffices'),
-      `\n[access]\nreaders = []\n[mail]\nsendmail = "${sendmail}"\nfrom = "kp@example.org"\n`);
   node = network.nodes.EC;
-  office = await import('./support/office.mjs');
   [officer, phone, bank] = await Promise.all([Browser.open(), Browser.open(), Browser.open()]);
   await phone.setWidth(phoneWidth);
   await officer.signIn(node, office.keyFile('EC', 'body-EC-AUTHORITY'));
@@ -44,11 +49,10 @@ before(async () => {
 after(async () => {
   for (const browser of [officer, phone, bank]) await browser?.close();
   await proxy?.stop();
-  network?.bash('stop_network "$1"');
 });
 
 const textOf = (browser, selector) =>
-    browser.until(selector, () => browser.run('return document.querySelector(arguments[0])?.innerText', selector));
+    browser.waitFor(selector, 'return document.querySelector(arguments[0])?.innerText', selector);
 
 /// Returns the texts of all mails so far, decoded from quoted-printable.
 function mails() {
@@ -113,9 +117,9 @@ test('an importer who has only a link enrols, is notified, and confirms a receip
 
   ship(whole);
   await phone.see('1 shipment needs your confirmation');
-  await phone.until('the count', () => phone.run('return document.title.startsWith("(1) My shipments")'));
+  await phone.waitFor('the count', 'return document.title.startsWith("(1) My shipments")');
   assert.equal(await phone.run('return document.querySelector(".nav a .count").textContent'), '1');
-  const mail = await phone.until('the mail', () => mails().find((text) => text.includes(`${whole} is on its way`)));
+  const mail = await until('the mail', () => mails().find((text) => text.includes(`${whole} is on its way`)));
   assert.match(mail, /^To: .*imports@example\.org[^]*\/my$/m);
   assert.doesNotMatch(mails().join(), /88,?000|US\$/);
   assert.match(await textOf(phone, '#to-confirm'), /From: Botswana[^]*1,500\.00 ct[^]*S-1/);
@@ -197,7 +201,7 @@ test('the importer reports a discrepancy, reads the response, and disputes the r
   await officer.click('.step button.primary');
   await officer.find('#notice');
 
-  await phone.until('the receipt', async () => (await textOf(phone, '#received')).includes(short));
+  await until('the receipt', async () => (await textOf(phone, '#received')).includes(short));
   assert.match(await textOf(phone, '#received'), new RegExp(`${short}[^,]*1,380\\.00 ct`));
   await phone.click(`#received a[href="/my/${short}"]`);
   await phone.see('We weighed 1,380 carats');
@@ -279,13 +283,13 @@ test('a receipt that only the importer has confirmed says so', async () => {
   await phone.press('Download receipt');
   const unchecked = /Only the importing company has confirmed the import/;
   assert.match(await textOf(phone, '.sheet'), unchecked);
-  await bank.until('the bank’s node has the receipt', async () => (await checkRow(number)).receipt === 'confirmed');
+  await until('the bank’s node has the receipt', async () => (await checkRow(number)).receipt === 'confirmed');
   await assertVerdict(await scanPrint(), 'amber', unchecked);
 });
 
 test('the receipt outlasts the importer’s key, but not its withdrawal', async () => {
   const key = Buffer.from(code.split('.')[3], 'base64url').subarray(0, 32).toString('hex');
-  const awaitNode = (condition) => bank.until('the node has the event', condition);
+  const awaitNode = (condition) => until('the node has the event', condition);
   office.send('EC', {action: 'key.revoke', public_key: key});
   await awaitNode(async () => (await get(`record/key/${key}`)).record.revoked);
   await assertVerdict(code, 'green', /Sample Gems NV/);

@@ -7,22 +7,26 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {keyFile, nodes} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {keyFile} from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
+const network = await startNetwork({validators: ['IN']});
+const {nodes} = network;
 const file = keyFile('IN', 'body-IN-AUTHORITY');
 const [, seed] = /^kimberlite-key-v1 (\S+)/m.exec(readFileSync(file, 'utf8'));
 const passphrase = 'seven green parrots';
-const folder = mkdtempSync(join(process.env.HOME_FOLDER, 'profile-'));
+const folder = mkdtempSync(join(network.home, 'profile-'));
 /// Restore the previous session on startup, as many offices configure their browsers to.
-const settings = {
-  'session.restore_on_startup': 1
+const preferences = {
+  session: {restore_on_startup: 1}
 };
 const home = `http://${nodes.IN}/today`;
 let browser;
 let proxy;
 
 before(async () => {
-  browser = await Browser.open({folder, settings});
+  browser = await Browser.open({isFull: true, folder, preferences});
   proxy = await FaultProxy.open(nodes.IN);
 });
 after(async () => {
@@ -31,13 +35,14 @@ after(async () => {
 });
 
 /// Runs a script against the IndexedDB key store. The script uses `keys` and passes its result to `done`.
-const inStore = (script, ...args) => browser.runAsync(
-    `const done = arguments[arguments.length - 1];
-   const opening = indexedDB.open('kimberlite');
+const inStore = (script, ...args) => browser.run(
+    `return new Promise((done) => {
+       const opening = indexedDB.open('kimberlite');
    opening.onsuccess = () => {
      const keys = opening.result.transaction('keys', 'readwrite').objectStore('keys');
      ${script}
-   };`,
+       };
+     });`,
     ...args);
 
 /// Encrypts a secret with a passphrase, in the console's format (PBKDF2 and AES-GCM).
@@ -62,11 +67,11 @@ async function open(path) {
 test('a page that needs a key signs in and continues, and /signin leads to the first page of the role', async () => {
   const path = () => browser.run('return location.pathname + location.search');
   await browser.go(`http://${nodes.IN}/new?from=link`);
-  await browser.type('.sign-in #key-file', file);
+  await browser.chooseFile('.sign-in #key-file', file);
   await browser.find('[name=importer]');
   assert.equal(await path(), '/new?from=link');
   await browser.go(`http://${nodes.IN}/signin`);
-  await browser.until('the work queue opens', async () => await path() === '/today');
+  await until('the work queue opens', async () => await path() === '/today');
   await browser.signIn(nodes.IN, keyFile('IN', 'trader-IN-TRADER-01'));
   assert.equal(await path(), '/my');
 });
@@ -115,8 +120,8 @@ test('closing the browser signs out despite session restore, and the passphrase 
   await browser.seeHolder('IN-AUTHORITY');
   const files = () => readdirSync(folder, {recursive: true, withFileTypes: true}).filter((one) => one.isFile());
   const contentOf = ({path, name}) => readFileSync(join(path, name));
-  // Browsers write page storage to disk a few seconds late, and the driver does not wait for that.
-  await browser.until(
+  // Browsers write page storage to disk a few seconds late.
+  await until(
       'the browser wrote that a key was open',
       () => files().some((file) => contentOf(file).includes('kimberlite-key-open')));
   await browser.close();
@@ -124,7 +129,7 @@ test('closing the browser signs out despite session restore, and the passphrase 
     const content = contentOf(name);
     assert.ok(!content.includes(Buffer.from(seed, 'base64')) && !content.includes(seed), `the key is in ${name.name}`);
   }
-  browser = await Browser.open({folder, settings});
+  browser = await Browser.open({isFull: true, folder, preferences});
   await browser.go(home);
   await browser.see('You were signed out automatically');
   await isClosed();
@@ -138,7 +143,7 @@ test('signing out applies to all tabs, including suspended ones', async () => {
   const first = await browser.openWindow();
   await browser.go(`http://${nodes.IN}/new`);
   await browser.seeHolder('IN-AUTHORITY');
-  const second = await browser.call('GET', `${browser.session}/window`);
+  const second = browser.tab;
   await browser.toWindow(first);
   await browser.command('Page.setWebLifecycleState', {state: 'frozen'});
   await browser.toWindow(second);
@@ -153,8 +158,7 @@ test('signing out applies to all tabs, including suspended ones', async () => {
   await browser.toWindow(second);
   await browser.find('#passphrase');
   await isClosed();
-  await browser.call('DELETE', `${browser.session}/window`);
-  await browser.toWindow(first);
+  await browser.closeWindow(first);
   // A page restored from the history must be signed out too.
   await open('/explorer');
   await browser.back();
@@ -192,8 +196,7 @@ test('the session expires after 30 idle minutes, and soon after the last tab clo
 });
 
 test('without shared workers, a reload signs out', async () => {
-  const {identifier} =
-      await browser.command('Page.addScriptToEvaluateOnNewDocument', {source: 'delete window.SharedWorker'});
+  const {identifier} = await browser.beforeEachPage('delete window.SharedWorker');
   await browser.signIn(nodes.IN, file);
   await browser.press('New certificate');
   await browser.find('[name=importer]');
@@ -206,10 +209,10 @@ test('without shared workers, a reload signs out', async () => {
 test('an encrypted key file needs its passphrase', async () => {
   const {salt, nonce, content} = locked(Buffer.from(seed, 'base64'), 'Überraschung im März');
   const form = Buffer.concat([salt, nonce, content]).toString('base64');
-  const lockedFile = join(process.env.HOME_FOLDER, 'locked.key');
+  const lockedFile = join(network.home, 'locked.key');
   writeFileSync(lockedFile, `# the key of an office\nkimberlite-key-passphrase-v1 ${form}\n`);
   await browser.go(`http://${nodes.IN}/today`);
-  await browser.type('#key-file', lockedFile);
+  await browser.chooseFile('#key-file', lockedFile);
   await browser.see('Passphrase for locked.key');
   await browser.type('#file-passphrase', 'Überraschung im Mai');
   await browser.press('Sign in');
@@ -222,7 +225,7 @@ test('an encrypted key file needs its passphrase', async () => {
   await browser.signOut();
   await browser.find('#key-file');
   writeFileSync(lockedFile, `kimberlite-key-passphrase-v1 ${form.slice(8)}\n`);
-  await browser.type('#key-file', lockedFile);
+  await browser.chooseFile('#key-file', lockedFile);
   await browser.see('This key file is damaged');
 });
 
@@ -250,24 +253,25 @@ test('keys saved by an earlier release still work, and its sessions are deleted'
   await browser.press('Remove this key from this browser');
   await browser.see('you will need a copy of the key (your key file or backup file)');
   await browser.press('Remove key');
-  await browser.until('it is forgotten', () => browser.run('return !document.querySelector("#passphrase")'));
+  await browser.waitFor('it is forgotten', 'return !document.querySelector("#passphrase")');
 });
 
 test('an unprotected key from an earlier release still works, with a warning', async () => {
   const {chain_id: chainId} = await (await fetch(`http://${nodes.IN}/v1/status`)).json();
   const publicKey = /[0-9a-f]{64}/.exec(readFileSync(file, 'utf8'))?.[0];
-  await browser.runAsync(
-      `const [chainId, seed, publicKey, done] = arguments;
+  await browser.run(
+      `const [chainId, seed, publicKey] = arguments;
      const prefix = [48, 46, 2, 1, 0, 48, 5, 6, 3, 43, 101, 112, 4, 34, 4, 32];
      const secret = Uint8Array.from([...prefix, ...Array.from(atob(seed), (letter) => letter.charCodeAt(0))]);
-     crypto.subtle.importKey('pkcs8', secret, {name: 'Ed25519'}, false, ['sign']).then((key) => {
+     const imported = crypto.subtle.importKey('pkcs8', secret, {name: 'Ed25519'}, false, ['sign']);
+     return imported.then((key) => new Promise((done) => {
        const opening = indexedDB.open('kimberlite');
        opening.onsuccess = () => {
          const holder = {party: 'IN', holder: 'IN-AUTHORITY', kind: 'body', exporting: true, importing: true};
          const keys = opening.result.transaction('keys', 'readwrite').objectStore('keys');
          keys.put({...holder, publicKey, secret: key}, chainId).onsuccess = () => done();
        };
-     });`,
+     }));`,
       chainId, seed, publicKey);
   await browser.go(`http://${nodes.IN}/new`);
   await browser.seeHolder('IN-AUTHORITY');
@@ -275,8 +279,8 @@ test('an unprotected key from an earlier release still works, with a warning', a
   await browser.find('[name=importer]');
   await browser.press('Protect your key');
   await browser.see('Your key is saved in this browser without a passphrase');
-  await browser.type('#key-file', file);
-  await browser.until(
+  await browser.chooseFile('#key-file', file);
+  await until(
       'it is protected', async () => !(await browser.text()).includes('saved in this browser without a passphrase'));
   await browser.seeHolder('IN-AUTHORITY');
 });

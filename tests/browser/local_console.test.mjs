@@ -12,13 +12,16 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {LocalConsole, selectKey} from './support/local_console.mjs';
+import {startNetwork} from './support/network.mjs';
 import {keyFile} from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
+const network = await startNetwork({validators: ['BW']});
 let browser, localConsole;
 
 before(async () => {
   browser = await Browser.open();
-  localConsole = await LocalConsole.start(browser);
+  localConsole = await LocalConsole.start();
 });
 after(async () => {
   await browser?.close();
@@ -43,14 +46,14 @@ test('an officer signs without opening a key file', async () => {
   await browser.press('Continue');
   await browser.find('.review');
   // A printed preview must not be mistaken for a certificate.
-  const paper = join(process.env.HOME_FOLDER, 'draft.pdf');
+  const paper = join(network.home, 'draft.pdf');
   writeFileSync(paper, await browser.print());
   const printed = execFileSync('pdftotext', ['-raw', paper, '-'], {encoding: 'utf8'});
   assert.match(printed, /D\s*R\s*A\s*F\s*T/, 'the sheet must have a watermark');
   assert.doesNotMatch(printed, /Work queue|Continue/, 'the surrounding page must not be printed');
   await browser.click('.review button.primary');
   await browser.find('#notice');
-  await browser.until(
+  await until(
       'the local console logs the signature',
       () => /signed as BW\/BW-AUTHORITY: cert.issue BW-/.test(localConsole.output));
 });

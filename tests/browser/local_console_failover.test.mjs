@@ -5,19 +5,20 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {LocalConsole, selectKey} from './support/local_console.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import {until} from './support/wait.mjs';
 
-let browser, localConsole, network;
+let browser, localConsole;
+
+const network = await startNetwork();
 
 before(async () => {
-  network = startNetwork((template) => template);
   browser = await Browser.open();
-  localConsole = await LocalConsole.start(browser);
+  localConsole = await LocalConsole.start();
 });
 after(async () => {
   await browser?.close();
   await localConsole?.end();
-  network?.bash('stop_network "$1"');
 });
 
 const read = async (path) => (await fetch(localConsole.origin + path)).json();
@@ -40,15 +41,14 @@ test('an officer finishes a certificate although the node stops meanwhile', asyn
   await fillCertificate(browser, fields);
 
   const {participant: first} = await read('/v1/status');
-  network.bash(`signal_node "$1" ${first} KILL`);
-  await browser.until(
+  await network.stop('SIGKILL', [first]);
+  await until(
       'another node responds', async () => ![first, undefined].includes((await read('/v1/status')).participant));
 
   await browser.press('Continue');
   await browser.find('.review');
   await browser.click('.review button.primary');
-  const record =
-      await browser.until('it is final', async () => (await read(`/v1/record/certificate/${number}`)).record);
+  const record = await until('it is final', async () => (await read(`/v1/record/certificate/${number}`)).record);
   assert.equal(record.importer, 'IN');
 });
 

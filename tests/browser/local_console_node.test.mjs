@@ -16,8 +16,12 @@ import {gunzipSync} from 'node:zlib';
 import {Browser} from './support/browser.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole} from './support/local_console.mjs';
-import {kimberlite, nodes} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {kimberlite} from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
+const network = await startNetwork({validators: ['BW']});
+const {nodes} = network;
 /// The mock node's script. It tries to obtain the session secret and a signature, and reports back to the mock.
 const hostileScript = `(async () => {
   document.title = 'a script ran';
@@ -86,7 +90,7 @@ before(async () => {
   });
   await new Promise((resolve) => byzantineNode.listen(0, '127.0.0.1', resolve));
   browser = await Browser.open();
-  localConsole = await LocalConsole.start(browser, {global: ['--http', `127.0.0.1:${byzantineNode.address().port}`]});
+  localConsole = await LocalConsole.start({global: ['--http', `127.0.0.1:${byzantineNode.address().port}`]});
   await localConsole.enter(browser);
 });
 after(async () => {
@@ -184,7 +188,7 @@ test('refuses to sign for another network', async () => {
 
 test('forwards events as they arrive, and ends the stream when the node does', async () => {
   const response = fetch(`${localConsole.origin}/v1/log?lie=stream`);
-  await browser.until('the node is asked', () => stream);
+  await until('the node is asked', () => stream);
   stream.write(`${head('text/event-stream')}id: 1\ndata: {}\n\n`);
   const {headers, body} = await response;
   assert.equal(headers.get('content-type'), 'text/event-stream');
@@ -208,7 +212,7 @@ test('ends the stream when a node with TLS disconnects', async () => {
   });
   await new Promise((resolve) => node.listen(0, '127.0.0.1', resolve));
   const global = ['--http', `127.0.0.1:${node.address().port}`, '--tls', cert];
-  const other = await LocalConsole.start(browser, {global});
+  const other = await LocalConsole.start({global});
   try {
     assert.equal(String((await read('/v1/log', {}, other)).content), 'id: 1\ndata: {}\n\n');
   } finally {
@@ -225,13 +229,13 @@ test('the page and the commands refuse a node whose release is too old, until it
   proxy.intercept = (path, request, content, response) => path.startsWith('/v1/latest_totals') &&
       response.writeHead(404).end('{"reason": "NOT_FOUND", "field": "table", "message": "no such table"}');
   const global = ['--http', `127.0.0.1:${proxy.port}`];
-  const other = await LocalConsole.start(browser, {global});
+  const other = await LocalConsole.start({global});
   context.after(() => other.end());
   await browser.go(`${other.origin}/participants`);
   await browser.see('runs release 0.3.0');
   await browser.see('operator to upgrade it');
 
-  const command = ['--home', process.env.HOME_FOLDER, ...global, 'query', 'latest_totals'];
+  const command = ['--home', network.home, ...global, 'query', 'latest_totals'];
   await assert.rejects(
       promisify(execFile)(process.env.KIMBERLITE, command), {code: 3, stderr: /RELEASE_TOO_OLD.*runs release 0\.3\.0/});
 
@@ -259,10 +263,10 @@ test('the printable page works: its style, its links, its file for a spreadsheet
   const folder = mkdtempSync(join(tmpdir(), 'saved-'));
   await browser.downloadTo(folder);
   await browser.press('Download as CSV');
-  const name = await browser.until('a CSV file', () => readdirSync(folder).find((each) => each.endsWith('.csv')));
+  const name = await until('a CSV file', () => readdirSync(folder).find((each) => each.endsWith('.csv')));
   assert.match(readFileSync(await browser.downloaded(name), 'utf8'), /^\uFEFFkey,code,name/);
   await browser.press('today');
-  await browser.until('the next page', () => browser.run('return location.pathname === "/v1/today"'));
+  await browser.waitFor('the next page', 'return location.pathname === "/v1/today"');
   await browser.press('Node');
   await browser.press('Sign in');
   await browser.find('#desk-key');
@@ -270,9 +274,10 @@ test('the printable page works: its style, its links, its file for a spreadsheet
 
 test('QR code images load', async () => {
   await browser.go(localConsole.address);
-  const width = await browser.runAsync(`const [done] = arguments;
+  const width = await browser.run(`return new Promise((done) => {
     const code = new Image();
     code.onload = code.onerror = () => done(code.naturalWidth);
-    code.src = '/v1/code?text=BW-0002601';`);
+    code.src = '/v1/code?text=BW-0002601';
+  })`);
   assert.ok(width > 0);
 });

@@ -9,7 +9,10 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {LocalConsole} from './support/local_console.mjs';
+import {startNetwork} from './support/network.mjs';
+import {until} from './support/wait.mjs';
 
+const network = await startNetwork({validators: ['BW']});
 /// A home folder that other accounts can read, except for its keys. It is in /tmp because other accounts cannot enter
 /// the test run's own temporary folder, which would hide a secret that the product left readable.
 const home = mkdtempSync('/tmp/kimberlite-desk-test-');
@@ -23,8 +26,8 @@ let browser;
 
 before(async () => {
   chmodSync(home, 0o755);
-  for (const file of ['client.toml', 'genesis.json']) cpSync(join(process.env.HOME_FOLDER, file), join(home, file));
-  cpSync(join(process.env.HOME_FOLDER, 'keys/BW'), join(home, 'keys/BW'), {recursive: true, dereference: true});
+  for (const file of ['client.toml', 'genesis.json']) cpSync(join(network.home, file), join(home, file));
+  cpSync(join(network.home, 'keys/BW'), join(home, 'keys/BW'), {recursive: true, dereference: true});
   mkdirSync(programs);
   writeFileSync(
       join(programs, 'xdg-open'),
@@ -39,12 +42,15 @@ after(async () => {
   rmSync(home, {recursive: true});
 });
 
+/// Returns the option for a port that no other program takes after the local console has ended.
+const reusablePort = () => ['--port', String(network.sparePort())];
+
 /// Starts a local console with --open. Returns it, the file that it passed to the browser, and the browser's process
 /// id.
 async function opening() {
   rmSync(opened, {force: true});
-  const localConsole = await LocalConsole.start(browser, {home, env, options: ['--port', '0', '--open']});
-  const [, pid, file] = await browser.until(
+  const localConsole = await LocalConsole.start({home, env, options: [...reusablePort(), '--open']});
+  const [, pid, file] = await until(
       'the browser is started', () => existsSync(opened) && /^(\d+) (.+)/.exec(readFileSync(opened, 'utf8')));
   return {localConsole, file, pid: Number(pid)};
 }
@@ -82,7 +88,7 @@ test('the launch file works once and is then deleted', async () => {
     await browser.find('#desk-key');
     assert.equal(await browser.run('return location.href'), `${localConsole.origin}/today`);
     assert.equal(await browser.run('return document.referrer'), '');
-    await browser.until('the file is gone', () => !existsSync(dirname(file)));
+    await until('the file is gone', () => !existsSync(dirname(file)));
     // The same browser can reuse the URL. Another browser is told to enter a new code.
     await browser.go('about:blank');
     await browser.go(address);
@@ -105,18 +111,17 @@ test('exiting deletes the launch file, frees the port and leaves the browser run
   assert.equal(localConsole.process.signalCode, 'SIGINT');
   assert.equal(existsSync(dirname(file)), false);
   assert.ok(process.kill(pid, 0), 'the browser goes on');
-  const next = await LocalConsole.start(browser, {home, options: ['--port', port]});
+  const next = await LocalConsole.start({home, options: ['--port', port]});
   await next.end();
 });
 
 test('all tabs share the session, which is useless to a later owner of the port', async () => {
-  const localConsole = await LocalConsole.start(browser, {home});
+  const localConsole = await LocalConsole.start({home, options: reusablePort()});
   const {port} = new URL(localConsole.origin);
   await localConsole.enter(browser);
   // Open more tabs than the browser has connections per host. Each tab follows the log.
   for (let tabs = 2; tabs <= 8; ++tabs) {
-    const {handle} = await browser.call('POST', `${browser.session}/window/new`, {type: 'tab'});
-    await browser.call('POST', `${browser.session}/window`, {handle});
+    await browser.openWindow();
     await browser.go(localConsole.address);
     await browser.find('#desk-key');
   }
@@ -127,7 +132,7 @@ test('all tabs share the session, which is useless to a later owner of the port'
   const found = await browser.run('return [...Object.values(localStorage), ...Object.values(sessionStorage)]');
   thief.closeAllConnections();
   await new Promise((resolve) => thief.close(resolve));
-  const next = await LocalConsole.start(browser, {home, options: ['--port', port]});
+  const next = await LocalConsole.start({home, options: ['--port', port]});
   try {
     for (const secret of found) {
       const {status} = await fetch(`${next.origin}/desk/keys`, {headers: {'X-Kimberlite-Desk': encodeURI(secret)}});
@@ -145,7 +150,7 @@ test('root keys are not read without --root-keys', async () => {
   const kept = readFileSync(key);
   writeFileSync(key, 'This is not even read.');
   // The root key is not read for access tokens either, because pages authenticate with the user's selected key.
-  const localConsole = await LocalConsole.start(browser, {home, global: ['--read-as', 'BW']});
+  const localConsole = await LocalConsole.start({home, global: ['--read-as', 'BW']});
   await localConsole.enter(browser);
   const options =
       await browser.run('return [...document.querySelectorAll("#desk-key option")].map((one) => one.textContent)');
@@ -153,7 +158,7 @@ test('root keys are not read without --root-keys', async () => {
   assert.ok(options.includes('BW · BW-AUTHORITY') && !options.includes('BW'), String(options));
   assert.match(options.at(-1), /--root-keys/);
   writeFileSync(key, kept);
-  const withRoot = await LocalConsole.start(browser, {home, options: ['--port', '0', '--root-keys']});
+  const withRoot = await LocalConsole.start({home, options: ['--port', '0', '--root-keys']});
   const keys = await (await fetch(`${withRoot.origin}/desk/keys`, {
                  headers: {'X-Kimberlite-Desk': await withRoot.secret()}
                })).json();
@@ -165,6 +170,5 @@ test('a home with only root keys gets an error with advice', async () => {
   const other = join(home, 'only-root');
   cpSync(join(home, 'client.toml'), join(other, 'client.toml'));
   cpSync(join(home, 'keys/BW/root.key'), join(other, 'keys/BW/root.key'));
-  await assert.rejects(
-      LocalConsole.start(browser, {home: other}), /has only root keys.*kimberlite key register.*--root-keys/);
+  await assert.rejects(LocalConsole.start({home: other}), /has only root keys.*kimberlite key register.*--root-keys/);
 });

@@ -4,8 +4,11 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {issue, keyFile, nodes, send} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue, keyFile, send} from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
+const {nodes} = await startNetwork({validators: ['EC']});
 let browser;
 let proxy;
 
@@ -20,16 +23,16 @@ after(async () => {
 });
 
 const waitForLogRequests = (times) =>
-    browser.until(`the log is requested ${times} times`, () => proxy.logRequests.length >= times);
+    until(`the log is requested ${times} times`, () => proxy.logRequests.length >= times);
 /// Ends the current stream with an "ended" event, as a node does.
 const end = (reason) => proxy.logRequests.at(-1).response.end(
     `: still here\nevent: ended\ndata: ${JSON.stringify({reason, field: 'pass', message: 'for programs'})}\n\n`);
 
 test('a certificate page updates even if its number is split across chunks', async () => {
   issue('EC-0000801', 'IN');
+  await waitForLogRequests(1);  // of the work queue
   await browser.go(`${proxy.address}/certificate/EC-0000801`);
-  const before = proxy.logRequests.length;
-  await waitForLogRequests(before + 1);
+  await waitForLogRequests(2);
   await browser.see('Your browser has verified the digital signatures');
   proxy.splitWithin = 'EC-0000801';
   send('EC', {action: 'cert.ship', number: 'EC-0000801', seals: ['S-1']});
@@ -58,7 +61,7 @@ test('a page recovers when the node restarts behind a proxy', async () => {
   proxy.gatewayStatus = 502;
   proxy.logRequests.at(-1).response.destroy();
   issue('EC-0000807', 'IN');
-  await new Promise((resolve) => setTimeout(resolve, 1_500));  // the page's reconnection attempts fail meanwhile
+  await until('the page fails to reconnect', () => proxy.gatewayResponses > 0);
   proxy.gatewayStatus = 0;
   await browser.see('EC-0000807');
   assert.equal(proxy.logRequests.length, before + 1);
@@ -81,12 +84,12 @@ test('when the node ends the stream the page reconnects with a new token, unless
 });
 
 test('a hidden tab releases its connection', async () => {
-  await browser.reload();
   const before = proxy.logRequests.length;
+  await browser.reload();
   await waitForLogRequests(before + 1);
   const {response} = proxy.logRequests.at(-1);
   const first = await browser.openWindow();
-  await browser.until('the connection is released', () => response.destroyed);
+  await until('the connection is released', () => response.destroyed);
   issue('EC-0000805', 'IN');
   await browser.toWindow(first);
   await browser.see('EC-0000805');

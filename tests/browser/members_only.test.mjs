@@ -6,39 +6,41 @@ import {dirname, join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import * as office from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
-let browser, profile, nodes, office, bash;
+let browser;
+
+const network = await startNetwork({
+  change: (template) =>
+      template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false'),
+  settings: '\n[access]\nreaders = []\n'
+});
+
+const {nodes} = network;
+const profile = join(network.home, '../profile');
 
 before(async () => {
-  const own = startNetwork(
-      (template) =>
-          template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false'),
-      '\n[access]\nreaders = []\n');
-  ({nodes, bash} = own);
-  profile = join(own.home, '../profile');
-  office = await import('./support/office.mjs');
   office.send('BW', {action: 'contact.publish', participant: 'BW', name: 'Diamond Office', phone: '+2675550100'});
   office.issue('BW-0000001', 'IN');
   office.send('BW', {action: 'cert.ship', number: 'BW-0000001', seals: ['S-1']});
   office.issue('IN-0000001', 'EC');
   browser = await Browser.open({folder: profile});
 });
-after(async () => {
-  await browser?.close();
-  bash?.('stop_network "$1"');
-});
+after(() => browser?.close());
 
 /// Text that must never appear on a page: raw JSON, reason codes and command-line advice.
 const forPrograms = /\{"|NOT_A_PARTICIPANT|--read-as|access\.readers|undefined|The request failed/;
 
 /// Opens `address`, waits until it has loaded, and returns its text and links.
 async function look(address) {
-  await browser.go(address);
-  await browser.until(`${address} is drawn`, () => browser.run(`
+  // The front page has its own script.
+  await (new URL(address).pathname === '/' ? browser.go(address) : browser.visit(address));
+  await browser.waitFor(`${address} is drawn`, `
     const main = document.querySelector('main');
     return main?.querySelector('h1') &&
-        !/Loading…|Checking the|Verifying signatures/.test(main.innerText);`));
+        !/Loading…|Checking the|Verifying signatures/.test(main.innerText);`);
   const {text, links} = await browser.run(`
     const links = [...document.querySelectorAll('a[href]')].map((link) => link.href);
     return {text: document.querySelector('main').innerText, links};`);
@@ -78,13 +80,7 @@ async function walk(number) {
 /// Returns the kinds of page that contain `text`.
 const saying = (seen, text) => Object.keys(seen).filter((kind) => seen[kind].includes(text)).sort();
 
-/// Clicks "Download CSV" and returns the file's content.
-async function saved() {
-  await browser.run(`
-    URL.createObjectURL = (file) => (void file.text().then((text) => window.saved = text), 'blob:');`);
-  await browser.press('Download CSV');
-  return browser.until('it is saved', () => browser.run('return window.saved'));
-}
+const saved = () => browser.savedBy('Download CSV');
 
 test('an anonymous user reads public data, and gets an explanation for the rest', async () => {
   const seen = await walk('BW-0000001');
@@ -120,7 +116,7 @@ test('with the key of an office every link works, and lists are saved in carats 
                'record'])
     assert.ok(kind in seen, `a link leads to ${kind}`);
   assert.match(seen['table/yearbook'], /Exports by destination[^]*India\s+1\s+1,500\.00\s+88,000\.00/);
-  await browser.go(`http://${nodes.BW}/today`);
+  await browser.visit(`http://${nodes.BW}/today`);
   await browser.press('Certificates issued since yesterday: 1');
   await browser.see('88,000.00');
   assert.match(await saved(), /\r\nBW-0000001,shipped,BW,IN,BW-TRADER-01,IN-TRADER-01,1500\.00,88000\.00,2,/);
@@ -129,21 +125,20 @@ test('with the key of an office every link works, and lists are saved in carats 
 });
 
 test('the front page reports a stopped validator, and an open page resumes after its node restarts', async () => {
-  await browser.go(`http://${nodes.BW}/today`);
+  await browser.visit(`http://${nodes.BW}/today`);
   await browser.see('Certificates issued since yesterday: 1');
-  bash(`signal_node "$1" BW TERM; while node_pid "$1" BW >/dev/null; do sleep 0.1; done`);
+  await network.stop('SIGTERM', ['BW']);
   // Meanwhile, another node's front page tells the truth about the network.
   const queue = await browser.openWindow();
-  await browser.until('India’s node misses Botswana’s', async () => {
+  await until('India’s node misses Botswana’s', async () => {
     const {peers} = await (await fetch(`http://${nodes.IN}/v1/status`)).json();
     return !peers.find(({participant}) => participant === 'BW').connected;
   });
-  await browser.go(`http://${nodes.IN}/`);
+  await browser.visit(`http://${nodes.IN}/`);
   await browser.see('Offline: Botswana');
   assert.match(await browser.text(), /Partly offline\s+Validators online\s+3 of 4[^]*will stop if one more validator/);
-  await browser.call('DELETE', `${browser.session}/window`);
-  await browser.toWindow(queue);
-  bash('start_node "$1" BW; wait_ready "$1" BW 60');
+  await browser.closeWindow(queue);
+  await network.start(['BW']);
   office.issue('EC-0000001', 'BW');
   office.send('EC', {action: 'cert.ship', number: 'EC-0000001', seals: ['S-1']});
   await browser.see('EC-0000001');
@@ -167,7 +162,7 @@ test('an observer reads everything but the dollars of a certificate', async () =
   assert.match(seen['table/certificates'], /1,500\.00/);
   assert.match(seen.paper, /Only the participants’ authorities can view this/);
   assert.match(seen.certificate, /Observers cannot verify certificates on this page/);
-  await browser.go(`http://${nodes.BW}/scheme`);
+  await browser.visit(`http://${nodes.BW}/scheme`);
   await browser.see('Automatic updates contain confidential prices, so observers do not receive them');
   for (const kind of ['table/certificates', 'certificates', 'certificate'])
     assert.doesNotMatch(seen[kind], /88,000|US dollars|US\$/, kind);
@@ -175,10 +170,7 @@ test('an observer reads everything but the dollars of a certificate', async () =
 
 test('an observer offers assistance on a record whose proof it may not read', async () => {
   office.send('BW', {action: 'assistance.need', id: 'N-1', kind: 'training', text: 'Valuation of rough diamonds'});
-  const {final_height: height} = await (await fetch(`http://${nodes.BW}/v1/status`)).json();
-  await browser.until(
-      'the tables', async () => (await fetch(`http://${nodes.BW}/v1/participants?wait_for=${height}`)).ok);
-  await browser.go(`http://${nodes.BW}/record/need/N-1`);
+  await browser.visit(`http://${nodes.BW}/record/need/N-1`);
   await browser.see('Valuation of rough diamonds');
   await browser.see('could not check that the summary matches the ledger');
   await browser.act('assistance.offer');
@@ -211,7 +203,7 @@ test('an applicant opens its duties and its review', async () => {
     await own.signIn(nodes.BW, key);
     await own.see('You have no tasks.');
     assert.doesNotMatch(await own.text(), forPrograms);
-    await own.go(`http://${nodes.BW}/record/review/RM-KE`);
+    await own.visit(`http://${nodes.BW}/record/review/RM-KE`);
     await own.see('Expert mission');
     assert.doesNotMatch(await own.text(), forPrograms);
   } finally {

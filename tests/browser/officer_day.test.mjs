@@ -8,10 +8,12 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {enrol, invite} from './support/enrolment.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import {keyFile, kimberlite, rowsAt} from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
-const {nodes, bash} = startNetwork((template) => template);
-const {keyFile, kimberlite, rowsAt} = await import('./support/office.mjs');
+const network = await startNetwork({validators: ['AE']});
+const {nodes} = network;
 
 const clicksMax = 15;
 const home = `http://${nodes.AE}`;
@@ -25,7 +27,7 @@ let browser;
 
 /// Signs the events on the command line, all at once.
 function sendAll(events) {
-  const file = join(process.env.HOME_FOLDER, 'officer-day.ndjson');
+  const file = join(network.home, 'officer-day.ndjson');
   writeFileSync(file, events.map((event) => JSON.stringify(event)).join('\n'));
   kimberlite('import', file);
 }
@@ -57,16 +59,13 @@ before(async () => {
   sendAs('AE-AUTHORITY', {action: 'receipt.hold', number: held, cause: 'the parcel is damaged'});
   browser = await Browser.open();
   await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
-  await browser.go(`${home}/traders/${trader}`);
+  await browser.visit(`${home}/traders/${trader}`);
   await browser.press('Add details');
   await browser.type('[name=name]', company);
   await browser.press('Save details');
   await browser.see('The company’s details are saved');
 });
-after(async () => {
-  await browser?.close();
-  bash('stop_network "$1"');
-});
+after(() => browser?.close());
 
 const textsOf = (selector) =>
     browser.run('return [...document.querySelectorAll(arguments[0])].map((one) => one.innerText)', selector);
@@ -77,28 +76,23 @@ const rowOf = async (number) => (await textsOf('tbody tr')).find((text) => text.
 /// Waits until the list has exactly these certificates, in any order.
 async function seeListed(numbers) {
   const wanted = [...numbers].sort().join();
-  await browser.until(`the list ${wanted}`, async () => (await listed()).sort().join() === wanted);
+  await until(`the list ${wanted}`, async () => (await listed()).sort().join() === wanted);
 }
 
-async function savedCsv() {
-  await browser.run(`URL.createObjectURL = (file) => (void file.text().then((text) => window.saved = text), 'blob:');`);
-  await browser.press('Download CSV');
-  return browser.until('the file is saved', () => browser.run('return window.saved'));
-}
+const savedCsv = () => browser.savedBy('Download CSV');
 
 /// Searches with the box in the header, and returns the path of the page that opens.
 async function search(text) {
-  await browser.go(`${home}/import`);
-  await browser.type('[role=search] input', `${text}\uE007`);
-  return browser.until('the result', () => browser.run('return location.pathname !== "/import" && location.pathname'));
+  await browser.visit(`${home}/import`);
+  await browser.enter('[role=search] input', text);
+  return browser.waitFor('the result', 'return location.pathname !== "/import" && location.pathname');
 }
 
 test('an office sees its own arrivals, and those of other offices only on request', async () => {
-  await browser.go(`${home}/today`);
+  await browser.visit(`${home}/today`);
   await seeListed([...arrivals, short, held]);
   assert.deepEqual(await tabs(), ['Arrivals 12', 'To ship 0', 'Applications 0', 'Discrepancies 0', 'Overdue 0']);
-  await browser.until(
-      'the count in the title', () => browser.run('return document.title.startsWith("(12) Work queue")'));
+  await browser.waitFor('the count in the title', 'return document.title.startsWith("(12) Work queue")');
   assert.match(
       await rowOf(arrivals[1]), /From: Botswana =Échantillon Gems, FZE 800\.00 2 S394021 Waiting None In transit \d/);
   assert.equal(await browser.run(`return document.querySelector('#select-${held}')`), null);
@@ -110,7 +104,7 @@ test('an office sees its own arrivals, and those of other offices only on reques
 });
 
 test('a live update keeps the filter, the focus and the selection', async () => {
-  await browser.go(`${home}/today?list=arrivals`);
+  await browser.visit(`${home}/today?list=arrivals`);
   await browser.type('[name=filter]', 'pkt');
   await browser.click(`#select-${short}`);
   await browser.see('1 selected · 800.00 ct');
@@ -141,7 +135,7 @@ test('a discrepancy that the importer reports reaches the open queue', async () 
 });
 
 test(`ten arrivals take at most ${clicksMax} clicks from the queue to signed receipts`, async () => {
-  await browser.go(`${home}/today`);
+  await browser.visit(`${home}/today`);
   browser.clicks = 0;
   await browser.type('[name=filter]', 's394');
   await seeListed(arrivals);
@@ -164,12 +158,12 @@ test(`ten arrivals take at most ${clicksMax} clicks from the queue to signed rec
 test('a disputed receipt reaches only the office that signed it', async () => {
   const [disputed] = arrivals;
   sendAs(trader, {action: 'receipt.dispute', number: disputed, cause: 'one stone is <b>missing</b>'});
-  await browser.go(`${home}/today?list=discrepancies`);
+  await browser.visit(`${home}/today?list=discrepancies`);
   await browser.see('The importer disputes the recorded import details: “one stone is <b>missing</b>”');
   await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-PORT'));
-  await browser.go(`${home}/today?list=discrepancies`);
+  await browser.visit(`${home}/today?list=discrepancies`);
   await seeListed([short]);
-  await browser.go(`${home}/today?list=arrivals`);
+  await browser.visit(`${home}/today?list=arrivals`);
   await seeListed([short, atPort, late]);
   await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
 });
@@ -187,19 +181,19 @@ test('a search lists the matches of a trader, company, country or state', async 
     ['In transit', [short, late]]
   ];
   for (const [text, numbers] of cases) {
-    await browser.go(`${home}/certificates?text=${encodeURIComponent(text)}`);
+    await browser.visit(`${home}/certificates?text=${encodeURIComponent(text)}`);
     await seeListed(numbers);
   }
   await browser.see('2 certificates · In transit · 1,600.00 ct · US$128,000.00');
   assert.match(await savedCsv(), /\r\nIN-0072631,shipped,IN,AE,.*,"'=Échantillon Gems, FZE"\r\n/);
   await browser.run('localStorage.setItem("kimberlite-language", "ru")');
-  await browser.go(`${home}/certificates?text=${encodeURIComponent('ботсв')}`);
+  await browser.visit(`${home}/certificates?text=${encodeURIComponent('ботсв')}`);
   await seeListed(arrivals);
   await browser.run('localStorage.removeItem("kimberlite-language")');
 });
 
 test('the list keeps its filters in the URL, and explains an empty result', async () => {
-  await browser.go(`${home}/table/search?text=pkt`);
+  await browser.visit(`${home}/table/search?text=pkt`);
   await seeListed([short, atPort, held, late]);
   await browser.choose('state', 'held');
   await seeListed([held]);
@@ -235,14 +229,14 @@ test('an enrolment, and a trader’s message, reach the queue of the office conc
   const {link, trader: invited} = await invite(browser, nodes.AE, {name: 'Specimen Stones FZE'});
   await enrol(phone, link);
   await phone.signIn(nodes.AE, keyFile('AE', `trader-${trader}`));
-  await phone.go(`${home}/my/${arrivals[1]}?form=discrepancy`);
+  await phone.visit(`${home}/my/${arrivals[1]}?form=discrepancy`);
   await phone.type('[name=description]', 'one parcel was wet');
   await phone.click('form button.primary');
   await phone.find('#notice');
-  await browser.go(`${home}/today?list=enrolments`);
+  await browser.visit(`${home}/today?list=enrolments`);
   await browser.see('Specimen Stones FZE');
   await browser.find(`a.btn[href="/traders/${invited}"]`);
-  await browser.go(`${home}/today?list=discrepancies`);
+  await browser.visit(`${home}/today?list=discrepancies`);
   await browser.see('Message from the trader: “one parcel was wet”');
   await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-PORT'));
   await browser.find('.tabs');
@@ -251,10 +245,10 @@ test('an enrolment, and a trader’s message, reach the queue of the office conc
 
 test('the queue asks a visitor to sign in, and sends a trader to its shipments', async () => {
   await browser.signIn(nodes.AE, keyFile('AE', `trader-${trader}`));
-  await browser.go(`${home}/today`);
-  await browser.until('the trader’s page', () => browser.run('return location.pathname === "/my"'));
+  await browser.visit(`${home}/today`);
+  await browser.waitFor('the trader’s page', 'return location.pathname === "/my"');
   await browser.signOut();
-  await browser.go(`${home}/today`);
+  await browser.visit(`${home}/today`);
   await browser.find('.sign-in');
   assert.doesNotMatch(await browser.text(), /IN-00726/);
 });

@@ -5,8 +5,10 @@ import {tmpdir} from 'node:os';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {keyFile, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
 
+const {nodes} = await startNetwork({validators: ['BW']});
 const issued = 1_020;
 let browser;
 
@@ -52,20 +54,20 @@ test('a trader sees the complete count of sent shipments', async () => {
 });
 
 test('charts show the node’s totals', async () => {
-  await browser.go(`http://${nodes.BW}/figures`);
+  await browser.visit(`http://${nodes.BW}/figures`);
   const {centicarats} = await sums('flows', 'flow=export');
   await browser.see(`Exported: ${shown(Math.round(centicarats / 100))} carats`);
 });
 
 test('a table page shows its row range and the total', async () => {
-  await browser.go(`http://${nodes.BW}/table/certificates?exporter=BW`);
+  await browser.visit(`http://${nodes.BW}/table/certificates?exporter=BW`);
   const {rows} = await sums('certificates', 'exporter=BW');
   await browser.see(`Rows 1 to 100 of ${shown(rows)}`);
 });
 
 test('the certificate list adds up all pages, and its last page ends with the last row', async () => {
   const {rows, weight_centicarats: weight} = await sums('certificates', 'exporter=BW');
-  await browser.go(`http://${nodes.BW}/certificates?exporter=BW&limit=10&offset=${rows - 15}`);
+  await browser.visit(`http://${nodes.BW}/certificates?exporter=BW&limit=10&offset=${rows - 15}`);
   await browser.see(`${shown(rows)} certificates · ${shown(Math.floor(weight / 100))}.`);
   await browser.press('Next page');
   await browser.see(`Rows ${shown(rows - 4)} to ${shown(rows)} of ${shown(rows)}`);

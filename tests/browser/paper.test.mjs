@@ -6,12 +6,16 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {issue, nodes, send} from './support/office.mjs';
+import {languages} from './support/full_run.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue, send} from './support/office.mjs';
 import {readQrCode} from './support/qr_code.mjs';
 
+const network = await startNetwork({validators: ['IN']});
+const {nodes} = network;
 /// The resolution of a scanner, or of a phone held over the whole page.
 const dotsPerInch = 150;
-const folder = mkdtempSync(join(process.env.HOME_FOLDER, 'paper-'));
+const folder = mkdtempSync(join(network.home, 'paper-'));
 const valid = 'IN-0000001';
 const voided = 'IN-0000002';
 const waiting = 'GH-0000001';
@@ -26,8 +30,7 @@ after(async () => browser?.close());
 
 async function openPaper(number) {
   await browser.go(`http://${nodes.IN}/paper/${number}`);
-  await browser.until(
-      'the code is drawn', () => browser.run('return document.querySelector(".code").naturalWidth > 0'));
+  await browser.waitFor('the code is drawn', 'return document.querySelector(".code").naturalWidth > 0');
 }
 
 /// Prints the page, checks that it fits one sheet, and returns the path of its PNG image.
@@ -73,8 +76,8 @@ test('the longest QR code can be scanned from a print', async () => {
 });
 
 test('a certificate fits one page in every language, with English on it', async () => {
-  for (const tag of ['fr', 'pt', 'ru', 'ar', 'zh']) {
-    await browser.go(`http://${nodes.IN}/`);
+  await browser.go(`http://${nodes.IN}/`);
+  for (const tag of languages.slice(1)) {
     await browser.run('localStorage.setItem("kimberlite-language", arguments[0])', tag);
     await openPaper(valid);
     assert.equal(await browser.run('return document.documentElement.lang'), tag);

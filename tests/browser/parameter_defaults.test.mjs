@@ -1,10 +1,11 @@
-// Tests that the console's parameter defaults equal those of the ledger's rules. MODULES is the folder of the bundled
-// console modules.
+// Tests that the console's parameter defaults equal those of the ledger's rules.
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
 
-const {parameterDefaults} = await import(`${process.env.MODULES}/parameter_defaults.mjs`);
+import {importConsole} from './support/console_modules.mjs';
+
+const {parameterDefaults} = await importConsole(['api/parameter_defaults']);
 const header = readFileSync(new URL('../../proto/genesis/parameter_defaults.h', import.meta.url), 'utf8');
 
 /// Returns the C++ name of a parameter's default: kObjectionDaysDefault for objection_days.

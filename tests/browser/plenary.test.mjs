@@ -4,16 +4,20 @@ import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import * as office from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
-let browser, node, office, bash;
+let browser;
+
+const network = await startNetwork({
+  validators: ['BW'],
+  change: (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2006-10-16T08:00:00Z')
+});
+
+const node = network.nodes.BW;
 
 before(async () => {
-  const own = startNetwork(
-      (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2006-10-16T08:00:00Z'));
-  bash = own.bash;
-  node = own.nodes.BW;
-  office = await import('./support/office.mjs');
   office.kimberlite(
       'meeting', 'convene', 'PLENARY-2006', '--kind', 'plenary', '--place', 'Gaborone', '--begins',
       '2006-11-06T08:00:00Z', '--ends', '2006-11-09T18:00:00Z');
@@ -21,10 +25,7 @@ before(async () => {
   for (const code of ['BW', 'EC', 'IN']) office.kimberlite('meeting', 'sign-in', 'PLENARY-2006', '--as', code);
   browser = await Browser.open();
 });
-after(async () => {
-  await browser?.close();
-  bash?.('stop_network "$1"');
-});
+after(() => browser?.close());
 
 const signIn = (code) => browser.signIn(node, office.keyFile(code, 'root'));
 async function fill(fields) {
@@ -55,7 +56,7 @@ test('a participant proposes a measure to the meeting', async () => {
 
 test('other participants see the motion’s support and its event', async () => {
   await signIn('IN');
-  await browser.go(`http://${node}/scheme`);
+  await browser.visit(`http://${node}/scheme`);
   await browser.see('Supporters so far: 0 (2 required)');
   await browser.see('PLENARY-2006');
   await browser.press('MO-2006-01');
@@ -70,13 +71,13 @@ test('other participants see the motion’s support and its event', async () => 
 test('any participant can close the motion and carry it out', async () => {
   office.kimberlite('clock', 'advance', '2006-11-06T09:00:00Z');
   office.kimberlite('motion', 'close', 'MO-2006-01', '--result', 'adopted', '--as', 'IN');
-  await browser.go(`http://${node}/record/motion/MO-2006-01`);
+  await browser.visit(`http://${node}/record/motion/MO-2006-01`);
   await browser.see('It must be carried out by 4 Feb 2007 08:30 UTC');
   await browser.press('Impose a measure');
   await sign();
   const measure = JSON.parse(office.kimberlite('--json', 'show', 'measure/M-AE'));
   assert.deepEqual((measure.record ?? measure).approvers, ['WDC']);
-  await browser.go(`http://${node}/scheme`);
+  await browser.visit(`http://${node}/scheme`);
   await browser.see('Adopted decisions');
   const textOf = (list) => browser.run('return document.getElementById(arguments[0]).innerText', list);
   assert.doesNotMatch(await textOf('matters'), /MO-2006-01/);
@@ -85,8 +86,8 @@ test('any participant can close the motion and carry it out', async () => {
 
 test('a report that is due opens its form, and then appears as submitted', async () => {
   office.kimberlite('clock', 'advance', '2007-01-10T08:00:00Z');
-  await browser.until('it is due', async () => (await office.rowsAt(node, 'report_duties?about=2006Q4')).length > 0);
-  await browser.go(`http://${node}/reports`);
+  await until('it is due', async () => (await office.rowsAt(node, 'report_duties?about=2006Q4')).length > 0);
+  await browser.visit(`http://${node}/reports`);
   await browser.click('#reports_due button[title^="Report trade statistics"]');
   for (const flow of ['exports', 'imports'])
     await fill({[`${flow}.certificates`]: '2', [`${flow}.weight_centicarats`]: '10', [`${flow}.value_cents`]: '900'});

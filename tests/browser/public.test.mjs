@@ -6,9 +6,12 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {issue, keyFile, nodes, send} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue, keyFile, send} from './support/office.mjs';
 import {rawPublicKey, signedBy} from './support/qr_code.mjs';
+import {until} from './support/wait.mjs';
 
+const {nodes} = await startNetwork();
 const number = 'IN-0000021';
 const {chain_id: chainId} = await (await fetch(`http://${nodes.IN}/v1/status`)).json();
 const bytesMax = 30_000;
@@ -54,16 +57,13 @@ async function visit(seen) {
   await browser.go('about:blank');
   await browser.go(`${proxy.address}/`);
   await browser.see(seen);
-  await browser.until('the page is kept', () => browser.runAsync(`
-    const done = arguments[0];
-    navigator.serviceWorker.getRegistration().then((worker) => done(worker?.active?.state === 'activated'));`));
+  await until('the page is cached', () => browser.run(`
+    return navigator.serviceWorker.getRegistration().then((worker) => worker?.active?.state === 'activated')`));
 }
 
 /// Returns the URLs of the files in the offline cache.
-const kept = () => browser.runAsync(`
-  const done = arguments[0];
-  const files = caches.open('kimberlite-pages').then((store) => store.keys());
-  files.then((all) => done(all.map(({url}) => new URL(url)).map(({pathname, search}) => pathname + search)));`);
+const kept = () => browser.run(`return caches.open('kimberlite-pages').then((store) => store.keys())
+  .then((all) => all.map(({url}) => new URL(url)).map(({pathname, search}) => pathname + search))`);
 
 async function scan(seal, code = number) {
   await browser.go('about:blank');
@@ -130,7 +130,7 @@ test('the form takes two round trips, and the overview two more', async () => {
   };
   const release = async () => {
     const [paths] = trips;
-    await browser.until(paths.join(' and '), () => paths.every((path) => held.has(path)));
+    await until(paths.join(' and '), () => paths.every((path) => held.has(path)));
     for (const path of trips.shift()) held.get(path)();
   };
   try {
@@ -225,7 +225,7 @@ test('back online, the ledger’s verdict replaces the offline result', async ()
 test('offline, the page uses the selected language', async () => {
   await browser.run('localStorage.setItem("kimberlite-language", "fr")');
   await visit('Mesures en vigueur');
-  await browser.until('the French texts are kept', async () => (await kept()).includes('/words/public/fr.json'));
+  await until('the French texts are kept', async () => (await kept()).includes('/words/public/fr.json'));
   await proxy.stop();
   await scan(sealed);
   await browser.see('SIGNÉ');
@@ -248,8 +248,8 @@ test('a new release replaces the cached files', async () => {
   const script = (await kept()).find((file) => file.startsWith('/public.js'));
   proxy.change = (path, content) => path === '/' ? content.toString().replace(script, '/public.js?next') : undefined;
   await visit('Measures in force');
-  await browser.until('the new script is kept', async () => (await kept()).includes('/public.js?next'));
-  await browser.until('the old one is gone', async () => !(await kept()).includes(script));
+  await until('the new script is kept', async () => (await kept()).includes('/public.js?next'));
+  await until('the old one is gone', async () => !(await kept()).includes(script));
   await proxy.stop();
   await scan(sealed);
   await browser.see('SIGNED');

@@ -5,10 +5,13 @@ import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {test} from 'node:test';
 
-import {nodes} from './support/office.mjs';
+import {importConsole} from './support/console_modules.mjs';
+import {startNetwork} from './support/network.mjs';
 import {readQrCode} from './support/qr_code.mjs';
 
-const {encodeQr, qrBytesMax} = await import(`${process.env.MODULES}/qr_encoder.mjs`);
+const network = await startNetwork({validators: ['IN']});
+const {nodes} = network;
+const {encodeQr, qrBytesMax} = await importConsole(['printing/qr_encoder']);
 /// The bytes that versions 10 to 30 hold at level M.
 const capacities =
     [213, 251, 287, 331, 362, 412, 450, 504, 560, 624, 666, 711, 779, 857, 911, 997, 1_059, 1_125, 1_190, 1_264, 1_370];
@@ -36,7 +39,7 @@ test('codes equal the node’s in every module, if it chooses the same mask', as
 
 /// Draws the rows of a code as a picture, and returns the text that zbarimg reads from it.
 function scan(rows) {
-  const [file, scale] = [join(process.env.HOME_FOLDER, 'qr.pgm'), 3];
+  const [file, scale] = [join(network.home, 'qr.pgm'), 3];
   const width = scale * (rows.length + 2 * quietZone);
   const moduleAt = (pixel) => Math.floor(pixel / scale) - quietZone;
   const pixels =

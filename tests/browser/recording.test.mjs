@@ -9,31 +9,31 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import * as office from './support/office.mjs';
 import {signedBy} from './support/qr_code.mjs';
 import {assertEqualVerdicts} from './support/register_table.mjs';
 
 const number = 'AO-0000123';
 const [ours, theirs] = [`${number}-IN`, `${number}-AE`];
 const manyOrigins = 'AO AU BR CA CD CF CG CM GN GY LR LS ML NA RU SL TG TZ VE ZA'.split(' ');
-let browser, network, office;
+let browser;
 
 const unconnected = (code, name) =>
     `\n[[participants]]\ncode = "${code}"\nname = "${name}"\nrole = "producer"\nconnected = false\n`;
 
-before(async () => {
-  network = startNetwork(
-      (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z') +
-          unconnected('AO', 'Angola') + unconnected('NA', 'Namibia'));
-  office = await import('./support/office.mjs');
-  browser = await Browser.open();
-});
-after(async () => {
-  await browser?.close();
-  network?.bash('stop_network "$1"');
+const network = await startNetwork({
+  validators: ['IN'],
+  change: (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z') +
+      unconnected('AO', 'Angola') + unconnected('NA', 'Namibia')
 });
 
-const open = (path) => browser.go(`http://${network.nodes.IN}/${path}`);
+before(async () => {
+  browser = await Browser.open();
+});
+after(() => browser?.close());
+
+const open = (path) => browser.visit(`http://${network.nodes.IN}/${path}`);
 const signIn = (code, key = `body-${code}-AUTHORITY`) => browser.signIn(network.nodes.IN, office.keyFile(code, key));
 const certificate = async (id) => (await office.rowsAt(network.nodes.IN, `certificates?number=${id}`))[0];
 const valueOf = (name) => browser.run('return document.querySelector(`[name="${arguments[0]}"]`).value', name);
@@ -105,7 +105,7 @@ test('the printed number finds the record, of which only the receipt can be prin
   await open(`paper/${ours}`);
   await browser.see('This certificate cannot be printed');
   assert.equal(await browser.run('return document.querySelector(".sheet")'), null);
-  await browser.type('[role=search] input', 'ao 0000123 in\uE007');
+  await browser.enter('[role=search] input', 'ao 0000123 in');
   await browser.see(`Number on the printed certificate\n${number}`);
 });
 
@@ -148,7 +148,7 @@ test('a register records and confirms, but never confirms goods on hold', async 
   ].join('\n'));
   await signIn('IN');
   await browser.press('Import spreadsheet');
-  await browser.type('#register', file);
+  await browser.chooseFile('#register', file);
   await browser.see('When you sign, both the paper certificate and the receipt of the goods will be recorded.');
   await browser.see(
       'NA-0000002, line 3: When you sign, the paper certificate will be recorded, but the receipt will not');
@@ -157,7 +157,7 @@ test('a register records and confirms, but never confirms goods on hold', async 
   assert.equal((await certificate('NA-0000001-IN')).state, 'confirmed');
   assert.equal((await certificate('NA-0000002-IN')).state, 'held');
   await open('import');
-  await browser.type('#register', file);
+  await browser.chooseFile('#register', file);
   await browser.see('Already recorded: 1.');
   assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
 });
@@ -174,7 +174,7 @@ test('a register neither repeats a voided record nor confirms a record that it c
         (one) => `${one},Namibia,2007-03-01,2007-03-05,NA,50.00,${printed.usd},1,710231`)
   ].join('\n'));
   await open('import');
-  await browser.type('#register', file);
+  await browser.chooseFile('#register', file);
   await browser.see('A certificate with the same details (NA-0000003-IN) was recorded earlier and then voided.');
   await browser.see('The countries of origin in this row differ from those recorded for certificate NA-0000004-IN.');
   assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
@@ -182,7 +182,7 @@ test('a register neither repeats a voided record nor confirms a record that it c
   const corrected = join(network.home, 'true-import.csv');
   writeFileSync(corrected, readFileSync(file, 'utf8').split('\n').slice(0, 2).join('\n').replace('50.00', '60.00'));
   await open('import');
-  await browser.type('#register', corrected);
+  await browser.chooseFile('#register', corrected);
   await browser.press('Sign 1 certificate');
   await browser.see('Signed 1 certificate.');
   assert.equal((await certificate('NA-0000003-IN2')).received_centicarats, 6000);

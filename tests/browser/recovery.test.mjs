@@ -6,12 +6,15 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {startNetwork} from './support/own_network.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue} from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
-let browser, network;
+let browser;
 
 /// AE loses its node, and the network recovers from the statements of BW and EC.
-function recover({home, bash}) {
+async function recover() {
+  const {home} = network;
   const file = (name) => join(home, name);
   const kimberlite = (...words) => execFileSync(process.env.KIMBERLITE, ['--home', home, ...words], {stdio: 'pipe'});
   const recovery = (code, ...words) => execFileSync(
@@ -19,26 +22,25 @@ function recover({home, bash}) {
       {stdio: 'pipe'});
   kimberlite('keys', 'new', file('AE.key'));
   kimberlite('node', 'register', file('AE.key'), '--as', 'AE', '--save', file('AE.registration'));
-  bash('stop_network "$1"');
+  await network.stop('SIGTERM');
   for (const code of ['BW', 'EC']) recovery(code, 'statement', '--out', file(code));
   recovery('BW', 'propose', '--out', file('proposal'), file('BW'), file('EC'), file('AE.registration'));
   for (const code of ['AE', 'BW', 'IN']) kimberlite('network', 'recovery', file('proposal'), '--as', code);
   recovery('BW', 'carry-out', file('proposal'));
   rmSync(file('nodes/AE/data'), {recursive: true});
   copyFileSync(file('AE.key'), file('nodes/AE/node.key'));
-  bash('start_network "$1"');
+  await network.start();
 }
 
+const network = await startNetwork();
+
 before(async () => {
-  network = startNetwork((template) => template);
-  (await import('./support/office.mjs')).issue('BW-0000001', 'IN');
-  recover(network);
-  browser = await Browser.open({folder: join(network.home, '../profile')});
+  issue('BW-0000001', 'IN');
+  await network.catchUp();
+  await recover();
+  browser = await Browser.open();
 });
-after(async () => {
-  await browser?.close();
-  network?.bash('stop_network "$1"');
-});
+after(() => browser?.close());
 
 for (const path of ['certificate/BW-0000001', 'record/participant/BW']) {
   test(`/${path} names the root keys that signed the recovery`, async () => {
@@ -57,7 +59,7 @@ test('the explorer shows the recovery, its block, and the validator that it repl
   await browser.click('.facts > :nth-child(2) a');
   await browser.see('The participants created this block in a disaster recovery');
   await browser.go(`http://${network.nodes.BW}/epoch/2`);
-  await browser.until('the new key', async () => /United Arab Emirates\s+New key/.test(await browser.text()));
+  await until('the new key', async () => /United Arab Emirates\s+New key/.test(await browser.text()));
 });
 
 test('/verify names the recovery on which an evidence file depends', async () => {
@@ -65,6 +67,6 @@ test('/verify names the recovery on which an evidence file depends', async () =>
   const response = await fetch(`http://${network.nodes.BW}/v1/custody/BW-0000001`);
   writeFileSync(file, Buffer.from(await response.arrayBuffer()));
   await browser.go(`http://${network.nodes.BW}/verify`);
-  await browser.type('#evidence-file', file);
+  await browser.chooseFile('#evidence-file', file);
   await browser.see('These participants approved the restoration: United Arab Emirates, Botswana, India');
 });

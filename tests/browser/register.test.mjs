@@ -8,13 +8,14 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {LocalConsole} from './support/local_console.mjs';
-import {issue, keyFile, nodes, rowsAt, send} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue, keyFile, rowsAt, send} from './support/office.mjs';
 
 const day = new Date().toISOString().slice(0, 10);
 const [year, month, date] = day.split('-');
 const ask = async (path) => (await fetch(`http://${nodes.IN}/v1/${path}`)).json();
 const certificate = async (number) => (await ask(`record/certificate/${number}`)).record;
-const path = (name) => join(process.env.HOME_FOLDER, name);
+const path = (name) => join(network.home, name);
 let browser;
 
 before(async () => {
@@ -25,8 +26,8 @@ after(async () => browser?.close());
 
 async function drop(name, content, address = `http://${nodes.IN}`) {
   writeFileSync(path(name), content);
-  await browser.go(`${address}/import`);
-  await browser.type('#register', path(name));
+  await browser.visit(`${address}/import`);
+  await browser.chooseFile('#register', path(name));
 }
 
 /// Answers the parser's questions in order. Each answer is the start of an option's label, or a text to type.
@@ -46,11 +47,6 @@ async function answer(...answers) {
   await browser.click('form.questions button[type=submit]');
 }
 
-/// Captures the page's downloads in `window.saved` from now on.
-const watchFiles = () => browser.run(`window.saved = [];
-   const make = URL.createObjectURL;
-   URL.createObjectURL = (file) => { file.text().then((text) => window.saved.push(text)); return make(file); };`);
-const savedFile = () => browser.until('a file is saved', () => browser.run('return window.saved.pop()'));
 
 const names =
     'Certificate number,Date of issue,Destination,Country of origin,Carats,Value in US dollars,Parcels,HS code';
@@ -121,9 +117,7 @@ test('invalid rows do not block valid ones, and can be downloaded for correction
   await browser.press('Sign 3 certificates');
   await browser.see('Signed 2 certificates.');
   await browser.see('2 rows were not recorded');
-  await watchFiles();
-  await browser.press('Download rows with errors');
-  const saved = await savedFile();
+  const saved = await browser.savedBy('Download rows with errors');
   assert.match(saved, /IN-0000321[^]*has already been used[^]*IN-0000323/);
   assert.doesNotMatch(saved, /IN-0000322/);
 
@@ -171,7 +165,7 @@ test('the console and the command line ask the same questions', async () => {
   const shown =
       await browser.run(`return [...document.querySelectorAll('form.questions label')].map((one) => one.textContent)`);
   const {stderr} = spawnSync(
-      process.env.KIMBERLITE, ['--home', process.env.HOME_FOLDER, 'import', '--as', 'IN', path('questions.csv')],
+      process.env.KIMBERLITE, ['--home', network.home, 'import', '--as', 'IN', path('questions.csv')],
       {encoding: 'utf8'});
   const printed = [...stderr.matchAll(/^  \[\w+\] "(.*?)" = /gm)].map(([, name]) => name);
   assert.deepEqual(printed, ['Northern sorting house', 'Currency', 'Status', 'Carats']);
@@ -207,7 +201,7 @@ test('statistics are signed with the root key', async () => {
       'India,2011Q1,Import,Belgium,710231,1,10,500', 'Armenia,2011H1,Production,,,,1,2'
     ].join('\n'));
     await ministry.press('Import spreadsheet');
-    await ministry.type('#register', path('statistics.csv'));
+    await ministry.chooseFile('#register', path('statistics.csv'));
     await ministry.see('The table has imports, but no exports.');
     await ministry.run(`document.querySelector('form.questions select').selectedIndex = 1`);
     await ministry.click('form.questions button[type=submit]');
@@ -223,11 +217,9 @@ test('statistics are signed with the root key', async () => {
 });
 
 test('a template can be downloaded, and only one dropped file is read', async () => {
-  await browser.go(`http://${nodes.IN}/import`);
+  await browser.visit(`http://${nodes.IN}/import`);
   await browser.find('#register');
-  await watchFiles();
-  await browser.press('Download template');
-  assert.match(await savedFile(), /Certificate number,/);
+  assert.match(await browser.savedBy('Download template'), /Certificate number,/);
   await browser.run(`
     const files = new DataTransfer();
     for (const name of ['one.csv', 'two.csv']) files.items.add(new File(['no table'], name));
@@ -271,6 +263,9 @@ test('the rows about one certificate are checked and signed in order, however fa
 function workbook(sheets) {
   const script = `
 import json, sys, zipfile
+
+const network = await startNetwork({validators: ['AE', 'IN']});
+const {nodes} = network;
 from xml.sax.saxutils import escape, quoteattr
 sheets = json.load(sys.stdin)
 main = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"'
@@ -286,21 +281,21 @@ with zipfile.ZipFile(sys.argv[1], 'w') as file:
         cells = ''.join('<row>' + ''.join(f'<c t="inlineStr"><is><t>{escape(cell)}</t></is></c>' for cell in row) + '</row>' for row in rows)
         file.writestr(f'xl/worksheets/{at}.xml', f'<worksheet {main}><sheetData>{cells}</sheetData></worksheet>')
 `;
-  execFileSync('python3', ['-c', script, path('made.xlsx')], {input: JSON.stringify(sheets)});
+  execFileSync('/usr/bin/python3', ['-c', script, path('made.xlsx')], {input: JSON.stringify(sheets)});
   return path('made.xlsx');
 }
 
 test('the local console reads the selected sheet of a workbook', async () => {
   const sheet = (number) => [names.split(','), row(number).split(',')];
   const file = workbook({January: sheet('IN-0000341'), February: sheet('IN-0000342')});
-  const localConsole = await LocalConsole.start(browser);
+  const localConsole = await LocalConsole.start();
   try {
     await localConsole.enter(browser);
     await browser.run(`const choice = document.querySelector('#desk-key');
       choice.selectedIndex = [...choice.options].findIndex(({text}) => text === 'IN · IN-AUTHORITY');
       choice.dispatchEvent(new Event('change'));`);
     await browser.press('Import spreadsheet');
-    await browser.type('#register', file);
+    await browser.chooseFile('#register', file);
     await answer('February');
     await browser.press('Sign 1 certificate');
     await browser.see('IN-0000342');
@@ -319,7 +314,7 @@ test('an office that only imports confirms its arrivals from its own list', asyn
     await port.signIn(nodes.AE, keyFile('AE', 'body-AE-PORT'));
     writeFileSync(path('arrivals.csv'), `Certificate,Exporting country,Carats received\n${number},India,1499.50\n`);
     await port.press('Import spreadsheet');
-    await port.type('#register', path('arrivals.csv'));
+    await port.chooseFile('#register', path('arrivals.csv'));
     await port.press('Sign 1 certificate');
     await port.see('Signed 1 certificate.');
   } finally {

@@ -6,8 +6,11 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {keyFile, nodes} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {keyFile} from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
+const {nodes} = await startNetwork({validators: ['IN']});
 let browser;
 let proxy;
 
@@ -59,7 +62,7 @@ const stored = () =>
     browser.run('return Object.entries(localStorage).filter(([place]) => place.startsWith("kimberlite-typed"))');
 
 test('saved input is encrypted with a secret derived from the key', async () => {
-  const [[place, text]] = await browser.until('one is kept', async () => {
+  const [[place, text]] = await until('one is kept', async () => {
     const all = await stored();
     return all.length === 1 && all;
   });
@@ -111,7 +114,7 @@ test('plain-text input from an earlier release is encrypted when its owner signs
   await browser.find('[name=importer]');
   assert.deepEqual((await stored()).length, 1, 'expired input is deleted for all keys');
   await browser.signIn(proxy.address.slice('http://'.length), keyFile('BW', 'body-BW-AUTHORITY'));
-  await browser.until('it is encrypted', async () => !(await stored())[0][1].includes('importer'));
+  await until('it is encrypted', async () => !(await stored())[0][1].includes('importer'));
   await openForm();
   await browser.press('Resume');
   await browser.find('[name=importer]');
@@ -126,8 +129,7 @@ test('a generated form restores its input for the same certificate', async () =>
   };
   await openShipment();
   await browser.type('[name=seals]', '7');
-  await browser.until(
-      'it is saved', async () => (await stored()).some(([place]) => place.endsWith(' cert.ship IN-0000401')));
+  await until('it is saved', async () => (await stored()).some(([place]) => place.endsWith(' cert.ship IN-0000401')));
   await openShipment();
   await browser.press('Resume');
   assert.equal(await value('seals'), '7');

@@ -1,8 +1,9 @@
 // Tests the console's input parsers against the vectors that tests/unit/proto/texts_test.cc uses for the C++ parsers.
-// MODULES is the folder of the bundled parser modules.
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
+
+import {importConsole} from './support/console_modules.mjs';
 
 // The parsers localise their error messages, so they need these browser globals.
 globalThis.localStorage ??= {
@@ -11,10 +12,8 @@ globalThis.localStorage ??= {
 globalThis.navigator ??= {
   languages: ['en']
 };
-const load = (module) => import(`${process.env.MODULES}/${module}.mjs`);
-const {certificateId, certificateNumber} = await load('codes');
-const {countryOf} = await load('countries');
-const {plainAmount, plainCount, plainGoods, typedList} = await load('values');
+const {certificateId, certificateNumber, countryOf, plainAmount, plainCount, plainGoods, typedList} =
+    await importConsole(['formats/codes', 'formats/countries', 'formats/values']);
 
 const roll = new Map([['BW', 'Botswana'], ['EC', 'European Community'], ['HR', 'Croatia'], ['KI', 'Kimberland']]);
 

@@ -4,8 +4,9 @@ import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
 
-const {encodeElement} = await import(`${process.env.MODULES}/ristretto255.mjs`);
-const {commitTo, openValue, revealPrices} = await import(`${process.env.MODULES}/value.mjs`);
+import {importConsole} from './support/console_modules.mjs';
+
+const {commitTo, encodeElement, openValue, revealPrices} = await importConsole(['proof/ristretto255', 'proof/value']);
 const vectors = JSON.parse(readFileSync(new URL('../data/vectors/confidential.json', import.meta.url), 'utf8'));
 const oracle = await import('./support/value_oracle.mjs').catch((error) => {
   if (process.env.KIMBERLITE_REQUIRE_AXE || error.code !== 'MODULE_NOT_FOUND') throw error;

@@ -5,9 +5,13 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {issue, kimberlite, nodes, rowsAt, send} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue, kimberlite, rowsAt, send} from './support/office.mjs';
 import {scanPage} from './support/qr_code.mjs';
+import {until} from './support/wait.mjs';
 
+const network = await startNetwork({validators: ['IN']});
+const {nodes} = network;
 const {states, verdicts} = await (await fetch(`http://${nodes.IN}/v1/schema`)).json();
 /// The events that bring a certificate from India to the European Community into each state. Expiry needs time to pass,
 /// so the ledger's own tests cover it.
@@ -63,7 +67,7 @@ async function open(address) {
   await browser.find('.verdict small, #receipt-result .verdict');
 }
 const type = (number) => open(`http://${nodes.IN}/#${number}`);
-const scan = () => scanPage(browser, join(process.env.HOME_FOLDER, 'verdict.png'));
+const scan = () => scanPage(browser, join(network.home, 'verdict.png'));
 const verdictText = () => browser.run('return document.querySelector(".verdict").innerText');
 
 const verdictShown = () => browser.run('return document.querySelector(".verdict").className');
@@ -155,7 +159,7 @@ test('a truncated QR code is not green', async () => {
 
 /// Returns the code of the receipt, once India's node has the weight received.
 async function receiptCode(number, centicarats) {
-  await browser.until('the receipt in the tables of that node', async () => {
+  await until('the receipt in the tables of that node', async () => {
     const rows = await rowsAt(nodes.IN, `certificates?number=${number}`);
     return rows[0]?.received_centicarats === centicarats;
   });
@@ -191,7 +195,7 @@ test('the border verdict leads the holder of a receipt to its own check', async 
   assert.match(await verdictText(), /^ALREADY USED[^]*for border officers only\. Do you have an import receipt\?/);
   await browser.press('Verify an import receipt');
   await browser.see('Import confirmed');
-  const proof = join(process.env.HOME_FOLDER, `${number}.proof`);
+  const proof = join(network.home, `${number}.proof`);
   kimberlite('prove', number, '--out', proof);
   assert.match(kimberlite('verify', proof), /ALREADY USED.*\n.*If you hold an import receipt.*\nIMPORT CONFIRMED/);
 });

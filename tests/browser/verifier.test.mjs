@@ -1,10 +1,12 @@
-// Tests that the console's verifier agrees with the C++ verifier on a thousand valid and corrupted proofs. VERIFIER is
-// the bundled module, and PROOF_ORACLE is the program that prints proofs with the C++ verifier's results.
+// Tests that the console's verifier agrees with the C++ verifier on a thousand valid and corrupted proofs.
+// PROOF_ORACLE is the program that prints proofs with the C++ verifier's results.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {test} from 'node:test';
 
-const {checkProof, readGenesis} = await import(process.env.VERIFIER);
+import {importConsole, rememberSignatures} from './support/console_modules.mjs';
+
+const {checkProof, readGenesis} = await importConsole(['proof/proof'], rememberSignatures);
 const fromHex = (text) => Uint8Array.from(Buffer.from(text, 'hex'));
 
 test('both verifiers agree on each proof', () => {

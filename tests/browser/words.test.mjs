@@ -1,16 +1,18 @@
 // Tests the translations: each has the same keys and placeholders as English, uses the glossary's terms, and avoids
 // known grammar traps. Missing texts fall back to English, and fail the test only if KIMBERLITE_REQUIRE_WORDS is set,
-// as in `.ci/run release`. WORDS is the path of the bundled English texts.
+// as in `.ci/run release`.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {readdirSync, readFileSync} from 'node:fs';
 import {test} from 'node:test';
 
-const {english} = await import(process.env.WORDS);
-const {publicEnglish} = await import(process.env.WORDS.replace('words_en', 'public'));
+import {importConsole} from './support/console_modules.mjs';
+import {startNetwork} from './support/network.mjs';
+
+const {nodes} = await startNetwork({validators: ['BW']});
+const {english, publicEnglish} = await importConsole(['words/words_en', 'words/en/public']);
 const folder = new URL('../../node/console/words/', import.meta.url);
-const {events, messages, states, verdicts} =
-    await (await fetch(`http://${JSON.parse(process.env.NODES).BW}/v1/schema`)).json();
+const {events, messages, states, verdicts} = await (await fetch(`http://${nodes.BW}/v1/schema`)).json();
 
 /// Returns the schema's texts that the console displays, and that therefore need a translation. Forms have their own
 /// labels and hints, but tables and the public page show the names of fields and of their values.

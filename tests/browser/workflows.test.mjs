@@ -1,5 +1,5 @@
 // End-to-end workflows of four roles, in a real browser against real nodes: an exporting officer, an importing officer,
-// a trader, and an anonymous user with a printed certificate. HOME_FOLDER is the network's home folder.
+// a trader, and an anonymous user with a printed certificate.
 import assert from 'node:assert/strict';
 import {writeFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
@@ -7,9 +7,13 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {keyFile, kimberlite, nodes} from './support/office.mjs';
+import {startNetwork} from './support/network.mjs';
+import {keyFile, kimberlite} from './support/office.mjs';
+import {until} from './support/wait.mjs';
 
-const home = process.env.HOME_FOLDER;
+const network = await startNetwork();
+const {nodes} = network;
+const {home} = network;
 /// The number of the certificate that all four roles handle.
 let number;
 let browser;
@@ -23,8 +27,7 @@ async function fill(fields) {
   for (const [name, value] of Object.entries(fields)) await browser.type(`[name="${name}"]`, value);
 }
 
-const reviewText = () =>
-    browser.until('the review', () => browser.run('return document.querySelector(".review")?.innerText'));
+const reviewText = () => browser.waitFor('the review', 'return document.querySelector(".review")?.innerText');
 
 /// Continues to the review, expects `seen` in it, and signs.
 async function sign(seen = '') {
@@ -102,7 +105,7 @@ test('a register shows its errors, and its valid rows are signed', async () => {
   ];
   writeFileSync(`${home}/register.csv`, rows.join('\n'));
   await browser.press('Upload a spreadsheet');
-  await browser.type('#register', `${home}/register.csv`);
+  await browser.chooseFile('#register', `${home}/register.csv`);
   await browser.press('Review rows');
   await browser.see(`the number ${number} has already been used`);
   await browser.see('could mean 2007-02-01 or 2007-01-02');
@@ -140,7 +143,7 @@ test('a buyer signs a purchase note', async () => {
   await browser.see('Purchases awaiting your signature');
   await browser.press('Confirm purchase');
   await sign('AE-B-1');
-  await browser.until(
+  await until(
       'one is left',
       async () => !(await browser.text()).includes('AE-B-1') && (await browser.text()).includes('AE-B-2'));
   resold();

@@ -1,26 +1,24 @@
 // Tests published contact details: an officer publishes them, and the directory, the public check and the command line
-// show them. It has its own network, because a contact changes the verdicts that other tests compare.
+// show them.
 import assert from 'node:assert/strict';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
-import {startNetwork} from '../support/own_network.mjs';
+import {startNetwork} from '../support/network.mjs';
+import * as office from '../support/office.mjs';
 import {scanPage} from '../support/qr_code.mjs';
 
 const number = 'BW-0000001';
 const angola = '\n[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n';
-let browser, network, office;
+let browser;
+
+const network = await startNetwork({validators: ['IN'], change: (template) => template + angola});
 
 before(async () => {
-  network = startNetwork((template) => template + angola);
-  office = await import('../support/office.mjs');
   browser = await Browser.open();
 });
-after(async () => {
-  await browser?.close();
-  network?.bash('stop_network "$1"');
-});
+after(() => browser?.close());
 
 async function open(path) {
   await browser.go('about:blank');
@@ -60,7 +58,7 @@ test('an officer publishes and changes the contact of the own office only', asyn
   await fill({name: 'Diamond Office', email: 'office@example.org'});
   await sign();
   await browser.see('office@example.org');
-  const rows = await office.rowsAt(network.nodes.BW, 'contacts_offices');
+  const rows = await office.rowsAt(network.nodes.IN, 'contacts_offices');
   assert.deepEqual(
       rows.map((row) => [row.participant, row.office, row.name, row.phone]),
       [['BW', undefined, 'Ministry of Mines', undefined], ['BW', 'BW-AUTHORITY', 'Diamond Office', '+267 555 0100']]);
@@ -122,7 +120,7 @@ test('addresses from a Byzantine node cannot become harmful links', async () => 
         issuer_email: 'a@example.org?bcc=b@example.org',
         issuer_website: 'javascript:void(0)'
       });
-  await browser.type('form.check input', 'BW-0999999\n');
+  await browser.enter('form.check input', 'BW-0999999');
   await browser.see('javascript:void(0)');
   assert.deepEqual(
       await links('.verdict .contact'), ['tel:21555', 'mailto:a@example.org%3Fbcc%3Db%40example.org', null]);

@@ -1,15 +1,13 @@
 // Tests the grouping, the layout and the comparison of chains of custody without a browser, on seeded random chains.
 import assert from 'node:assert/strict';
-import {execFileSync} from 'node:child_process';
 import {test} from 'node:test';
+
+import {importConsole} from '../support/console_modules.mjs';
 
 import {randomChain, randomNumbers} from './random_chains.mjs';
 
-const input =
-    ['comparison', 'grouping', 'layout', 'steps'].map((name) => `export * from './node/console/custody/${name}';`);
-const bundle = execFileSync('esbuild', ['--bundle', '--format=esm', '--log-level=error'], {input: input.join('\n')});
 const {gap, groupChain, IndexedChain, isSameChain, layOut} =
-    await import(`data:text/javascript;base64,${bundle.toString('base64')}`);
+    await importConsole(['comparison', 'grouping', 'layout', 'steps'].map((name) => `custody/${name}`));
 
 const sum = (values) => values.reduce((total, value) => total + value, 0);
 const boxesOf = ({columns}) => columns.flatMap(({boxes}) => boxes);

@@ -7,13 +7,13 @@ import {after, afterEach, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
 import {FaultProxy} from '../support/fault_proxy.mjs';
-import {startNetwork} from '../support/own_network.mjs';
+import {startNetwork} from '../support/network.mjs';
+import * as office from '../support/office.mjs';
 
 import {linkRows, randomChain} from './random_chains.mjs';
 
 const [subject, recorded, verified] = ['IN-0000001', 'AO-0000123-IN', 'Signatures verified in this browser'];
-const enterKey = '\uE007';
-let browser, network, office, proxy;
+let browser, proxy;
 
 const goods = (carats) => ({carats, usd: '9000.00', parcels: 1, hs: [{hs: '710231', carats, usd: '9000.00'}]});
 
@@ -59,7 +59,7 @@ function trade() {
 }
 
 const signIn = (party, key) => browser.signIn(proxy.address.slice('http://'.length), office.keyFile(party, key));
-const open = (number) => browser.go(`${proxy.address}/custody/${number}`);
+const open = (number) => browser.visit(`${proxy.address}/custody/${number}`);
 const all = (selector, property = 'innerText') => browser.run(
     'return [...document.querySelectorAll(arguments[0])].map((one) => one[arguments[1]])', selector, property);
 async function textOf(selector) {
@@ -68,17 +68,17 @@ async function textOf(selector) {
 }
 const box = (id) => textOf(`.flow-box[data-id="${id}"]`);
 const saved = async (name) => readFileSync(await browser.downloaded(name), 'latin1');
-async function pressEnterOn(selector) {
-  await browser.call('POST', `${browser.session}/element/${await browser.find(selector)}/value`, {text: enterKey});
-}
+const pressEnterOn = (selector) => browser.pressKeys(selector, 'Enter');
+
+const network = await startNetwork({
+  validators: ['IN'],
+  change: (template) =>
+      template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false') +
+      '\n[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n',
+  settings: '\n[access]\nreaders = []\n'
+});
 
 before(async () => {
-  network = startNetwork(
-      (template) => template.replace(
-                        'log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false') +
-          '\n[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n',
-      '\n[access]\nreaders = []\n');
-  office = await import('../support/office.mjs');
   [browser, proxy] = await Promise.all([Browser.open(), FaultProxy.open(network.nodes.IN)]);
   await browser.downloadTo(network.home);
   trade();
@@ -88,11 +88,10 @@ afterEach(() => Object.assign(proxy, {change: () => undefined, intercept: () => 
 after(async () => {
   await browser?.close();
   await proxy?.stop();
-  network?.bash('stop_network "$1"');
 });
 
 test('the diagram leads from the licences to the re-export, and its links are as wide as their carats', async () => {
-  await browser.go(`${proxy.address}/certificate/${subject}`);
+  await browser.visit(`${proxy.address}/certificate/${subject}`);
   assert.match(await textOf('#origins'), /Botswana\s+600\.00\s+60\.00%[^]*Traced to a mine: 50\.00%/);
   await browser.press('View chain of custody');
   await browser.see(verified);

@@ -8,7 +8,9 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
-import {startNetwork} from '../support/own_network.mjs';
+import {startNetwork} from '../support/network.mjs';
+import * as office from '../support/office.mjs';
+import {until} from '../support/wait.mjs';
 
 import {decode, encode, fieldOf, inventedEvidence, recordsOf, relatedOf, verifyEvidence, withChangedByte, withRecords, withRelated} from './evidence_files.mjs';
 
@@ -20,7 +22,7 @@ const corrected = 'BW-0000004';
 const numbers = [corrected, mined, lost, replacement, recorded, left, right, voided, merged, last];
 /// The files without related records, as released clients get them, and those with them.
 const [files, whole] = [{}, {}];
-let browser, network, office, node;
+let browser, node;
 
 const goods = (carats) => ({carats, usd: '9000.00', parcels: 1, hs: [{hs: '710231', carats, usd: '9000.00'}]});
 const draws = (field, sources) => Object.entries(sources).map(([name, carats]) => ({[field]: name, carats}));
@@ -80,22 +82,20 @@ async function download(path) {
   return body;
 }
 
+const network = await startNetwork({
+  change: (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z') +
+      '\n[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n'
+});
+
 before(async () => {
-  network = startNetwork(
-      (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z') +
-          '\n[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n');
-  office = await import('../support/office.mjs');
   node = network.nodes.EC;
   trade();
   browser = await Browser.open();
-  await browser.until('the node proves the last certificate', () => download(`/v1/custody/${last}`));
+  await until('the node proves the last certificate', () => download(`/v1/custody/${last}`));
   for (const number of numbers) files[number] = await download(`/v1/custody/${number}`);
   for (const number of [corrected, merged]) whole[number] = await download(`/v1/custody/${number}?related=1`);
 });
-after(async () => {
-  await browser?.close();
-  network?.bash('stop_network "$1"');
-});
+after(() => browser?.close());
 
 /// Returns a chain in the form of the table `custody_links`, whose times become flags.
 function linkRows({steps, links}) {
@@ -288,7 +288,7 @@ test('related records come only on request, and are verified', async () => {
 
 /// Selects a file on the page, and waits for the verdict.
 async function select(file, verdict) {
-  await browser.type('#evidence-file', saved(file));
+  await browser.chooseFile('#evidence-file', saved(file));
   await browser.see(verdict);
 }
 const showsChain = async () => (await browser.text()).includes('Shares by origin');
@@ -339,7 +339,7 @@ test('the headline reassures only if the file is complete, and has no stop and n
   assert.match(await browser.text(), /Licence revoked[^]*Applies to: Licence BW-L-2/);
 
   office.send('AE', {action: 'cert.second_paper', number: mined, found: 'at the airport'});
-  const reported = await browser.until('the node proves the report', async () => {
+  const reported = await until('the node proves the report', async () => {
     const file = await download(`/v1/custody/${merged}?related=1`);
     return file.includes('at the airport') && file;
   });

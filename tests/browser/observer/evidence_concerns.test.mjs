@@ -6,7 +6,7 @@ import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {test} from 'node:test';
 
-import {startNetwork} from '../support/own_network.mjs';
+import {startNetwork} from '../support/network.mjs';
 
 import {fieldOf, relatedOf, verifyEvidence, withRelated} from './evidence_files.mjs';
 
@@ -55,7 +55,7 @@ async function compareOmissions(home, file, {number, code}) {
 function play(method, home, name) {
   const script = `import sys, histories; histories.Network(*sys.argv[1:]).${method}()`;
   const env = {...process.env, PYTHONPATH: 'tests/cluster/concerns'};
-  execFileSync('python3', ['-B', '-c', script, process.env.KIMBERLITE, home, ...name ? [name] : []], {env});
+  execFileSync('/usr/bin/python3', ['-B', '-c', script, process.env.KIMBERLITE, home, ...name ? [name] : []], {env});
 }
 
 function evidenceOf(home, number) {
@@ -64,12 +64,9 @@ function evidenceOf(home, number) {
   return readFileSync(path);
 }
 
-const sharedHome = process.env.HOME_FOLDER;
 for (const [name, template] of [[undefined, 'network'], ['mixed', 'mixed-network']]) {
-  test(`both verifiers find the same concerns on ${template}.toml`, async (context) => {
-    process.env.HOME_FOLDER = sharedHome;  // which holds the claims on ports
-    const {home, bash} = startNetwork(() => readFileSync(`tests/data/concerns/${template}.toml`, 'utf8'));
-    context.after(() => bash('stop_network "$1"'));
+  test(`both verifiers find the same concerns on ${template}.toml`, async () => {
+    const {home} = await startNetwork({template: `tests/data/concerns/${template}.toml`});
     // A lot has no evidence file, but the chains of re-exports have lots.
     const own = cases.filter(({network, stage, message}) => network === name && stage !== 'lot' && !message);
     play('cause_concerns', home, name);

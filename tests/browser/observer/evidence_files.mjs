@@ -1,27 +1,11 @@
 // Loads the console's verifier of evidence files as a module, and takes such files apart and builds them. The protobuf
 // code here is separate from the console's, so that it can write what the console must reject.
-import {execFileSync} from 'node:child_process';
 import {createHash, generateKeyPairSync, sign} from 'node:crypto';
-import {mkdtempSync, writeFileSync} from 'node:fs';
-import {tmpdir} from 'node:os';
-import {join} from 'node:path';
 
-// Thousands of variants of one file have the same signatures, so the module remembers the result of each real check.
-const rememberSignatures = `
-const checkSignature = verifySignature;
-const signatureResults = new Map();
-verifySignature = (...parts) => {
-  const id = parts.map((part) => Buffer.from(part).toString('hex')).join();
-  if (!signatureResults.has(id)) signatureResults.set(id, checkSignature(...parts));
-  return signatureResults.get(id);
-};`;
-const bundle = join(mkdtempSync(join(tmpdir(), 'evidence-')), 'evidence.mjs');
-const options = ['--bundle', '--format=esm', '--target=es2021', '--log-level=warning'];
-writeFileSync(
-    bundle,
-    execFileSync('esbuild', [...options, 'node/console/proof/evidence.ts']) + rememberSignatures +
-        'export {computeChain};');
-export const {computeChain, verifyEvidence} = await import(bundle);
+import {importConsole, rememberSignatures} from '../support/console_modules.mjs';
+
+export const {computeChain, verifyEvidence} =
+    await importConsole(['proof/evidence'], `${rememberSignatures} export {computeChain};`);
 
 export function varint(value) {
   const bytes = [];

@@ -9,7 +9,8 @@ import {after, before, test} from 'node:test';
 import {pathToFileURL} from 'node:url';
 
 import {Browser} from '../support/browser.mjs';
-import {startNetwork} from '../support/own_network.mjs';
+import {startNetwork} from '../support/network.mjs';
+import * as office from '../support/office.mjs';
 
 import {recordsOf, varint, withChangedByte} from './evidence_files.mjs';
 
@@ -40,23 +41,24 @@ const subject = [...issues.values()].find(({number}) => {
 const paths = pathsFrom(subject.number);
 const records = [...new Set(paths.flatMap((path) => path.records))];
 
-let observer, editor, network, office, fingerprint, evidence, page;
+let observer, editor, fingerprint, evidence, page;
+
+const network = await startNetwork({
+  validators: ['EC'],
+  template: 'deploy/quickstart/network-2007.toml',
+  change: (template) => template.replace('log_readers = "public"', 'log_readers = "members"')
+});
 
 before(async () => {
-  network = startNetwork(
-      () => readFileSync('deploy/quickstart/network-2007.toml', 'utf8')
-                .replace('log_readers = "public"', 'log_readers = "members"'));
-  office = await import('../support/office.mjs');
   const file = join(network.home, 'scenario.ndjson');
   writeFileSync(file, scenario);
   office.kimberlite('import', file, '--lines', `1..${events.indexOf(subject) + 1}`);
-  ({chain_id: fingerprint} = await (await fetch(`http://${network.nodes.IN}/v1/status`)).json());
+  ({chain_id: fingerprint} = await (await fetch(`http://${network.nodes.EC}/v1/status`)).json());
   observer = await Browser.open();
   await observer.downloadTo(network.home);
 });
 after(async () => {
   await Promise.all([observer?.close(), editor?.close()]);
-  network?.bash('stop_network "$1"');
 });
 
 /// Asserts that the page shows every record of the scenario's chain, and the scenario's shares by origin.
@@ -76,7 +78,7 @@ async function assertChain(browser) {
 
 test('an observer follows a re-export back to its origins, and downloads the evidence', async () => {
   await observer.signIn(network.nodes.EC, office.keyFile('GW', 'observer'));
-  await observer.type('[role=search] input', `${subject.number}\uE007`);
+  await observer.enter('[role=search] input', subject.number);
   await observer.press('View chain of custody');
   await observer.see('Signatures verified in this browser');
   await assertChain(observer);
@@ -102,11 +104,11 @@ test('the file contains no price', () => {
 test('a browser with no key and no node verifies the file', async () => {
   await observer.close();
   observer = undefined;
-  network.bash('stop_network "$1"');
+  await network.stop('SIGTERM');
   await assert.rejects(fetch(`http://${network.nodes.EC}/v1/status`));
   editor = await Browser.open();
   await editor.go(pathToFileURL(page).href);
-  await editor.type('#evidence-file', evidence);
+  await editor.chooseFile('#evidence-file', evidence);
   await editor.see('The file is intact, but its network is not confirmed yet');
   await editor.see('The file contains no readable prices.');
   await assertChain(editor);
@@ -132,7 +134,7 @@ test('that browser rejects the file after a byte of any record is changed', asyn
     const record = name.split('/')[1];
     const changed = join(network.home, `changed-${record}.kimberlite-evidence`);
     writeFileSync(changed, withChangedByte(file, value, value.length >> 1));
-    await editor.type('#evidence-file', changed);
+    await editor.chooseFile('#evidence-file', changed);
     await editor.see(`servers signed: ${name.startsWith('lot/') ? 'opening stock' : 'certificate'} ${record}`);
     await editor.see('Rejected: a record was altered');
     assert.equal(await editor.run('return document.querySelector("#chain, #shares")'), null);

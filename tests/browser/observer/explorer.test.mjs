@@ -1,29 +1,27 @@
 // Tests the explorer on a members-only network with plaintext values that trusts no IP address. Its observers cannot
 // stream the log and must not see prices. The browser connects through a proxy, which counts and alters responses.
 import assert from 'node:assert/strict';
-import {execFileSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
-import {join} from 'node:path';
 import {after, afterEach, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
+import {importConsole} from '../support/console_modules.mjs';
 import {FaultProxy} from '../support/fault_proxy.mjs';
-import {startNetwork} from '../support/own_network.mjs';
+import {startNetwork} from '../support/network.mjs';
+import * as office from '../support/office.mjs';
+import {until} from '../support/wait.mjs';
 
 const membersOnly = 'only the participants’ authorities and observers can view blocks and events';
 const licences = Array.from({length: 27}, (_, at) => `LIC-${at + 1}`);
-let browser, network, office, proxy, issued, granted;
+let browser, proxy, issued, granted;
 
 /// Signs the events in one envelope with the console's own code, because the command line signs one event at a time.
 /// Returns the response of the node of Botswana.
 async function submit(events) {
-  const bundle = join(network.home, 'signing.mjs');
-  const input = `export * from './node/console/keys/keys'; export * from './node/console/keys/key_file';
-                 export {encodeEnvelope} from './node/console/proof/wire';`;
-  execFileSync('esbuild', ['--bundle', '--format=esm', '--log-level=error', `--outfile=${bundle}`], {input});
   globalThis.localStorage ??= {getItem: () => null};
   globalThis.navigator ??= {languages: ['en']};
-  const {encodeEnvelope, readKeyFile, signEnvelope, signWith} = await import(bundle);
+  const {encodeEnvelope, readKeyFile, signEnvelope, signWith} =
+      await importConsole(['keys/keys', 'keys/key_file', 'proof/wire']);
   const call = async (path, request) => (await fetch(`http://${network.nodes.BW}/v1/${path}`, request)).json();
   const {publicKey, secret} = await readKeyFile(readFileSync(office.keyFile('BW', 'body-BW-AUTHORITY'), 'utf8'));
   const payload = encodeEnvelope(await call('schema'), {
@@ -37,12 +35,13 @@ async function submit(events) {
   return {...await call('envelope', {method: 'POST', body}), publicKey};
 }
 
+const network = await startNetwork({
+  change: (template) =>
+      template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false'),
+  settings: '\n[access]\nreaders = []\n'
+});
+
 before(async () => {
-  network = startNetwork(
-      (template) =>
-          template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false'),
-      '\n[access]\nreaders = []\n');
-  office = await import('../support/office.mjs');
   office.issue('BW-0000001', 'IN');
   const licence = {action: 'licence.grant', kind: 'mine', holder: 'MINE-1', area: 'ORAPA', until_date: '2099-01-01'};
   granted = await submit(licences.map((id) => ({...licence, id})));
@@ -56,7 +55,6 @@ afterEach(() => {
 after(async () => {
   await browser?.close();
   await proxy?.stop();
-  network?.bash('stop_network "$1"');
 });
 
 const signIn = (party, key) => browser.signIn(proxy.address.slice('http://'.length), office.keyFile(party, key));
@@ -64,14 +62,11 @@ const textOf = (selector) => browser.run('return document.querySelector(argument
 const texts = (selector) =>
     browser.run('return [...document.querySelectorAll(arguments[0])].map((one) => one.innerText)', selector);
 const seeIn = (selector, pattern) =>
-    browser.until(`${pattern} in ${selector}`, async () => pattern.test(await textOf(selector)));
+    until(`${pattern} in ${selector}`, async () => pattern.test(await textOf(selector)));
 
 /// Opens a page without a reload, as a link does, and waits for `text`.
 async function open(path, text) {
-  await browser.run(
-      `history.pushState(null, '', arguments[0]);
-       dispatchEvent(new PopStateEvent('popstate'));`,
-      path);
+  await browser.visit(proxy.address + path);
   await browser.see(text);
 }
 
@@ -82,11 +77,9 @@ function alter(changes) {
 
 async function search(text, box = '#ledger-search') {
   await open('/explorer/search', 'Search results');
-  // Typing 64 digits key by key is slow.
-  await browser.run('document.querySelector(arguments[0]).value = arguments[1]', box, text);
-  await browser.run('document.querySelector(arguments[0]).form.requestSubmit()', box);
+  await browser.enter(box, text);
 }
-const seePath = (path) => browser.until(path, () => browser.run('return location.pathname === arguments[0]', path));
+const seePath = (path) => browser.waitFor(path, 'return location.pathname === arguments[0]', path);
 
 test('an anonymous visitor sees the validators and epochs, and why the rest is missing', async () => {
   await browser.go(`${proxy.address}/node`);
@@ -227,13 +220,12 @@ test('a motion shows the event that it proposes', async () => {
 
 test('a stopped validator is shown as offline, with its lag', async () => {
   await open('/explorer', 'The network is working normally');
-  await browser.until(
-      'India is up to date', async () => /India\s+\S+\s+Online\s+5\s/.test(await textOf('#validators')));
-  network.bash('signal_node "$1" IN KILL');
+  await until('India is up to date', async () => /India\s+\S+\s+Online\s+5\s/.test(await textOf('#validators')));
+  await network.stop('SIGKILL', ['IN']);
   office.issue('BW-0000003', 'EC');
   await browser.see('Only 3 of the network’s 4 servers are online');
   await browser.see('it will stop if one more validator goes offline');
   await seeIn('#validators', /India\s+\S+\s+Offline\s+\w.*\s+5\s+1 block behind/);
   await proxy.stop();
-  await browser.until('the last report is hidden', async () => !/Online|are online/.test(await textOf('main')));
+  await until('the last report is hidden', async () => !/Online|are online/.test(await textOf('main')));
 });

@@ -1,27 +1,30 @@
-// Tests the Atom feed of duties through a real node, with the browser's XML parser in place of a feed reader. It has
-// its own network, whose simulated clock makes reports fall due.
+// Tests the Atom feed of duties through a real node, with the browser's XML parser in place of a feed reader. The
+// network's simulated clock makes reports fall due.
 import assert from 'node:assert/strict';
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
-import {startNetwork} from '../support/own_network.mjs';
+import {startNetwork} from '../support/network.mjs';
+import * as office from '../support/office.mjs';
 
 /// More than the largest page of a table.
 const issued = 1_050;
 const ownFeed = '/v1/today?participant=BW&format=atom';
-let browser, network, office, now;
+let browser, now;
 
 function advanceTo(time) {
   office.send('CLOCK', {action: 'clock.advance', to: time});
   now = time;
 }
 
+const network = await startNetwork({
+  validators: ['BW'],
+  change: (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-03-25T08:00:00Z')
+});
+
 before(async () => {
-  network = startNetwork(
-      (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-03-25T08:00:00Z'));
-  office = await import('../support/office.mjs');
   advanceTo('2007-03-26T08:00:00Z');
   const file = join(network.home, 'register.csv');
   const fields = 'event,actor,number,importer,basis,origin,carats,usd,parcels,hs,exporter_trader,importer_trader';
@@ -38,10 +41,7 @@ before(async () => {
   browser = await Browser.open();
   await browser.signIn(network.nodes.BW, office.keyFile('BW', 'root'));
 });
-after(async () => {
-  await browser?.close();
-  network?.bash('stop_network "$1"');
-});
+after(() => browser?.close());
 
 /// Runs in the browser. Parses a feed, and throws unless each element occurs as often as RFC 4287 requires.
 function parseFeed(xml) {
@@ -103,13 +103,13 @@ test('each query has its own id and title, and its pages cover the feed', async 
 });
 
 test('the work queue links to the feed, and the entries link to real pages', async () => {
-  await browser.go(`http://${network.nodes.BW}/today`);
+  await browser.visit(`http://${network.nodes.BW}/today`);
   await browser.find('#feed a');
   const address = new URL(await browser.run('return document.querySelector("#feed a").href'));
   const {entries} = await feedAt(address.pathname + address.search);
   const contents = ['h1', '.step form', '.verification', '.step h1'];
   for (const [index, selector] of contents.entries()) {
-    await browser.go(`http://${network.nodes.BW}${entries[index].alternate}`);
+    await browser.visit(`http://${network.nodes.BW}${entries[index].alternate}`);
     await browser.find(`main ${selector}`);
     assert.equal(await browser.run('return document.querySelector("main .error[role=alert]:not(:empty)")'), null);
   }

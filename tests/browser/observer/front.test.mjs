@@ -6,8 +6,11 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
 import {FaultProxy} from '../support/fault_proxy.mjs';
-import {issue, nodes, rowsAt} from '../support/office.mjs';
+import {startNetwork} from '../support/network.mjs';
+import {issue, rowsAt} from '../support/office.mjs';
+import {until} from '../support/wait.mjs';
 
+const {nodes} = await startNetwork();
 const number = 'BW-0006001';
 const {chain_id: chainId} = await (await fetch(`http://${nodes.BW}/v1/status`)).json();
 let browser;
@@ -31,7 +34,7 @@ async function open(path, selector) {
 const textOf = (selector) => browser.run('return document.querySelector(arguments[0]).innerText', selector);
 
 test('the front page shows the totals, the network and the measures in plain words', async () => {
-  // Other test files add certificates, so compare with the response that the page received.
+  // Compare with the response that the page received.
   let totals;
   proxy.change = (path, content) =>
       void (path.startsWith('/v1/latest_totals') && ([totals] = JSON.parse(content).rows));
@@ -48,7 +51,7 @@ test('the front page shows the totals, the network and the measures in plain wor
   assert.match(text, /Ghana\s+Monitored exports\s+An expert must approve each export[^]*Decided by: Plenary/);
   for (const path of ['/explorer', '/audit', '/verify', '/signin', '/contacts'])
     await browser.find(`main a[href="${path}"]`);
-  await browser.until('the footer names the operator', async () => (await textOf('.foot')).includes('Botswana'));
+  await until('the footer names the operator', async () => (await textOf('.foot')).includes('Botswana'));
 });
 
 test('the contact in the node’s settings appears as text', async () => {
@@ -70,7 +73,7 @@ test('after a scan, a phone shows the verdict first', async () => {
   assert.ok(await top('.verdict') < await top('#number'));
   assert.ok(await browser.run('return document.documentElement.scrollWidth <= innerWidth'));
   // The verdict on a typed number appears below the form, where the visitor is looking.
-  await browser.type('#number', 'BW-0006999\n');
+  await browser.enter('#number', 'BW-0006999');
   await browser.see('NEVER ISSUED');
   assert.ok(await top('.verdict') > await top('#number'));
   assert.ok(!(await textOf('.hero')).includes(number), 'the scanned number must not head another verdict');

@@ -8,8 +8,9 @@
 // Chromium delays each request by one round trip, and does not simulate the TCP and TLS handshakes. Add 600 ms for
 // them.
 import {Browser} from '../support/browser.mjs';
+import {startNetwork} from '../support/network.mjs';
 
-const address = process.argv[2] ?? `http://${JSON.parse(process.env.NODES).BW}`;
+const address = process.argv[2] ?? `http://${(await startNetwork()).nodes.BW}`;
 const slowLine = {
   offline: false,
   latency: 300,
@@ -33,7 +34,7 @@ async function firstVisit(browser) {
   await browser.command('Network.clearBrowserCache');
   await browser.command('Storage.clearDataForOrigin', {origin: address, storageTypes: 'all'});
   await browser.go(`${address}/`);
-  return browser.until('the overview', () => browser.run('return seen.totals && seen'));
+  return browser.waitFor('the overview', 'return seen.totals && seen');
 }
 
 const median = (values) => Math.round(values.sort((one, other) => one - other)[values.length >> 1]);
@@ -42,7 +43,7 @@ const browser = await Browser.open();
 try {
   await browser.command('Network.enable');
   await browser.command('Network.emulateNetworkConditions', slowLine);
-  await browser.command('Page.addScriptToEvaluateOnNewDocument', {source: recorder});
+  await browser.beforeEachPage(recorder);
   const userAgent = await browser.run('return navigator.userAgent');
   for (const language of ['en', 'fr', 'pt', 'ru', 'ar', 'zh']) {
     await browser.command('Network.setUserAgentOverride', {userAgent, acceptLanguage: language});

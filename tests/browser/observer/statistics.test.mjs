@@ -5,9 +5,11 @@ import {writeFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
-import {startNetwork} from '../support/own_network.mjs';
+import {startNetwork} from '../support/network.mjs';
+import * as office from '../support/office.mjs';
+import {until} from '../support/wait.mjs';
 
-let browser, node, office, bash;
+let browser;
 
 const production = (period, carats, more) => ({action: 'stats.production', period, carats, ...more});
 const recommendation = (id, review) =>
@@ -49,19 +51,20 @@ const history = [
   ['2007-12-03', 'BW', production('2007H1', '777.00', {usd: '777.00'})],
 ];
 
+const territories = ['BE', 'DE'].map((code) => `[[territories]]\nterritory = "${code}"\nparticipant = "EC"\n`).join('');
+const network = await startNetwork({
+  validators: ['BW'],
+  change: (template) =>
+      template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-01-01T00:00:00Z')
+          .replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false') +
+      territories,
+  settings: '\n[access]\nreaders = []\n'
+});
+
+const node = network.nodes.BW;
+
 before(async () => {
-  const territories =
-      ['BE', 'DE'].map((code) => `[[territories]]\nterritory = "${code}"\nparticipant = "EC"\n`).join('');
-  const own = startNetwork(
-      (template) =>
-          template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-01-01T00:00:00Z')
-              .replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false') +
-          territories,
-      '\n[access]\nreaders = []\n');
-  ({bash} = own);
-  node = own.nodes.BW;
-  office = await import('../support/office.mjs');
-  const file = `${own.home}.ndjson`;
+  const file = `${network.home}.ndjson`;
   const line = ([day, actor, event], at) =>
       JSON.stringify({seq: at + 1, t: `${day}T10:00:00Z`, actor, ...event, expect: 'accepted'});
   writeFileSync(file, history.map(line).join('\n'));
@@ -69,17 +72,14 @@ before(async () => {
   office.issue('BW-0000001', 'IN');
   office.send('BW', {action: 'cert.ship', number: 'BW-0000001', seals: ['S-1']});
   browser = await Browser.open();
-  await browser.until(
+  await until(
       'the shipment', async () => (await office.rowsAt(node, 'check?number=BW-0000001'))[0].state === 'shipped');
 });
-after(async () => {
-  await browser?.close();
-  bash?.('stop_network "$1"');
-});
+after(() => browser?.close());
 
 /// Opens a page, and returns the rows of the table `selector` once it is there. The cells are separated by " | ".
 async function rowsOf(path, selector) {
-  if (path) await browser.go(`http://${node}${path}`);
+  if (path) await browser.visit(`http://${node}${path}`);
   await browser.find(`${selector} tbody tr`);
   return browser.run(
       `return [...document.querySelectorAll(arguments[0] + ' :is(tbody, tfoot) tr')]
@@ -112,7 +112,7 @@ test('a visitor follows the visits and recommendations, and sees nothing unpubli
   assert.deepEqual(others, []);
   assert.doesNotMatch(await browser.text(), /SECRET/);
   await browser.press('18 Jun 2004');
-  await browser.until('only Botswana is listed', async () => (await rowsOf('', '#reviews')).length === 1);
+  await until('only Botswana is listed', async () => (await rowsOf('', '#reviews')).length === 1);
 });
 
 test('published figures name those who have not reported, and never show them as 0', async () => {
@@ -128,9 +128,7 @@ test('published figures name those who have not reported, and never show them as
     'All participants | 32,903,000.00 ct Value: incomplete Reported by 2 participants | Not reported | Not reported'
   ]);
   assert.deepEqual(await rowsOf('', '.bars'), ['Botswana |  | 31,890,000', 'Ghana |  | 1,013,000']);
-  await browser.run(`URL.createObjectURL = (file) => (void file.text().then((text) => window.saved = text), 'blob:');`);
-  await browser.press('Download CSV');
-  const saved = await browser.until('it is saved', () => browser.run('return window.saved'));
+  const saved = await browser.savedBy('Download CSV');
   assert.match(saved, /\r\n2005,BW,31890000\.00,2870000000\.00,2005\r\n2005,GH,1013000\.00,,2005\r\n$/);
   assert.match((await rowsOf('/table/published?participant=GH', '.fold'))[0], /^2005 \| 1,013,000\.00 \| 2005$/);
   assert.match(
@@ -152,7 +150,7 @@ test('a trader’s own shipments do not pass for its country’s trade', async (
   assert.match(
       (await rowsOf('/participant/BW', '.card:has([data-label=Production])'))[0],
       /^2007 \| Not reported \| 6,000\.00 ct/);
-  await browser.go(`http://${node}/figures`);
+  await browser.visit(`http://${node}/figures`);
   await browser.see('only the certificates that name your company');
 });
 

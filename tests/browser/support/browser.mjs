@@ -1,199 +1,257 @@
-// A minimal W3C WebDriver client for Chromium that uses only Node.js built-ins. Elements are identified by CSS
-// selectors.
-import {spawn} from 'node:child_process';
-import {existsSync, statSync, writeFileSync} from 'node:fs';
-import {Agent, request} from 'node:http';
+// Uses the web console in Chromium as a person does. Elements are identified by CSS selectors.
+//
+// No test depends on speed: before the browser acts or reads, it waits until the page is idle (in_page.mjs), and until
+// the nodes have the events that the test has sent.
+import {mkdirSync, mkdtempSync, statSync, writeFileSync} from 'node:fs';
+import {tmpdir} from 'node:os';
 import {join} from 'node:path';
-import {json} from 'node:stream/consumers';
 
-const elementKey = 'element-6066-11e4-a52e-4f735466cecf';
-/// Timeout for every wait. Only failing tests reach it, so it is generous enough for a loaded machine.
-/// Lower it while you develop a test.
-const timeoutMs = Number(process.env.BROWSER_TIMEOUT_MS ?? 60_000);
-/// The pause between two checks of a wait starts short and grows, so that a long wait leaves the CPU to the page.
-const pauseMs = {
-  first: 30,
-  max: 200,
-  growth: 1.5
+import {Chromium} from './chromium.mjs';
+import * as inPage from './in_page.mjs';
+import {network} from './network.mjs';
+import {until} from './wait.mjs';
+
+/// The protocol's errors for a script whose document was replaced while the script waited.
+const documentLeft =
+    /Inspected target navigated|Execution context was destroyed|Cannot find (default execution )?context/;
+const keys = {
+  Enter: {windowsVirtualKeyCode: 13, text: '\r'},
+  ' ': {windowsVirtualKeyCode: 32, text: ' '},
+  ArrowRight: {windowsVirtualKeyCode: 39},
+  ArrowDown: {windowsVirtualKeyCode: 40},
 };
+const shiftModifier = 8;
+const cmPerInch = 2.54;
 
-/// Chromium's engine without the browser's user interface, which needs less CPU time. This is Debian's path.
-const headlessShell = '/usr/lib/chromium/chromium-headless-shell';
-const commonArguments = [
-  '--force-prefers-reduced-motion', '--disable-gpu', '--disable-background-networking', '--disable-component-update',
-  '--disable-sync', '--no-first-run', '--hide-scrollbars', '--window-size=1100,1300', '--lang=en'
-];
-/// These arguments save CPU time by starting fewer processes.
-const shellArguments = [
-  '--in-process-gpu', '--disable-software-rasterizer', '--disable-site-isolation-trials',
-  '--enable-features=NetworkServiceInProcess2',
-  '--disable-features=SpareRendererForSitePerProcess,RenderDocument,ProactivelySwapBrowsingInstance'
-];
-
-const driverConnections = new Agent({keepAlive: true});
-
-/// Resolves to the port on which chromedriver listens.
-function portOf(driver) {
-  return new Promise((resolve, reject) => {
-    let printed = '';
-    driver.stdout.on('data', (text) => {
-      const port = /started successfully on port (\d+)\./.exec(printed += text)?.[1];
-      if (port) resolve(port);
-    });
-    driver.on('error', reject).on('close', () => reject(new Error(`chromedriver ended: ${printed}`)));
-  });
-}
-
-const driverStartsMax = 10;
-const typingAttemptsMax = 5;
-
-/// Starts chromedriver, and resolves to its process and address. The driver picks a free IPv6 port and exits if the
-/// same IPv4 port is in use, so it is started again in that case.
-async function startDriver() {
-  for (let starts = 1;; ++starts) {
-    const driver = spawn('chromedriver', ['--port=0', '--log-level=SEVERE'], {stdio: ['ignore', 'pipe', 'ignore']});
-    try {
-      return {driver, address: `http://127.0.0.1:${await portOf(driver)}`};
-    } catch (error) {
-      if (starts === driverStartsMax || !error.message.includes('port not available')) throw error;
-    }
-  }
-}
+/// Returns the source of a call. `script` is a function, or the body of one that reads `arguments`.
+const callOf = (script, args) =>
+    `(${typeof script === 'function' ? script : `function() {${script}\n}`})(...${JSON.stringify(args)})`;
 
 export class Browser {
-  /// Starts a browser. `folder` is a persistent profile directory; the default is temporary. `settings` are Chromium
-  /// preferences. Either of them, or `isFull`, selects the full Chromium instead of the headless shell. The shell has
-  /// no back/forward cache, and its tabs are never hidden.
-  static async open({folder, settings: prefs, isFull = Boolean(folder || prefs)} = {}) {
-    const {driver, address} = await startDriver();
-    const browser = new Browser(driver, address);
-    driver.stdout.unref();  // the browser inherits the pipe, and must not keep this process alive
-    await browser.until('the driver answers', async () => (await browser.call('GET', '/status')).ready);
-    const binary = !isFull && existsSync(headlessShell) ? headlessShell : undefined;
-    const args = [...commonArguments, ...binary ? shellArguments : ['--headless=new']];
-    if (folder) args.push(`--user-data-dir=${folder}`);
-    if (process.getuid?.() === 0) args.push('--no-sandbox');
-    const options = {
-      browserName: 'chrome',
-      'goog:chromeOptions': {binary, args, prefs},
-      'goog:loggingPrefs': {browser: 'ALL'}
-    };
-    const {sessionId} = await browser.call('POST', '/session', {capabilities: {alwaysMatch: options}});
-    browser.session = `/session/${sessionId}`;
+  /// The number of clicks or taps so far. Moving into a field to type counts as one, unless it has the focus.
+  clicks = 0;
+  /// The tab that all methods work on.
+  tab;
+  #chromium;
+  #downloads;
+  #errors = [];
+
+  /// Starts a browser. `folder` is a persistent profile folder. `isFull` selects the full Chromium instead of the
+  /// headless shell, which has no back/forward cache and never hides a tab. `preferences` need the full Chromium.
+  static async open({isFull = false, folder = isFull && mkdtempSync(join(tmpdir(), 'profile-')), preferences} = {}) {
+    if (preferences) {
+      mkdirSync(join(folder, 'Default'), {recursive: true});
+      writeFileSync(join(folder, 'Default/Preferences'), JSON.stringify(preferences));
+    }
+    const browser = new Browser(new Chromium({isFull, folder}));
+    await browser.openWindow();
     return browser;
   }
 
-  constructor(driver, address) {
-    this.driver = driver;
-    this.address = address;
-    /// The number of clicks or taps so far. Moving into a field to type counts as one, unless it has the focus.
-    this.clicks = 0;
+  constructor(chromium) {
+    this.#chromium = chromium;
+    chromium.on(
+        'Log.entryAdded', ({entry}) => entry.level === 'error' && this.#errors.push(`${entry.url} ${entry.text}`));
+    chromium.on(
+        'Runtime.consoleAPICalled', ({type, args}) => type === 'error' && this.#errors.push(JSON.stringify(args)));
+    chromium.on('Runtime.exceptionThrown', ({exceptionDetails}) => this.#errors.push(JSON.stringify(exceptionDetails)));
   }
 
-  async call(method, path, body) {
-    // node:http needs less CPU time than fetch().
-    const response = await new Promise((resolve, reject) => {
-      request(this.address + path, {method, agent: driverConnections}, resolve)
-          .on('error', reject)
-          .end(body && JSON.stringify(body));
-    });
-    const {value} = await json(response);
-    if (response.statusCode !== 200) throw new Error(`${value.error}: ${value.message.split('\n')[0]}`);
-    return value;
+  close() {
+    return this.#chromium.close();
   }
 
-  async until(what, condition) {
-    let last;
-    let pause = pauseMs.first;
-    for (const end = Date.now() + timeoutMs; Date.now() < end;) {
-      try {
-        const found = await condition();
-        if (found) return found;
-      } catch (error) {
-        last = error;
-      }
-      await new Promise((resolve) => setTimeout(resolve, pause));
-      pause = Math.min(pause * pauseMs.growth, pauseMs.max);
-    }
-    throw new Error(`timed out waiting for: ${what}${last ? ` (${last.message})` : ''}`);
+  /// Sends a Chrome DevTools Protocol command to the tab.
+  command(method, params) {
+    return this.#chromium.send(method, params, this.tab.sessionId);
   }
 
-  go(address) {
-    return this.call('POST', `${this.session}/url`, {url: address});
-  }
-  reload() {
-    return this.call('POST', `${this.session}/refresh`, {});
-  }
-  back() {
-    return this.call('POST', `${this.session}/back`, {});
-  }
-  run(script, ...args) {
-    return this.call('POST', `${this.session}/execute/sync`, {script, args});
-  }
-  /// Runs a script in the page. The script returns its result by calling its last argument.
-  runAsync(script, ...args) {
-    return this.call('POST', `${this.session}/execute/async`, {script, args});
-  }
-  /// Switches to a new "tab" or "window", and returns the previous handle. In the full Chromium, a new tab
-  /// hides the previous one.
+  /// Switches to a new "tab" or "window", and returns the previous tab. In the full Chromium, a new tab hides the
+  /// previous one.
   async openWindow(type = 'tab') {
-    const before = await this.call('GET', `${this.session}/window`);
-    await this.toWindow((await this.call('POST', `${this.session}/window/new`, {type})).handle);
+    const before = this.tab;
+    const target = await this.#chromium.send('Target.createTarget', {url: 'about:blank', newWindow: type === 'window'});
+    this.tab = {...target, ...await this.#chromium.send('Target.attachToTarget', {...target, flatten: true})};
+    await Promise.all(['Page', 'Log', 'Runtime'].map((domain) => this.command(`${domain}.enable`)));
+    await this.beforeEachPage(callOf(inPage.trackWork, []));
     return before;
   }
-  toWindow(handle) {
-    return this.call('POST', `${this.session}/window`, {handle});
+  async toWindow(tab) {
+    this.tab = tab;
+    await this.command('Page.bringToFront');
   }
-  /// Sends a Chrome DevTools Protocol command.
-  command(cmd, params = {}) {
-    return this.call('POST', `${this.session}/goog/cdp/execute`, {cmd, params});
+  /// Closes the tab, and switches to the tab `next`.
+  async closeWindow(next) {
+    await this.#chromium.send('Target.closeTarget', {targetId: this.tab.targetId});
+    await this.toWindow(next);
   }
-  /// Lets pages download files into `folder`.
-  downloadTo(folder) {
-    this.downloads = folder;
-    return this.command('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: folder});
+  /// Runs `source` in every page that the tab loads from now on, before the page's own scripts. Returns {identifier}.
+  beforeEachPage(source) {
+    return this.command('Page.addScriptToEvaluateOnNewDocument', {source});
   }
-  /// Waits until the download `name` is complete, and returns its path. Chromium first creates an empty file with that
-  /// name, and then renames the complete file over it.
-  async downloaded(name) {
-    const file = join(this.downloads, name);
-    await this.until(`${name} is saved`, () => statSync(file).size > 0);
-    return file;
+  /// Sets the viewport's size in pixels. It can be as narrow as a phone's.
+  async setWidth(width, height = 1300) {
+    await this.command('Emulation.setDeviceMetricsOverride', {width, height, deviceScaleFactor: 1, mobile: false});
+    await this.waitFor(`a width of ${width}`, 'return innerWidth === arguments[0]', width);
   }
-  /// Sets the viewport's width in pixels, which can be as narrow as a phone's.
-  setWidth(width) {
-    return this.command(
-        'Emulation.setDeviceMetricsOverride', {width, height: 1300, deviceScaleFactor: 1, mobile: false});
+
+  /// Returns the value of an expression as JSON would carry it. If the page navigates while the expression waits, it is
+  /// evaluated in the new document.
+  async #evaluate(expression) {
+    if (network?.isChanged) await network.catchUp();
+    const params = {
+      expression: `(async () => JSON.stringify(await (${expression})))()`,
+      awaitPromise: true,
+      userGesture: true
+    };
+    for (;;) {
+      const response = await this.command('Runtime.evaluate', params).catch((error) => {
+        if (!documentLeft.test(error.message)) throw error;
+      });
+      if (response?.exceptionDetails) throw new Error(response.result.description);
+      if (response) return JSON.parse(response.result.value ?? 'null');
+    }
   }
-  find(selector) {
-    return this.until(
-        selector,
-        async () =>
-            (await this.call('POST', `${this.session}/element`, {using: 'css selector', value: selector}))[elementKey]);
-  }
-  async click(selector) {
-    await this.until(`a click on ${selector}`, async () => {
-      await this.call('POST', `${this.session}/element/${await this.find(selector)}/click`, {});
-      return true;
+  async #waitInPage(what, call, needsIdle) {
+    return this.#evaluate(`(${inPage.waitFor})(() => ${call}, ${needsIdle})`).catch(async (error) => {
+      const shown = await this.#evaluate('`${location}\n${document.body?.innerText}`').catch(() => '');
+      throw new Error(`waiting for ${what}: ${error.message}\n${shown}`);
     });
-    ++this.clicks;
+  }
+  async #act(what, action, ...args) {
+    const {clicks} = await this.#waitInPage(what, callOf(action, args), true);
+    this.clicks += clicks;
+  }
+
+  /// Runs a script once the page is idle, and returns its result, which can be a promise. `script` is a function, or
+  /// the body of one that reads `arguments`.
+  run(script, ...args) {
+    return this.#evaluate(`await window.untilIdle?.(), ${callOf(script, args)}`);
+  }
+  /// Runs a script whenever the page has changed and is idle, until it returns a true value. Returns that value. An
+  /// exception counts as false.
+  waitFor(what, script, ...args) {
+    return this.#waitInPage(what, `{ try { return ${callOf(script, args)}; } catch {} }`, true);
+  }
+  /// Waits until the page has the element. Like see(), this also works while a test holds back a response.
+  async find(selector) {
+    await this.#waitInPage(selector, `document.querySelector(${JSON.stringify(selector)}) !== null`, false);
+  }
+  /// Waits until the page contains `text`.
+  async see(text) {
+    await this.#waitInPage(
+        `"${text}" on the page`, `document.body?.innerText.includes(${JSON.stringify(text)})`, false);
+  }
+  /// Waits until the header shows `name` as signed in.
+  async seeHolder(name) {
+    const shows = 'return document.querySelector(".account .holder")?.textContent === arguments[0]';
+    await this.waitFor(`the holder ${name}`, shows, name);
+  }
+  text() {
+    return this.run('return document.body.innerText');
+  }
+
+  /// Sends a command that navigates, and waits until the document has loaded.
+  async #load(method, params) {
+    await network?.catchUp();
+    let isCommitted = false;
+    const commit = ({frame}) => isCommitted ||= frame.id === this.tab.targetId;
+    this.#chromium.on('Page.frameNavigated', commit);
+    try {
+      const {errorText, frameId, loaderId} = await this.command(method, params);
+      if (errorText) throw new Error(`${params.url}: ${errorText}`);
+      if (frameId && !loaderId) return;  // only the fragment has changed
+      await until('the new document', () => isCommitted);
+    } finally {
+      this.#chromium.off('Page.frameNavigated', commit);
+    }
+    await this.#evaluate(
+        `document.readyState === 'complete' || new Promise((resolve) => addEventListener('load', () => resolve()))`);
+  }
+  /// Loads `address`, as if it were typed into the address bar.
+  go(address) {
+    return this.#load('Page.navigate', {url: address});
+  }
+  reload() {
+    return this.#load('Page.reload');
+  }
+  /// Opens `address` as a link of the console does, which needs less CPU time than go(). Loads it only if the console
+  /// is not running there.
+  async visit(address) {
+    await network?.catchUp();
+    if (!await this.run(inPage.route, address, true)) await this.go(address);
+  }
+  /// Goes back to the previous address of the same document.
+  async back() {
+    await this.run(`history.back(); return new Promise((resolve) => addEventListener('popstate', () => resolve()))`);
+  }
+
+  click(selector) {
+    return this.#act(`a click on ${selector}`, inPage.click, selector);
   }
   /// Starts a record's action, such as "cert.void", and opens the menu first if the action is in it.
-  async act(event) {
-    const selector = `[data-event="${event}"]`;
-    const start = `const action = document.querySelector(arguments[0]);
-      const menu = action?.closest('details');
-      if (menu) menu.open = true;
-      action?.click();
-      return action ? (menu ? 2 : 1) : 0;`;
-    this.clicks += await this.until(`the action ${event}`, () => this.run(start, selector));
+  act(event) {
+    return this.#act(`the action ${event}`, inPage.act, event);
   }
+  /// Clicks the button or link whose text starts with `text`. It ignores the page below a step, and prefers the page's
+  /// content to its header. An item in a closed menu costs two clicks.
+  press(text) {
+    return this.#act(`"${text}" to press`, inPage.press, text);
+  }
+  choose(name, value) {
+    return this.#act(`${value} to choose in ${name}`, inPage.choose, name, value);
+  }
+  /// Replaces the text of a field.
+  type(selector, text) {
+    return this.#act(`a field ${selector}`, inPage.type, selector, text);
+  }
+  /// Replaces the text of a field, and presses the Enter key.
+  async enter(selector, text) {
+    await this.type(selector, text);
+    await this.#pressKey('Enter');
+  }
+  /// Chooses the file at `path` in a file field.
+  async chooseFile(selector, path) {
+    await this.find(selector);
+    const expression = `window.chosenFiles = Object.assign(document.createElement('input'), {type: 'file'})`;
+    const {result: {objectId}} = await this.command('Runtime.evaluate', {expression});
+    await this.command('DOM.setFileInputFiles', {objectId, files: [path]});
+    await this.#act(`a file field ${selector}`, inPage.chooseFile, selector);
+  }
+  /// Focuses an element and presses keys, such as "Enter" or "Shift+ArrowRight".
+  async pressKeys(selector, ...names) {
+    await this.find(selector);
+    await this.run('document.querySelector(arguments[0]).focus()', selector);
+    for (const name of names) await this.#pressKey(name);
+  }
+  async #pressKey(name) {
+    const key = name.replace('Shift+', '');
+    for (const type of ['keyDown', 'keyUp'])
+      await this.command(
+          'Input.dispatchKeyEvent', {type, key, ...keys[key], modifiers: key === name ? 0 : shiftModifier});
+  }
+  /// Drags an element with the mouse, by a distance in pixels.
+  async drag(selector, right, down) {
+    const {x, y} = await this.run(
+        `const element = document.querySelector(arguments[0]);
+         element.scrollIntoView({block: 'center'});
+         const {x, y, width, height} = element.getBoundingClientRect();
+         return {x: x + width / 2, y: y + height / 2};`,
+        selector);
+    const target = {x: x + right, y: y + down};
+    for (const [type, at] of [['mousePressed', {x, y}], ['mouseMoved', target], ['mouseReleased', target]])
+      await this.command('Input.dispatchMouseEvent', {type, ...at, button: 'left', clickCount: 1});
+  }
+
   /// Signs in at `node` with a key file, signing out first if necessary. Ends on the first page of the key's role.
   async signIn(node, file) {
-    await this.go(`http://${node}/signin/key`);
-    await this.find('.account .sign-out, .sign-in');
-    if (await this.run('return document.querySelector(".account .sign-out") !== null')) await this.signOut();
-    await this.type('.sign-in #key-file', file);
+    const address = `http://${node}/signin/key`;
+    const isSignedIn = () => this.run('return document.querySelector(".account .sign-out") !== null');
+    await network.catchUp();
+    // Signing out draws the page, so the address need not be drawn before.
+    if (!await this.run(inPage.route, address, !await isSignedIn())) await this.go(address);
+    if (await isSignedIn()) await this.signOut();
+    await this.chooseFile('.sign-in #key-file', file);
     await this.find('.account .sign-out');
   }
   async signOut() {
@@ -201,88 +259,56 @@ export class Browser {
     await this.run('document.querySelector(".account .sign-out").click()');
     await this.find('.account a[href="/signin"]');
   }
-  /// Waits until the header shows `name` as signed in.
-  seeHolder(name) {
-    return this.until(
-        `${name} is signed in`,
-        async () => await this.run('return document.querySelector(".account .holder")?.textContent') === name);
+
+  /// Lets pages download files into `folder`.
+  downloadTo(folder) {
+    this.#downloads = folder;
+    return this.#chromium.send('Browser.setDownloadBehavior', {behavior: 'allow', downloadPath: folder});
   }
-  /// Clicks the button or link whose text starts with `text`. It ignores the page below a step, and prefers the page's
-  /// content to its header. An item in a closed menu costs two clicks.
-  async press(text) {
-    const press = `const controls = 'button,a,summary';
-      const top = [...document.querySelectorAll('main > .step')].pop() ?? document.querySelector('main');
-      const others = [...document.querySelectorAll(controls)].filter((each) => !each.closest('main'));
-      const one = [...top?.querySelectorAll(controls) ?? [], ...others]
-          .find((each) => each.textContent.trim().startsWith(arguments[0]) && !each.disabled);
-      const isFolded = one?.matches('details:not([open]) > :not(summary) *') ||
-          (one?.closest('.frame') && !one.checkVisibility());
-      one?.click();
-      return one ? (isFolded ? 2 : 1) : 0;`;
-    this.clicks += await this.until(`"${text}" to press`, () => this.run(press, text));
+  /// Waits until the download `name` is complete, and returns its path. Chromium first creates an empty file with that
+  /// name, and then renames the complete file over it.
+  async downloaded(name) {
+    const file = join(this.#downloads, name);
+    await until(`${name} is saved`, () => statSync(file).size > 0);
+    return file;
   }
-  async choose(name, value) {
-    // A radio button takes one click. A list takes one to open it, and one to select.
-    const choose = `const all = [...document.querySelectorAll('[name="' + arguments[0] + '"]')];
-      const radio = all.findLast((one) => one.type === 'radio' && one.value === arguments[1]);
-      if (radio) return radio.click(), 1;
-      const select = all.findLast((one) => one.type !== 'radio');
-      if (!select) return 0;
-      select.value = arguments[1];
-      for (const event of ['input', 'change']) select.dispatchEvent(new Event(event, {bubbles: true}));
-      return 2;`;
-    this.clicks += await this.until(`${value} to choose in ${name}`, () => this.run(choose, name, value));
+  /// Presses the button `text`, and returns the text of the file that the page then offers to save.
+  async savedBy(text) {
+    await this.run(`const {createObjectURL} = URL;
+      window.savedText = new Promise((resolve) => URL.createObjectURL = (file) => {
+        Object.assign(URL, {createObjectURL});
+        resolve(file.text());
+        return 'blob:';
+      });`);
+    await this.press(text);
+    return this.run('return savedText');
   }
-  /// Replaces the field's text. If the page redraws the field meanwhile, types into the new one.
-  async type(selector, text) {
-    for (let attempts = 1;; ++attempts) {
-      try {
-        return await this.typeOnce(selector, text);
-      } catch (error) {
-        if (attempts === typingAttemptsMax || !error.message.startsWith('stale element reference')) throw error;
-      }
-    }
-  }
-  async typeOnce(selector, text) {
-    const element = await this.find(selector);
-    const [needsClearing, hasFocus] = await this.run(
-        `const [field] = arguments;
-         return [field.type !== 'file' && (field.value !== '' || field.validity.badInput), field === document.activeElement];`,
-        {[elementKey]: element});
-    if (!hasFocus) ++this.clicks;
-    if (needsClearing) await this.call('POST', `${this.session}/element/${element}/clear`, {});
-    await this.call('POST', `${this.session}/element/${element}/value`, {text});
-  }
-  text() {
-    return this.run('return document.body.innerText');
-  }
-  /// Waits until the page contains `text`.
-  async see(text) {
-    await this.until(`"${text}" on the page`, async () => (await this.text()).includes(text)).catch(async (error) => {
-      throw new Error(`${error.message}\n${await this.text()}`);
-    });
+  /// Waits until the page is idle and has loaded its images and fonts.
+  async #untilDrawn() {
+    await this.run(
+        'return Promise.allSettled([document.fonts.ready, ...[...document.images].map((one) => one.decode())])');
   }
   /// Saves a PNG file of the whole page, including the part below the window.
   async screenshot(file) {
+    await this.#untilDrawn();
     const [width, height] = await this.run('return [innerWidth, Math.max(600, document.body.scrollHeight)]');
     const clip = {x: 0, y: 0, width, height, scale: 1};
-    const {data} = await this.command('Page.captureScreenshot', {clip, captureBeyondViewport: true});
+    const {data} =
+        await this.command('Page.captureScreenshot', {clip, captureBeyondViewport: true, optimizeForSpeed: true});
     writeFileSync(file, Buffer.from(data, 'base64'));
   }
-  /// Prints the page to a PDF, in A4 by default. With `shrinkToFit: false`, the page's CSS sets the paper size.
-  async print(options = {page: {width: 21, height: 29.7}}) {
-    return Buffer.from(await this.call('POST', `${this.session}/print`, options), 'base64');
+  /// Prints the page to a PDF, on A4 with margins of 1 cm. With `usesPageSize`, the page's CSS can set the paper size.
+  async print({usesPageSize = false} = {}) {
+    await this.#untilDrawn();
+    const paper = {paperWidth: 21 / cmPerInch, paperHeight: 29.7 / cmPerInch, preferCSSPageSize: usesPageSize};
+    return Buffer.from((await this.command('Page.printToPDF', paper)).data, 'base64');
   }
-  cookies() {
-    return this.call('GET', `${this.session}/cookie`);
+  async cookies() {
+    return (await this.command('Network.getCookies')).cookies;
   }
   /// Returns the errors that the browser has logged since the last call.
   async loggedErrors() {
-    const entries = await this.call('POST', `${this.session}/se/log`, {type: 'browser'});
-    return entries.filter((entry) => entry.level === 'SEVERE').map((entry) => entry.message);
-  }
-  async close() {
-    await this.call('DELETE', this.session).catch(() => undefined);
-    this.driver.kill();
+    await this.run('');
+    return this.#errors.splice(0);
   }
 }

@@ -14,7 +14,7 @@ export async function shownLink(officer, node) {
 /// Invites a company in the browser of a signed-in officer. `details` has `name`, and optionally `address`, `email`,
 /// `phone` and `trader`. Returns the link and the trader's pseudonym.
 export async function invite(officer, node, details) {
-  await officer.go(`http://${node}/traders`);
+  await officer.visit(`http://${node}/traders`);
   await officer.press('Invite a trader');
   for (const [name, value] of Object.entries(details)) await officer.type(`.step [name=${name}]`, value);
   await officer.press('Create link');
@@ -34,7 +34,7 @@ export async function enrol(trader, link, passphrase = samplePassphrase) {
 /// Signs the approval of a trader's key in the browser of a signed-in officer. Returns the confirmation code that the
 /// review showed. A trader's page that is waiting continues to /my within five seconds.
 export async function approve(officer, node, trader) {
-  await officer.go(`http://${node}/traders/${trader}`);
+  await officer.visit(`http://${node}/traders/${trader}`);
   await officer.press('Approve key');
   const code = await textOf(officer, '.review .confirmation-code');
   await sign(officer);

@@ -2,6 +2,8 @@
 // log's server-sent events, optionally split into fragments.
 import {createServer, request} from 'node:http';
 
+import {network} from './network.mjs';
+
 export class FaultProxy {
   /// Receives a response's path and body. Returns a replacement body, or undefined to keep the original.
   change = () => undefined;
@@ -13,14 +15,20 @@ export class FaultProxy {
   logRequests = [];
   /// If not 0, the proxy responds to everything with this status, as a gateway does when its node is down.
   gatewayStatus = 0;
+  /// The number of such responses so far.
+  gatewayResponses = 0;
   /// If set, the log stream is split into separate writes in the middle of each occurrence of this text.
   splitWithin = '';
 
   static async open(node) {
     const proxy = new FaultProxy();
+    proxy.port = network.sparePort();
+    proxy.address = `http://127.0.0.1:${proxy.port}`;
     proxy.server = createServer((incoming, response) => {
-      if (proxy.gatewayStatus)
+      if (proxy.gatewayStatus) {
+        ++proxy.gatewayResponses;
         return void response.writeHead(proxy.gatewayStatus, {'Content-Type': 'text/html'}).end('<h1>Bad gateway</h1>');
+      }
       const headers = {...incoming.headers, 'accept-encoding': 'identity'};
       const isLogStream = incoming.url.startsWith('/v1/log');
       if (isLogStream) proxy.logRequests.push({fields: incoming.headers, response});
@@ -62,9 +70,7 @@ export class FaultProxy {
 
   /// Starts listening. After stop(), it listens on the same port again.
   async start() {
-    await new Promise((resolve) => this.server.listen(this.port ?? 0, '127.0.0.1', resolve));
-    this.port = this.server.address().port;
-    this.address = `http://127.0.0.1:${this.port}`;
+    await new Promise((resolve) => this.server.listen(this.port, '127.0.0.1', resolve));
   }
   stop() {
     const closed = new Promise((resolve) => this.server.close(resolve));

@@ -2,18 +2,21 @@
 import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 
+import {network} from './network.mjs';
+import {until} from './wait.mjs';
+
 export class LocalConsole {
   output = '';
 
   /// Starts the process. `global` arguments go before the subcommand and `options` after it. `env` adds environment
   /// variables.
-  static async start(browser, {options = ['--port', '0'], global = [], env = {}, home = process.env.HOME_FOLDER} = {}) {
+  static async start({options = ['--port', '0'], global = [], env = {}, home = network.home} = {}) {
     const localConsole = new LocalConsole();
     localConsole.process = spawn(
         process.env.KIMBERLITE, ['--home', home, ...global, 'console', ...options], {env: {...process.env, ...env}});
     for (const stream of [localConsole.process.stdout, localConsole.process.stderr])
       stream.on('data', (text) => localConsole.output += text);
-    localConsole.address = await browser.until(`the local console prints its address: ${localConsole.output}`, () => {
+    localConsole.address = await until(`the local console prints its address: ${localConsole.output}`, () => {
       if (localConsole.process.exitCode !== null) return 'nowhere';
       return /To sign in, enter this code/.test(localConsole.output) && /http:\S+/.exec(localConsole.output)[0];
     });
@@ -57,5 +60,5 @@ export class LocalConsole {
 export async function selectKey(browser, name) {
   const find =
       'return [...document.querySelectorAll("#desk-key option")].find((one) => one.text === arguments[0])?.value';
-  await browser.choose('desk-key', await browser.until(`the key ${name}`, () => browser.run(find, name)));
+  await browser.choose('desk-key', await browser.waitFor(`the key ${name}`, find, name));
 }

@@ -1,31 +1,28 @@
-// Helpers that set up ledger state by signing events on the command line. HOME_FOLDER is the network's home folder,
-// NODES a JSON map from participant to HTTP address, and KIMBERLITE the path of the program.
+// Helpers that set up ledger state by signing events on the command line. KIMBERLITE is the path of the program.
 import {execFileSync} from 'node:child_process';
 
-const home = process.env.HOME_FOLDER;
-export const nodes = JSON.parse(process.env.NODES);
+import {network, request} from './network.mjs';
+import {until} from './wait.mjs';
 
 export function kimberlite(...args) {
-  return execFileSync(process.env.KIMBERLITE, ['--home', home, ...args], {encoding: 'utf8'});
+  network.isChanged = true;
+  return execFileSync(process.env.KIMBERLITE, ['--home', network.home, ...args], {encoding: 'utf8'});
 }
 
-const queryTriesMax = 600;
-
-/// Returns the rows of a query such as "certificates?exporter=BW", once the tables include the node's newest block.
-/// Retries on 503, which a node returns while a page's own queries keep it busy.
+/// Returns the rows of a query such as "certificates?exporter=BW", once the tables include the network's newest block.
 export async function rowsAt(node, query) {
-  const {final_height: height} = await (await fetch(`http://${node}/v1/status`)).json();
-  for (let tries = 1;; ++tries) {
-    const response = await fetch(`http://${node}/v1/${query}${query.includes('?') ? '&' : '?'}wait_for=${height}`);
-    const body = await response.text();
-    if (response.ok) return JSON.parse(body).rows;
-    if (response.status !== 503 || tries === queryTriesMax) throw new Error(`${query}: ${response.status} ${body}`);
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
+  await network.catchUp();
+  // A node responds with 503 while a page's own queries keep it busy, and asks its clients to try again.
+  const {status, body} = await until(query, async () => {
+    const response = await request(node, `/v1/${query}`);
+    return response.status !== 503 && response;
+  });
+  if (status !== 200) throw new Error(`${query}: ${status} ${body}`);
+  return JSON.parse(body).rows;
 }
 
 export function keyFile(participant, key) {
-  return `${home}/keys/${participant}/${key}.key`;
+  return `${network.home}/keys/${participant}/${key}.key`;
 }
 
 export function send(participant, event) {

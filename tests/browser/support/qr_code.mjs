@@ -27,8 +27,7 @@ export function signedBy(key, seal, change = (payload) => payload) {
 
 /// Returns the text of the QR code on the page that the browser shows. It saves a picture as `file`.
 export async function scanPage(browser, file) {
-  await browser.until(
-      'the code is drawn', () => browser.run('return document.querySelector(".code").complete !== false'));
+  await browser.find('.code');
   await browser.screenshot(file);
   return readQrCode(file);
 }

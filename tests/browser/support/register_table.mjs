@@ -5,6 +5,8 @@ import {spawnSync} from 'node:child_process';
 import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 
+import {network} from './network.mjs';
+
 const goods = (carats, hs = '710231') => ({carats, usd: '9000.00', parcels: 2, hs: [{hs, carats, usd: '9000.00'}]});
 const by = (actor, action, more) => ({actor, action, ...more});
 const shipped = [
@@ -153,8 +155,8 @@ function registers(day) {
   ];
 }
 
-const spawnImport = (...args) => spawnSync(
-    process.env.KIMBERLITE, ['--home', process.env.HOME_FOLDER, '--json', 'import', ...args], {encoding: 'utf8'});
+const spawnImport = (...args) =>
+    spawnSync(process.env.KIMBERLITE, ['--home', network.home, '--json', 'import', ...args], {encoding: 'utf8'});
 
 function runImport(...args) {
   const {stdout, stderr, status} = spawnImport(...args);
@@ -181,7 +183,7 @@ async function importByCommand(file, answers) {
 
 /// Like importByCommand(), in a console that shows the page for imports.
 async function importInConsole(browser, file, answers) {
-  await browser.type('#register', file);
+  await browser.chooseFile('#register', file);
   if (answers) {
     await browser.find('form.questions');
     await browser.run(
@@ -211,7 +213,7 @@ async function importInConsole(browser, file, answers) {
 export async function assertEqualVerdicts(browser, node, rowsAt) {
   const day = (await (await fetch(`http://${node}/v1/status`)).json()).ledger_time.slice(0, 10);
   const inConsole = async (file, answers) => {
-    await browser.go(`http://${node}/import`);
+    await browser.visit(`http://${node}/import`);
     return importInConsole(browser, file, answers);
   };
   const copies = [importByCommand, inConsole].flatMap((client, side) => registers(day).map((register, at) => {
@@ -220,8 +222,8 @@ export async function assertEqualVerdicts(browser, node, rowsAt) {
     return {...register, cases, client, side};
   }));
   const write = (name, lines) => {
-    writeFileSync(join(process.env.HOME_FOLDER, name), `${lines.join('\n')}\n`);
-    return join(process.env.HOME_FOLDER, name);
+    writeFileSync(join(network.home, name), `${lines.join('\n')}\n`);
+    return join(network.home, name);
   };
   const history =
       copies.flatMap(({cases}) => cases).flatMap(({before = [],

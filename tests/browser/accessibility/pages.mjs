@@ -1,0 +1,35 @@
+// The pages that the accessibility tests check, by who can open them.
+
+export const number = 'IN-0000011';
+export const shipped = 'IN-0000012';
+export const ofAnybody = [
+  '', 'figures', 'participants', 'participant/IN', 'measures', 'signin', 'receipt', 'enrol', `#${number}`,
+  'record/participant/IN'
+];
+export const ofOffices = [
+  'today', 'new', 'import', 'events', 'scheme', `certificate/${shipped}`, `paper/${number}`, 'form',
+  'several/cert.ship', 'certificates', 'table/certificates', 'table/yearbook', 'stock', 'traders', 'reports',
+  'indicators'
+];
+export const ofTraders = ['my', `my/${shipped}`, 'company', 'apply', 'application/1'];
+export const reexported = 'IN-0000021';
+export const digest = 'ab'.repeat(32);
+/// The observers' pages, each with an element that appears when its data has arrived. ID stands for an envelope's id.
+export const ofObservers = new Map([
+  ['explorer', 'main a[href^="/envelope/"]'],
+  ['explorer/blocks', 'main tbody tr'],
+  ['block/1', 'main a[href^="/envelope/"]'],
+  ['envelope/ID', 'main a[href^="/block/"]'],
+  ['epoch/1', 'main tbody tr'],
+  [`custody/${reexported}`, '.flow-box'],
+  ['verify', '#evidence-file'],
+  ['audit', 'main h2'],
+  ['reviews', 'main tbody tr'],
+  ['reviews?participant=BW', 'main h2'],
+  ['figures?list=published', 'main tbody tr'],
+  ['contacts', '#contacts'],
+  ['library', 'main tbody tr'],
+  [`document/BW-${digest}`, '#report'],
+]);
+/// Addresses from earlier releases, which show one of the pages above.
+export const aliases = ['node'];
