@@ -1,4 +1,6 @@
 // Entry point of `kimberlite`. Passes the arguments to run() and returns its exit code.
+#include <absl/synchronization/mutex.h>
+
 #include <iostream>
 #include <string>
 #include <vector>
@@ -12,6 +14,8 @@ int main(int argc, char** argv) {
   using kimberlite::cli::ExitCode;
   if (const auto status = kimberlite::registers::run_as_reader(argc, argv)) return *status;
   kimberlite::disable_core_dumps();
+  // Debian's Abseil, which gRPC uses, would otherwise look for deadlocks at every lock.
+  absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
   const std::vector<std::string> arguments(argv + 1, argv + argc);
   const ExitCode code = kimberlite::cli::run(arguments, std::cout, std::cerr);
   std::cout.flush();

@@ -7,6 +7,7 @@
 #include <exception>
 #include <memory>
 #include <set>
+#include <string_view>
 
 #include "cli/commands/command_overview.h"
 #include "cli/commands/commands.h"
@@ -61,13 +62,20 @@ void add_global_options(CLI::App& app, Context& context) {
       ->capture_default_str();
 }
 
-void add_all_commands(CLI::App& app, Context& context) {
+/// Returns false only if this command line can neither run nor describe the command `name`.
+bool may_use_command(const std::vector<std::string>& arguments, std::string_view name) {
+  return std::ranges::any_of(arguments, [name](const std::string& argument) {
+    return argument.contains(name) || argument == "help" || argument == "completion";
+  });
+}
+
+void add_all_commands(CLI::App& app, Context& context, const std::vector<std::string>& arguments) {
   add_network_commands(app, context);
   add_founding_commands(app, context);
   add_disaster_recovery_command(app, context);
   add_sandbox_command(app, context);
   add_key_commands(app, context);
-  add_event_commands(app, context);
+  add_event_commands(app, context, [&](std::string_view name) { return may_use_command(arguments, name); });
   add_import_command(app, context);
   add_query_commands(app, context);
   add_membership_command(app, context);
@@ -150,7 +158,7 @@ ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::
   set_help_format(app, std::make_shared<ClientHelpFormat>());
   app.set_version_flag("--version", version_text("kimberlite"), "Show the version");
   add_global_options(app, context);
-  add_all_commands(app, context);
+  add_all_commands(app, context, arguments);
   check_all_values(app);
   try {
     std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());

@@ -455,10 +455,8 @@ void require_comment_text(const Context& context, const EventVerb& verb, const E
     throw CLI::RequiredError("--text");
 }
 
-void add_verb(CLI::App& app, Context& context, const EventVerb& verb) {
+void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
   const v1::EventOption& event = *verb.event->option;
-  auto* command = parent_of(app, verb).add_subcommand(verb.name, event.help());
-  if (!verb.alias.empty()) command->alias(verb.alias);
   command->footer("Signed by: " + signer_description(*verb.event) + "." + std::string(stand_in_note(*verb.event)) +
                   (event.confidential_only() ? " Only a network with confidential values accepts this event." : ""));
   const auto arguments = std::make_shared<EventArguments>();
@@ -565,9 +563,14 @@ void add_key_review(CLI::App& app, Context& context) {
 
 }  // namespace
 
-void add_event_commands(CLI::App& app, Context& context) {
-  for (const EventVerb& verb : event_verbs()) add_verb(app, context, verb);
-  add_verb(app, context, grouped_record_verb());
+void add_event_commands(CLI::App& app, Context& context, const std::function<bool(std::string_view)>& is_needed) {
+  const auto add_verb = [&](const EventVerb& verb) {
+    auto* command = parent_of(app, verb).add_subcommand(verb.name, verb.event->option->help());
+    if (!verb.alias.empty()) command->alias(verb.alias);
+    if (is_needed(verb.name) || (!verb.alias.empty() && is_needed(verb.alias))) define_verb(command, context, verb);
+  };
+  for (const EventVerb& verb : event_verbs()) add_verb(verb);
+  add_verb(grouped_record_verb());
   auto* send = app.add_subcommand("send", "Submit any event, written as JSON, or a signed file that --save wrote");
   send->footer(
       "Run `kimberlite help events` to list the events, and `kimberlite help EVENT` to list an event's fields.");

@@ -2,6 +2,9 @@
 // REQUIRES: `app` and `context` outlive parsing and the chosen action.
 #pragma once
 
+#include <functional>
+#include <string_view>
+
 namespace CLI {
 class App;
 }
@@ -20,8 +23,10 @@ void add_founding_commands(CLI::App& app, Context& context);
 void add_disaster_recovery_command(CLI::App& app, Context& context);
 /// Adds `sandbox start`.
 void add_sandbox_command(CLI::App& app, Context& context);
-/// Adds one command for each event, such as `issue` and `ship`, and `send` for any event as JSON.
-void add_event_commands(CLI::App& app, Context& context);
+/// Adds one command for each event, such as `issue` and `ship`, and `send` for any event as JSON. An event's command
+/// gets its arguments and options only if `is_needed` returns true for its name or its alias, because adding all of
+/// them would take a large part of a short command's time.
+void add_event_commands(CLI::App& app, Context& context, const std::function<bool(std::string_view)>& is_needed);
 /// Adds `node replace`. Call it after add_event_commands, which creates the `node` group.
 void add_node_key_command(CLI::App& app, Context& context);
 /// Adds `key rotate-viewing`. Call it after add_event_commands, which creates the `key` group.
