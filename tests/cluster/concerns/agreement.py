@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """Asks every surface that needs no browser about every kind of concern, before and after the concern ends.
 
     agreement.py CLI BROKEN_CLI HOME [mixed]

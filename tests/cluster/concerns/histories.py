@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3
 """Plays the histories of tests/data/concerns.json on a running network, so that every case has its concern.
 
     histories.py CLI HOME [mixed]     HOME is a network from the matching template in tests/data/concerns/.
@@ -11,6 +11,10 @@ import tomllib
 from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[2]
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(TESTS / "cluster/operations"))
+from office_request import office_request
+
 TABLE = json.loads((TESTS / "data/concerns.json").read_text(encoding="utf-8"))
 # The time of the `later` events. Certificates that are valid for one day have expired by then.
 LATER = "2027-01-07T09:00:00Z"
@@ -32,8 +36,7 @@ class Network:
 
     def request(self, key, path, body=None):
         """Returns the response to a request with the access token of one of EC's keys."""
-        command = [TESTS / "cluster/operations/office_request.py", self.url, self.home / "keys/EC" / key, path]
-        return json.loads(subprocess.check_output(command + ([json.dumps(body)] if body else [])))
+        return json.loads(office_request(self.url, self.home / "keys/EC" / key, path, body and json.dumps(body)))
 
     def as_officer(self, path, body=None):
         return self.request("body-EC-AUTHORITY.key", path, body)

@@ -11,11 +11,11 @@ import json
 import sys
 import time
 import urllib.request
+from functools import cache
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
-node, key_file, path, *body = sys.argv[1:]
 send = urllib.request.build_opener(urllib.request.ProxyHandler({})).open
 
 
@@ -27,16 +27,24 @@ def byte_fields(*values):
     return b"".join(varint(number * 8 + 2) + varint(len(value)) + value for number, value in enumerate(values, 1))
 
 
-with open(key_file, encoding="utf-8") as file:
-    key = Ed25519PrivateKey.from_private_bytes(base64.b64decode(file.read().split()[1]))
-status = json.load(send(node + "/v1/status", timeout=60))
-party = status["participant"].encode()
-token = (
-    byte_fields(bytes.fromhex(status["chain_id"]), party, party) + varint(4 * 8) + varint(int(time.time() + 60) * 1000)
-)
-signed = byte_fields(
-    token, key.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw), key.sign(b"kimberlite/v1/read-pass\n" + token)
-)
-headers = {"Authorization": "bearer " + base64.b64encode(signed).decode()}
-request = urllib.request.Request(node + path, body[0].encode() if body else None, headers)
-print(send(request, timeout=60).read().decode())
+@cache
+def identity_of(node):
+    """Returns the node's chain id and its participant's code."""
+    status = json.load(send(node + "/v1/status", timeout=60))
+    return bytes.fromhex(status["chain_id"]), status["participant"].encode()
+
+
+def office_request(node, key_file, path, body=None):
+    with open(key_file, encoding="utf-8") as file:
+        key = Ed25519PrivateKey.from_private_bytes(base64.b64decode(file.read().split()[1]))
+    chain_id, party = identity_of(node)
+    token = byte_fields(chain_id, party, party) + varint(4 * 8) + varint(int(time.time() + 60) * 1000)
+    public_key = key.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
+    signed = byte_fields(token, public_key, key.sign(b"kimberlite/v1/read-pass\n" + token))
+    headers = {"Authorization": "bearer " + base64.b64encode(signed).decode()}
+    request = urllib.request.Request(node + path, body.encode() if body else None, headers)
+    return send(request, timeout=60).read().decode()
+
+
+if __name__ == "__main__":
+    print(office_request(*sys.argv[1:]))
