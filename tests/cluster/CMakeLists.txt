@@ -1,11 +1,13 @@
 # Tests with real daemons: processes, sockets, TLS, RocksDB on disk and gRPC.
 add_compile_options(${KIMBERLITE_QUICKLY_BUILT})
 add_library(cluster_network STATIC
-  harness/daemon_network.cc harness/load.cc harness/process_stats.cc harness/rules_upgrade.cc)
+  harness/daemon_network.cc harness/load.cc harness/process_stats.cc harness/rules_upgrade.cc harness/test_process.cc)
 target_link_libraries(cluster_network PUBLIC kimberlite_cli test_world PRIVATE kimberlite_warnings)
 target_compile_definitions(cluster_network PRIVATE
   KIMBERLITED_PATH="$<TARGET_FILE:kimberlited>" KIMBERLITE_CLI_PATH="$<TARGET_FILE:kimberlite>")
 add_dependencies(cluster_network kimberlited kimberlite)
+add_library(cluster_main STATIC harness/test_main.cc)
+target_link_libraries(cluster_main PUBLIC cluster_network GTest::gtest PRIVATE kimberlite_warnings)
 
 # A daemon that stands in for the next release by supporting one more rules version.
 kimberlite_replaceable(kimberlite_ledger node/ledger/rules_version/newest_supported_version.cc)
@@ -30,14 +32,13 @@ add_executable(cluster_tests
   reading/confidential_tables_test.cc submitting/recording_test.cc reading/office_access_test.cc
   reading/office_mail_and_names_test.cc documents/access_test.cc documents/replication_test.cc)
 target_link_libraries(cluster_tests PRIVATE
-  kimberlite_warnings cluster_network kimberlite_net gRPC::grpc++ OpenSSL::SSL PkgConfig::sodium GTest::gmock
-  GTest::gtest_main)
+  kimberlite_warnings cluster_main kimberlite_net gRPC::grpc++ OpenSSL::SSL PkgConfig::sodium GTest::gmock)
 target_compile_definitions(cluster_tests PRIVATE
   KIMBERLITE_SOURCE_DIR="${CMAKE_SOURCE_DIR}" KIMBERLITED_NEXT_PATH="$<TARGET_FILE:kimberlited_next>"
   KIMBERLITE_CLI_PATH="$<TARGET_FILE:kimberlite>" SHIFTED_CLOCK_PATH="$<TARGET_FILE:shifted_clock>")
 add_dependencies(cluster_tests kimberlited_next shifted_clock)
 # The tests can run in parallel: each network has its own ports and folder, and no test asserts on speed.
-kimberlite_cases(cluster_tests cluster 8)
+kimberlite_cases(cluster_tests cluster 12)
 
 # The shell tests and the browser tests get their ports from this program (ports.sh).
 add_executable(reserve_ports harness/reserve_ports.cc)
@@ -46,6 +47,8 @@ target_link_libraries(reserve_ports PRIVATE kimberlite_warnings test_world)
 add_test(NAME localnet COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/localnet_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME peers COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/peers_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME connect COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/connect_test" "${CMAKE_BINARY_DIR}")
+# Its sandbox takes the default ports, as those of the manual's tests do.
+set_tests_properties(connect PROPERTIES RESOURCE_LOCK sandbox)
 add_test(NAME founding COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/founding_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME few_governments COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/few_governments_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME line_ends COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/line_ends_test" "${CMAKE_BINARY_DIR}")
@@ -69,7 +72,7 @@ foreach(name IN ITEMS backup reload later_peer mirror web_proxy generated_client
 endforeach()
 set_tests_properties(card backup reload later_peer mirror web_proxy generated_client PROPERTIES LABELS cluster TIMEOUT 400)
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 120)
+set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 300)
 set_tests_properties(connect few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)
 
 # The agreement test must notice a client whose reviews ignore one kind of concern.

@@ -17,7 +17,7 @@
 namespace kimberlite::cluster {
 namespace {
 
-constexpr std::size_t kPlenty = 4'000;  // More envelopes than any scenario uses.
+constexpr std::size_t kPlenty = 1'500;  // More envelopes than any scenario uses.
 
 /// Returns how many of the envelopes are final on the node.
 std::size_t count_final(cli::NodeClient& node, const std::vector<Digest>& ids) {

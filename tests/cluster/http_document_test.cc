@@ -57,7 +57,7 @@ std::string dry_run(const DaemonNetwork& network, const std::string& path, const
 }
 
 TEST(HttpDocument, EveryExampleCommandWorks) {
-  ReadyNetwork network;
+  ReadyNetwork network(kOneNode);
   commit(network, "BW", 1);
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return network.run_cli({"trace", "BW-0000001"}).exit_code == 0; }));
   const std::vector<std::string> all = commands();
@@ -76,7 +76,7 @@ TEST(HttpDocument, EveryExampleCommandWorks) {
 }
 
 TEST(HttpDocument, TrialIsAnAliasOfDryRun) {
-  ReadyNetwork network;
+  ReadyNetwork network(kOneNode);
   commit(network, "BW", 1);
   const std::string duplicate = network.issue("BW", "IN", 1);
   const std::string refusal = dry_run(network, "/v1/dry-run", duplicate);

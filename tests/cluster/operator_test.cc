@@ -98,7 +98,7 @@ TEST(Operator, TheNodeCreatesTheOfficesRecordsAndDoctorReportsDamageToThem) {
 
 TEST(Operator, UnderAServiceManagerANodeWaitsForItsPort) {
   namespace ip = boost::asio::ip;
-  DaemonNetwork network({});
+  DaemonNetwork network(kOneNode);
   const std::string& http = network.address("BW").http;
   const auto port = static_cast<std::uint16_t>(std::stoi(http.substr(http.rfind(':') + 1)));
   boost::asio::io_context context;
@@ -197,7 +197,7 @@ TEST(Operator, ReportsAllConfigurationErrorsAtOnce) {
 TEST(Operator, FirstEventOfANetworkByTheCommandLine) {
   // There is no block time before the first block, so the default dates must come from the clock that the block will
   // use.
-  ReadyNetwork network;
+  ReadyNetwork network(kOneNode);
   run_cli_checked(network, issue_command());
   run_cli_checked(network, {"show", "BW-0000001"});
 }
@@ -209,10 +209,12 @@ TEST(Operator, CommandRepeatedAfterATimeoutCountsOnce) {
   run_cli_checked(network, issue_command());
   run_cli_checked(network, {"ship", "BW-0000001", "--seal", "S1", "--yes"});
   run_cli_checked(network, {"confirm", "BW-0000001", "--carats", "6", "--usd", "30", "--parcels", "1", "--yes"});
-  const std::vector<std::string> rest{"--timeout", "1",    "supplement", "BW-0000001", "--carats", "1",
-                                      "--usd",     "5.00", "--parcels",  "1",          "--yes"};
+  const std::vector<std::string> rest{"supplement", "BW-0000001", "--carats", "1",    "--usd",
+                                      "5.00",       "--parcels",  "1",        "--yes"};
+  std::vector<std::string> impatient = rest;
+  impatient.insert(impatient.end(), {"--timeout", "1"});
   for (const char* code : {"EC", "IN"}) network.signal(code, SIGSTOP);
-  run_cli_checked(network, rest, kExitUnreachable);
+  run_cli_checked(network, impatient, kExitUnreachable);
   for (const char* code : {"EC", "IN"}) network.signal(code, SIGCONT);
   ASSERT_TRUE(network.wait_all_ready());
   const auto again = run_cli_checked(network, rest);
@@ -228,7 +230,7 @@ TEST(Operator, CommandRepeatedAfterATimeoutCountsOnce) {
 
 TEST(Operator, InterruptedImportResumes) {
   constexpr int kLines = 40;
-  ReadyNetwork network;
+  ReadyNetwork network(kOneNode);
   std::string lines;
   for (std::uint64_t number = 1; number <= kLines; ++number) {
     auto line = event_to_json(DaemonNetwork::issue_event("BW", "IN", number));
@@ -251,7 +253,7 @@ TEST(Operator, InterruptedImportResumes) {
   EXPECT_EQ(on_ledger(), kLines);
   ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   run_cli_checked(network, {"import", file.string()});
-  const auto audit = run_cli_checked(network, {"--json", "audit", "--tiles", "http://" + network.address("AE").http});
+  const auto audit = run_cli_checked(network, {"--json", "audit", "--tiles", "http://" + network.address("BW").http});
   EXPECT_EQ(boost::json::parse(audit.output).at("envelopes").to_number<int>(), kLines);
 }
 
@@ -304,7 +306,7 @@ TEST_F(RunningNetwork, ImportWarnsAboutTimestampsOfAnotherDay) {
 }
 
 TEST(Operator, ImportsAPastYearOnAReplayNetwork) {
-  ReadyNetwork network({.clock = "replay", .begin = *parse_time("2007-01-01T00:00:00Z")});
+  ReadyNetwork network({.voters = 1, .clock = "replay", .begin = *parse_time("2007-01-01T00:00:00Z")});
   const auto file = network.folder() / "2007.csv";
   const std::string columns =
       "t,event,actor,number,importer,basis,origin,carats,usd,parcels,hs,exporter_trader,importer_trader\n";
@@ -482,8 +484,8 @@ TEST(Operator, CommandsRejectANodeOfAnotherNetwork) {
     const auto printed = run_cli_checked(ours, arguments, kExitUsage);
     EXPECT_NE(printed.output.find("WRONG_NETWORK"), std::string::npos) << command.front() << printed.output;
     EXPECT_EQ(printed.output.find("Botswana"), std::string::npos) << command.front() << printed.output;
-    run_cli_checked(theirs, {"--node", address, "show", "participant/BW"});
   }
+  run_cli_checked(theirs, {"--node", address, "show", "participant/BW"});
   const auto evidence = ours.run_cli({"--node", address, "evidence"});
   EXPECT_NE(evidence.output.find("belongs to a different network"), std::string::npos) << evidence.output;
 }

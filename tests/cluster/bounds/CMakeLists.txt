@@ -14,9 +14,9 @@ add_executable(bounds_tests sample_checker_test.cc)
 target_link_libraries(bounds_tests PRIVATE kimberlite_warnings bounds_checker GTest::gtest_main)
 kimberlite_cases(bounds_tests cluster 1)
 
-# Short runs for CI, about 30 s each. They run serially, because they compare a node's resource usage and goodput under
-# attack with a baseline.
-add_test(NAME bounds.four_nodes COMMAND bounds --nodes 4 --seconds 1 --seconds-max 4 --load 0.1 --goodput 0.3
+# Short runs for CI, about 10 s each. They run serially, because they compare a node's resource usage and goodput under
+# attack with a baseline. The highest COST makes ctest start them first, so that no core idles until other tests end.
+add_test(NAME bounds.four_nodes COMMAND bounds --nodes 4 --seconds 1 --seconds-max 40 --rate 30 --goodput 0.3
   --kinds frames-ranges,next-epoch)
 
 # A deliberately broken daemon that effectively has no limit on inbound peer data. The checker must catch it.
@@ -24,8 +24,8 @@ add_executable(kimberlited_boundless $<TARGET_OBJECTS:kimberlited>)
 target_link_libraries(kimberlited_boundless PRIVATE kimberlite_warnings kimberlite_api CLI11::CLI11 absl::synchronization)
 kimberlite_break(kimberlited_boundless kimberlite_net node/net/internal/inbound_budget.cc
   "bytes_ > kInboundBytesMax)" "bytes_ > 4'096 * kInboundBytesMax)")
-add_test(NAME bounds.a_node_without_a_limit_is_caught COMMAND bounds --nodes 4 --seconds 1 --seconds-max 40 --load 0.1
+add_test(NAME bounds.a_node_without_a_limit_is_caught COMMAND bounds --nodes 4 --seconds 1 --seconds-max 40 --rate 30
   --kinds frames-envelopes --daemon "$<TARGET_FILE:kimberlited_boundless>" --expect memory)
 set_tests_properties(bounds.four_nodes bounds.a_node_without_a_limit_is_caught
-  PROPERTIES LABELS cluster TIMEOUT 300 RUN_SERIAL ON)
+  PROPERTIES LABELS cluster TIMEOUT 300 RUN_SERIAL ON COST 10000)
 kimberlite_share_headers()

@@ -40,6 +40,7 @@ struct Attack {
   std::function<Flood(const AttackContext&, const ByzantinePeer&)> flood = {};
   /// An attack that needs no validator key. It runs until it is stopped.
   std::function<void(const AttackContext&, const std::stop_token&, AttackStats&)> anonymous_attack = {};
+  bool needs_big_block = false;  ///< The attack requests a large block or a large part of the log.
 };
 
 std::vector<Attack> vote_attacks();

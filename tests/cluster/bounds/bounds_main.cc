@@ -13,6 +13,7 @@
 #include <string>
 
 #include "tests/cluster/bounds/campaign.h"
+#include "tests/cluster/harness/test_process.h"
 
 namespace kimberlite::bounds {
 namespace {
@@ -55,7 +56,8 @@ std::string number(double value) {
 
 std::string command(const CampaignOptions& options) {
   std::string text = "bounds --nodes " + std::to_string(options.nodes) + " --seconds " + number(options.seconds) +
-                     " --seconds-max " + number(options.seconds_max) + " --load " + number(options.load) +
+                     " --seconds-max " + number(options.seconds_max) +
+                     (options.rate > 0 ? " --rate " + number(options.rate) : " --load " + number(options.load)) +
                      " --goodput " + number(options.thresholds.goodput_ratio_min);
   for (const auto& kind : options.kinds) text += (&kind == options.kinds.data() ? " --kinds " : ",") + kind;
   return text;
@@ -105,6 +107,9 @@ int main_with(int argc, char** argv) {
   app.add_option("--load", options.load, "Offered load, as a share of the network's measured capacity")
       ->check(CLI::Range(0.01, 1.0))
       ->capture_default_str();
+  app.add_option("--rate", options.rate, "Offered load in envelopes per second; the capacity is then not measured")
+      ->check(CLI::Range(10.0, 100'000.0))
+      ->excludes("--load");
   app.add_option("--goodput", options.thresholds.goodput_ratio_min,
                  "Share of their goodput that the other nodes must keep")
       ->check(CLI::Range(0.0, 1.0))
@@ -130,5 +135,6 @@ int main_with(int argc, char** argv) {
 }  // namespace kimberlite::bounds
 
 int main(int argc, char** argv) {
+  kimberlite::cluster::prepare_test_process();
   return kimberlite::bounds::main_with(argc, argv);
 }

@@ -109,7 +109,8 @@ Campaign::Campaign(const CampaignOptions& options)
   network_.start_all();
   if (!network_.wait_all_ready(kWaitTimeoutMs))
     throw std::runtime_error("the network is not ready" + network_.describe());
-  write_big_block();
+  if (std::ranges::any_of(attacks(), [this](const Attack& kind) { return kind.needs_big_block && is_wanted(kind); }))
+    write_big_block();
   choose_byzantine_peers();
   const std::chrono::seconds timeout = kResponseTimeout;
   others_load_ = std::make_unique<bench::Load>(
@@ -117,8 +118,15 @@ Campaign::Campaign(const CampaignOptions& options)
   target_load_ = std::make_unique<bench::Load>(
       network_, bench::LoadShape{
                     .codes = {context_.target}, .clients = 2, .first_number = kTargetFirstNumber, .timeout = timeout});
-  rate_ = options_.load * measure_capacity();
+  rate_ = options_.rate > 0 ? options_.rate : options_.load * measure_capacity();
   run_load(kWarmUpSeconds);
+  const auto status = network_.client(context_.target).status();
+  if (!status) throw std::runtime_error(status.error().to_string());
+  context_.log_size = status->log_size();
+}
+
+bool Campaign::is_wanted(const Attack& attack) const {
+  return options_.kinds.empty() || std::ranges::find(options_.kinds, attack.name) != options_.kinds.end();
 }
 
 std::uint64_t Campaign::data_folder_bytes(const std::string& code) {
@@ -146,14 +154,13 @@ void Campaign::write_big_block() {
   auto& client = network_.client(network_.codes().front());
   const auto status = client.status();
   if (!status) throw std::runtime_error(status.error().to_string());
-  context_.log_size = status->log_size();
   const auto read = client.watch(0, [&](const v1::WatchResponse& response) {
     bytes += response.leaf().size();
     if (const auto envelope = decode_accepted_leaf(response.leaf()); envelope && envelope->empty()) {
       if (bytes > most) context_.big_block = block_digest(response.leaf());
       most = std::max(most, std::exchange(bytes, 0));
     }
-    return response.index() + 1 < context_.log_size;
+    return response.index() + 1 < status->log_size();
   });
   if (!read) throw std::runtime_error(read.error().to_string());
 }
@@ -301,8 +308,7 @@ Report Campaign::run() {
                 .lines = bound_lines(options_.nodes, context_.byzantine_peers.size()),
                 .samples = {}};
   for (const Attack& kind : attacks()) {
-    const bool wanted = options_.kinds.empty() || std::ranges::find(options_.kinds, kind.name) != options_.kinds.end();
-    if (!wanted) continue;
+    if (!is_wanted(kind)) continue;
     report.samples.push_back(attack(kind));
     const Sample& sample = report.samples.back();
     std::printf("%-20s %6llu KiB sent, goodput %.2f, memory %llu to %llu MiB, p99 %.0f to %.0f ms\n",

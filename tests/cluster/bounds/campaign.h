@@ -19,6 +19,7 @@ struct CampaignOptions {
   double seconds = 3;       ///< Duration of each baseline, and minimum duration of each attack.
   double seconds_max = 60;  ///< Time limit for a flood that has not reached Sample::enough_sent().
   double load = 0.5;        ///< Offered load, as a fraction of the network's measured capacity.
+  double rate = 0;          ///< Offered load in envelopes per second. If it is not 0, it replaces `load`.
   std::string daemon;       ///< Path of the daemon. Empty means kimberlited.
   Thresholds thresholds;
   std::vector<std::string> kinds;  ///< Names of the attacks to run. Empty means all.
@@ -26,8 +27,8 @@ struct CampaignOptions {
 
 class Campaign {
  public:
-  /// Starts the network, writes a large block, and replaces f nodes with Byzantine peers. Throws std::runtime_error on
-  /// failure.
+  /// Starts the network, writes a large block if an attack needs one, and replaces f nodes with Byzantine peers. Throws
+  /// std::runtime_error on failure.
   explicit Campaign(const CampaignOptions& options);
 
   /// Runs the attacks and prints one line for each.
@@ -42,6 +43,7 @@ class Campaign {
       return {result.final_count + result.not_final_count, result.final_count, result.p99_ms};
     }
   };
+  [[nodiscard]] bool is_wanted(const Attack& attack) const;
   void choose_byzantine_peers();
   void write_big_block();
   [[nodiscard]] double measure_capacity();

@@ -116,7 +116,8 @@ std::vector<Attack> port_attacks() {
       {.name = "http-slow-readers",
        .meaning = "400 connections that request tiles and metrics and do not read",
        .reached = {Bound::kHttp},
-       .anonymous_attack = idle_connection_attack(kHttpConnections, http_port, http_requests())},
+       .anonymous_attack = idle_connection_attack(kHttpConnections, http_port, http_requests()),
+       .needs_big_block = true},
       {.name = "grpc-half-open",
        .meaning = "2,000 connections to the gRPC port that send nothing",
        .reached = {Bound::kGrpc},
@@ -125,7 +126,8 @@ std::vector<Attack> port_attacks() {
        .meaning = "300 connections with ten streams of the log each, not read",
        .reached = {Bound::kGrpc, Bound::kWatch},
        .anonymous_attack = idle_connection_attack(kWatchConnections, grpc_port,
-                                                  cluster::http2_calls("/kimberlite.v1.Ledger/Watch", kStreamsEach))},
+                                                  cluster::http2_calls("/kimberlite.v1.Ledger/Watch", kStreamsEach)),
+       .needs_big_block = true},
   };
 }
 

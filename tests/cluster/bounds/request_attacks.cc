@@ -57,7 +57,11 @@ Flood envelope_requests(const AttackContext& context, bool reads) {
 
 Attack request_attack(std::string_view name, std::string_view meaning,
                       std::function<Flood(const AttackContext&, const ByzantinePeer&)> flood) {
-  return {.name = name, .meaning = meaning, .reached = {Bound::kReceived, Bound::kToSend}, .flood = std::move(flood)};
+  return {.name = name,
+          .meaning = meaning,
+          .reached = {Bound::kReceived, Bound::kToSend},
+          .flood = std::move(flood),
+          .needs_big_block = true};
 }
 
 }  // namespace

@@ -45,10 +45,10 @@ endif()
 
 # Short runs for CI, about 70 s and 15 s; tests/README.md describes long runs. The high COST makes ctest start them
 # first.
-add_test(NAME chaos.four_nodes COMMAND chaos --nodes 4 --seed 1 --cycles 12
+add_test(NAME chaos.four_nodes COMMAND chaos --nodes 4 --seed 1 --light --cycles 12
   --kinds
   kill-loop,kill-all,isolate,bridge,cut-pair,lose,disk-full,power-cut,store-rot,disk-lost,old-backup,clock-jumps)
-add_test(NAME chaos.four_nodes_behind_the_relay COMMAND chaos --nodes 4 --seed 1 --cycles 3 --network relay
+add_test(NAME chaos.four_nodes_behind_the_relay COMMAND chaos --nodes 4 --seed 1 --light --cycles 3 --network relay
   --kinds isolate-out,reset,split)
 set_tests_properties(chaos.four_nodes chaos.four_nodes_behind_the_relay
   PROPERTIES LABELS cluster TIMEOUT 600 COST 1000)

@@ -71,10 +71,10 @@ Report Campaign::run() {
   started_us_ = now_us();
   if (kinds_.empty()) violation("all selected kinds of fault were skipped");
   if (!kinds_.empty() && start()) {
-    Clients clients(testbed_, options_.seed);
+    Clients clients(testbed_, options_.seed, options_.is_light);
     bool back = recovered(now_us());
     for (std::uint64_t cycle = 0; back && time_is_left(cycle); ++cycle)
-      back = run_cycle(cycle, kinds_[cycle % kinds_.size()]);
+      back = run_cycle(cycle, kinds_[cycle % kinds_.size()], clients);
     clients.stop();
     quiesce();
     check_history();
@@ -94,7 +94,10 @@ bool Campaign::time_is_left(std::uint64_t cycle) const {
   return options_.seconds == 0 || now_us() - started_us_ < options_.seconds * 1'000'000;
 }
 
-bool Campaign::run_cycle(std::uint64_t cycle, const FaultKind& kind) {
+bool Campaign::run_cycle(std::uint64_t cycle, const FaultKind& kind, Clients& clients) {
+  // The fault must meet calls in flight.
+  clients.hurry();
+  std::this_thread::sleep_for(std::chrono::milliseconds(kTickMs));
   // Seed each cycle separately, because the number of values that an active fault draws depends on timing.
   SeededRandom random(options_.seed * 1'000'003 + cycle);
   const std::string name(kind.name);
@@ -115,6 +118,7 @@ bool Campaign::run_cycle(std::uint64_t cycle, const FaultKind& kind) {
     const bool held = hold(*fault, hold_ms);
     const std::int64_t healed_us = now_us();
     const auto healed = fault->heal();
+    clients.hurry();
     if (!healed) violation(name + ": " + healed.error().to_string());
     back = held && healed && recovered(healed_us);
     const std::int64_t back_us = now_us();

@@ -29,7 +29,8 @@ struct CampaignOptions {
   std::int64_t seconds = 0;                                ///< No cycle starts after this time. 0 means no limit.
   std::vector<std::string> kinds;                          ///< Names of the faults to inject. Empty means all.
   std::int64_t hold_seconds_max = kHoldSecondsMaxDefault;  ///< Maximum duration of a fault.
-  bool require = false;  ///< Fail rather than skip a fault that this machine cannot inject.
+  bool is_light = false;  ///< The clients run at the full rate only around the start and the end of each fault.
+  bool require = false;   ///< Fail rather than skip a fault that this machine cannot inject.
 };
 
 class Campaign {
@@ -45,7 +46,7 @@ class Campaign {
   void choose_kinds();
   bool start();
   [[nodiscard]] bool time_is_left(std::uint64_t cycle) const;
-  bool run_cycle(std::uint64_t cycle, const FaultKind& kind);
+  bool run_cycle(std::uint64_t cycle, const FaultKind& kind, Clients& clients);
   bool hold(const ActiveFault& fault, std::int64_t hold_ms);
   bool recovered(std::int64_t since_us);
   bool all_nodes_recovered();

@@ -10,6 +10,8 @@
 #include <vector>
 
 #include "tests/cluster/chaos/campaign.h"
+#include "tests/cluster/harness/test_process.h"
+#include "tests/world/full_run.h"
 
 namespace kimberlite::chaos {
 namespace {
@@ -40,6 +42,7 @@ std::string command(const Arguments& arguments) {
   if (arguments.campaign.seconds > 0) text += " --seconds " + std::to_string(arguments.campaign.seconds);
   if (arguments.campaign.hold_seconds_max != kHoldSecondsMaxDefault)
     text += " --hold-seconds-max " + std::to_string(arguments.campaign.hold_seconds_max);
+  if (arguments.campaign.is_light) text += " --light";
   if (arguments.campaign.require) text += " --require";
   if (!arguments.testbed.previous.empty()) text += " --previous " + arguments.testbed.previous;
   for (const auto& kind : arguments.campaign.kinds)
@@ -88,12 +91,16 @@ int main_with(int argc, char** argv) {
                  "Maximum duration of a fault; long faults such as pause-long last exactly this long")
       ->check(CLI::Range(1, 300))
       ->capture_default_str();
+  app.add_flag(
+      "--light", arguments.campaign.is_light,
+      "Run the clients at the full rate only around the start and the end of a fault, unless KIMBERLITE_FULL is set");
   app.add_flag("--require", arguments.campaign.require, "Exit with status 2 instead of skipping a kind of fault")
       ->envname("KIMBERLITE_REQUIRE_FAULTS");
   app.add_flag("--list", arguments.list, "List all kinds of fault and exit");
   CLI11_PARSE(app, argc, argv);
   if (arguments.list) return list_kinds();
   arguments.campaign.seed = arguments.testbed.seed;
+  if (test::is_full_run()) arguments.campaign.is_light = false;
   if (arguments.campaign.cycles == 0 && arguments.campaign.seconds == 0) arguments.campaign.cycles = kCyclesDefault;
   try {
     return run(arguments);
@@ -107,5 +114,6 @@ int main_with(int argc, char** argv) {
 }  // namespace kimberlite::chaos
 
 int main(int argc, char** argv) {
+  kimberlite::cluster::prepare_test_process();
   return kimberlite::chaos::main_with(argc, argv);
 }

@@ -19,6 +19,8 @@ constexpr std::size_t kReaders = 2;
 constexpr std::chrono::milliseconds kBetweenCertificates{30};
 constexpr std::chrono::milliseconds kBetweenTries{20};
 constexpr std::chrono::milliseconds kBetweenReads{15};
+constexpr int kLightPauseFactor = 16;
+constexpr std::int64_t kHurryUs = 400'000;
 
 std::vector<std::unique_ptr<cli::NodeClient>> connect(const std::vector<cli::NodeAddress>& addresses,
                                                       std::int64_t timeout_ms) {
@@ -29,7 +31,8 @@ std::vector<std::unique_ptr<cli::NodeClient>> connect(const std::vector<cli::Nod
 
 }  // namespace
 
-Clients::Clients(Testbed& testbed, std::uint64_t seed) : testbed_(testbed), codes_(testbed.network().codes()) {
+Clients::Clients(Testbed& testbed, std::uint64_t seed, bool is_light)
+    : testbed_(testbed), codes_(testbed.network().codes()), is_light_(is_light) {
   std::vector<cli::Signer> signers;
   for (const auto& code : codes_) {
     addresses_.push_back(testbed.network().address(code));
@@ -45,6 +48,16 @@ Clients::Clients(Testbed& testbed, std::uint64_t seed) : testbed_(testbed), code
 
 Clients::~Clients() {
   stop();
+}
+
+void Clients::hurry() {
+  hurry_until_us_ = now_us() + kHurryUs;
+}
+
+void Clients::pause(std::chrono::milliseconds time) const {
+  std::this_thread::sleep_for(time);
+  for (int step = 1; is_light_ && step < kLightPauseFactor && now_us() > hurry_until_us_; ++step)
+    std::this_thread::sleep_for(time);
 }
 
 void Clients::stop() {
@@ -69,7 +82,7 @@ void Clients::write(std::size_t home, const cli::Signer& signer) {
       std::this_thread::sleep_for(kBetweenTries);
     }
     remember(certificate);
-    std::this_thread::sleep_for(kBetweenCertificates);
+    pause(kBetweenCertificates);
   }
 }
 
@@ -77,7 +90,7 @@ void Clients::read(std::uint64_t seed) {
   const auto nodes = connect(addresses_, kReadMs);
   std::mt19937_64 random(seed);
   while (!stopping_) {
-    std::this_thread::sleep_for(kBetweenReads);
+    pause(kBetweenReads);
     const std::size_t node = random() % nodes.size();
     const auto kind = random() % 4;
     const auto certificate = recall(random());

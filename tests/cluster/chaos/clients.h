@@ -5,6 +5,7 @@
 
 #include <array>
 #include <atomic>
+#include <chrono>
 #include <cstdint>
 #include <mutex>
 #include <string>
@@ -21,12 +22,15 @@ inline constexpr std::size_t kRememberedMax = 1'000;
 
 class Clients {
  public:
-  /// Starts the client threads. `testbed` must outlive them. `seed` determines the readers' queries.
-  Clients(Testbed& testbed, std::uint64_t seed);
+  /// Starts the client threads. `testbed` must outlive them. `seed` determines the readers' queries. If
+  /// `is_light` is set, the clients pause much longer between calls, except after hurry().
+  Clients(Testbed& testbed, std::uint64_t seed, bool is_light);
   ~Clients();
   Clients(const Clients&) = delete;
   Clients& operator=(const Clients&) = delete;
 
+  /// Makes light clients run at the full rate for a moment. Thread-safe.
+  void hurry();
   /// Stops the threads after their current calls, and joins them.
   void stop();
 
@@ -38,12 +42,15 @@ class Clients {
   };
   void write(std::size_t home, const cli::Signer& signer);
   void read(std::uint64_t seed);
+  void pause(std::chrono::milliseconds time) const;
   void remember(const Certificate& certificate);
   [[nodiscard]] Certificate recall(std::uint64_t random);
 
   Testbed& testbed_;
   std::vector<std::string> codes_;
   std::vector<cli::NodeAddress> addresses_;
+  const bool is_light_;
+  std::atomic<std::int64_t> hurry_until_us_{};
   std::atomic<bool> stopping_{false};
   std::mutex mutex_;
   std::vector<Certificate> final_;  // A ring buffer, guarded by mutex_.

@@ -23,6 +23,10 @@ namespace kimberlite::cluster {
 inline constexpr std::int64_t kWaitTimeoutMs = 90'000;
 inline constexpr std::int64_t kHttpMs = 30'000;
 
+/// Four participants, of which only BW runs a node. It is for tests whose subject does not involve a second node, and
+/// takes a quarter of the time.
+inline const NetworkOptions kOneNode{.voters = 1};
+
 /// Starts all nodes and waits until they are ready. On timeout, throws std::runtime_error with their status.
 inline void start_ready(DaemonNetwork& network) {
   network.start_all();
@@ -89,10 +93,10 @@ class SharedNetworkTest : public testing::Test {
   /// Returns a certificate number that no other test has used. It is above 100, so tests may hard-code lower numbers.
   static std::uint64_t next_number() { return ++last_number_; }
 
+  static inline std::unique_ptr<DaemonNetwork> shared_;
   DaemonNetwork& network_ = *shared_;
 
  private:
-  static inline std::unique_ptr<DaemonNetwork> shared_;
   static inline std::uint64_t last_number_ = 100;
 };
 

@@ -193,16 +193,18 @@ TimeMs wall_now() {
 
 }  // namespace
 
-// Many conditions start a process or open connections, so a long wait checks less often and leaves the CPU to others.
+// Many conditions start a process or open connections. The pause grows with the wait and with the time that the
+// condition takes, which leaves the CPU to the nodes.
 bool wait_until(std::int64_t timeout_ms, const std::function<bool()>& condition) {
   using Clock = std::chrono::steady_clock;
   constexpr Clock::duration kShortestPause = std::chrono::milliseconds(20);
-  constexpr Clock::duration kLongestPause = std::chrono::milliseconds(250);
+  constexpr Clock::duration kLongestPause = std::chrono::milliseconds(400);
   const auto begin = Clock::now();
-  while (!condition()) {
-    const auto waited = Clock::now() - begin;
+  for (auto asked = begin; !condition(); asked = Clock::now()) {
+    const auto now = Clock::now();
+    const auto waited = now - begin;
     if (waited > std::chrono::milliseconds(timeout_ms)) return false;
-    std::this_thread::sleep_for(std::clamp(waited / 8, kShortestPause, kLongestPause));
+    std::this_thread::sleep_for(std::clamp(std::max(waited / 6, 4 * (now - asked)), kShortestPause, kLongestPause));
   }
   return true;
 }

@@ -11,6 +11,8 @@ namespace {
 
 constexpr std::int64_t kSubmitMs = 3'000;
 constexpr std::chrono::milliseconds kBetweenTries{20};
+constexpr std::chrono::milliseconds kSlowPause{200};
+constexpr std::size_t kFastAfterWait = 12;  // envelopes
 
 }  // namespace
 
@@ -28,15 +30,19 @@ Load::~Load() {
   stop();
 }
 
-bool Load::wait_more(std::size_t count, std::int64_t timeout_ms) const {
+bool Load::wait_more(std::size_t count, std::int64_t timeout_ms) {
   const std::size_t wanted = std::min(completed_ + count, signed_.size());
-  return wait_until(timeout_ms, [&] { return completed_ >= wanted; });
+  fast_until_ = signed_.size();
+  const bool reached = wait_until(timeout_ms, [&] { return completed_ >= wanted; });
+  fast_until_ = completed_ + kFastAfterWait;
+  return reached;
 }
 
 void Load::stop() {
   stopping_ = true;
   for (auto& thread : threads_) thread.join();
   threads_.clear();
+  ids_.resize(std::min(ids_.size(), next_.load()));
 }
 
 void Load::run(std::size_t client) {
@@ -47,6 +53,7 @@ void Load::run(std::size_t client) {
     const std::size_t index = next_++;
     if (index >= signed_.size()) return;
     while (!stopping_ && !submit(*nodes[++node % nodes.size()], index)) std::this_thread::sleep_for(kBetweenTries);
+    if (completed_ >= fast_until_) std::this_thread::sleep_for(kSlowPause);
   }
 }
 

@@ -31,14 +31,16 @@ class Load {
   Load& operator=(const Load&) = delete;
 
   /// Waits until `count` more envelopes, or all remaining ones, are final or refused. Returns false on timeout.
-  bool wait_more(std::size_t count, std::int64_t timeout_ms = 120'000) const;
+  /// The clients run at full speed until shortly after that, so that the caller's next fault meets envelopes in flight.
+  /// Then they slow down.
+  bool wait_more(std::size_t count, std::int64_t timeout_ms = 120'000);
   /// Stops the clients after their current submissions.
   void stop();
   /// Returns all final responses. REQUIRES: stop() was called.
   [[nodiscard]] const std::vector<FinalResponse>& final_responses() const { return final_; }
   /// Returns the reasons of all refusals, which should be none. REQUIRES: stop() was called.
   [[nodiscard]] const std::vector<std::string>& refusals() const { return refusals_; }
-  /// Returns the ids of all envelopes, including those not yet submitted.
+  /// Returns the ids of all envelopes that a client has taken to submit. REQUIRES: stop() was called.
   [[nodiscard]] const std::vector<Digest>& ids() const { return ids_; }
 
  private:
@@ -50,6 +52,7 @@ class Load {
   std::vector<cli::NodeAddress> nodes_;
   std::atomic<std::size_t> next_{};
   std::atomic<std::size_t> completed_{};
+  std::atomic<std::size_t> fast_until_{};  // The value of completed_ at which the clients slow down.
   std::atomic<bool> stopping_{};
   std::mutex mutex_;
   std::vector<FinalResponse> final_;

@@ -33,7 +33,7 @@ std::map<fs::path, fs::file_time_type> modification_times(const fs::path& folder
 }
 
 TEST(Doctor, ReadsTheStoreOfAStoppedNodeWithoutChangingIt) {
-  ReadyNetwork network;
+  ReadyNetwork network(kOneNode);
   commit(network, "BW", 1);
   network.kill_all();
   const auto before = modification_times(network.node_folder("BW"));

@@ -5,6 +5,7 @@
 #include <sys/wait.h>
 
 #include <absl/cleanup/cleanup.h>
+#include <filesystem>
 #include <map>
 #include <string>
 
@@ -15,6 +16,7 @@
 #include "proto/base/encoding.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/unit/api/http_client.h"
+#include "tests/world/events.h"
 
 namespace kimberlite::cluster {
 namespace {
@@ -22,33 +24,46 @@ namespace {
 using testing::HasSubstr;
 using testing::Not;
 
-/// IN is the home's default node. It is cut off after BW-0000009, and has not seen BW-0000001.
-class CutOffNode : public testing::Test {
+/// IN is the home's default node. It is cut off after BW-0000009, and has not seen the certificate `number_`.
+class CutOffNode : public SharedNetworkTest {
  protected:
-  void SetUp() override {
-    commit(network_, "BW", 9);
-    ASSERT_TRUE(network_.wait_equal(1, kWaitTimeoutMs));
-    network_.signal("IN", SIGTERM);
+  static void SetUpTestSuite() {
+    SharedNetworkTest::SetUpTestSuite();
+    DaemonNetwork& network = *shared_;
+    commit(network, "BW", 9);
+    ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs));
+    network.signal("IN", SIGTERM);
     // The node moves to another port and looks for its peers at its old one.
-    const std::string vacated = network_.peer_address("IN");
-    std::string settings = read(network_.configuration("IN"));
-    write(network_.configuration("IN"), settings.replace(settings.find(vacated), vacated.size(), "127.0.0.1:0"));
-    network_.set_peers("IN", {{"AE", vacated}, {"BW", vacated}, {"EC", vacated}});
-    network_.start("IN");
-    ASSERT_TRUE(network_.wait_ready("IN", kWaitTimeoutMs, false));
-    commit(network_, "BW", 1);
+    const std::string vacated = network.peer_address("IN");
+    std::string settings = read(network.configuration("IN"));
+    write(network.configuration("IN"), settings.replace(settings.find(vacated), vacated.size(), "127.0.0.1:0"));
+    network.set_peers("IN", {{"AE", vacated}, {"BW", vacated}, {"EC", vacated}});
+    network.start("IN");
+    ASSERT_TRUE(network.wait_ready("IN", kWaitTimeoutMs, false));
 
-    const auto file = network_.folder() / "client.toml";
+    const auto file = network.folder() / "client.toml";
     auto config = *test::must(cli::parse_client_config(read(file), file.string()));
     config.default_node = "IN";
     write(file, cli::format_client_config(config));
   }
 
-  /// Returns a signed shipment of BW-0000001, which only the other nodes can accept.
+  void SetUp() override {
+    number_ = issue();
+    std::filesystem::remove(network_.log_file("kimberlite"));
+  }
+
+  /// Issues a certificate through BW's node, and returns its number.
+  std::string issue() {
+    const std::uint64_t serial = next_number();
+    commit(network_, "BW", serial);
+    return test::certificate_number("BW", serial);
+  }
+
+  /// Returns a signed shipment of the certificate, which only the other nodes can accept.
   std::string shipment() {
     const auto file = network_.folder() / "shipment";
-    run_cli_checked(network_, {"send", R"({"action":"cert.ship","number":"BW-0000001","seals":["S1"]})", "--as", "BW",
-                               "--save", file.string()});
+    run_cli_checked(network_, {"send", R"({"action":"cert.ship","number":")" + number_ + R"(","seals":["S1"]})", "--as",
+                               "BW", "--save", file.string()});
     return read(file);
   }
 
@@ -72,7 +87,7 @@ class CutOffNode : public testing::Test {
     });
   }
 
-  ReadyNetwork network_;
+  std::string number_;
 };
 
 TEST_F(CutOffNode, RespondsUnavailableInsteadOfRejecting) {
@@ -90,7 +105,7 @@ TEST_F(CutOffNode, RespondsUnavailableInsteadOfRejecting) {
       {"/v1/dry-run?key=" + key, envelope.payload()},
       {"/v1/complete", R"({"key":")" + key + R"(","try":true,"day":")" +
                            format_date(day_of(TimeMs{test::must(network_.client("IN").status())->ledger_time_ms()})) +
-                           R"(","events":[{"action":"cert.ship","number":"BW-0000001","seals":["S1"]}]})"}};
+                           R"(","events":[{"action":"cert.ship","number":")" + number_ + R"(","seals":["S1"]}]})"}};
   for (const auto& [path, body] : requests) {
     const api::HttpReply reply = post("IN", path, body);
     EXPECT_EQ(reply.status, 503U) << path << " " << reply.body;
@@ -99,7 +114,7 @@ TEST_F(CutOffNode, RespondsUnavailableInsteadOfRejecting) {
   EXPECT_THAT(post("BW", "/v1/envelope", bytes).body, HasSubstr("\"final\""));
 
   for (const std::vector<std::string>& command :
-       {std::vector<std::string>{"confirm", "BW-0000001"}, {"ship", "BW-0000001", "--seal", "S1", "--dry-run"}}) {
+       {std::vector<std::string>{"confirm", number_}, {"ship", number_, "--seal", "S1", "--dry-run"}}) {
     std::vector<std::string> only_there{"--node", network_.address("IN").grpc};
     only_there.insert(only_there.end(), command.begin(), command.end());
     constexpr int kExitUnreachable = 3;
@@ -108,25 +123,25 @@ TEST_F(CutOffNode, RespondsUnavailableInsteadOfRejecting) {
 }
 
 TEST_F(CutOffNode, CommandsUseAnotherNode) {
-  run_cli_checked(network_, {"ship", "BW-0000001", "--seal", "S1", "--dry-run"});
-  run_cli_checked(network_, {"ship", "BW-0000001", "--seal", "S1"});
-  run_cli_checked(network_, {"confirm", "BW-0000001", "--cause", "the importer has no key"});
-  EXPECT_THAT(run_cli_checked(network_, {"show", "BW-0000001"}).output, HasSubstr("S1"));
-  EXPECT_TRUE(wait_until(kWaitTimeoutMs,
-                         [&] { return network_.run_cli({"query", "certificates"}).output.contains("BW-0000001"); }));
+  run_cli_checked(network_, {"ship", number_, "--seal", "S1", "--dry-run"});
+  run_cli_checked(network_, {"ship", number_, "--seal", "S1"});
+  run_cli_checked(network_, {"confirm", number_, "--cause", "the importer has no key"});
+  EXPECT_THAT(run_cli_checked(network_, {"show", number_}).output, HasSubstr("S1"));
+  EXPECT_TRUE(
+      wait_until(kWaitTimeoutMs, [&] { return network_.run_cli({"query", "certificates"}).output.contains(number_); }));
 
-  commit(network_, "BW", 2);
-  run_cli_checked(network_, {"ship", "BW-0000002", "--seal", "S2"});
+  const std::string second = issue();
+  run_cli_checked(network_, {"ship", second, "--seal", "S2"});
   const auto file = network_.folder() / "events.jsonl";
-  write(file, R"({"actor":"IN","action":"receipt.confirm","number":"BW-0000002","cause":"the importer has no key"})"
-              "\n");
+  write(file, R"({"actor":"IN","action":"receipt.confirm","number":")" + second +
+                  R"(","cause":"the importer has no key"})" + "\n");
   run_cli_checked(network_, {"import", "--check", file.string()});
   run_cli_checked(network_, {"import", file.string()});
 }
 
 TEST_F(CutOffNode, WatchMovesToAnotherNode) {
   const auto watching = in_background({"watch", "--from", "0"});
-  EXPECT_TRUE(prints("BW-0000001"));
+  EXPECT_TRUE(prints(number_));
 }
 
 TEST_F(CutOffNode, TheLocalConsoleRelaysToAnotherNode) {
@@ -135,7 +150,7 @@ TEST_F(CutOffNode, TheLocalConsoleRelaysToAnotherNode) {
   const std::string output = read(network_.log_file("kimberlite"));
   const std::size_t host = output.find("127.0.0.1:");
   cli::HttpGet console(output.substr(host, output.find('/', host) - host), kHttpMs);
-  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return console.get("/v1/record/certificate/BW-0000001").has_value(); }));
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return console.get("/v1/record/certificate/" + number_).has_value(); }));
 }
 
 }  // namespace

@@ -43,7 +43,7 @@ class LostKeys : public ::testing::Test {
     });
   }
 
-  ReadyNetwork network_;
+  ReadyNetwork network_{kOneNode};
   const std::filesystem::path keys_ = network_.folder() / "keys" / "BW";
   const std::string passphrase_ = (network_.folder() / "passphrase").string();
 };

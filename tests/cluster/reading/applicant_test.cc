@@ -18,7 +18,7 @@ namespace {
 
 TEST(Applicant, ReadsItsApplicationAndReviewsAndNothingElse) {
   using testing::HasSubstr;
-  ReadyNetwork network({.members_only = true, .rules = 3});
+  ReadyNetwork network({.voters = 1, .members_only = true, .rules = 3});
   commit(network, "BW", 1);
   const std::filesystem::path key_file = network.folder() / "keys" / "KE" / "root.key";
   ASSERT_TRUE(cli::save_new_key(key_file, test::key_named("KE")));

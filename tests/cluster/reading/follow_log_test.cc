@@ -74,12 +74,13 @@ TEST_F(Follow, WaitsForNodesToComeBack) {
   EXPECT_GE(interruptions, 1);
 }
 
-TEST_F(Follow, FailsIfNoNodeEverResponded) {
-  network_.kill_all();
+TEST(FollowStoppedNetwork, FailsIfNoNodeEverResponded) {
+  const DaemonNetwork network({});
+  const cli::ClientConfig config = cli::load_client_config({.home = network.folder().string()}).value();
   const auto each = [](const v1::WatchResponse&) { return false; };
   const auto interrupted = [](const Error& why, std::uint64_t) { ADD_FAILURE() << why.to_string(); };
   for (const std::optional<std::uint64_t> from : {std::optional<std::uint64_t>(0), std::optional<std::uint64_t>()}) {
-    const Error error = test::error_of(cli::follow_log(config_, kResponseTimeoutMs, from, {each, interrupted}));
+    const Error error = test::error_of(cli::follow_log(config, kResponseTimeoutMs, from, {each, interrupted}));
     EXPECT_EQ(error.reason, Reason::UNAVAILABLE) << error.to_string();
   }
 }

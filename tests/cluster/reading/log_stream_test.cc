@@ -59,11 +59,11 @@ class Streams : public testing::Test {
     const auto office = network_.wallet().office("EC", "EC-AUTHORITY").value();
     event.mutable_key_revoke()->set_public_key(std::string(office.key->public_key().view()));
     const auto revoked =
-        network_.client("EC").submit(network_.sign(network_.wallet().root("EC").value(), event), kWaitTimeoutMs);
+        network_.client("BW").submit(network_.sign(network_.wallet().root("EC").value(), event), kWaitTimeoutMs);
     ASSERT_TRUE(revoked && revoked->outcome() == v1::OUTCOME_FINAL);
   }
 
-  DaemonNetwork network_{{.members_only = true}};
+  DaemonNetwork network_{{.voters = 1, .members_only = true}};
 };
 
 TEST_F(Streams, EndWhenTheTokenExpiresAndResumeWithANewOne) {

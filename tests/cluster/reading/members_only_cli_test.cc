@@ -13,7 +13,7 @@ namespace kimberlite::cluster {
 namespace {
 
 TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
-  ReadyNetwork network({.members_only = true});
+  ReadyNetwork network({.voters = 1, .members_only = true});
   test::must(network.client("BW").submit(network.issue("BW", "IN", 1), kWaitTimeoutMs));
   ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   run_cli_checked(network, {"show", "BW-0000001"});

@@ -51,6 +51,12 @@ class Tables : public testing::Test {
     run_cli_checked(network_, {"audit", "--sqlite", file.string()});
     const std::vector<std::string> expected = rows_of(file);
     EXPECT_TRUE(std::ranges::binary_search(expected, std::string("prefixes|BW"))) << when;
+    // Reading every view is slow, so wait for the last block first.
+    const std::uint64_t height = test::must(network_.client("BW").status())->final_height();
+    cli::HttpGet http(network_.address("BW").http, kHttpMs);
+    ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
+      return http.get("/v1/tables?wait_for=" + std::to_string(height)).has_value();
+    })) << when;
     std::vector<std::string> differing;
     wait_until(kWaitTimeoutMs, [&] {
       differing.clear();
@@ -87,7 +93,12 @@ TEST_F(Tables, MatchTheAuditAfterCrashDeletionAndDamage) {
   expect_equal_to_audit("after the file was damaged");
 }
 
-TEST_F(Tables, ServeQueriesOverHttp) {
+class TablesOfOneNode : public testing::Test {
+ protected:
+  ReadyNetwork network_{kOneNode};
+};
+
+TEST_F(TablesOfOneNode, ServeQueriesOverHttp) {
   commit(network_, "BW", 1);
   const bool shown = wait_until(kWaitTimeoutMs, [&] {
     const auto today = network_.run_cli({"today", "bw", "--csv"});
@@ -109,7 +120,7 @@ TEST_F(Tables, ServeQueriesOverHttp) {
   EXPECT_EQ(http.get("/v1/trace?number=BW-0000009").error().reason, Reason::NOT_FOUND);
 }
 
-TEST_F(Tables, CommandsShowAnEventAsSoonAsItIsFinal) {
+TEST_F(TablesOfOneNode, CommandsShowAnEventAsSoonAsItIsFinal) {
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return network_.run_cli({"query", "tables"}).exit_code == 0; }));
   // The writer pauses after each write, so most of these blocks reach the tables after the query has arrived.
   for (std::uint64_t serial = 1; serial <= 8; ++serial) {
@@ -150,7 +161,7 @@ void repeat_until_alerted(const std::atomic<bool>& alerted, const std::function<
   });
 }
 
-TEST_F(Tables, AlertOnNewAnomalies) {
+TEST_F(TablesOfOneNode, AlertOnNewAnomalies) {
   commit(network_, "BW", 1);
   std::atomic<bool> alerted = false;
   std::string alert;
@@ -165,7 +176,7 @@ TEST_F(Tables, AlertOnNewAnomalies) {
   EXPECT_NE(alert.find(R"("indicator":"A10","subject":"BW")"), std::string::npos) << alert;
 }
 
-TEST_F(Tables, AlertOnRootKeyUse) {
+TEST_F(TablesOfOneNode, AlertOnRootKeyUse) {
   std::atomic<bool> alerted = false;
   std::string alert;
   std::jthread watcher([&] {
@@ -174,11 +185,11 @@ TEST_F(Tables, AlertOnRootKeyUse) {
   });
   int motions = 0;
   repeat_until_alerted(alerted, [&] {
-    EXPECT_EQ(submit_for_outcome(network_, "IN", sign_motion_open(network_, "IN", "MO-" + std::to_string(++motions))),
+    EXPECT_EQ(submit_for_outcome(network_, "BW", sign_motion_open(network_, "BW", "MO-" + std::to_string(++motions))),
               "final");
   });
   watcher.join();
-  EXPECT_NE(alert.find(R"("participant":"IN")"), std::string::npos) << alert;
+  EXPECT_NE(alert.find(R"("participant":"BW")"), std::string::npos) << alert;
   EXPECT_NE(alert.find("motion.open"), std::string::npos) << alert;
 }
 

@@ -9,15 +9,16 @@ namespace {
 using ::testing::AllOf;
 using ::testing::HasSubstr;
 
-/// A running network in which every node has a backup taken at block 1.
+/// A stopped network in which every node has a backup taken at block 1.
 class RecoveryConflict : public RecoveryFixture {
  protected:
   void SetUp() override {
-    finalize("BW", 1);
-    new_node_ = registrations("BW", {"BW"});
-    stop(network_.codes());
-    for (const std::string& code : network_.codes()) back_up(code, "backup");
-    start(network_.codes());
+    prepare_once([this] {
+      finalize("BW", 1);
+      new_node_ = registrations("BW", {"BW"});
+      stop(network_.codes());
+      for (const std::string& code : network_.codes()) back_up(code, "backup");
+    });
   }
 
   /// Signs a recovery from the statements of AE and IN, and carries it out at IN. Returns its fingerprint.
@@ -32,6 +33,7 @@ class RecoveryConflict : public RecoveryFixture {
   /// Creates a fork: certificate 2 is final at EC, which stays stopped, and the other nodes recover without it. Returns
   /// the recovery's fingerprint.
   std::string fork() {
+    start(network_.codes());
     finalize("BW", 2);
     stop(network_.codes());
     for (const std::string code : {"AE", "IN"}) restore(code, "backup");
@@ -70,7 +72,7 @@ class RecoveryConflict : public RecoveryFixture {
     EXPECT_THAT(*test::must(get(code, "/metrics")), HasSubstr("\nkimberlite_recovery_conflicts 1\n"));
   }
 
-  Words new_node_;
+  static inline Words new_node_;
 };
 
 TEST_F(RecoveryConflict, ANodeWithADiscardedBlockHaltsAndBothSidesKeepEvidence) {
@@ -104,6 +106,7 @@ TEST_F(RecoveryConflict, ANodeWithADiscardedBlockHaltsAndBothSidesKeepEvidence) 
 // The other nodes do not connect to a key that the recovery retired, but the node must still detect the conflict and
 // halt.
 TEST_F(RecoveryConflict, ANodeThatTheRecoveryReplacedHaltsWhenItReturns) {
+  start(network_.codes());
   finalize("BW", 2);
   stop(network_.codes());
   for (const std::string code : {"AE", "IN"}) restore(code, "backup");
@@ -135,6 +138,7 @@ TEST_F(RecoveryConflict, AnOperatorCanDecideForTheNodesOwnLog) {
 
 // The heights do not reveal this conflict: the recovery builds on block 4, and EC's log ends with a different block 2.
 TEST_F(RecoveryConflict, ANodeHaltsIfTheRecoveryContinuesALongerBranch) {
+  start(network_.codes());
   finalize("BW", 2);
   stop(network_.codes());
   for (const std::string code : {"AE", "BW", "IN"}) restore(code, "backup");
@@ -148,7 +152,6 @@ TEST_F(RecoveryConflict, ANodeHaltsIfTheRecoveryContinuesALongerBranch) {
 }
 
 TEST_F(RecoveryConflict, TwoRecoveriesOfOneEpochHaltBothSidesAndNameDoubleSigners) {
-  stop(network_.codes());
   const std::string first = recover();
   propose("AE", "second", {{file("AE.statement"), file("IN.statement")}, new_node_});
   for (const std::string code : {"AE", "EC", "IN"})
@@ -165,7 +168,6 @@ TEST_F(RecoveryConflict, TwoRecoveriesOfOneEpochHaltBothSidesAndNameDoubleSigner
 
 // The recovery is made from old backups with old root keys, after one of those keys was replaced on the live network.
 TEST_F(RecoveryConflict, ARecoveryByReplacedRootKeysHaltsNoNode) {
-  stop(network_.codes());
   for (const std::string code : {"AE", "IN"}) back_up(code, "live");
   recover();
   back_up("IN", "recovered");

@@ -16,6 +16,10 @@ constexpr int kNotVerified = 4;
 class RecoveryBounds : public RecoveryFixture {
  protected:
   void SetUp() override {
+    prepare_once([this] { lose_block(); });
+  }
+
+  void lose_block() {
     finalize("BW", 1);
     cli({"prove", "BW-0000001", "--out", file("old.proof")});
     finalize("BW", 2);
@@ -54,8 +58,8 @@ class RecoveryBounds : public RecoveryFixture {
     write(file(name), proposal.SerializeAsString());
   }
 
-  Words statements_;
-  Words new_nodes_;
+  static inline Words statements_;
+  static inline Words new_nodes_;
 };
 
 // With one registration the recovery's log is exactly as long as the lost one, and with two it is longer. Only the

@@ -5,6 +5,7 @@
 
 #include "cli/home/stored_key.h"
 #include "tests/cluster/recovery/recovery_fixture.h"
+#include "tests/world/full_run.h"
 
 namespace kimberlite::cluster {
 namespace {
@@ -18,9 +19,11 @@ using ::testing::Not;
 class RecoveryProcedure : public RecoveryFixture {
  protected:
   void SetUp() override {
-    for (std::uint64_t number = 1; number <= 3; ++number) finalize("AE", number);
-    network_.kill_all();
-    std::filesystem::remove_all(data("AE"));
+    prepare_once([this] {
+      for (std::uint64_t number = 1; number <= 3; ++number) finalize("AE", number);
+      network_.kill_all();
+      std::filesystem::remove_all(data("AE"));
+    });
   }
 
   /// Registers a new node for AE. EC's node runs afterwards.
@@ -235,9 +238,15 @@ TEST_P(RecoveryAtEachSize, KeepsABlockThatOnlyOneSurvivorHas) {
   EXPECT_THAT(cli({"audit"}), HasSubstr("Audit passed"));
 }
 
-INSTANTIATE_TEST_SUITE_P(Validators, RecoveryAtEachSize,
-                         ::testing::Values(RecoverySize{4, 2, 3}, RecoverySize{5, 2, 4}, RecoverySize{6, 3, 4},
-                                           RecoverySize{7, 3, 5}, RecoverySize{9, 4, 6}),
+/// At six validators, both thresholds differ from the usual f + 1 and 2f + 1. RecoveryProcedure has four validators,
+/// and the unit tests `Thresholds` cover every size.
+std::vector<RecoverySize> recovery_sizes() {
+  std::vector<RecoverySize> sizes{{4, 2, 3}, {5, 2, 4}, {6, 3, 4}, {7, 3, 5}, {9, 4, 6}};
+  if (!test::is_full_run()) std::erase_if(sizes, [](const RecoverySize& size) { return size.validators != 6; });
+  return sizes;
+}
+
+INSTANTIATE_TEST_SUITE_P(Validators, RecoveryAtEachSize, ::testing::ValuesIn(recovery_sizes()),
                          [](const auto& size) { return std::to_string(size.param.validators); });
 
 }  // namespace

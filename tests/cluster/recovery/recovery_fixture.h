@@ -7,6 +7,8 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -21,8 +23,26 @@ class RecoveryFixture : public ::testing::Test {
   using Words = std::vector<std::string>;
   static constexpr int kDaemonRefuses = 3;
 
-  explicit RecoveryFixture(const NetworkOptions& options = {}) : network_(options) {
+  explicit RecoveryFixture(const NetworkOptions& options = {}) : network_(kept_or_new_network(options)) {
     std::filesystem::create_directory(network_.folder() / ".files");
+  }
+  ~RecoveryFixture() override {
+    network_.kill_all();
+    if (!std::filesystem::exists(prepared_folder())) kept_.reset();
+  }
+  static void TearDownTestSuite() { kept_.reset(); }
+
+  /// Runs `prepare` on the new network in the suite's first test, and restores the resulting files in each later test.
+  /// REQUIRES: `prepare` leaves all nodes stopped.
+  void prepare_once(const std::function<void()>& prepare) const {
+    namespace fs = std::filesystem;
+    if (fs::exists(prepared_folder())) {
+      fs::remove_all(network_.folder());
+      fs::copy(prepared_folder(), network_.folder(), fs::copy_options::recursive);
+      return;
+    }
+    prepare();
+    if (!HasFailure()) fs::copy(network_.folder(), prepared_folder(), fs::copy_options::recursive);
   }
 
   /// Returns a path in a hidden folder, which the signer's search for lower bounds skips.
@@ -117,7 +137,16 @@ class RecoveryFixture : public ::testing::Test {
     });
   }
 
-  ReadyNetwork network_;
+  DaemonNetwork& network_;
+
+ private:
+  static DaemonNetwork& kept_or_new_network(const NetworkOptions& options) {
+    if (!kept_) kept_ = std::make_unique<ReadyNetwork>(options);
+    return *kept_;
+  }
+  std::filesystem::path prepared_folder() const { return network_.folder().parent_path() / "prepared"; }
+
+  static inline std::unique_ptr<ReadyNetwork> kept_;
 };
 
 }  // namespace kimberlite::cluster

@@ -43,7 +43,7 @@ void make_certificate(const std::filesystem::path& certificate_file, const std::
 }
 
 TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
-  DaemonNetwork network({});
+  DaemonNetwork network(kOneNode);
   const std::filesystem::path folder = network.node_folder("BW");
   make_certificate(folder / "tls.pem", folder / "tls.key");
   make_certificate(folder / "other.pem", folder / "other.key");

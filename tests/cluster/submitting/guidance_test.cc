@@ -292,7 +292,7 @@ TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
 
 TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {
   const TimeMs begin = *parse_time("2007-01-01T12:00:00Z");
-  ReadyNetwork network({.clock = "replay", .begin = begin});
+  ReadyNetwork network({.voters = 1, .clock = "replay", .begin = begin});
   const auto day = [&](int days) { return format_time(TimeMs{begin.value + days * kDayMs}); };
   std::map<std::string, std::int64_t> changed;
   std::string lines;
@@ -368,7 +368,8 @@ TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {
 
 // A replay network's clock is in the past, but rules versions are activated by block time, which is current.
 TEST(GuidanceOfRules, UsesTheActiveRulesVersionOnAReplayNetwork) {
-  ReadyNetwork network({.clock = "replay", .begin = parse_time("2007-01-01T00:00:00Z").value(), .rules = 1});
+  ReadyNetwork network(
+      {.voters = 1, .clock = "replay", .begin = parse_time("2007-01-01T00:00:00Z").value(), .rules = 1});
   ASSERT_TRUE(wait_rules_known(network, "BW", 2, kWaitTimeoutMs));
   run_cli_checked(network, issue_command());
   const auto office = network.wallet().office("BW", "BW-AUTHORITY").value();

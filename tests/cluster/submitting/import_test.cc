@@ -92,7 +92,8 @@ TEST(Import, SendsNoDuplicatesAfterClientOrNodeCrash) {
 
   const std::uint64_t before = on_ledger("AE");
   const pid_t second = network.start_cli({"import", file.string()});
-  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return on_ledger("AE") > before + 200; }));
+  EXPECT_TRUE(
+      wait_until(kWaitTimeoutMs, [&] { return on_ledger("AE") > std::min<std::uint64_t>(before + 200, kLines); }));
   network.signal("IN", SIGKILL);  // The import submits all lines through this node.
   int status = 0;
   waitpid(second, &status, 0);
@@ -106,7 +107,8 @@ TEST(Import, SendsNoDuplicatesAfterClientOrNodeCrash) {
 // An import file contains no keys. The import generates them, and must use the same ones in the motion and the
 // admission.
 TEST(Import, AdmitsByAMotionThatContainsTheAdmission) {
-  ReadyNetwork network({.clock = "replay", .begin = parse_time("2007-01-01T00:00:00Z").value(), .rules = 3});
+  ReadyNetwork network(
+      {.voters = 1, .clock = "replay", .begin = parse_time("2007-01-01T00:00:00Z").value(), .rules = 3});
   const std::string admission =
       R"("action":"participant.admit","code":"LR","name":"Liberia","member_states":1,"role":"producer","decision":"adopted","motion":"MO-1"})";
   std::string lines = R"({"t":"2007-01-02T10:00:00Z","actor":"EC","action":"motion.open","id":"MO-1",)"
@@ -125,7 +127,7 @@ TEST(Import, AdmitsByAMotionThatContainsTheAdmission) {
 
 // The files cover production and review visits of many participants, but this network has keys for only four.
 TEST(Import, AcceptsStatisticsPublishedBeforeGenesis) {
-  ReadyNetwork network({.rules = 3});
+  ReadyNetwork network({.voters = 1, .rules = 3});
   const std::string data = KIMBERLITE_SOURCE_DIR "/deploy/quickstart/data/";
   const auto accepted = [&](const std::string& file) {
     const auto report =

@@ -12,7 +12,7 @@ namespace kimberlite::cluster {
 namespace {
 
 TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
-  ReadyNetwork network({.clock = "replay", .begin = *parse_time("2006-11-06T08:00:00Z")});
+  ReadyNetwork network({.voters = 1, .clock = "replay", .begin = *parse_time("2006-11-06T08:00:00Z")});
   ASSERT_TRUE(wait_rules_known(network, "BW", 3, kWaitTimeoutMs));
   const auto type = [&](const std::vector<std::string>& words) {
     const auto printed = network.run_cli(words);
@@ -60,7 +60,7 @@ TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
 
 // A wall-clock network has a write quota by default.
 TEST(Plenary, StatusShowsTheWriteQuota) {
-  ReadyNetwork network;
+  ReadyNetwork network(kOneNode);
   EXPECT_EQ(network.run_cli({"status"}).output.find("Write quota"), std::string::npos);
   ASSERT_TRUE(wait_rules_known(network, "BW", 3, kWaitTimeoutMs));
   ASSERT_EQ(submit_for_outcome(network, "BW", sign_rules_begin(network, 3)), "final");

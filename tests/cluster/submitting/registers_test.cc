@@ -68,6 +68,8 @@ TEST_F(RegisterReader, ReportsEveryKindOfFailure) {
 
 class Registers : public SharedNetworkTest {
  protected:
+  static void SetUpTestSuite() { shared_ = std::make_unique<ReadyNetwork>(kOneNode); }
+
   [[nodiscard]] json::array post(const std::string& path, const json::object& request, const char* key) const {
     const std::string& http = network_.address("BW").http;
     api::HttpClient client(static_cast<std::uint16_t>(std::stoi(http.substr(http.rfind(':') + 1))));
