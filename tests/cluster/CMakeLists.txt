@@ -40,7 +40,7 @@ add_dependencies(cluster_tests kimberlited_next shifted_clock)
 # The tests can run in parallel: each network has its own ports and folder, and no test asserts on speed.
 kimberlite_cases(cluster_tests cluster 12)
 
-# The shell tests and the browser tests get their ports from this program (ports.sh).
+# The shell tests and the browser tests get their ports from this program.
 add_executable(reserve_ports harness/reserve_ports.cc)
 target_link_libraries(reserve_ports PRIVATE kimberlite_warnings test_world)
 
@@ -90,16 +90,14 @@ add_executable(proof_oracle ../browser/support/proof_oracle.cc "${samples}/sampl
 target_include_directories(proof_oracle PRIVATE "${samples}")
 target_link_libraries(proof_oracle PRIVATE kimberlite_warnings test_world)
 
-# The browser tests take longest, so they run in shards, and the high COST makes ctest start them first. The last shard
-# has no COST, so that it keeps a core busy later, next to tests that mostly wait.
-set(browser_shards 4)
-foreach(shard RANGE 1 ${browser_shards})
-  add_test(NAME browser.${shard} COMMAND "${CMAKE_SOURCE_DIR}/tests/browser/run" "${CMAKE_BINARY_DIR}")
-  set_tests_properties(browser.${shard} PROPERTIES LABELS cluster TIMEOUT 2400
-                       ENVIRONMENT "BROWSER_SHARD=${shard}/${browser_shards}")
-  if(shard LESS browser_shards)
-    set_tests_properties(browser.${shard} PROPERTIES COST 900)
-  endif()
+# Each file of the browser tests has its own network, so each is a test of its own, such as browser.observer.front.
+set(browser "${CMAKE_SOURCE_DIR}/tests/browser")
+file(GLOB browser_tests RELATIVE "${browser}" CONFIGURE_DEPENDS "${browser}/*.test.mjs" "${browser}/*/*.test.mjs")
+foreach(file IN LISTS browser_tests)
+  string(REPLACE ".test.mjs" "" name "browser.${file}")
+  string(REPLACE "/" "." name "${name}")
+  add_test(NAME ${name} COMMAND "${browser}/run" "${CMAKE_BINARY_DIR}" "${browser}/${file}")
+  set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 900)
 endforeach()
 
 # Not registered with ctest, because it needs the previous release, which CI builds from the git history.
