@@ -6,7 +6,7 @@ target_link_libraries(signature_self_check PRIVATE kimberlite_warnings PUBLIC ki
 function(kimberlite_without_guard guard source text replacement example)
   add_executable(without_${guard})
   target_link_libraries(without_${guard} PRIVATE signature_self_check)
-  kimberlite_break(without_${guard} kimberlite_proto proto/${source} "${text}" "${replacement}")
+  kimberlite_break(without_${guard} kimberlite_proto proto/crypto/${source} "${text}" "${replacement}")
   add_test(NAME signature_guards.${guard} COMMAND without_${guard})
   set_tests_properties(signature_guards.${guard} PROPERTIES LABELS unit TIMEOUT 60
     PASS_REGULAR_EXPRESSION "accepts an invalid (key|signature) [(]${example}[)]")
