@@ -13,8 +13,9 @@ add_executable(twins_finalize_after_nullify)
 target_link_libraries(twins_finalize_after_nullify PRIVATE twins_network)
 kimberlite_break(twins_finalize_after_nullify kimberlite_consensus consensus/internal/own_votes.cc
   "return !recorded.nullified && !recorded.finalized &&" "return !recorded.finalized &&")
+# The search for this schedule is slow. If consensus changes, find a new one with `--depth 3 --proposals-pass --expect S1`.
 add_test(NAME twins.finalize_after_nullify_breaks_S1
-  COMMAND twins_finalize_after_nullify --depth 3 --proposals-pass --expect S1)
+  COMMAND twins_finalize_after_nullify --twin-place 0 --replay 14,6,12 --proposals-pass --expect S1)
 add_test(NAME twins.finalize_after_nullify_breaks_S3 COMMAND twins_finalize_after_nullify --depth 3 --expect S3)
 
 add_executable(twins_two_of_four_votes)

@@ -61,8 +61,8 @@ target_link_options(unit_runtime PRIVATE LINKER:--wrap=setpriority)
 kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_ledger)
 target_sources(unit_cli PRIVATE proto/sample_proof.cc proto/samples.cc)
 target_link_options(unit_cli PRIVATE LINKER:--wrap=PKCS5_PBKDF2_HMAC)
-kimberlite_use_jemalloc(unit_confidential unit_custody unit_hostile_actor unit_ledger unit_partial_adoption unit_rules_3
-  unit_rules_4 unit_runtime unit_storage unit_tables)
+kimberlite_use_jemalloc(unit_api unit_confidential unit_custody unit_hostile_actor unit_ledger unit_partial_adoption
+  unit_rules_3 unit_rules_4 unit_runtime unit_storage unit_tables)
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME source_rules

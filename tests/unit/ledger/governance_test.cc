@@ -16,6 +16,7 @@
 #include "kimberlite/v1/roll.pb.h"
 #include "node/ledger/voting_set.h"
 #include "proto/messages/event.h"
+#include "tests/world/full_run.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::ledger {
@@ -224,7 +225,12 @@ RC_GTEST_PROP(Governance, InvariantsHoldInEveryHistory, ()) {
 TEST(Governance, RandomHistoriesCoverEveryEvent) {
   std::map<std::string, int> accepted;
   std::uint64_t state = 2007;
-  for (int history = 0; history < 150; ++history) {
+  const std::vector<std::string> wanted{"motion.open",       "motion.object",     "motion.withdraw_objection",
+                                        "motion.close",      "participant.admit", "participant.withdraw",
+                                        "participant.merge", "measure.impose",    "measure.lift",
+                                        "chair.handover",    "chair.select_vice"};
+  const auto is_missing = [&](const std::string& name) { return accepted[name] == 0; };
+  for (int history = 0; history < 150 && (test::is_full_run() || std::ranges::any_of(wanted, is_missing)); ++history) {
     World world = governed_world();
     for (int length = 0; length < 120; ++length) {
       Choice choice;
@@ -237,10 +243,7 @@ TEST(Governance, RandomHistoriesCoverEveryEvent) {
       accepted[std::string(event_name(step.event))] += step.accepted ? 1 : 0;
     }
   }
-  for (const std::string name : {"motion.open", "motion.object", "motion.withdraw_objection", "motion.close",
-                                 "participant.admit", "participant.withdraw", "participant.merge", "measure.impose",
-                                 "measure.lift", "chair.handover", "chair.select_vice"})
-    EXPECT_GT(accepted[name], 0) << name;
+  for (const std::string& name : wanted) EXPECT_GT(accepted[name], 0) << name;
 }
 
 // Each checker must detect a state that was corrupted on purpose.

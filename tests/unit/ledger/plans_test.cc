@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "kimberlite/v1/meetings.pb.h"
+#include "tests/world/full_run.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::ledger {
@@ -166,7 +167,10 @@ TEST(Plans, InvariantsHoldInRandomHistories) {
   std::mt19937_64 random(7);
   std::map<std::string, int> accepted;
   int fulfilled = 0;
-  for (int count = 0; count < 100; ++count) {
+  const auto has_gaps = [&] {
+    return fulfilled <= 10 || std::ranges::any_of(accepted, [](const auto& event) { return event.second == 0; });
+  };
+  for (int count = 0; count < 100 && (test::is_full_run() || has_gaps()); ++count) {
     World world(small_genesis(2));
     for (int step = 0; step < 400; ++step) {
       act_on_plan(world, random, accepted);
