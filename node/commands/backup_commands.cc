@@ -38,7 +38,7 @@ void print_contents(const backup::Backup& verified) {
     return *file.begin() == backup::kViewingKeysFolder && file.extension() == ".key";
   });
   std::cout << "participant     " << printable(verified.manifest.participant) << "\nmade            "
-            << printable(verified.manifest.made) << "\nnotes           " << has(tables::kNotesFileName)
+            << printable(verified.manifest.made) << "\nnotes           " << has(office::kNotesFileName)
             << "\noffice records  " << has(office::kStoreFileName) << "\nviewing keys    " << viewing_keys
             << "\nTLS key         " << has(backup::kCertificateKeyFile) << "\nlog entries     "
             << (verified.log ? verified.log->checkpoint.size.value : 0) << '\n';
@@ -77,7 +77,7 @@ void print_tip(const storage::Tip& tip) {
 
 Result<void> restore_one_database(const backup::Backup& verified, const runtime::Configuration& configuration,
                                   const std::string& only) {
-  const std::string_view database = only == "notes" ? tables::kNotesFileName : office::kStoreFileName;
+  const std::string_view database = only == "notes" ? office::kNotesFileName : office::kStoreFileName;
   TRY_ASSIGN(const auto replaced, backup::restore_database(verified, database, configuration,
                                                            files_of_node(configuration), runtime::wall_now_ms()));
   std::cout << "Restored " << database << " as of " << printable(verified.manifest.made) << ".\n";
