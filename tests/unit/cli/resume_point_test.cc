@@ -10,6 +10,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "tests/unit/cli/test_log.h"
 #include "tests/world/events.h"
+#include "tests/world/genesis.h"
 #include "tests/world/must.h"
 
 namespace kimberlite::cli {
