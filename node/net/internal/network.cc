@@ -31,6 +31,10 @@ Error transport_error(std::string message) {
   return Error{Reason::UNAVAILABLE, "", std::move(message)};
 }
 
+Error duplicate_error() {
+  return transport_error("a connection to this peer already exists");
+}
+
 }  // namespace
 
 Network::Network(NetworkOptions options, const PublicKey& self, NetworkHandlers handlers, asio::ssl::context tls)
@@ -246,10 +250,13 @@ void Network::refuse(const std::string& why) {
   listener_.last_refusal = why;
 }
 
-std::optional<Error> Network::refusal_of(const PublicKey& key) const {
-  const auto known = index_by_key_.find(key);
+std::optional<Error> Network::refusal_of(const Connection& connection) const {
+  const auto known = index_by_key_.find(*connection.peer_key());
   if (known == index_by_key_.end()) return transport_error("the peer is no longer a validator");
-  if (std::chrono::steady_clock::now() < peers_[known->second]->refused_until)
+  const Peer& peer = *peers_[known->second];
+  // The limit on reconnections applies to the peer's attempts. Ours may have started at the same time as its last one.
+  const SteadyTime until = &connection == peer.outgoing.get() ? peer.punished_until : peer.refused_until;
+  if (std::chrono::steady_clock::now() < until)
     return transport_error("the peer reconnected too soon after its previous connection or a protocol violation");
   return std::nullopt;
 }
@@ -326,7 +333,7 @@ std::size_t Network::index_of(const Connection& connection) const {
 }
 
 Result<std::string> Network::secured(Connection& connection) {
-  if (const auto why = refusal_of(*connection.peer_key())) return std::unexpected(*why);
+  if (const auto why = refusal_of(connection)) return std::unexpected(*why);
   return encode_hello(options_.chain_id, options_.software, wall_clock_now(), options_.final_height());
 }
 
@@ -337,16 +344,20 @@ bool Network::was_too_old(const PublicKey& peer) const {
 void Network::established(const std::shared_ptr<Connection>& connection, const PeerHello& hello) {
   // Repeat the check from secured(). A peer could open many connections at once and delay their Hellos, and only the
   // first of them may succeed.
-  if (const auto why = refusal_of(*connection->peer_key())) return connection->close(*why, Fault::kTransport);
+  if (const auto why = refusal_of(*connection)) return connection->close(*why, Fault::kTransport);
   const std::size_t index = index_by_key_.at(*connection->peer_key());
   Peer& peer = *peers_[index];
   const bool is_outgoing = connection == peer.outgoing;
   const bool opened_by_smaller_key = is_outgoing == peer.our_key_is_smaller;
   // If both sides connected at the same time, both keep the connection opened by the smaller key.
   if (peer.connection && peer.opened_by_smaller_key && !opened_by_smaller_key)
-    return connection->close(transport_error("a connection to this peer already exists"), Fault::kTransport);
+    return connection->close(duplicate_error(), Fault::kTransport);
   forget_handshake(connection);
-  peer.outgoing.reset();
+  // Our own attempt continues only if it is going to replace this connection.
+  if (is_outgoing || opened_by_smaller_key) {
+    const auto attempt = std::exchange(peer.outgoing, nullptr);
+    if (attempt && !is_outgoing) attempt->close(duplicate_error(), Fault::kTransport);
+  }
   if (const auto old = peer.connection)
     old->close(transport_error("a newer connection to the peer replaced this one"), Fault::kTransport);
   peer.connection = connection;
@@ -385,7 +396,8 @@ void Network::closed(const std::shared_ptr<Connection>& connection, const Error&
     if (peer.connection == connection) return connection_lost(i, why, fault);
     if (peer.outgoing == connection) {
       peer.outgoing.reset();
-      return connect_failed(i, why);
+      if (!peer.connection) connect_failed(i, why);
+      return;
     }
   }
   if (!accepted || !connection->peer_key()) return;
@@ -402,6 +414,7 @@ void Network::connection_lost(std::size_t index, const Error& why, Fault fault) 
   if (fault == Fault::kPeer) {
     peer.link.note_punishment();
     peer.refused_until = now + back_off(peer);
+    peer.punished_until = peer.refused_until;
   } else if (lasted) {
     peer.failures = 0;
   }

@@ -79,9 +79,10 @@ class Network final : public PeerNetwork, private ConnectionOwner {
     unsigned failures{};  ///< consecutive failures, for the back-off
     bool is_too_old{};    ///< its release was refused, and it has not connected since
     SteadyTime connected_at;
-    SteadyTime refused_until;  ///< the peer may not reconnect before this time
-    std::string reported;      ///< the last connection error reported to the handler
-    SteadyTime quiet_until;    ///< no further connection error is reported before this time
+    SteadyTime refused_until;   ///< the peer may not reconnect before this time
+    SteadyTime punished_until;  ///< after a protocol violation, our own attempts are refused before this time too
+    std::string reported;       ///< the last connection error reported to the handler
+    SteadyTime quiet_until;     ///< no further connection error is reported before this time
   };
 
   /// An accepted connection that has not finished its Hello, with its source address (for IPv6, the /64 network).
@@ -105,7 +106,7 @@ class Network final : public PeerNetwork, private ConnectionOwner {
   [[nodiscard]] std::shared_ptr<Connection> oldest_of_most_crowded_source() const;
   bool forget_handshake(const std::shared_ptr<Connection>& connection);
   void refuse(const std::string& why);
-  [[nodiscard]] std::optional<Error> refusal_of(const PublicKey& key) const;
+  [[nodiscard]] std::optional<Error> refusal_of(const Connection& connection) const;
   [[nodiscard]] std::chrono::milliseconds back_off(const Peer& peer) const;
   std::optional<std::size_t> index_for(const PublicKey& key);
   void apply_peer_list(const std::vector<std::optional<std::size_t>>& indices, const std::vector<PeerAddress>& peers);

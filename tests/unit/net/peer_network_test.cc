@@ -1,6 +1,7 @@
 // Tests PeerNetwork over real sockets: connecting, exchanging frames, reconnecting, back-pressure, ordering and
-// shutdown. Unknown clients and misbehaving peers are in peer_refusal_test.cc, and reconnect limits in
-// peer_reconnect_test.cc. Does not cover unresponsive DNS, IPv6 or packet loss.
+// shutdown. Unknown clients and misbehaving peers are in peer_refusal_test.cc, reconnect limits in
+// peer_reconnect_test.cc, and two nodes that connect to each other in simultaneous_connect_test.cc. Does not cover
+// unresponsive DNS, IPv6 or packet loss.
 #include "node/net/peer_network.h"
 
 #include <gtest/gtest.h>
@@ -97,19 +98,6 @@ TEST_F(PeerNetworkTest, OnlyNewNodeOpensConnection) {
   boost::system::error_code none;
   elsewhere.accept(none);
   EXPECT_EQ(none, boost::asio::error::would_block) << "no connection was attempted to this address";
-}
-
-TEST_F(PeerNetworkTest, SimultaneousConnectsLeaveOneConnection) {
-  // Find a free port for the new node.
-  std::uint16_t port = TestNode(listener_, {}).port();
-  TestNode member(initiator_, {{&listener_, port}});
-  TestNode newcomer(listener_, {{&initiator_, member.port(), Initiator::kSelf}}, TestNode::Setup{.port = port});
-  ASSERT_TRUE(newcomer.wait_connects(1));
-  ASSERT_TRUE(member.wait_until([&] { return member.state(0).connected; }));
-  for (int message = 1; message <= 3; ++message) {
-    member.send(0, Priority::kVote, "one");
-    ASSERT_TRUE(newcomer.wait_frames(static_cast<std::size_t>(message)));
-  }
 }
 
 TEST_F(PeerNetworkTest, ResolvesPeerHostName) {
