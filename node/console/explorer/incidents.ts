@@ -62,9 +62,9 @@ function recoverySummary(epochs: Epoch[]|Absence): string {
   return recoveries > 0 ? translateCount('recovery_count', recoveries) : translate('recovery_none');
 }
 
-function evidenceSummary({ledger}: Context, {evidence, hidesReports}: Incidents): Child {
-  const cases = isAbsent(evidence) ? ledger.status.evidence : evidence.evidence.length + evidence.recovery_conflicts;
-  const none = isAbsent(evidence) || hidesReports ? 'misbehaviour_none_here' : 'misbehaviour_none';
+function evidenceSummary({evidence, hidesReports}: Incidents): Child {
+  const cases = evidence.evidence.length + evidence.recovery_conflicts;
+  const none = hidesReports ? 'misbehaviour_none_here' : 'misbehaviour_none';
   return [
     cases > 0 ? translate('misbehaviour_found') : translate(none),
     hidesReports ? [' ', translate('misbehaviour_members_only')] : null
@@ -72,9 +72,9 @@ function evidenceSummary({ledger}: Context, {evidence, hidesReports}: Incidents)
 }
 
 /// Renders whether there has been a recovery, and whether there is evidence.
-export function incidentSummary(context: Context, incidents: Incidents): HTMLElement {
+export function incidentSummary(incidents: Incidents): HTMLElement {
   return facts([
     [translate('recoveries_name'), recoverySummary(incidents.epochs)],
-    [translate('node_evidence'), evidenceSummary(context, incidents)],
+    [translate('node_evidence'), evidenceSummary(incidents)],
   ]);
 }

@@ -140,7 +140,7 @@ class Overview {
     // The blocks and the reports of evidence have the same readers.
     const incidents = {epochs, evidence, hidesReports: this.blocks.result === 'forbidden'};
     this.alerts.update(incidentAlerts(this.context, incidents));
-    show(incidentSummary(this.context, incidents));
+    show(incidentSummary(incidents));
   }
 }
 
