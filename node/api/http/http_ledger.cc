@@ -247,7 +247,10 @@ std::optional<ApiResponse> handle_ledger_request(const HttpBackend& backend, con
   if (path == kConcernsPath) return handle_concerns(backend, request);
   if (path == kActionsPath) return handle_actions(backend, request);
   if (path == "/v1/code") return handle_qr_code(request);
-  if (path == "/v1/schema") return json_response(schema_to_json());
+  if (path == "/v1/schema") {
+    static const ApiResponse kSchema = json_response(schema_to_json());
+    return kSchema;
+  }
   if (path == kOpenApiPath) return ApiResponse{200, "application/json", kCacheRevalidate, false, openapi_document()};
   if (path.starts_with(kEnvelopePath)) {
     path.remove_prefix(kEnvelopePath.size());

@@ -129,10 +129,13 @@ function warnOfUnprotectedKey(isUnprotected: boolean): void {
         alertBox('attention', h('b', {}, title), ' ', link(keyPage, translate('unprotected_key_link')))));
 }
 
+/// Set by the first page that is drawn, so that later pages do not wait for the database again.
+let oldSessionsDropped: Promise<void>|undefined;
+
 async function browserKey(store: KeyStore): Promise<Key|undefined> {
   if (await whyBrowserCannotSign()) return undefined;
   // Ignore storage errors: some browsers, for example in private windows, store nothing.
-  await dropOldSessions().catch(() => undefined);
+  await (oldSessionsDropped ??= dropOldSessions().catch(() => undefined));
   const current = await store.current().catch(() => undefined);
   return typeof current === 'object' ? current : undefined;
 }

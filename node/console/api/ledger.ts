@@ -72,13 +72,16 @@ const rowsMax = 100_000;
 /// Default timeout: a request fails after this long without receiving a byte.
 const defaultTimeoutMs = 20_000;
 
+/// The schema, and the release of the node that served it. It is large, so all pages share it until that release
+/// changes.
+let sharedSchema: {software: string, schema: Promise<Schema>}|undefined;
+
 export class Ledger {
   key: Key|undefined;
   private accessToken: Promise<string>|undefined;
   private tokenRenewalMs = 0;
   /// The participant whose node the current access token was created for.
   private tokenNode = '';
-  private events: Promise<Schema>|undefined;
   /// The lowest block height among the table responses since the status was last read.
   private heightMin = Infinity;
 
@@ -208,11 +211,15 @@ export class Ledger {
   }
 
   schema(): Promise<Schema> {
-    this.events ??= this.request('/v1/schema').catch((error: unknown) => {
-      this.events = undefined;
-      throw error;
-    }) as unknown as Promise<Schema>;
-    return this.events;
+    const {software} = this.status;
+    if (sharedSchema?.software !== software) {
+      const schema = this.request('/v1/schema').catch((error: unknown) => {
+        sharedSchema = undefined;
+        throw error;
+      }) as unknown as Promise<Schema>;
+      sharedSchema = {software, schema};
+    }
+    return sharedSchema.schema;
   }
 
   /// Reloads the node's status, whose time and height become stale while a page is open.
@@ -310,7 +317,10 @@ async function fetchWhole(path: string, request: RequestInit, silenceMsMax: numb
       restartTimer();
       parts.push(part.value);
     }
-    return {ok, status, body: new Uint8Array(await new Blob(parts).arrayBuffer())};
+    // Most responses arrive in one part. They avoid the Blob, whose bytes travel to the browser's main process and
+    // back.
+    const only = parts.length === 1 ? parts[0] : undefined;
+    return {ok, status, body: only?.slice() ?? new Uint8Array(await new Blob(parts).arrayBuffer())};
   } catch {
     throw noResponse();
   } finally {

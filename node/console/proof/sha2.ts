@@ -10,19 +10,13 @@ function primes(count: number): bigint[] {
   return found;
 }
 
-/// Returns the integer part of the `degree`-th root of `value`.
+/// Returns the integer part of the `degree`-th root of `value`, by Newton's method from a guess that is too high.
 function root(value: bigint, degree: bigint): bigint {
-  let high = 1n;
-  while (high ** degree <= value) high <<= 1n;
-  let low = high >> 1n;
-  while (high - low > 1n) {
-    const middle = (low + high) >> 1n;
-    if (middle ** degree <= value)
-      low = middle;
-    else
-      high = middle;
+  for (let guess = 2n << BigInt(value.toString(2).length) / degree;;) {
+    const next = ((degree - 1n) * guess + value / guess ** (degree - 1n)) / degree;
+    if (next >= guess) return guess;
+    guess = next;
   }
-  return low;
 }
 
 // The SHA-512 constants are the first 64 fractional bits of the primes' cube and square roots. SHA-256 uses the upper

@@ -71,7 +71,9 @@ export async function loadConcernTexts(): Promise<void> {
 let remedies: Record<string, string> = {};
 /// Loads the advice for refusals. It is a separate file, because only signed-in users need it.
 export async function loadRemedies(): Promise<void> {
-  remedies = await fetchWords(wordsPath('reasons', language));
+  const path = wordsPath('reasons', language);
+  remedies = loaded.get(path) ?? await fetchWords(path);
+  loaded.set(path, remedies);
 }
 
 /// Returns the localised advice for a refusal, followed by the node's English message on a new line.
