@@ -1,5 +1,6 @@
 // Tests the features for busy offices: batch entry, copying a certificate, re-exports, search, notes and drafts.
 import assert from 'node:assert/strict';
+import {writeFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
@@ -213,7 +214,11 @@ test('a certificate is found by its last digits, its seal and its trader', async
 test('an office stores notes and photographs, and sees its signers’ names', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   const photograph = `${network.home}/seal.png`;
-  await browser.screenshot(photograph);
+  const picture =
+      await browser.run(`const canvas = Object.assign(document.createElement('canvas'), {width: 1100, height: 1300});
+    canvas.getContext('2d').fillText('S-9120', 500, 600);
+    return canvas.toDataURL();`);
+  writeFileSync(photograph, picture.split(',')[1], 'base64');
   await browser.visit(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.click('.notes ~ div button');
   await browser.type('.notes ~ div textarea', 'The invoice <b>is</b> in folder 7');

@@ -28,7 +28,7 @@ const posted = [];
 let browser, proxy, localConsole;
 
 before(async () => {
-  [browser, proxy] = await Promise.all([Browser.open(), FaultProxy.open(network.nodes.BW)]);
+  [browser, proxy] = await Promise.all([Browser.open({paints: true}), FaultProxy.open(network.nodes.BW)]);
   proxy.intercept = (path, body) => void (body.length > 0 && posted.push(path));
   mkdirSync(downloads);
   await browser.downloadTo(downloads);

@@ -173,6 +173,7 @@ test('a trader edits its contacts, and its backup opens in a browser and on the 
       'keys', 'prove', backup, '--party', 'AE', '--for', trader, '--passphrase-file', `${backup}.passphrase`);
   assert.equal(signed.trim(), proof);
 
+  await officer.signOut();
   await officer.go(`http://${nodes.IN}/company`);
   await officer.chooseFile('#key-file', backup);
   await officer.type('#file-passphrase', samplePassphrase);

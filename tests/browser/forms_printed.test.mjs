@@ -32,7 +32,7 @@ before(async () => {
   send('IN', {action: 'cert.void', number: voided, cause: 'SALE_CANCELLED'});
   send('IN', {action: 'cert.ship', number: received, seals: ['S-803']});
   send('EC', {action: 'receipt.confirm', number: received, carats: '1400.00', cause: 'AT THE COUNTER'});
-  browser = await Browser.open();
+  browser = await Browser.open({paints: true});
   await browser.signIn(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
 });
 after(async () => browser?.close());

@@ -172,10 +172,14 @@ test('the session expires after 30 idle minutes, and soon after the last tab clo
     const now = Date.now;
     let ahead = 0;
     Date.now = () => now() + ahead;
-    new BroadcastChannel('clock').onmessage = ({data}) => ahead += data;
+    new BroadcastChannel('clock').onmessage = ({data, target}) => target.postMessage(ahead += data);
   }${content}` :
                                                             undefined;
-  const passes = (seconds) => browser.run('new BroadcastChannel("clock").postMessage(arguments[0] * 1000)', seconds);
+  const passes = (seconds) => browser.run(
+      `window.clock = new BroadcastChannel('clock');
+       clock.postMessage(arguments[0] * 1000);
+       return new Promise((resolve) => clock.onmessage = () => resolve(clock.close()));`,
+      seconds);
   await browser.signIn(proxy.address.slice('http://'.length), file);
   await passes(29 * 60);
   await browser.click('h1');

@@ -13,7 +13,7 @@ let browser;
 let proxy;
 
 before(async () => {
-  browser = await Browser.open({isFull: true});
+  browser = await Browser.open();
   proxy = await FaultProxy.open(nodes.EC);
   await browser.signIn(proxy.address.slice('http://'.length), keyFile('EC', 'body-EC-AUTHORITY'));
 });
@@ -83,18 +83,6 @@ test('when the node ends the stream the page reconnects with a new token, unless
   await browser.see('This page no longer updates');
 });
 
-test('a hidden tab releases its connection', async () => {
-  const before = proxy.logRequests.length;
-  await browser.reload();
-  await waitForLogRequests(before + 1);
-  const {response} = proxy.logRequests.at(-1);
-  const first = await browser.openWindow();
-  await until('the connection is released', () => response.destroyed);
-  issue('EC-0000805', 'IN');
-  await browser.toWindow(first);
-  await browser.see('EC-0000805');
-});
-
 test('all windows update, even if they outnumber the browser’s connections', async () => {
   issue('EC-0000808', 'IN');
   const page = `${proxy.address}/certificate/EC-0000808`;
@@ -110,4 +98,19 @@ test('all windows update, even if they outnumber the browser’s connections', a
     await browser.toWindow(handle);
     await browser.see('In transit');
   }
+});
+
+test('a hidden tab releases its connection', async () => {
+  await browser.close();
+  browser = await Browser.open({isFull: true});
+  const before = proxy.logRequests.length;
+  await browser.go(`${proxy.address}/today?list=to_ship`);
+  await browser.chooseFile('#key-file', keyFile('EC', 'body-EC-AUTHORITY'));
+  await waitForLogRequests(before + 1);
+  const {response} = proxy.logRequests.at(-1);
+  const first = await browser.openWindow();
+  await until('the connection is released', () => response.destroyed);
+  issue('EC-0000805', 'IN');
+  await browser.toWindow(first);
+  await browser.see('EC-0000805');
 });

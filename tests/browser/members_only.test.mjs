@@ -35,8 +35,8 @@ const forPrograms = /\{"|NOT_A_PARTICIPANT|--read-as|access\.readers|undefined|T
 
 /// Opens `address`, waits until it has loaded, and returns its text and links.
 async function look(address) {
-  // The front page has its own script.
-  await (new URL(address).pathname === '/' ? browser.go(address) : browser.visit(address));
+  // The front page and the standalone verifier have their own scripts.
+  await (['/', '/verifier.html'].includes(new URL(address).pathname) ? browser.go(address) : browser.visit(address));
   await browser.waitFor(`${address} is drawn`, `
     const main = document.querySelector('main');
     return main?.querySelector('h1') &&

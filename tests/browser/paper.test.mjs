@@ -24,7 +24,7 @@ let browser;
 before(async () => {
   for (const number of [valid, voided, waiting]) issue(number, 'EC');
   send('IN', {action: 'cert.void', number: voided, cause: 'SALE_CANCELLED'});
-  browser = await Browser.open();
+  browser = await Browser.open({paints: true});
 });
 after(async () => browser?.close());
 

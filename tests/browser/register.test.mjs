@@ -11,6 +11,8 @@ import {LocalConsole} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
 import {issue, keyFile, rowsAt, send} from './support/office.mjs';
 
+const network = await startNetwork({validators: ['AE', 'IN']});
+const {nodes} = network;
 const day = new Date().toISOString().slice(0, 10);
 const [year, month, date] = day.split('-');
 const ask = async (path) => (await fetch(`http://${nodes.IN}/v1/${path}`)).json();
@@ -263,9 +265,6 @@ test('the rows about one certificate are checked and signed in order, however fa
 function workbook(sheets) {
   const script = `
 import json, sys, zipfile
-
-const network = await startNetwork({validators: ['AE', 'IN']});
-const {nodes} = network;
 from xml.sax.saxutils import escape, quoteattr
 sheets = json.load(sys.stdin)
 main = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"'

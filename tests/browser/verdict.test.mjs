@@ -44,7 +44,7 @@ let browser;
 let last = 2_000;
 
 before(async () => {
-  browser = await Browser.open();
+  browser = await Browser.open({paints: true});
 });
 after(async () => browser?.close());
 

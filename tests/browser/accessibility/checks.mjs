@@ -11,11 +11,12 @@ export const skip =
     existsSync(file) || process.env.KIMBERLITE_REQUIRE_AXE ? false : `${file} is missing: CI installs it`;
 const [desktopWidth, phoneWidth] = [1100, 320];
 
-/// Returns the violations of the page. With `resultTypes`, axe-core does not spend time on describing passed elements.
+/// Returns the violations of the page. The options spare axe-core from describing passed elements and loading media.
 export async function violations(browser) {
   if (!await browser.run('return "axe" in window'))
     await browser.command('Runtime.evaluate', {expression: `${readFileSync(file, 'utf8')};0`});
-  return browser.run(`return axe.run({resultTypes: ['violations']}).then(({violations}) =>
+  return browser.run(
+      `return axe.run({resultTypes: ['violations'], selectors: false, preload: false}).then(({violations}) =>
     violations.map(({id, nodes}) => id + ': ' + nodes.map((one) => one.html.slice(0, 120)).join(' | ')));`);
 }
 

@@ -18,7 +18,7 @@ before(async () => {
   for (const one of [number, shipped]) issue(one, 'EC');
   send('IN', {action: 'cert.ship', number: shipped, seals: ['S-1']});
   recordObservedTrade();
-  browser = await Browser.open();
+  browser = await Browser.open({paints: true});
 });
 after(() => browser?.close());
 

@@ -16,7 +16,7 @@ let browser;
 const network = await startNetwork({validators: ['IN'], change: (template) => template + angola});
 
 before(async () => {
-  browser = await Browser.open();
+  browser = await Browser.open({paints: true});
 });
 after(() => browser?.close());
 

@@ -79,7 +79,7 @@ const network = await startNetwork({
 });
 
 before(async () => {
-  [browser, proxy] = await Promise.all([Browser.open(), FaultProxy.open(network.nodes.IN)]);
+  [browser, proxy] = await Promise.all([Browser.open({paints: true}), FaultProxy.open(network.nodes.IN)]);
   await browser.downloadTo(network.home);
   trade();
   await signIn('IN', 'body-IN-AUTHORITY');

@@ -39,7 +39,7 @@ async function firstVisit(browser) {
 
 const median = (values) => Math.round(values.sort((one, other) => one - other)[values.length >> 1]);
 
-const browser = await Browser.open();
+const browser = await Browser.open({paints: true});
 try {
   await browser.command('Network.enable');
   await browser.command('Network.emulateNetworkConditions', slowLine);

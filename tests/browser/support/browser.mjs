@@ -9,7 +9,7 @@ import {join} from 'node:path';
 import {Chromium} from './chromium.mjs';
 import * as inPage from './in_page.mjs';
 import {network} from './network.mjs';
-import {until} from './wait.mjs';
+import {inTime, until} from './wait.mjs';
 
 /// The protocol's errors for a script whose document was replaced while the script waited.
 const documentLeft =
@@ -33,23 +33,31 @@ export class Browser {
   /// The tab that all methods work on.
   tab;
   #chromium;
+  #paints;
   #downloads;
   #errors = [];
 
   /// Starts a browser. `folder` is a persistent profile folder. `isFull` selects the full Chromium instead of the
   /// headless shell, which has no back/forward cache and never hides a tab. `preferences` need the full Chromium.
-  static async open({isFull = false, folder = isFull && mkdtempSync(join(tmpdir(), 'profile-')), preferences} = {}) {
+  /// Pages are laid out and can be printed, but only with `paints` are they painted, which costs much CPU time.
+  /// Screenshots, the real mouse and a page's ResizeObserver need that.
+  static async open({isFull = false, paints = isFull, folder, preferences} = {}) {
+    if (isFull) folder ??= mkdtempSync(join(tmpdir(), 'profile-'));
     if (preferences) {
       mkdirSync(join(folder, 'Default'), {recursive: true});
       writeFileSync(join(folder, 'Default/Preferences'), JSON.stringify(preferences));
     }
-    const browser = new Browser(new Chromium({isFull, folder}));
-    await browser.openWindow();
+    const browser = new Browser(new Chromium({isFull, paints, folder}), paints);
+    await browser.openWindow().catch(async (error) => {
+      await browser.close();
+      throw error;
+    });
     return browser;
   }
 
-  constructor(chromium) {
+  constructor(chromium, paints) {
     this.#chromium = chromium;
+    this.#paints = paints;
     chromium.on(
         'Log.entryAdded', ({entry}) => entry.level === 'error' && this.#errors.push(`${entry.url} ${entry.text}`));
     chromium.on(
@@ -70,10 +78,12 @@ export class Browser {
   /// previous one.
   async openWindow(type = 'tab') {
     const before = this.tab;
-    const target = await this.#chromium.send('Target.createTarget', {url: 'about:blank', newWindow: type === 'window'});
+    const place = type === 'window' ? {newWindow: true} : {};
+    const target = await this.#chromium.send(
+        'Target.createTarget', {url: 'about:blank', ...place, enableBeginFrameControl: !this.#paints});
     this.tab = {...target, ...await this.#chromium.send('Target.attachToTarget', {...target, flatten: true})};
     await Promise.all(['Page', 'Log', 'Runtime'].map((domain) => this.command(`${domain}.enable`)));
-    await this.beforeEachPage(callOf(inPage.trackWork, []));
+    await this.beforeEachPage(callOf(inPage.trackWork, [this.#paints]));
     return before;
   }
   async toWindow(tab) {
@@ -154,19 +164,21 @@ export class Browser {
   /// Sends a command that navigates, and waits until the document has loaded.
   async #load(method, params) {
     await network?.catchUp();
-    let isCommitted = false;
-    const commit = ({frame}) => isCommitted ||= frame.id === this.tab.targetId;
-    this.#chromium.on('Page.frameNavigated', commit);
+    let [isCommitted, onLoaded] = [false];
+    const loaded = new Promise((resolve) => onLoaded = resolve);
+    const listeners = Object.entries({
+      'Page.frameNavigated': ({frame}) => isCommitted ||= frame.id === this.tab.targetId,
+      'Page.frameStoppedLoading': ({frameId}) => isCommitted && frameId === this.tab.targetId && onLoaded(),
+    });
+    for (const [event, listener] of listeners) this.#chromium.on(event, listener);
     try {
       const {errorText, frameId, loaderId} = await this.command(method, params);
       if (errorText) throw new Error(`${params.url}: ${errorText}`);
-      if (frameId && !loaderId) return;  // only the fragment has changed
-      await until('the new document', () => isCommitted);
+      const isOnlyFragment = frameId && !loaderId;
+      if (!isOnlyFragment) await inTime('the page to load', loaded);
     } finally {
-      this.#chromium.off('Page.frameNavigated', commit);
+      for (const [event, listener] of listeners) this.#chromium.off(event, listener);
     }
-    await this.#evaluate(
-        `document.readyState === 'complete' || new Promise((resolve) => addEventListener('load', () => resolve()))`);
   }
   /// Loads `address`, as if it were typed into the address bar.
   go(address) {
@@ -283,14 +295,14 @@ export class Browser {
     await this.press(text);
     return this.run('return savedText');
   }
-  /// Waits until the page is idle and has loaded its images and fonts.
-  async #untilDrawn() {
-    await this.run(
-        'return Promise.allSettled([document.fonts.ready, ...[...document.images].map((one) => one.decode())])');
+  /// Waits until the page is idle and has loaded its images.
+  #untilComplete() {
+    return this.waitFor('the images', 'return [...document.images].every((image) => image.complete)');
   }
   /// Saves a PNG file of the whole page, including the part below the window.
   async screenshot(file) {
-    await this.#untilDrawn();
+    if (!this.#paints) throw new Error('a screenshot needs Browser.open({paints: true})');
+    await this.#untilComplete();
     const [width, height] = await this.run('return [innerWidth, Math.max(600, document.body.scrollHeight)]');
     const clip = {x: 0, y: 0, width, height, scale: 1};
     const {data} =
@@ -299,7 +311,7 @@ export class Browser {
   }
   /// Prints the page to a PDF, on A4 with margins of 1 cm. With `usesPageSize`, the page's CSS can set the paper size.
   async print({usesPageSize = false} = {}) {
-    await this.#untilDrawn();
+    await this.#untilComplete();
     const paper = {paperWidth: 21 / cmPerInch, paperHeight: 29.7 / cmPerInch, preferCSSPageSize: usesPageSize};
     return Buffer.from((await this.command('Page.printToPDF', paper)).data, 'base64');
   }

@@ -2,7 +2,7 @@
 import {spawn} from 'node:child_process';
 import {EventEmitter, once} from 'node:events';
 
-import {timeoutMs} from './wait.mjs';
+import {inTime} from './wait.mjs';
 
 const commonArguments = [
   '--remote-debugging-pipe', '--force-prefers-reduced-motion', '--disable-gpu', '--disable-background-networking',
@@ -10,14 +10,21 @@ const commonArguments = [
   '--window-size=1100,1300', '--lang=en', '--password-store=basic', '--allow-pre-commit-input',
   '--disable-ipc-flooding-protection', ...process.getuid() === 0 ? ['--no-sandbox'] : []
 ];
-/// Debian's programs. The headless shell is the engine without the browser's user interface. Its arguments save CPU
+/// Debian's programs. The headless shell is the engine without the browser's user interface. The arguments save CPU
 /// time by starting fewer processes.
-const fullBrowser = ['/usr/lib/chromium/chromium', '--headless=new', '--disable-extensions', 'about:blank'];
+const fullBrowser = [
+  '/usr/lib/chromium/chromium', '--headless=new', '--disable-extensions', '--disable-default-apps',
+  '--disable-features=InitialWebUI,WebUIReloadButton,WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess',
+  'about:blank'
+];
 const headlessShell = [
-  '/usr/lib/chromium/chromium-headless-shell', '--in-process-gpu', '--disable-software-rasterizer',
-  '--disable-site-isolation-trials', '--enable-features=NetworkServiceInProcess2',
+  '/usr/lib/chromium/chromium-headless-shell',
+  '--in-process-gpu',
+  '--disable-software-rasterizer',
+  '--disable-site-isolation-trials',
+  '--enable-features=NetworkServiceInProcess2',
   '--disable-features=SpareRendererForSitePerProcess,RenderDocument,ProactivelySwapBrowsingInstance',
-  ...process.env.XFLAGS?.split(';') ?? []
+
 ];
 /// The end of Chromium's error output that is kept, to explain an unexpected exit.
 const outputCharactersMax = 4_000;
@@ -33,9 +40,11 @@ export class Chromium extends EventEmitter {
   #exit;
 
   /// Starts the full browser or the headless shell. Without the profile `folder`, the shell stores nothing on disk.
-  constructor({isFull, folder}) {
+  constructor({isFull, paints, folder}) {
     super();
     const [program, ...args] = isFull ? fullBrowser : headlessShell;
+    // With this, the shell paints a frame only on request.
+    if (!paints) args.push('--enable-begin-frame-control');
     this.#process = spawn(
         program, [...args, ...commonArguments, ...folder ? [`--user-data-dir=${folder}`] : []],
         {stdio: ['ignore', 'ignore', 'pipe', 'pipe', 'pipe']});
@@ -62,17 +71,14 @@ export class Chromium extends EventEmitter {
       this.emit(message.method, message.params, message.sessionId);
   }
 
-  /// Sends a command to a tab's session, or else to the browser, and returns its result. Throws after `timeoutMs`.
+  /// Sends a command to a tab's session, or else to the browser, and returns its result.
   async send(method, params = {}, sessionId = undefined) {
     const id = ++this.#lastId;
-    let timer;
-    const {result, error} = this.#exit ? {error: this.#exit} : await new Promise((resolve) => {
-      timer = setTimeout(resolve, timeoutMs, {error: {message: 'timed out'}});
+    const responded = this.#exit ? {error: this.#exit} : new Promise((resolve) => {
       this.#waiting.set(id, resolve);
       this.#process.stdio[3].write(`${JSON.stringify({id, method, params, sessionId})}\0`);
     });
-    clearTimeout(timer);
-    this.#waiting.delete(id);
+    const {result, error} = await inTime(method, responded).finally(() => this.#waiting.delete(id));
     if (error) throw new Error(`${method}: ${error.message}`);
     return result;
   }

@@ -2,8 +2,10 @@
 
 /// Runs before the page's own scripts, and counts the page's unfinished work: requests, file reads, cryptography,
 /// IndexedDB, calls to the key worker, and short pauses. The endless log stream does not count. Defines
-/// `window.untilIdle()`, which resolves when no such work is left.
-export function trackWork() {
+/// `window.untilIdle()`, which resolves when no such work is left. `paints` is true if the browser paints frames.
+export function trackWork(paints) {
+  // The local console puts a node's pages in a sandbox, where no callback runs.
+  if (origin === 'null' && location.protocol !== 'file:') return;
   const pauseMsMax = 100;
   const setTimer = setTimeout;
   let [unfinished, onFinished] = [0, []];
@@ -43,7 +45,7 @@ export function trackWork() {
     for (const name of names) wrap(owner, name, track);
   wrap(IDBFactory.prototype, 'open', (opening) => (trackUntil(opening, 'success', 'error'), opening));
   wrap(IDBDatabase.prototype, 'transaction', (begun) => (trackUntil(begun, 'complete', 'abort'), begun));
-  wrap(ResizeObserver.prototype, 'observe', () => void track(new Promise(requestAnimationFrame)));
+  if (paints) wrap(ResizeObserver.prototype, 'observe', () => void track(new Promise(requestAnimationFrame)));
   wrap(window, 'setTimeout', (timer, _, ms = 0) => {
     if (ms <= pauseMsMax) track(new Promise((resolve) => setTimer(resolve, ms)));
     return timer;

@@ -96,7 +96,7 @@ function withValidators(toml, codes) {
   const tables = toml.split(/(?=^\[\[participants\]\])/m);
   const hasNode = (table) => codes.includes(/^code = "(.*)"/m.exec(table)?.[1]);
   const edited = tables.map((table) => hasNode(table) ? table : table.replace('validator = true', 'validator = false'));
-  return `development = true\n${edited.join('')}`;
+  return `development = true\n${edited.join('').replace(/^development = .*/m, '')}`;
 }
 
 /// Starts a network, which stops at the end of the calling test, or else of the file. Every node costs CPU time for

@@ -23,3 +23,12 @@ export async function until(what, condition) {
   }
   throw new Error(`timed out waiting for: ${what}${last ? ` (${last.message})` : ''}`);
 }
+
+/// Returns the result of `promise`. Throws after `timeoutMs`, with `what` in the message.
+export function inTime(what, promise) {
+  let timer;
+  const late = new Promise((resolve) => timer = setTimeout(resolve, timeoutMs)).then(() => {
+    throw new Error(`timed out waiting for: ${what}`);
+  });
+  return Promise.race([promise, late]).finally(() => clearTimeout(timer));
+}
