@@ -11,6 +11,7 @@ import base64
 import ctypes
 import ctypes.util
 import gzip
+import itertools
 import pathlib
 import re
 import sys
@@ -35,12 +36,15 @@ def forms_of(planted):
     return [text.encode() for text in texts] + [varint(cents), cents.to_bytes(8, "little"), cents.to_bytes(6, "big")]
 
 
-def decodings(data):
+def decompressions(data):
     for found in re.finditer(b"\x1f\x8b\x08", data):
         try:
             yield zlib.decompressobj(wbits=31).decompress(data[found.start() :])
         except zlib.error:
             pass
+
+
+def decodings(data):
     runs = set(re.findall(rb"[0-9a-fA-F]{10,}", data))
     for skip in range(2):
         yield b"\0".join(bytes.fromhex(run[skip:][: (len(run) - skip) // 2 * 2].decode()) for run in runs)
@@ -50,11 +54,14 @@ def decodings(data):
 
 
 def contains(data, forms, depth=0):
+    # A vote journal has megabytes of zeros, and no form has more than a few.
+    short = re.sub(b"\0" * 16 + b"+", b"\0" * 16, data)
     # Random hexadecimal digits would sometimes match a decimal amount.
-    text = re.sub(rb"[0-9a-f]{32,}", b"", data)
-    if any(form in (text if form.isdigit() else data) for form in forms):
+    text = re.sub(rb"[0-9a-f]{32,}", b"", short)
+    if any(form in (text if form.isdigit() else short) for form in forms):
         return True
-    return depth < NESTING_MAX and any(contains(inner, forms, depth + 1) for inner in decodings(data) if inner)
+    nested = itertools.chain(decompressions(data), decodings(short))
+    return depth < NESTING_MAX and any(contains(inner, forms, depth + 1) for inner in nested if inner)
 
 
 def rocksdb_records(folder):

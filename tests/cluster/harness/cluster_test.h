@@ -24,7 +24,7 @@ inline constexpr std::int64_t kWaitTimeoutMs = 90'000;
 inline constexpr std::int64_t kHttpMs = 30'000;
 
 /// Four participants, of which only BW runs a node. It is for tests whose subject does not involve a second node, and
-/// takes a quarter of the time.
+/// takes a quarter of the time. It is a development network, which has no write quota by default.
 inline const NetworkOptions kOneNode{.voters = 1};
 
 /// Starts all nodes and waits until they are ready. On timeout, throws std::runtime_error with their status.

@@ -21,6 +21,12 @@ readonly WAIT_SECONDS_MAX=90
 # create_network OPTION...: creates a network in $net, without starting it.
 create_network() { kimberlite network create --out "$net" --base-port "$BASE_PORT" "$@" >/dev/null; }
 
+# start_one_node: creates and starts a network in which only BW runs a node.
+start_one_node() {
+  create_network --template "$KIMBERLITE_ROOT/tests/cluster/operations/one-node.toml"
+  start_network "$net"
+}
+
 # eventually PATTERN COMMAND...: repeats the command until a line of its output matches, whatever its exit status.
 eventually() {
   local pattern=$1 deadline=$(($(now_s) + WAIT_SECONDS_MAX))

@@ -60,7 +60,7 @@ TEST(Plenary, AdoptsMotionsDuringAMeetingAndAnyParticipantCarriesThemOut) {
 
 // A wall-clock network has a write quota by default.
 TEST(Plenary, StatusShowsTheWriteQuota) {
-  ReadyNetwork network(kOneNode);
+  ReadyNetwork network;
   EXPECT_EQ(network.run_cli({"status"}).output.find("Write quota"), std::string::npos);
   ASSERT_TRUE(wait_rules_known(network, "BW", 3, kWaitTimeoutMs));
   ASSERT_EQ(submit_for_outcome(network, "BW", sign_rules_begin(network, 3)), "final");
