@@ -57,3 +57,4 @@ try {
 } finally {
   await browser.close();
 }
+process.exit();  // which also stops the test network
