@@ -4,7 +4,7 @@
 #include <string>
 
 #include "proto/base/encoding.h"
-#include "proto/digest.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite::console {
 namespace {

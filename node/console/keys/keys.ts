@@ -61,7 +61,8 @@ export async function signWith(secret: Uint8Array|CryptoKey, message: Uint8Array
   return new Uint8Array(await crypto.subtle.sign(algorithm, key, message));
 }
 
-/// Returns the `proof` of `key.register` in hex: a new key's signature of its own registration (proto/key_claim.h).
+/// Returns the `proof` of `key.register` in hex: a new key's signature of its own registration
+/// (proto/keys/key_claim.h).
 export async function proveOwnership({secret}: KeyPair, chainId: string, {party, holder}: Holder): Promise<string> {
   const encoder = new TextEncoder();
   const claim = [...encoder.encode(`${keyClaimTag}\n`), ...fromHex(chainId), ...encoder.encode(`${party}\n${holder}`)];

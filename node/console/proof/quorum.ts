@@ -1,4 +1,5 @@
-// How many validators must agree, for a set of `all` validators. proto/validator_set.h has the same formulas.
+// How many validators must agree, for a set of `all` validators. proto/validators/validator_set.h has the same
+// formulas.
 
 /// Returns the number of faulty validators that the set tolerates.
 const faulty = (all: number) => Math.floor((all - 1) / 3);
