@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "node/runtime/core/voting_eligibility.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/peers/codec.h"
 #include "proto/base/assert.h"
