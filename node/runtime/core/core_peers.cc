@@ -70,12 +70,15 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
   PeerInfo& note = peer_info_[peer];
   note = note.without_connection();
   const bool is_too_old = why.reason == Reason::RELEASE_TOO_OLD;
-  if (is_too_old || why.reason == Reason::UNKNOWN_KEY) note.refusal = why.message;
+  if (is_too_old) note.too_old = why.message;
+  if (why.reason == Reason::UNKNOWN_KEY) note.refusal = why.message;
   note.disconnect_reason = why.message;
   log_event(is_too_old ? Level::kWarn : Level::kInfo, "peer_disconnected",
             {{"participant", membership_.name_of(peer)}, {"why", describe_peer_error(why)}});
-  // A validator that was never connected is left to report_offline_validators().
   const auto validator = membership_.validator_of(peer);
+  // A peer that is too old has reached this node, so the firewall is not at fault.
+  if (is_too_old && validator && should_connect_to_us(*validator)) had_inbound_connection_ = true;
+  // A validator that was never connected is left to report_offline_validators().
   if (was_connected && validator) step(consensus::PeerDisconnected{*validator});
 }
 

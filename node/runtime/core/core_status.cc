@@ -51,6 +51,7 @@ std::optional<std::string> Core::offline_reason(consensus::ValidatorIndex valida
   const PeerInfo* note = peer_info_of(validator);
   if (!is_ours) {
     if (note != nullptr && note->refusal) return note->refusal;
+    if (note != nullptr && note->too_old) return "its release is too old";
     const auto peer = membership_.peer_of(validator);
     if (!peer || !connections_.is_connected(*peer)) return "";
   }
@@ -88,7 +89,7 @@ ValidatorStatus Core::status_of(consensus::ValidatorIndex validator, std::int64_
   }
   const auto why = offline_reason(validator, out.clock_ahead_ms);
   out.offline = why.has_value();
-  out.why = why.value_or("");
+  out.why = note != nullptr && note->too_old && !note->refusal ? *note->too_old : why.value_or("");
   if (out.offline && out.why.empty())
     out.why = note == nullptr || note->disconnect_reason.empty() ? "not connected" : note->disconnect_reason;
   return out;

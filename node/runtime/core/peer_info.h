@@ -22,7 +22,8 @@ struct PeerInfo {
   PeerLiveness liveness{};
   bool votes{true};                    ///< the voting status that it last reported
   bool punished{};                     ///< true once it has been penalized on this connection
-  std::optional<std::string> refusal;  ///< set if either side rejected the other's key, or its release is too old
+  std::optional<std::string> refusal;  ///< set if either side rejected the other's key
+  std::optional<std::string> too_old;  ///< the refusal of its release, until it connects again
   std::string disconnect_reason;       ///< empty if it is connected or no attempt has failed
   std::size_t fork_certificates{};     ///< certificates that may prove a fork, verified or sent on this connection
 
@@ -32,7 +33,8 @@ struct PeerInfo {
             .software = software,
             .reported_height = reported_height,
             .signed_size = signed_size,
-            .punished = punished};
+            .punished = punished,
+            .too_old = too_old};
   }
 };
 

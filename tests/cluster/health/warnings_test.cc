@@ -5,12 +5,19 @@
 #include <signal.h>
 
 #include <algorithm>
+#include <chrono>
 #include <string>
+#include <thread>
 
 #include "cli/nodes/http_get.h"
+#include "node/net/hello.h"
+#include "node/runtime/core/core.h"
 #include "tests/cluster/chaos/node_clock.h"
+#include "tests/cluster/harness/byzantine_peer.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/load.h"
+#include "tests/unit/net/raw_peer.h"
+#include "tests/world/must.h"
 
 namespace kimberlite::cluster {
 namespace {
@@ -101,6 +108,37 @@ TEST(Warnings, UnreachablePeerPortIsReported) {
   };
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return !warning().empty(); }));
   EXPECT_THAT(warning(), testing::EndsWith("Check that they can reach this node's peer port at " + address + "."));
+}
+
+TEST(Warnings, AnOldPeerIsReportedAsTooOldAndNotAsAFirewallFault) {
+  DaemonNetwork network({});
+  const auto [caller, called] =
+      std::ranges::minmax(network.codes(), {}, [&](const std::string& code) { return network.node_key(code); });
+  network.start(called);
+  ASSERT_TRUE(network.wait_ready(called, kWaitTimeoutMs, false));
+  const auto started = std::chrono::steady_clock::now();
+  const ByzantinePeer old(network, caller);
+  const auto connect_until_logged = [&](const std::string& text, const std::string& hello) {
+    return wait_until(kWaitTimeoutMs, [&] {
+      net::RawPeer peer(port_of(network.peer_address(called)));
+      if (peer.handshake(old.key()) && !hello.empty()) {
+        peer.write_frame(hello);
+        EXPECT_TRUE(peer.wait_closed());
+      }
+      return read(network.log_file(called)).contains(text);
+    });
+  };
+  ASSERT_TRUE(connect_until_logged(
+      "RELEASE_TOO_OLD", net::encode_hello(network.genesis().chain_id, "kimberlited 0.3.0, rules 3", TimeMs{}, 0)));
+  // A later attempt that fails for another reason must not hide the cause.
+  ASSERT_TRUE(connect_until_logged("participant=" + caller + " why=\"UNAVAILABLE", ""));
+  std::this_thread::sleep_until(started + std::chrono::milliseconds(runtime::kNoInboundWarningMs));
+
+  const auto status = *test::must(network.client(called).status());
+  EXPECT_THAT(std::ranges::find(status.validators(), caller, &v1::ValidatorStatus::participant)->why(),
+              HasSubstr("runs release 0.3.0"));
+  EXPECT_THAT(status.why(), HasSubstr(caller + " (its release is too old)"));
+  EXPECT_THAT(status.warnings(), Not(testing::Contains(HasSubstr("peer port"))));
 }
 
 }  // namespace
