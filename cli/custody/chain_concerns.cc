@@ -109,9 +109,7 @@ Result<ChainConcerns> ChainConcerns::from_node(const Context& context, const std
   for (std::span<const std::string> rest = ids.ordered; !rest.empty();) {
     const std::span<const std::string> batch = rest.first(std::min(rest.size(), kListedConcernsBatchMax));
     rest = rest.subspan(batch.size());
-    TRY_ASSIGN(const std::string body,
-               download_from_nodes(context, "/v1/concerns?number=" + absl::StrJoin(batch, ",")));
-    TRY_ASSIGN(const boost::json::object response, parse_object(body, "concerns"));
+    TRY_ASSIGN(const boost::json::object response, fetch_concerns(context, batch));
     try {
       for (const boost::json::value& record : response.at("records").as_array()) chain.add(record.as_object());
     } catch (const std::exception&) {

@@ -30,6 +30,16 @@ const boost::json::array& listed_array_at(const boost::json::object& object, std
 
 }  // namespace
 
+Result<boost::json::object> fetch_concerns(const Context& context, std::span<const std::string> ids) {
+  const auto body = download_from_nodes(context, "/v1/concerns?number=" + absl::StrJoin(ids, ","));
+  // Release 0.4.0 takes the path for the name of a table, and its error lists all tables.
+  if (!body && body.error().field == "table")
+    return fail(Reason::NOT_FOUND, "concerns",
+                "the node runs an older release. Ask its operator to upgrade it, or choose another node with --node.");
+  if (!body) return std::unexpected(body.error());
+  return parse_object(*body, "concerns");
+}
+
 void ListedConcerns::fetch(const std::vector<std::string>& ids) {
   records_.clear();
   std::set<std::string> wanted(ids.begin(), ids.end());
@@ -38,8 +48,7 @@ void ListedConcerns::fetch(const std::vector<std::string>& ids) {
     std::vector<std::string> batch;
     while (!wanted.empty() && batch.size() < kListedConcernsBatchMax)
       batch.push_back(std::move(wanted.extract(wanted.begin()).value()));
-    const auto body = download_from_nodes(context_, "/v1/concerns?number=" + absl::StrJoin(batch, ","));
-    const auto response = body ? parse_object(*body, "concerns") : std::unexpected(body.error());
+    const auto response = fetch_concerns(context_, batch);
     if (!response) {
       context_.err << "warning: this list does not show concerns, because no node returned them: "
                    << printable(response.error().message) << '\n';

@@ -5,6 +5,7 @@
 #include <boost/json.hpp>
 #include <cstddef>
 #include <map>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,10 @@ namespace kimberlite::cli {
 
 /// The most ids in one request. It is the limit of /v1/concerns.
 inline constexpr std::size_t kListedConcernsBatchMax = 200;
+
+/// Returns a node's response to /v1/concerns for at most kListedConcernsBatchMax ids. Fails with NOT_FOUND if the
+/// node's release has no concerns, with MALFORMED, or as download_from_nodes() does.
+Result<boost::json::object> fetch_concerns(const Context& context, std::span<const std::string> ids);
 
 class ListedConcerns {
  public:

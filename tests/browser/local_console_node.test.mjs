@@ -17,7 +17,7 @@ import {Browser} from './support/browser.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
-import {kimberlite} from './support/office.mjs';
+import {issue, kimberlite, rowsAt} from './support/office.mjs';
 import {until} from './support/wait.mjs';
 
 const network = await startNetwork({validators: ['BW']});
@@ -242,6 +242,19 @@ test('the page and the commands refuse a node whose release is too old, until it
   proxy.change = () => undefined;
   await browser.go(`${other.origin}/participants`);
   await browser.see('Botswana');
+});
+
+test('a list from a node of release 0.4.0 says in one line why it shows no concerns', async (context) => {
+  const proxy = await FaultProxy.open(nodes.BW);
+  context.after(() => proxy.stop());
+  proxy.intercept = (path, request, content, response) => path.startsWith('/v1/concerns') &&
+      response.writeHead(404).end('{"reason": "NOT_FOUND", "field": "table", "message": "Use one of these tables"}');
+  issue('BW-0000977', 'EC');
+  await rowsAt(nodes.BW, 'certificates');
+  const command = ['--home', network.home, '--http', `127.0.0.1:${proxy.port}`, 'today', 'BW'];
+  const {stdout, stderr} = await promisify(execFile)(process.env.KIMBERLITE, command);
+  assert.match(stdout, /BW-0000977/);
+  assert.match(stderr, /^warning: .* the node runs an older release\. Ask its operator to upgrade it.*\n$/);
 });
 
 test('a truncated response reaches the client as truncated', async () => {
