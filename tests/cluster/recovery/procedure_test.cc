@@ -5,7 +5,6 @@
 
 #include "cli/home/stored_key.h"
 #include "tests/cluster/recovery/recovery_fixture.h"
-#include "tests/world/full_run.h"
 
 namespace kimberlite::cluster {
 namespace {
@@ -238,15 +237,9 @@ TEST_P(RecoveryAtEachSize, KeepsABlockThatOnlyOneSurvivorHas) {
   EXPECT_THAT(cli({"audit"}), HasSubstr("Audit passed"));
 }
 
-/// At six validators, both thresholds differ from the usual f + 1 and 2f + 1. RecoveryProcedure has four validators,
-/// and the unit tests `Thresholds` cover every size.
-std::vector<RecoverySize> recovery_sizes() {
-  std::vector<RecoverySize> sizes{{4, 2, 3}, {5, 2, 4}, {6, 3, 4}, {7, 3, 5}, {9, 4, 6}};
-  if (!test::is_full_run()) std::erase_if(sizes, [](const RecoverySize& size) { return size.validators != 6; });
-  return sizes;
-}
-
-INSTANTIATE_TEST_SUITE_P(Validators, RecoveryAtEachSize, ::testing::ValuesIn(recovery_sizes()),
+INSTANTIATE_TEST_SUITE_P(Validators, RecoveryAtEachSize,
+                         ::testing::Values(RecoverySize{4, 2, 3}, RecoverySize{5, 2, 4}, RecoverySize{6, 3, 4},
+                                           RecoverySize{7, 3, 5}, RecoverySize{9, 4, 6}),
                          [](const auto& size) { return std::to_string(size.param.validators); });
 
 }  // namespace
