@@ -99,6 +99,8 @@ foreach(file IN LISTS browser_tests)
   add_test(NAME ${name} COMMAND "${browser}/run" "${CMAKE_BINARY_DIR}" "${browser}/${file}")
   set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 900)
 endforeach()
+# A high COST makes ctest start the longest tests first, so that both cores are busy until the end.
+set_tests_properties(agreement browser.concerns browser.verdict PROPERTIES COST 900)
 
 # Not registered with ctest, because it needs the previous release, which CI builds from the git history.
 add_executable(upgrade_tests upgrade/upgrade_test.cc)

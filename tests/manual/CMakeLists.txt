@@ -11,4 +11,4 @@ endforeach()
 
 add_test(NAME manual.reference COMMAND "${manual}/generate" --check "${CMAKE_BINARY_DIR}")
 add_test(NAME manual.self_test COMMAND python3 "${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py")
-set_tests_properties(manual.reference manual.self_test PROPERTIES LABELS manual)
+set_tests_properties(manual.reference manual.self_test PROPERTIES LABELS manual COST 100)
