@@ -114,9 +114,15 @@ TEST(Warnings, AnOldPeerIsReportedAsTooOldAndNotAsAFirewallFault) {
   DaemonNetwork network({});
   const auto [caller, called] =
       std::ranges::minmax(network.codes(), {}, [&](const std::string& code) { return network.node_key(code); });
+  // The node must have voted before, or its status would say only that it has not.
+  network.start_all();
+  ASSERT_TRUE(network.wait_all_ready(kWaitTimeoutMs)) << network.describe();
+  commit(network, called, 1);
+  network.kill_all();
   network.start(called);
   ASSERT_TRUE(network.wait_ready(called, kWaitTimeoutMs, false));
   const auto started = std::chrono::steady_clock::now();
+  const std::size_t logged_before = read(network.log_file(called)).size();
   const ByzantinePeer old(network, caller);
   const auto connect_until_logged = [&](const std::string& text, const std::string& hello) {
     return wait_until(kWaitTimeoutMs, [&] {
@@ -125,7 +131,7 @@ TEST(Warnings, AnOldPeerIsReportedAsTooOldAndNotAsAFirewallFault) {
         peer.write_frame(hello);
         EXPECT_TRUE(peer.wait_closed());
       }
-      return read(network.log_file(called)).contains(text);
+      return read(network.log_file(called)).substr(logged_before).contains(text);
     });
   };
   ASSERT_TRUE(connect_until_logged(
