@@ -4,9 +4,11 @@
 #include <string>
 #include <vector>
 
+#include "proto/base/civil_time.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
 #include "tests/cluster/harness/rules_upgrade.h"
+#include "tests/world/keys.h"
 
 namespace kimberlite::cluster {
 namespace {
