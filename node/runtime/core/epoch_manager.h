@@ -16,6 +16,7 @@
 #include "consensus/types.h"
 #include "node/net/peer_network.h"
 #include "node/runtime/blocks/execution.h"
+#include "node/runtime/blocks/submissions.h"
 #include "node/runtime/peers/checkpoints.h"
 #include "node/runtime/peers/membership.h"
 #include "node/runtime/peers/peer_connections.h"

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "kimberlite/v1/options.pb.h"
 #include "node/access/dollar_fields.h"
 #include "node/tables/connection_pool.h"
 #include "node/tables/csv.h"
