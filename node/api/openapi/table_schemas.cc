@@ -10,6 +10,7 @@
 #include "node/tables/schema_objects.h"
 #include "node/tables/table_policy.h"
 #include "proto/base/assert.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::api {
