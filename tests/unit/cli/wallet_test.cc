@@ -10,6 +10,7 @@
 #include "cli/home/files.h"
 #include "cli/home/signer_choice.h"
 #include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/encoding.h"
 #include "tests/unit/cli/test_log.h"
 #include "tests/world/events.h"
