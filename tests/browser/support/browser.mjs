@@ -123,7 +123,9 @@ export class Browser {
     }
   }
   async #waitInPage(what, call, needsIdle) {
-    return this.#evaluate(`(${inPage.waitFor})(() => ${call}, ${needsIdle})`).catch(async (error) => {
+    const wait = () => this.#evaluate(`(${inPage.waitFor})(() => ${call}, ${needsIdle})`);
+    // A sandboxed page cannot wait by itself.
+    return wait().then((found) => found === false ? until(what, wait) : found).catch(async (error) => {
       const shown = await this.#evaluate('`${location}\n${document.body?.innerText}`').catch(() => '');
       throw new Error(`waiting for ${what}: ${error.message}\n${shown}`);
     });

@@ -63,13 +63,15 @@ export function trackWork(paints) {
 }
 
 /// Returns the first true result of the callback `check`, which runs whenever the page has changed and is idle. Unless
-/// `needsIdle`, it also runs on a busy page, because a test may hold back a response.
+/// `needsIdle`, it also runs on a busy page, because a test may hold back a response. In a sandboxed page,
+/// where no timer or observer runs, it checks only once and can return false.
 export async function waitFor(check, needsIdle) {
   const pause = () => new Promise((resolve) => setTimeout(resolve, 250));
   for (;;) {
     if (window.untilIdle) await (needsIdle ? untilIdle() : Promise.race([untilIdle(), pause()]));
     const found = check();
     if (found) return found;
+    if (origin === 'null' && location.protocol !== 'file:') return false;
     let observer;
     const changed = new Promise((resolve) => observer = new MutationObserver(resolve));
     observer.observe(document, {subtree: true, childList: true, attributes: true, characterData: true});
