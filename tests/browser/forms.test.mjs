@@ -5,6 +5,7 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
 import {startNetwork} from './support/network.mjs';
 import {issue, keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
 
@@ -73,8 +74,9 @@ test('valid input is normalised before it is signed', async () => {
   assert.deepEqual([importer, origin, carats, usd, hs[0].carats], ['EC', 'IN', '1250.50', '85272.31', '1250.50']);
 });
 
-test('an irreversible event needs a reason and an extra confirmation', async () => {
-  await openForm('/certificate/IN-0000501', 'cert.void');
+async function assertVoidingIsGuarded(node) {
+  await browser.visit(`http://${node}/certificate/IN-0000501`);
+  await browser.act('cert.void');
   await browser.press('Continue');
   assert.equal(await errorAt('cause'), 'Fill in “Reason”.');
   await browser.type('[name=cause]', 'a typing error');
@@ -84,6 +86,19 @@ test('an irreversible event needs a reason and an extra confirmation', async () 
   assert.equal(await isDisabled(), true);
   await browser.click('.final input');
   assert.equal(await isDisabled(), false);
+}
+
+test('an irreversible event needs a reason and an extra confirmation', () => assertVoidingIsGuarded(nodes.IN));
+
+test('an event is irreversible also at a node of release 0.4.0, whose schema does not say so', async (context) => {
+  const proxy = await FaultProxy.open(nodes.IN);
+  context.after(() => proxy.stop());
+  const unmarked = (name, value) => name === 'irreversible' ? undefined : value;
+  proxy.change = (path, content) => path === '/v1/schema' ? JSON.stringify(JSON.parse(content, unmarked)) : undefined;
+  const node = new URL(proxy.address).host;
+  await browser.signIn(node, keyFile('IN', 'body-IN-AUTHORITY'));
+  await assertVoidingIsGuarded(node);
+  await browser.signIn(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
 });
 
 test('the Enter key never signs, and Back keeps what was typed', async () => {

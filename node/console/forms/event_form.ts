@@ -1,5 +1,6 @@
 // Generates an event's form from the schema. The labels and hints come from words/en/fields.ts.
 import {isAccepted, isConfidential} from '../api/confidentiality';
+import {isIrreversible} from '../api/irreversible';
 import {Ledger} from '../api/ledger';
 import {Attachment, AttachmentSource, distinctAttachments} from '../documents/attachments';
 import {carriesValue, valueField} from '../proof/prices';
@@ -99,7 +100,7 @@ const alwaysAsked = ['review.answer consents', 'stats.production carats'];
 function isRequired(kind: EventKind, field: Field, presets: Presets): boolean {
   const isFilledList = field.kind === 'message' && field.list && !field.optional && !field.default;
   return isMandatory(field) || isFilledList || presets.required?.includes(field.json) ||
-      alwaysAsked.includes(`${kind.name} ${field.json}`) || (field.json === 'cause' && kind.irreversible === true);
+      alwaysAsked.includes(`${kind.name} ${field.json}`) || (field.json === 'cause' && isIrreversible(kind));
 }
 
 function contextOf(ledger: Ledger, event: string, current: () => Fields, hidden: Fields = {}): FormContext {

@@ -1,5 +1,6 @@
 // Opens the forms of the events that create a record, the choice of a motion's subject, and a colleague's draft file.
 import {isConfidential} from '../api/confidentiality';
+import {isIrreversible} from '../api/irreversible';
 import {startTradeReport} from '../confidential/trade_report';
 import {readTextFile} from '../formats/text_file';
 import {Presets} from '../forms/event_form';
@@ -47,7 +48,7 @@ export async function openFormAbout(context: Context, kind: EventKind, subject: 
 function eventButton(context: Context, kind: EventKind, subject: string): HTMLElement {
   const click = () => void openFormAbout(context, kind, subject);
   return h(
-      'button', {type: 'button', 'data-event': kind.name, click}, kind.irreversible ? icon('stop') : null,
+      'button', {type: 'button', 'data-event': kind.name, click}, isIrreversible(kind) ? icon('stop') : null,
       actionLabel(kind.name));
 }
 
@@ -55,7 +56,7 @@ function eventButton(context: Context, kind: EventKind, subject: string): HTMLEl
 /// the first field of each form.
 export function eventButtons(context: Context, events: string[], subject = ''): Child {
   const offered = context.signer.offered(events);
-  const buttons = (irreversible: boolean) => offered.filter((kind) => Boolean(kind.irreversible) === irreversible)
+  const buttons = (irreversible: boolean) => offered.filter((kind) => isIrreversible(kind) === irreversible)
                                                  .map((kind) => eventButton(context, kind, subject));
   const [first, ...others] = buttons(false);
   const apart = {heading: translate('destructive_actions'), items: buttons(true)};

@@ -1,4 +1,5 @@
 // Fetches and renders the actions that the signed-in key may take on a record now (/v1/actions).
+import {isIrreversible} from '../api/irreversible';
 import {Ledger} from '../api/ledger';
 import {Presets} from '../forms/event_form';
 import {Fields} from '../proof/wire';
@@ -48,7 +49,7 @@ export async function actionButtons(
   const events = actions.length === 0 ? [] : (await ledger.schema()).events;
   // A seizure can be lifted, but the menu must not show it among routine steps.
   const isDestructive = (event: string) =>
-      event === 'cert.seize' || events.some(({name, irreversible}) => name === event && irreversible);
+      event === 'cert.seize' || events.some((kind) => kind.name === event && isIrreversible(kind));
   const control = (action: Action, style?: string): HTMLElement => {
     const {event, values, decided} = action;
     const kind = events.find(({name}) => name === event);

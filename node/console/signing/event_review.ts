@@ -2,6 +2,7 @@
 import {loadCompanyNames} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
 import {dryRunEnvelope} from '../api/envelopes';
+import {isIrreversible} from '../api/irreversible';
 import {Ledger, Refusal} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {Assessment, withCompanies} from '../concerns/concern';
@@ -68,8 +69,8 @@ function eventKind(schema: Schema, event: Fields): EventKind {
 
 /// Throws Refusal if an irreversible event has a field for a reason, and that field is empty.
 function checkReason(schema: Schema, event: Fields): void {
-  const {irreversible, message} = eventKind(schema, event);
-  if (irreversible && !event['cause'] && schema.messages[message]?.some(({json}) => json === 'cause'))
+  const kind = eventKind(schema, event);
+  if (isIrreversible(kind) && !event['cause'] && schema.messages[kind.message]?.some(({json}) => json === 'cause'))
     throw new Refusal('MISSING_FIELD', 'cause', translate('reason_required'));
 }
 
@@ -209,7 +210,7 @@ async function reviewPrepared(
     signing: {
       label: options.signLabel ?? optionalText(`sign_${key}`) ?? translate('sign_action', {action}),
       meaning: options.meaning ?? optionalText(`meaning_${key}`),
-      isIrreversible: all.some(({kind}) => kind.irreversible),
+      isIrreversible: all.some(({kind}) => isIrreversible(kind)),
       overridesStop: all.some(({hasStop}) => hasStop),
       send,
       mayBeRecorded: () => submission.isUnanswered(),
