@@ -223,6 +223,18 @@ test('a late report is overdue and links to its form, also at a node of release 
       ['/events/stats.trade/2007Q1']);
 });
 
+test('an office that the tables do not list gets its participant’s work', async (context) => {
+  const proxy = await FaultProxy.open(nodes.AE);
+  context.after(() => proxy.stop());
+  const unknown = await fetch(`${home}/v1/work_queue?participant=AE&office=AE-NEW`);
+  const refusal = await unknown.text();
+  proxy.intercept = (path, request, content, response) =>
+      /^\/v1\/(work_queue|today)\?.*office=/.test(path) && response.writeHead(unknown.status).end(refusal);
+  await browser.signIn(new URL(proxy.address).host, keyFile('AE', 'body-AE-PORT'));
+  await browser.see(atPort);
+  await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
+});
+
 test('an enrolment, and a trader’s message, reach the queue of the office concerned', async (context) => {
   const phone = await Browser.open();
   context.after(() => phone.close());

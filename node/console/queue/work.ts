@@ -72,8 +72,9 @@ export async function loadDuties(ledger: Ledger, isWholeParticipant = false): Pr
           .then((rows): Duties => office ? {rows, office} : {rows});
   const office = kind === 'body' && !isWholeParticipant ? holder : undefined;
   return load('work_queue', office).catch((error: unknown) => {
-    // An applicant for membership may read only `today`.
-    if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') return load('today', office);
+    // An applicant for membership may read only `today`, and no offices. A new office may not be in the tables yet.
+    if (error instanceof Refusal && (error.reason === 'NOT_A_PARTICIPANT' || error.field === 'office'))
+      return load('today');
     throw error;
   });
 }
