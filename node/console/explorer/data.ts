@@ -89,9 +89,8 @@ export function loadBlock(ledger: Ledger, heightOrDigest: string): Promise<Block
 }
 
 /// Returns the newest epochs below the number `before`, newest first.
-export async function loadEpochs(ledger: Ledger, limit: number, before?: number): Promise<Epoch[]|'forbidden'> {
-  const response = await orForbidden(get<{epochs: Epoch[]}>(ledger, `/v1/epochs?${pageQuery(limit, before)}`));
-  return isAbsent(response) ? response : response.epochs;
+export async function loadEpochs(ledger: Ledger, limit: number, before?: number): Promise<Epoch[]> {
+  return (await get<{epochs: Epoch[]}>(ledger, `/v1/epochs?${pageQuery(limit, before)}`)).epochs;
 }
 
 export function loadEpoch(ledger: Ledger, epoch: number): Promise<Epoch|Absence> {

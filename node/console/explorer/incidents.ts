@@ -6,10 +6,10 @@ import {alertBox} from '../ui/status';
 import {count, moment, translate, translateCount} from '../words/words';
 
 import {Context, partyLink, partyLinks} from './context';
-import {Absence, Contradiction, Epoch, Evidence, isAbsent} from './data';
+import {Contradiction, Epoch, Evidence} from './data';
 
 export interface Incidents {
-  epochs: Epoch[]|Absence;  ///< the newest epochs
+  epochs: Epoch[];  ///< the newest epochs
   evidence: Evidence;
   hidesReports: boolean;  ///< true if the reader may not see which evidence has been reported on the ledger
 }
@@ -50,12 +50,11 @@ function evidenceAlerts(context: Context, {evidence, hidesReports}: Incidents): 
 
 /// Renders an alert for each recovery and for the evidence.
 export function incidentAlerts(context: Context, incidents: Incidents): Child {
-  const recoveries = isAbsent(incidents.epochs) ? [] : incidents.epochs.filter(({recovery}) => recovery);
+  const recoveries = incidents.epochs.filter(({recovery}) => recovery);
   return [evidenceAlerts(context, incidents), recoveries.map((epoch) => recoveryAlert(context, epoch))];
 }
 
-function recoverySummary(epochs: Epoch[]|Absence): string {
-  if (isAbsent(epochs)) return translate('not_reported');
+function recoverySummary(epochs: Epoch[]): string {
   const recoveries = epochs.filter(({recovery}) => recovery).length;
   const oldest = epochs[epochs.length - 1]?.epoch ?? 1;
   if (oldest > 1) return translate('recovery_since', {count: count(recoveries), epoch: count(oldest)});

@@ -35,7 +35,6 @@ export async function showBlockList(context: Context, page: HTMLElement): Promis
 export async function showEpochList(context: Context, page: HTMLElement): Promise<void> {
   const {ledger} = context;
   const epochs = await loadEpochs(ledger, rowsPerPage, numberInAddress('before'));
-  if (isAbsent(epochs)) return showList(page, 'epochs_title', 'epoch_explained', forbiddenNote(context));
   const paging = numberedPaging('/explorer/epochs', epochs.map(({epoch}) => epoch), ledger.status.epoch);
   showList(page, 'epochs_title', 'epoch_explained', epochTable(context, epochs), paging);
 }

@@ -62,7 +62,7 @@ class Overview {
   private readonly body: HTMLElement;
   private readonly blocks: Cached<Block[]|'forbidden'>;
   private readonly events: Cached<EventPage|'forbidden'>;
-  private readonly epochs: Cached<Epoch[]|'forbidden'>;
+  private readonly epochs: Cached<Epoch[]>;
   private readonly evidence: Cached<Evidence>;
 
   constructor(private readonly context: Context) {
