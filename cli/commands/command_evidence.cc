@@ -98,6 +98,11 @@ struct CollectedEvidence {
   std::vector<ReportedConflict> conflicts = {};
 };
 
+std::string_view describe_failure(Reason reason) {
+  if (reason == Reason::WRONG_NETWORK) return "belongs to a different network";
+  return reason == Reason::RELEASE_TOO_OLD ? "was skipped" : "did not respond";
+}
+
 void collect_evidence(const Context& context, const NodeAddress& address, const GenesisDocument& genesis,
                       CollectedEvidence& all) {
   NodeClient node(address, context.timeout_ms());
@@ -107,9 +112,7 @@ void collect_evidence(const Context& context, const NodeAddress& address, const 
   const auto chain = conflicts ? node.epochs() : std::unexpected(conflicts.error());
   if (!chain) {
     ++all.unreachable;
-    context.err << address.name
-                << (chain.error().reason == Reason::WRONG_NETWORK ? " belongs to a different network: "
-                                                                  : " did not respond: ")
+    context.err << address.name << ' ' << describe_failure(chain.error().reason) << ": "
                 << printable(chain.error().message) << '\n';
     return;
   }
