@@ -18,7 +18,9 @@ kimberlite_cases(bounds_tests cluster 1)
 # attack with a baseline. The highest COST makes ctest start them first, so that no core idles until other tests end.
 add_test(NAME bounds.four_nodes COMMAND bounds --nodes 4 --seconds 1 --seconds-max 40 --rate 30 --goodput 0.3
   --kinds frames-ranges,next-epoch)
-# The full run adds a load that follows the measured capacity, and requests for a large block.
+add_test(NAME bounds.unread_blocks COMMAND bounds --nodes 4 --seconds 1 --seconds-max 3 --rate 30 --goodput 0.3
+  --kinds blocks-unread)
+# The full run repeats these attacks under a load that follows the measured capacity.
 add_test(NAME bounds.at_capacity CONFIGURATIONS full COMMAND bounds --nodes 4 --seconds 1 --seconds-max 4 --load 0.1
   --goodput 0.3 --kinds frames-ranges,next-epoch,blocks-unread)
 
@@ -29,6 +31,6 @@ kimberlite_break(kimberlited_boundless kimberlite_net node/net/internal/inbound_
   "bytes_ > kInboundBytesMax)" "bytes_ > 4'096 * kInboundBytesMax)")
 add_test(NAME bounds.a_node_without_a_limit_is_caught COMMAND bounds --nodes 4 --seconds 1 --seconds-max 40 --rate 30
   --kinds frames-envelopes --daemon "$<TARGET_FILE:kimberlited_boundless>" --expect memory)
-set_tests_properties(bounds.four_nodes bounds.at_capacity bounds.a_node_without_a_limit_is_caught
+set_tests_properties(bounds.four_nodes bounds.unread_blocks bounds.at_capacity bounds.a_node_without_a_limit_is_caught
   PROPERTIES LABELS cluster TIMEOUT 300 RUN_SERIAL ON COST 10000)
 kimberlite_share_headers()

@@ -1,21 +1,10 @@
 #include "tests/cluster/bounds/attack.h"
 
-#include <sys/resource.h>
-#include <unistd.h>
-
 #include <thread>
 
+#include "node/runtime/platform/thread_priority.h"
+
 namespace kimberlite::bounds {
-namespace {
-
-/// Attackers run at a lower priority, because real attackers would not take CPU time from the nodes' machines.
-constexpr int kAttackerNice = 5;
-
-void lower_priority() {
-  setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), kAttackerNice);
-}
-
-}  // namespace
 
 const std::vector<Attack>& attacks() {
   static const std::vector<Attack> kAll = [] {
@@ -37,15 +26,16 @@ std::vector<Flood> prepare(const Attack& attack, const AttackContext& context) {
 
 void run_attack(const Attack& attack, AttackContext& context, const std::vector<Flood>& floods,
                 const std::stop_token& stop, AttackStats& stats) {
+  // Attackers run at a lower priority, because real attackers would not take CPU time from the nodes' machines.
   std::vector<std::jthread> threads;
   for (std::size_t i = 0; i < floods.size(); ++i)
     threads.emplace_back([&, i] {
-      lower_priority();
+      runtime::lower_thread_priority();
       context.byzantine_peers[i].flood(context.target, floods[i], stop, stats);
     });
   if (attack.anonymous_attack) {
     threads.emplace_back([&] {
-      lower_priority();
+      runtime::lower_thread_priority();
       attack.anonymous_attack(context, stop, stats);
     });
   }
