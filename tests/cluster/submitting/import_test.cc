@@ -80,22 +80,32 @@ TEST(Import, SendsNoDuplicatesAfterClientOrNodeCrash) {
   ReadyNetwork network;
   const auto file = network.folder() / "incidents.ndjson";
   write(file, incidents(kLines));
-  const auto on_ledger = [&](const std::string& code) {
-    const auto status = network.client(code).status();
-    return status ? status->log_size() : 0;
+  // The import submits all lines through the node of IN.
+  const auto pool_size = [&] {
+    const auto status = network.client("IN").status();
+    return status ? std::optional(status->pool_envelopes()) : std::nullopt;
   };
-  const pid_t first = network.start_cli({"import", file.string()});
-  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return on_ledger("AE") > 200; }))
-      << read(network.log_file("kimberlite"));
+  const auto signal_half = [&](int signal) {
+    for (const char* code : {"BW", "EC"}) network.signal(code, signal);
+  };
+  // Without a quorum, the import cannot finish before the crash.
+  const auto start_held_import = [&] {
+    signal_half(SIGSTOP);
+    const pid_t process = network.start_cli({"import", file.string()});
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return pool_size() > 200U; })) << read(network.log_file("kimberlite"));
+    return process;
+  };
+  const pid_t first = start_held_import();
   kill(first, SIGKILL);
-  waitpid(first, nullptr, 0);
-
-  const std::uint64_t before = on_ledger("AE");
-  const pid_t second = network.start_cli({"import", file.string()});
-  EXPECT_TRUE(
-      wait_until(kWaitTimeoutMs, [&] { return on_ledger("AE") > std::min<std::uint64_t>(before + 200, kLines); }));
-  network.signal("IN", SIGKILL);  // The import submits all lines through this node.
   int status = 0;
+  waitpid(first, &status, 0);
+  EXPECT_TRUE(WIFSIGNALED(status));
+  signal_half(SIGCONT);
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return pool_size() == 0U; })) << network.describe();
+
+  const pid_t second = start_held_import();
+  network.signal("IN", SIGKILL);
+  signal_half(SIGCONT);
   waitpid(second, &status, 0);
   EXPECT_EQ(status, 0) << read(network.log_file("kimberlite"));
 
