@@ -73,7 +73,8 @@ endforeach()
 set_tests_properties(card backup reload later_peer mirror web_proxy generated_client PROPERTIES LABELS cluster TIMEOUT 400)
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 300)
-set_tests_properties(connect few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)
+set_tests_properties(few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)
+set_tests_properties(connect PROPERTIES LABELS cluster TIMEOUT 600)  # It may first wait for midnight.
 
 # The agreement test must notice a client whose reviews ignore one kind of concern.
 add_executable(kimberlite_ignoring_parcels $<TARGET_OBJECTS:kimberlite>)

@@ -212,7 +212,7 @@ TEST(Operator, CommandRepeatedAfterATimeoutCountsOnce) {
   const std::vector<std::string> rest{"supplement", "BW-0000001", "--carats", "1",    "--usd",
                                       "5.00",       "--parcels",  "1",        "--yes"};
   std::vector<std::string> impatient = rest;
-  impatient.insert(impatient.end(), {"--timeout", "1"});
+  impatient.insert(impatient.end(), {"--timeout", "4"});  // The reads before signing must not time out too.
   for (const char* code : {"EC", "IN"}) network.signal(code, SIGSTOP);
   run_cli_checked(network, impatient, kExitUnreachable);
   for (const char* code : {"EC", "IN"}) network.signal(code, SIGCONT);

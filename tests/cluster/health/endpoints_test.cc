@@ -133,8 +133,9 @@ TEST(Operator, StalledNetworkIsReportedAlthoughAllNodesRespond) {
   const auto shown = run_cli_checked(network, {"status"}, kExitStandsStill);
   EXPECT_NE(shown.output.find("IN cannot vote, because its node is unreachable or is not voting"), std::string::npos)
       << shown.output;
-  const auto shipped = run_cli_checked(network, {"--timeout", "1", "ship", "BW-0000001", "--yes"}, kExitUnreachable);
-  EXPECT_NE(shipped.output.find("not final yet. Waiting up to 6 s"), std::string::npos) << shipped.output;
+  // The timeout also applies to the reads before signing, which must succeed.
+  const auto shipped = run_cli_checked(network, {"--timeout", "4", "ship", "BW-0000001", "--yes"}, kExitUnreachable);
+  EXPECT_NE(shipped.output.find("not final yet. Waiting up to 24 s"), std::string::npos) << shipped.output;
 }
 
 }  // namespace
