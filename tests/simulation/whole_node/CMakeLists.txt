@@ -14,8 +14,8 @@ target_link_options(node_simulation PRIVATE LINKER:--wrap=crypto_sign_verify_det
   LINKER:--wrap=${apply_envelope} LINKER:--wrap=${take_snapshot}
   LINKER:--wrap=timerfd_create LINKER:--wrap=timerfd_settime)
 
-# The check `evidence` runs further seeds of this series.
-add_test(NAME node_simulation.any_replicas COMMAND node_simulation --count 2)
+# The check `evidence` runs the first seeds of this series.
+add_test(NAME node_simulation.any_replicas COMMAND node_simulation --seed 11 --count 2)
 add_test(NAME node_simulation.archive COMMAND node_simulation --archive ${CMAKE_CURRENT_SOURCE_DIR}/archive.txt)
 foreach(check determinism canary evidence judge recovery words)
   add_test(NAME node_simulation.${check} COMMAND node_simulation --check ${check})
