@@ -8,15 +8,14 @@ import {startNetwork} from '../support/network.mjs';
 import {issue, kimberlite, rowsAt, send} from '../support/office.mjs';
 
 import {assertAccessible, findingsHere, selectLanguage, skip} from './checks.mjs';
-import {digest, number, ofObservers, reexported, shipped} from './pages.mjs';
+import {digest, issueCertificates, ofObservers, reexported} from './pages.mjs';
 
 const network = await startNetwork({validators: ['AE']});
 const {nodes} = network;
 let browser;
 
 before(async () => {
-  for (const one of [number, shipped]) issue(one, 'EC');
-  send('IN', {action: 'cert.ship', number: shipped, seals: ['S-1']});
+  issueCertificates();
   recordObservedTrade();
   browser = await Browser.open({paints: true});
 });

@@ -6,18 +6,17 @@ import {after, before, test} from 'node:test';
 import {Browser} from '../support/browser.mjs';
 import {enrol, invite} from '../support/enrolment.mjs';
 import {startNetwork} from '../support/network.mjs';
-import {issue, keyFile, send} from '../support/office.mjs';
+import {keyFile} from '../support/office.mjs';
 
 import {assertAccessible, findingsHere, skip} from './checks.mjs';
-import {number, ofOffices, shipped} from './pages.mjs';
+import {issueCertificates, ofOffices} from './pages.mjs';
 
 const network = await startNetwork({validators: ['IN']});
 const {nodes} = network;
 let browser;
 
 before(async () => {
-  for (const one of [number, shipped]) issue(one, 'EC');
-  send('IN', {action: 'cert.ship', number: shipped, seals: ['S-1']});
+  issueCertificates();
   browser = await Browser.open();
 });
 after(() => browser?.close());

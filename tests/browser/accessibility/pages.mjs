@@ -1,7 +1,15 @@
 // The pages that the accessibility tests check, by who can open them.
+import {issue, send} from '../support/office.mjs';
 
 export const number = 'IN-0000011';
 export const shipped = 'IN-0000012';
+
+/// Issues the two certificates that the pages show, and ships one.
+export function issueCertificates() {
+  for (const one of [number, shipped]) issue(one, 'EC');
+  send('IN', {action: 'cert.ship', number: shipped, seals: ['S-1']});
+}
+
 export const ofAnybody = [
   '', 'figures', 'participants', 'participant/IN', 'measures', 'signin', 'receipt', 'enrol', `#${number}`,
   'record/participant/IN'

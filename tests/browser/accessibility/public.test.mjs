@@ -5,18 +5,16 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
 import {startNetwork} from '../support/network.mjs';
-import {issue, send} from '../support/office.mjs';
 
 import {assertAccessible, findingsHere, skip, violations} from './checks.mjs';
-import {aliases, number, ofAnybody, ofObservers, ofOffices, ofTraders, shipped} from './pages.mjs';
+import {aliases, issueCertificates, number, ofAnybody, ofObservers, ofOffices, ofTraders} from './pages.mjs';
 
 const network = await startNetwork({validators: ['AE']});
 const {nodes} = network;
 let browser;
 
 before(async () => {
-  for (const one of [number, shipped]) issue(one, 'EC');
-  send('IN', {action: 'cert.ship', number: shipped, seals: ['S-1']});
+  issueCertificates();
   browser = await Browser.open();
 });
 after(() => browser?.close());

@@ -5,17 +5,16 @@ import {after, before, test} from 'node:test';
 import {Browser} from '../support/browser.mjs';
 import {fillCertificate} from '../support/certificate_form.mjs';
 import {startNetwork} from '../support/network.mjs';
-import {issue, keyFile, send} from '../support/office.mjs';
+import {keyFile} from '../support/office.mjs';
 
-import {assertAccessible, findingsAt, findingsHere, selectLanguage, skip, violations} from './checks.mjs';
-import {number, ofTraders, shipped} from './pages.mjs';
+import {assertAccessible, findingsAt, findingsHere, selectLanguage, skip} from './checks.mjs';
+import {issueCertificates, ofTraders, shipped} from './pages.mjs';
 
 const {nodes} = await startNetwork({validators: ['EC']});
 let browser;
 
 before(async () => {
-  for (const one of [number, shipped]) issue(one, 'EC');
-  send('IN', {action: 'cert.ship', number: shipped, seals: ['S-1']});
+  issueCertificates();
   browser = await Browser.open();
 });
 after(() => browser?.close());

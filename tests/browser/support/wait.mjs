@@ -3,7 +3,7 @@ import {setTimeout as pause} from 'node:timers/promises';
 
 /// Only failing tests reach this timeout, so it is generous enough for a loaded machine. Lower it while you develop a
 /// test.
-export const timeoutMs = Number(process.env.BROWSER_TIMEOUT_MS ?? 60_000);
+const timeoutMs = Number(process.env.BROWSER_TIMEOUT_MS ?? 60_000);
 /// The pause between two checks starts short and grows, so that a long wait leaves the CPU to the awaited work.
 const [pauseMsMin, pauseMsMax, pauseGrowth] = [30, 250, 1.5];
 
