@@ -90,6 +90,7 @@ Result<void> read_head(NodeConnection& node, boost::beast::flat_buffer& buffer, 
 bool read_body(NodeConnection& node, boost::beast::flat_buffer& buffer, ResponseParser& parser,
                const std::function<bool(std::string_view)>& on_piece, const std::function<bool()>& should_end) {
   std::string piece(kRelayPieceBytes, '\0');
+  buffer.reserve(kRelayPieceBytes);  // Otherwise Beast reads 512 bytes at a time.
   while (!parser.is_done() && !should_end()) {
     parser.get().body() = {.data = piece.data(), .size = piece.size(), .more = true};
     node.expires_after(kIdleTimeoutMs);

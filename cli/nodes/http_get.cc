@@ -156,6 +156,7 @@ Result<std::string> HttpGet::get_once(const std::string& target, const ChunkHand
   boost::system::error_code error;
   http::response<http::string_body> response;
   beast::flat_buffer buffer;
+  buffer.reserve(kPieceBytes);  // Otherwise Beast reads 512 bytes at a time.
   for (int interim = 0; response.result_int() / 100 == 1 || interim == 0; ++interim) {
     if (interim > kHttpInterimResponsesMax) return unavailable(target, "the server sent only interim (1xx) responses");
     http::response_parser<http::buffer_body> parser;

@@ -240,6 +240,7 @@ void HttpSession::send_continue(std::move_only_function<void()> read) {
 void HttpSession::read_body(ApiRequest api_request, registers::ReaderSlot reader_slot, std::size_t bytes_max) {
   body_.emplace(std::move(*parser_));
   body_->body_limit(bytes_max);
+  buffer_.reserve(kHttpRequestBytesMax);  // Otherwise Beast reads 512 bytes at a time.
   http::async_read(stream_, buffer_, *body_,
                    [self = shared_from_this(), pending = std::move(api_request), slot = std::move(reader_slot),
                     bytes_max](const error_code& error, std::size_t) mutable {
