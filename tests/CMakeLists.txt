@@ -5,9 +5,10 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_G
   add_compile_options(-Wno-dangling-reference)
 endif()
 
-set(KIMBERLITE_SHARD_TIMEOUT_SECONDS 600)
+# This limit only ends a test that hangs. A busy machine can make a test ten times as slow.
+set(KIMBERLITE_TEST_TIMEOUT_SECONDS 600)
 if(KIMBERLITE_SANITIZE)
-  set(KIMBERLITE_SHARD_TIMEOUT_SECONDS 3600)
+  set(KIMBERLITE_TEST_TIMEOUT_SECONDS 3600)
 endif()
 
 # Registers a GoogleTest program with ctest, split into `processes` shards. Further arguments are ctest properties.
@@ -15,7 +16,7 @@ function(kimberlite_cases program label processes)
   foreach(process RANGE 1 ${processes})
     math(EXPR shard "${process} - 1")
     add_test(NAME ${program}.${process} COMMAND ${program})
-    set_tests_properties(${program}.${process} PROPERTIES LABELS "${label};cases" TIMEOUT ${KIMBERLITE_SHARD_TIMEOUT_SECONDS}
+    set_tests_properties(${program}.${process} PROPERTIES LABELS "${label};cases" TIMEOUT ${KIMBERLITE_TEST_TIMEOUT_SECONDS}
       ENVIRONMENT "GTEST_TOTAL_SHARDS=${processes};GTEST_SHARD_INDEX=${shard}" ${ARGN})
   endforeach()
 endfunction()

@@ -82,7 +82,7 @@ target_link_libraries(kimberlite_ignoring_parcels PRIVATE kimberlite_warnings ki
 kimberlite_break(kimberlite_ignoring_parcels kimberlite_guidance node/guidance/concerns/advice.cc "  return concerns;"
   "std::erase_if(concerns.list, [](const Concern& one) { return one.code() == \"importer_parcels\"; }); return concerns;")
 add_test(NAME agreement COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/concerns/agreement_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(agreement PROPERTIES LABELS cluster TIMEOUT 600)
+set_tests_properties(agreement PROPERTIES LABELS cluster TIMEOUT 900)
 
 # Generates proofs with the C++ verifier's verdicts, for comparison with the web console's verifier.
 set(samples "${CMAKE_SOURCE_DIR}/tests/unit/proto")

@@ -65,6 +65,6 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME source_rules
   COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/source_rules/source_rules_test.py")
 add_test(NAME test_report COMMAND "${Python3_EXECUTABLE}" "${CMAKE_SOURCE_DIR}/tests/report_test.py")
-set_tests_properties(source_rules test_report PROPERTIES LABELS unit TIMEOUT 60)
+set_tests_properties(source_rules test_report PROPERTIES LABELS unit TIMEOUT ${KIMBERLITE_TEST_TIMEOUT_SECONDS})
 kimberlite_share_headers()
 add_subdirectory(signature_guards)

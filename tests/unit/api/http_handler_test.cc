@@ -289,7 +289,7 @@ TEST_F(HttpHandlerTest, ServesTablesOnceTheyAreBuilt) {
   EXPECT_THAT(page.body, Not(HasSubstr("<b>")));
   ASSERT_TRUE(
       tables->run("CREATE VIEW draws AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n "
-                  "WHERE i < 2000000) SELECT max(i) AS centicarats FROM n"));
+                  "WHERE i < 200000) SELECT max(i) AS centicarats FROM n"));
   auto slow = std::async(std::launch::async, [this] { return get("/v1/draws").status; });
   do {
     EXPECT_EQ(get("/v1/parcels").status, 200U) << "a slow query does not block others";

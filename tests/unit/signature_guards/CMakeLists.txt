@@ -8,7 +8,7 @@ function(kimberlite_without_guard guard source text replacement example)
   target_link_libraries(without_${guard} PRIVATE signature_self_check)
   kimberlite_break(without_${guard} kimberlite_proto proto/crypto/${source} "${text}" "${replacement}")
   add_test(NAME signature_guards.${guard} COMMAND without_${guard})
-  set_tests_properties(signature_guards.${guard} PROPERTIES LABELS unit TIMEOUT 60
+  set_tests_properties(signature_guards.${guard} PROPERTIES LABELS unit TIMEOUT ${KIMBERLITE_TEST_TIMEOUT_SECONDS}
     PASS_REGULAR_EXPRESSION "accepts an invalid (key|signature) [(]${example}[)]")
 endfunction()
 
