@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <filesystem>
 #include <string>
@@ -147,12 +148,21 @@ TEST_F(Registers, BatchResponsesKeepTheRequestOrder) {
     envelopes.emplace_back(to_base64(envelope));
   }
   const json::object request{{"envelopes", envelopes}};
-  const json::array responses = post("/v1/envelopes", request, "envelopes");
-  ASSERT_EQ(responses.size(), kCertificates);
+  const json::array first = post("/v1/envelopes", request, "envelopes");
+  ASSERT_EQ(first.size(), kCertificates);
+  // A node waits only a few seconds for a block, and then reports the envelope as pending.
+  json::array responses = first;
+  const auto is_pending = [](const json::value& response) { return json_text(response.at("outcome")) == "pending"; };
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
+    if (std::ranges::none_of(responses, is_pending)) return true;
+    responses = post("/v1/envelopes", request, "envelopes");
+    return false;
+  }));
   for (std::size_t at = 0; at < kCertificates; ++at) {
     const std::string id = envelope_id(from_base64(envelopes[at].as_string()).value()).hex();
-    EXPECT_EQ(json_text(responses[at].at("envelope_id")), id) << at;
-    EXPECT_EQ(json_text(responses[at].at("outcome")), at == kAltered ? "refused" : "final") << at;
+    EXPECT_EQ(json_text(first[at].at("envelope_id")), id) << at;
+    EXPECT_TRUE(is_pending(first[at]) || first[at] == responses.at(at)) << at;
+    EXPECT_EQ(json_text(responses.at(at).at("outcome")), at == kAltered ? "refused" : "final") << at;
   }
   EXPECT_EQ(json_text(responses[kAltered].at("refusal").at("reason")), "BAD_SIGNATURE");
   EXPECT_EQ(post("/v1/envelopes", request, "envelopes"), responses)
