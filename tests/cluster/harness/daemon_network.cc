@@ -380,7 +380,9 @@ bool DaemonNetwork::wait_ready(const std::string& code, std::int64_t timeout_ms,
   return wait_until(timeout_ms, [&] {
     cli::NodeClient quick(address(code), 1'000);
     const auto status = quick.status();
-    return status && (!progressing || status->progressing());
+    if (!status || (progressing && !status->progressing())) return false;
+    // A client from before a restart reports its last failure until it has connected again.
+    return !clients_.contains(code) || client(code).status().has_value();
   });
 }
 
