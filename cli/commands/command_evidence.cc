@@ -233,7 +233,10 @@ ExitCode show_evidence(const Context& context, const EvidenceArguments& argument
   if (!context.options.json) print_conflicts(context.out, all.conflicts);
   const auto is_unproven = [](const ReportedConflict& conflict) { return !conflict.fault.empty(); };
   if (all.unproven > 0 || std::ranges::any_of(all.conflicts, is_unproven)) return ExitCode::kVerificationFailed;
-  if (all.unreachable == config->nodes.size()) return ExitCode::kUnreachable;
+  if (all.unreachable == config->nodes.size()) {
+    context.err << "No node could be asked, so nothing was checked.\n";
+    return ExitCode::kUnreachable;
+  }
   return all.unreachable == 0 ? ExitCode::kOk : ExitCode::kPartlyDone;
 }
 

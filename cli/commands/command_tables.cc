@@ -360,11 +360,15 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
     const auto known = no_party ? check_party(context, options.subject, options.file) : Result<void>();
     return context.report(known ? why : known.error());
   };
+  const auto warn_about_verdict = [&] {
+    if (query->table == tables::kCheck && options.file.empty()) warn_if_verdict_ignores_concerns(context);
+  };
   // Stream a CSV export that has no row limit. A query about one certificate needs the access check below, so it is
   // streamed only if it fills more than one page.
   const bool wants_all_rows = options.csv && !options.limit && !options.offset;
   const auto stream_csv = [&] {
     const auto written = write_csv(context, *query, options.file);
+    if (written) warn_about_verdict();
     return written ? ExitCode::kOk : refused(written.error());
   };
   if (wants_all_rows && column != "number") return stream_csv();
@@ -377,6 +381,7 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   if (!result) return refused(result.error());
   warn_if_stale(context, result->stale_reason);
   if (wants_all_rows && result->more) return stream_csv();
+  warn_about_verdict();
   if (options.is_trace && !options.csv && !context.options.json) {
     const Result<void> printed = print_trace(context, options, *result);
     return printed ? ExitCode::kOk : refused(printed.error());

@@ -40,6 +40,13 @@ Result<boost::json::object> fetch_concerns(const Context& context, std::span<con
   return parse_object(*body, "concerns");
 }
 
+void warn_if_verdict_ignores_concerns(const Context& context) {
+  const auto response = fetch_concerns(context, {});
+  if (response || response.error().reason != Reason::NOT_FOUND || response.error().field != "concerns") return;
+  context.err << "warning: the node runs an older release, whose verdict ignores some concerns. To see them all, run "
+                 "`kimberlite show` with the certificate's number.\n";
+}
+
 void ListedConcerns::fetch(const std::vector<std::string>& ids) {
   records_.clear();
   std::set<std::string> wanted(ids.begin(), ids.end());

@@ -21,6 +21,9 @@ inline constexpr std::size_t kListedConcernsBatchMax = 200;
 /// node's release has no concerns, with MALFORMED, or as download_from_nodes() does.
 Result<boost::json::object> fetch_concerns(const Context& context, std::span<const std::string> ids);
 
+/// Prints a warning if the node's release has no concerns, so that its verdict on a certificate can ignore some.
+void warn_if_verdict_ignores_concerns(const Context& context);
+
 class ListedConcerns {
  public:
   explicit ListedConcerns(const Context& context) : context_(context) {}

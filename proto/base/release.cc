@@ -49,7 +49,7 @@ Result<void> check_node_release(std::string_view software, std::string_view fiel
     runs = "runs release " + std::to_string(first) + '.' + std::to_string(second) + '.' + std::to_string(third);
   }
   return fail(Reason::RELEASE_TOO_OLD, std::string(field),
-              "that node " + runs + ", but it needs release " + std::string(oldest_supported_release()) +
+              "that node " + runs + ", but this program needs release " + std::string(oldest_supported_release()) +
                   " or later. Ask that node's operator to upgrade it (manual/operations/upgrade.md).");
 }
 

@@ -244,7 +244,7 @@ test('the page and the commands refuse a node whose release is too old, until it
   await browser.see('Botswana');
 });
 
-test('a list from a node of release 0.4.0 says in one line why it shows no concerns', async (context) => {
+test('a list and a verdict from a node of release 0.4.0 say in one line that they lack concerns', async (context) => {
   const proxy = await FaultProxy.open(nodes.BW);
   context.after(() => proxy.stop());
   proxy.intercept = (path, request, content, response) => path.startsWith('/v1/concerns') &&
@@ -255,6 +255,12 @@ test('a list from a node of release 0.4.0 says in one line why it shows no conce
   const {stdout, stderr} = await promisify(execFile)(process.env.KIMBERLITE, command);
   assert.match(stdout, /BW-0000977/);
   assert.match(stderr, /^warning: .* the node runs an older release\. Ask its operator to upgrade it.*\n$/);
+
+  const check = [...command.slice(0, -2), 'query', 'check', 'number=BW-0000977', 'carats=1.00'];
+  const warnings = async () => (await promisify(execFile)(process.env.KIMBERLITE, check)).stderr;
+  assert.match(await warnings(), /^warning: .* verdict ignores some concerns.*\n$/);
+  proxy.intercept = () => false;
+  assert.equal(await warnings(), '');
 });
 
 test('a truncated response reaches the client as truncated', async () => {
