@@ -126,7 +126,7 @@ Core::Core(Parts parts)
       idle_checkpoint_timer_(parts_.context),
       offline_report_timer_(parts_.context),
       last_progress_(NodeClock::now()),
-      started_(last_progress_) {
+      inbound_awaited_since_(last_progress_) {
   CatchUp::Parts callbacks;
   callbacks.request_block = [this](const consensus::QuorumCertificate& finalization, std::size_t attempt) {
     body_fetch_.request_finalized_block(finalization, attempt);
@@ -144,6 +144,7 @@ Core::Core(Parts parts)
     // mistake the root key signatures for votes.
     if (finalization.epoch == membership_.epoch() && finalization.recovery_proof.empty())
       step(consensus::CaughtUp{block, finalization});
+    if (self() && finalization.recovery_proof.empty()) notify_followers(finalization);
     begin_next_epoch();
     eligibility_.reevaluate();
     // Checkpoint signatures are not sent during a catch-up. Send the newest one now, because that checkpoint may still
@@ -224,6 +225,8 @@ void Core::start_voting() {
   body_fetch_.clear();
   start_replica({});
   for (const std::size_t peer : connections_.peers()) send_initial_state(peer);
+  // The previous replica may have known a finalization whose block had not arrived yet.
+  epochs_.request_finalizations();
   report_offline_validators();
 }
 

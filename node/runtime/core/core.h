@@ -61,8 +61,8 @@ inline constexpr std::size_t kForkCertificatesMax = 8;
 /// and votes for single-envelope blocks only. A hard limit could deadlock the network, because a node may not delete a
 /// body that it voted for.
 inline constexpr std::uint64_t kUndecidedBytesMax = 256UL * 1024 * 1024;
-/// The node warns that its peer port may be unreachable if, this long after startup, none of the validators that should
-/// connect to it has done so.
+/// The node warns that its peer port may be unreachable if no peer has ever connected to it, and it has been without a
+/// connection to any of the validators that should do so for this long.
 inline constexpr std::int64_t kNoInboundWarningMs = 10'000;
 
 /// This node's view of one validator, which may be the node itself.
@@ -236,6 +236,7 @@ class Core {
   void begin_next_epoch();
   void start_epoch_consensus();
   void send_certificate(std::size_t peer, const consensus::QuorumCertificate& certificate);
+  void answer_follower(std::size_t peer, const consensus::QuorumCertificateRequest& request);
   void notify_followers(const consensus::QuorumCertificate& finalization);
 
   // Following a disaster recovery, or halting if it contradicts the log (core_recovery.cc).
@@ -256,7 +257,6 @@ class Core {
   [[nodiscard]] std::int64_t median_clock_offset() const;
   [[nodiscard]] Height height_of(LogSize size) const;
   [[nodiscard]] bool is_behind() const;
-  [[nodiscard]] bool should_connect_to_us(consensus::ValidatorIndex validator) const;
   [[nodiscard]] std::string inbound_connection_warning() const;
   [[nodiscard]] ValidatorStatus status_of(consensus::ValidatorIndex validator, std::int64_t median_ms) const;
 
@@ -327,14 +327,14 @@ class Core {
   std::optional<TimeMs> wake_time_;
   bool announced_voting_{true};  // the last voting status sent; peers assume true by default
   bool heartbeat_due_{};
-  bool had_inbound_connection_{};  // true once a validator that should connect to this node has done so
+  bool had_inbound_connection_{};  // true once a peer for which this node waits has connected
   bool work_signalled_{};
   bool work_update_posted_{};
   bool stopping_{};
 
   std::deque<PendingPersist> pending_;
   SteadyTime last_progress_;
-  const SteadyTime started_;
+  SteadyTime inbound_awaited_since_;  // the start, the last epoch change or the last loss of such a peer
 };
 
 }  // namespace kimberlite::runtime

@@ -17,8 +17,8 @@ void Core::finalize(const consensus::Actions& actions) {
   for (const auto& block : chain)
     for (const auto& envelope : block->envelopes) pool_.mark_decided(envelope->id());
   KIMBERLITE_ASSERT(actions.finalization, "consensus supplies the finalization of the last finalized block");
-  notify_followers(*actions.finalization);
-  commits_.commit(chain, actions.finalization, [this] {
+  commits_.commit(chain, actions.finalization, [this, finalization = *actions.finalization] {
+    if (!is_halted()) notify_followers(finalization);
     begin_next_epoch();
     eligibility_.reevaluate();
   });

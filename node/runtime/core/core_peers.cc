@@ -37,8 +37,7 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
                       .clock_ms = wall_now_ms().value + hello.clock_offset_ms - steady_now_ms().value,
                       .connected_at = NodeClock::now()};
   const std::string name = membership_.name_of(peer);
-  const auto validator = membership_.validator_of(peer);
-  had_inbound_connection_ = had_inbound_connection_ || (validator && should_connect_to_us(*validator));
+  if (membership_.waits_for(peer)) had_inbound_connection_ = true;
   log_event(Level::kInfo, "peer_connected", {{"participant", name}, {"final_height", hello.final_height}});
   if (std::abs(hello.clock_offset_ms) > net::kClockOffsetMaxMs)
     log_event(Level::kWarn, "clock_apart", {{"participant", name}, {"ms", std::to_string(hello.clock_offset_ms)}});
@@ -77,7 +76,8 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
             {{"participant", membership_.name_of(peer)}, {"why", describe_peer_error(why)}});
   const auto validator = membership_.validator_of(peer);
   // A peer that is too old has reached this node, so the firewall is not at fault.
-  if (is_too_old && validator && should_connect_to_us(*validator)) had_inbound_connection_ = true;
+  if (is_too_old && membership_.waits_for(peer)) had_inbound_connection_ = true;
+  if (was_connected && membership_.waits_for(peer)) inbound_awaited_since_ = NodeClock::now();
   // A validator that was never connected is left to report_offline_validators().
   if (was_connected && validator) step(consensus::PeerDisconnected{*validator});
 }
@@ -138,6 +138,8 @@ void Core::on_checkpoint_signature(std::size_t peer, LogSize size, const Cosigna
 void Core::receive(std::size_t peer, const consensus::Message& message, Epoch message_epoch) {
   if (message_epoch != membership_.epoch()) return;
   epochs_.record_peer_epoch(peer, message_epoch);
+  const auto* request = std::get_if<consensus::QuorumCertificateRequest>(&message);
+  if (request != nullptr && !membership_.validator_of(peer)) return answer_follower(peer, *request);
   const auto* vote_message = std::get_if<consensus::VoteMessage>(&message);
   if (eligibility_.awaits_first_vote() && vote_message != nullptr &&
       vote_message->vote.validator == membership_.own_index())

@@ -106,20 +106,21 @@ bool Core::is_behind() const {
   return reported.size() >= enough && reported[enough - 1] > execution_.final_state().tip().height;
 }
 
-// Of two validators, the one with the smaller key opens the connection.
-bool Core::should_connect_to_us(consensus::ValidatorIndex validator) const {
-  return membership_.own_index() && membership_.validators()[validator].key < parts_.key.public_key();
-}
-
 // Returns a warning if none of the validators that should connect to this node has done so, and an empty string
-// otherwise. Without the warning, a firewall that blocks the peer port would look as if the peers were offline.
+// otherwise. Without the warning, a firewall that blocks the peer port would look as if the peers were offline. A
+// node that has just joined opened all its connections itself, and no peer has a reason to connect while those last.
 std::string Core::inbound_connection_warning() const {
-  if (had_inbound_connection_ || NodeClock::now() - started_ < std::chrono::milliseconds(kNoInboundWarningMs))
+  if (had_inbound_connection_ ||
+      NodeClock::now() - inbound_awaited_since_ < std::chrono::milliseconds(kNoInboundWarningMs))
     return {};
   const ValidatorSet& validators = membership_.validators();
   std::string initiators;
-  for (consensus::ValidatorIndex validator = 0; validator < validators.size(); ++validator)
-    if (should_connect_to_us(validator)) initiators += " " + validators[validator].participant;
+  for (consensus::ValidatorIndex validator = 0; validator < validators.size(); ++validator) {
+    const auto peer = membership_.peer_of(validator);
+    if (!peer || !membership_.waits_for(*peer)) continue;
+    if (connections_.is_connected(*peer)) return {};
+    initiators += " " + validators[validator].participant;
+  }
   if (initiators.empty()) return {};
   const auto addresses = ledger::voting_set(execution_.final_state()).addresses;
   const auto ours = addresses.find(validators[*membership_.own_index()].participant);

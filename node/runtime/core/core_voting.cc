@@ -57,6 +57,7 @@ void Core::begin_next_epoch() {
 // Called by EpochManager once `membership_` holds the validators of the new epoch.
 void Core::start_epoch_consensus() {
   parts_.epoch_begun(membership_.epoch(), membership_.validators());
+  inbound_awaited_since_ = NodeClock::now();
   announce_voting_status();
   proposals_.clear();
   body_fetch_.clear();
@@ -76,7 +77,16 @@ void Core::send_certificate(std::size_t peer, const consensus::QuorumCertificate
   connections_.send(peer, net::Priority::kVote, message);
 }
 
-// Sends a finalization to the peers that are not validators, because consensus only addresses validators.
+// Sends the newest stored finalization to a peer that is not a validator, because consensus only addresses validators.
+// A request above the rate limit needs no response: since the last one, notify_followers() has sent every finalization.
+void Core::answer_follower(std::size_t peer, const consensus::QuorumCertificateRequest& request) {
+  if (is_halted() || !epochs_.acquire_reply_slot(peer, request.epoch)) return;
+  const auto newest = decode_certificate(parts_.store.finalization());
+  if (newest && newest->epoch == request.epoch && newest->view > request.from_view) send_certificate(peer, *newest);
+}
+
+// Sends a finalization to the peers that are not validators. Call it only once the finalization is stored. A peer that
+// connects later gets the stored one, and would miss a finalization that was announced but still being written.
 void Core::notify_followers(const consensus::QuorumCertificate& finalization) {
   for (const std::size_t peer : connections_.peers())
     if (!membership_.validator_of(peer)) send_certificate(peer, finalization);

@@ -24,12 +24,23 @@ bool EpochManager::advance() {
   parts_.checkpoints.begin_epoch({membership.previous_validators(), state.tip().log_size, membership.validators()});
   parts_.start_consensus();
   schedule_announcement();
-  for (auto& [peer, known] : peers_)
-    for (auto& frame : std::exchange(known.next_epoch_frames, {})) parts_.replay_frame(peer, std::move(frame));
+  replay_buffered_frames();
   // Peers that entered this epoch earlier may have finalized blocks in it. An idle network would never resend those.
+  request_finalizations();
+  return true;
+}
+
+void EpochManager::replay_buffered_frames() {
+  for (auto& [peer, known] : peers_) {
+    for (auto& frame : std::exchange(known.next_epoch_frames, {})) parts_.replay_frame(peer, std::move(frame));
+    if (known.newest_finalization && known.newest_finalization->epoch == current_epoch())
+      parts_.replay_frame(peer, std::exchange(known.newest_finalization, std::nullopt)->frame);
+  }
+}
+
+void EpochManager::request_finalizations() const {
   for (const std::size_t peer : parts_.connections.peers())
     if (peer_epoch(peer) >= current_epoch()) request_closing_certificate(peer);
-  return true;
 }
 
 void EpochManager::admit_later_validators(const EpochSets& epochs) {
@@ -74,6 +85,7 @@ void EpochManager::announce_epoch(std::size_t peer) const {
 void EpochManager::on_other_epoch_frame(std::size_t peer, OtherEpochFrame frame) {
   // The node entered the frame's epoch while the frame was queued for the core thread, so the inbox can verify it now.
   if (frame.epoch == current_epoch()) return parts_.replay_frame(peer, std::move(frame.frame));
+  if (frame.epoch > current_epoch() && frame.finalized) keep_if_newest_finalization(peer, frame);
   const bool is_next = frame.epoch.value == current_epoch().value + 1;
   if (is_next) buffer_for_next_epoch(peer, std::move(frame.frame));
   if (frame.epoch < current_epoch() && frame.finalized) {
@@ -101,8 +113,14 @@ void EpochManager::buffer_for_next_epoch(std::size_t peer, std::shared_ptr<const
   parts_.metrics.peer_message_refused(reason_name(Reason::OVERLOADED));
 }
 
-// Rate-limits replies to one peer. Returns true if a reply may be sent now, and records that reply. A reply is allowed
-// if kOtherEpochIntervalMs has passed since the previous one, or if it concerns a later epoch.
+// A peer sends its newest finalization when it connects, which may be many epochs before this node can verify it. A
+// peer of release 0.4.0 does not send it again on request, unless this node is a validator. Within an epoch, an honest
+// peer sends its finalizations in order.
+void EpochManager::keep_if_newest_finalization(std::size_t peer, const OtherEpochFrame& frame) {
+  auto& kept = peers_[peer].newest_finalization;
+  if (!kept || kept->epoch <= frame.epoch) kept = frame;
+}
+
 bool EpochManager::acquire_reply_slot(std::size_t peer, Epoch epoch) {
   const auto now = NodeClock::now();
   PeerEpochState& known = peers_[peer];

@@ -10,6 +10,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -29,7 +30,8 @@ namespace kimberlite::runtime {
 
 /// Maximum number of frames buffered per peer for the next epoch. The oldest frame is dropped first.
 inline constexpr std::size_t kNextEpochFramesMax = 8;
-/// Minimum interval between replies to a peer that keeps sending messages for one epoch that is not the current one.
+/// Minimum interval between replies to a peer that keeps sending messages for one epoch that is not the current one. It
+/// also limits the replies to the requests of a peer that is not a validator.
 inline constexpr std::int64_t kOtherEpochIntervalMs = 250;
 
 class EpochManager {
@@ -71,10 +73,15 @@ class EpochManager {
   void configure_peers(std::map<std::string, std::string> addresses, std::map<std::string, PublicKey> keys);
 
   /// Handles a consensus message that the inbox did not verify because it belongs to another epoch. Messages of the
-  /// next epoch are buffered until that epoch begins.
+  /// next epoch are buffered until that epoch begins, and so is each peer's newest finalization of any later epoch.
   void on_other_epoch_frame(std::size_t peer, OtherEpochFrame frame);
   /// Sends the peer the certificate that closed the previous epoch. Does nothing in the first epoch.
   void announce_epoch(std::size_t peer) const;
+  /// Requests the newest finalization of the current epoch from every peer that is known to have reached that epoch.
+  void request_finalizations() const;
+  /// Rate-limits replies to one peer. Returns true if a reply about `epoch` may be sent now, and records that reply. A
+  /// reply is allowed if kOtherEpochIntervalMs has passed since the previous one, or if it concerns a later epoch.
+  bool acquire_reply_slot(std::size_t peer, Epoch epoch);
 
   /// Records that the peer has reached at least `epoch`.
   void record_peer_epoch(std::size_t peer, Epoch epoch);
@@ -89,12 +96,14 @@ class EpochManager {
     Epoch replied_epoch;  // the epoch of the last out-of-epoch message that got a reply
     SteadyTime replied_at;
     std::deque<std::shared_ptr<const net::Frame>> next_epoch_frames;
+    std::optional<OtherEpochFrame> newest_finalization;  // from an epoch that this node has not reached; unverified
   };
 
   void register_peers();
   void schedule_announcement();
   void buffer_for_next_epoch(std::size_t peer, std::shared_ptr<const net::Frame> frame);
-  bool acquire_reply_slot(std::size_t peer, Epoch epoch);
+  void keep_if_newest_finalization(std::size_t peer, const OtherEpochFrame& frame);
+  void replay_buffered_frames();
   void request_closing_certificate(std::size_t peer) const;
   void send_closing_certificate(std::size_t peer, Epoch epoch) const;
   [[nodiscard]] Epoch current_epoch() const { return parts_.membership.epoch(); }

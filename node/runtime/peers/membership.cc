@@ -50,7 +50,9 @@ std::optional<std::string> Membership::candidate_participant() const {
 bool Membership::update_known_keys(const ValidatorSet& validators_now) {
   std::map<std::string, PublicKey> keys = discovered_keys_;
   for (const Validator& validator : validators_now.all()) keys.insert_or_assign(validator.participant, validator.key);
-  if (keys == discovered_keys_) return false;
+  const bool is_dropped = own_index_ && !validators_now.index_of(own_key_);
+  if (keys == discovered_keys_ && is_dropped == is_dropped_later_) return false;
+  is_dropped_later_ = is_dropped;
   discovered_keys_ = std::move(keys);
   list_peers();
   return true;
@@ -77,10 +79,10 @@ void Membership::list_peers() {
   if (const auto index = set_.validators.index_of(own_key_))
     own_index_ = static_cast<consensus::ValidatorIndex>(*index);
   peers_.clear();
-  // A node that is not a validator yet opens all its connections itself. Validators do not connect to its address,
-  // because only the node's own participant has vouched for that address.
-  const bool newcomer = !own_index_ && !previous_validators_.index_of(own_key_);
-  const net::Initiator initiator = newcomer ? net::Initiator::kSelf : net::Initiator::kSmallerKey;
+  // A node that is not a validator opens all its connections itself. Validators do not connect to a new node's address,
+  // because only the node's own participant has vouched for it, and they have no address for a replaced key.
+  const bool is_validator = own_index_ && !is_dropped_later_;
+  const net::Initiator initiator = is_validator ? net::Initiator::kSmallerKey : net::Initiator::kSelf;
   for (const Validator& validator : set_.validators.all()) {
     if (validator.key == own_key_) continue;
     const auto override = addresses_.find(validator.participant);
@@ -131,9 +133,12 @@ void Membership::set_indices(const std::vector<std::optional<std::size_t>>& indi
   peer_by_validator_.assign(set_.validators.size(), std::nullopt);
   validator_by_peer_.clear();
   names_.clear();
+  awaited_.clear();
   for (std::size_t i = 0; i < peers_.size(); ++i) {
     if (!indices[i]) continue;
     names_.emplace(*indices[i], peers_[i].participant);
+    if (own_index_ && peers_[i].initiator == net::Initiator::kSmallerKey && peers_[i].key < own_key_)
+      awaited_.insert(*indices[i]);
     const auto validator = set_.validators.index_of(peers_[i].key);
     if (!validator) continue;
     peer_by_validator_[*validator] = indices[i];

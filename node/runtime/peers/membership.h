@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -31,8 +32,8 @@ class Membership {
   /// Replaces the current validator set with the next epoch's. REQUIRES: `next` is exactly one epoch later.
   void begin_epoch(ledger::VotingSet next);
 
-  /// Records the current node keys of these validators, replacing those recorded earlier. Returns true if any key
-  /// changed.
+  /// Records the current node keys of these validators, who belong to a later epoch, replacing those recorded earlier.
+  /// Returns true if peers() may have changed.
   bool update_known_keys(const ValidatorSet& validators_now);
 
   /// Replaces the addresses and keys from the configuration, which the constructor took as `addresses` and
@@ -65,6 +66,9 @@ class Membership {
   [[nodiscard]] std::optional<std::size_t> peer_of(consensus::ValidatorIndex validator) const;
   /// Returns a peer's validator index, or nullopt if the peer is not a validator in this epoch.
   [[nodiscard]] std::optional<consensus::ValidatorIndex> validator_of(std::size_t peer) const;
+  /// Returns true if this node is a validator that leaves it to the peer to open their connection, because the peer's
+  /// key is smaller.
+  [[nodiscard]] bool waits_for(std::size_t peer) const { return awaited_.contains(peer); }
   /// Returns the participant that runs a peer, or "?" if it is no longer a peer.
   [[nodiscard]] std::string name_of(std::size_t peer) const;
 
@@ -80,7 +84,9 @@ class Membership {
   ValidatorSet previous_validators_;
   std::map<std::string, std::string> previous_addresses_;  // empty unless this process saw the epoch change
   std::optional<consensus::ValidatorIndex> own_index_;
+  bool is_dropped_later_{};  // true if this node's key is missing from the validators of a later epoch
   std::vector<net::PeerAddress> peers_;
+  std::set<std::size_t> awaited_;
   std::vector<std::optional<std::size_t>> peer_by_validator_;
   std::map<std::size_t, consensus::ValidatorIndex> validator_by_peer_;
   std::map<std::size_t, std::string> names_;
