@@ -1,6 +1,7 @@
 // Builds the command-line parser, reports usage errors, and runs the selected command.
 #include "cli/run.h"
 
+#include <absl/cleanup/cleanup.h>
 #include <absl/strings/str_join.h>
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -13,6 +14,7 @@
 #include "cli/commands/commands.h"
 #include "cli/home/passphrase.h"
 #include "cli/home/token_key.h"
+#include "cli/nodes/failover.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
 #include "proto/base/release.h"
@@ -178,6 +180,8 @@ ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::
     err << "warning: using libsodium only, because the fast signature check is faulty: " << fast.error().message
         << '\n';
   set_passphrase_source(context.options.passphrase_file);
+  failover_list().reset(&err);
+  const absl::Cleanup detach_stream = [] { failover_list().reset(nullptr); };
   try {
     return context.action ? context.action() : ExitCode::kUsage;
   } catch (const TokenFailure& failure) {
