@@ -3,6 +3,7 @@
 #include <boost/asio/post.hpp>
 #include <chrono>
 #include <optional>
+#include <set>
 #include <utility>
 #include <variant>
 
@@ -85,19 +86,11 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
 // Reaching f + 1 peers guarantees an honest one, but the node keeps searching until it has a full quorum. A disaster
 // recovery may have replaced all of the reached peers without their knowledge.
 std::vector<std::string> Core::unreachable_addresses() const {
-  std::vector<std::string> addresses = membership_.addresses_without_key();
-  std::size_t reached = 0;
-  for (const net::PeerAddress& peer : membership_.peers()) {
-    const auto connected = std::ranges::any_of(
-        connections_.peers(), [&](std::size_t index) { return membership_.name_of(index) == peer.participant; });
-    if (connected)
-      ++reached;
-    else if (!peer.address.empty() && std::ranges::find(addresses, peer.address) == addresses.end())
-      addresses.push_back(peer.address);
-  }
+  std::set<std::string> reached;  // by participant, because the peers may include several keys of one
+  for (const std::size_t peer : connections_.peers()) reached.insert(membership_.name_of(peer));
   const ValidatorSet& validators = membership_.validators();
-  const bool enough = reached >= validators.weak_quorum_size() && reached + 1 >= validators.quorum_size();
-  return enough ? std::vector<std::string>() : addresses;
+  const bool enough = reached.size() >= validators.weak_quorum_size() && reached.size() + 1 >= validators.quorum_size();
+  return enough ? std::vector<std::string>() : membership_.addresses_except(reached);
 }
 
 void Core::on_validators_discovered(const EpochSets& epochs) {

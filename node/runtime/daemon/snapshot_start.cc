@@ -92,14 +92,17 @@ class SnapshotBootstrap {
             }};
   }
 
-  // While no peer is connected, query the known addresses for the current validators' keys. All genesis keys may have
-  // been replaced.
+  [[nodiscard]] std::vector<std::string> unconnected_addresses() const {
+    std::set<std::string> reached;
+    for (const std::size_t peer : connected_) reached.insert(membership_.name_of(peer));
+    return membership_.addresses_except(reached);
+  }
+
+  // Until a connected peer offers a snapshot, query the other addresses for the current validators' keys. The nodes
+  // that have a snapshot may all have replaced their genesis keys.
   void discover_peers() {
-    std::vector<std::string> addresses;
-    if (connected_.empty()) addresses = membership_.addresses_without_key();
-    for (const net::PeerAddress& peer : membership_.peers())
-      if (connected_.empty() && !peer.address.empty()) addresses.push_back(peer.address);
-    validator_discovery_.poll(addresses);
+    const bool is_served = !connected_.empty() && sync_.has_offer();
+    validator_discovery_.poll(is_served ? std::vector<std::string>() : unconnected_addresses());
     timer_.expires_after(std::chrono::milliseconds(kDiscoveryIntervalMs));
     timer_.async_wait([this](const boost::system::error_code& error) {
       if (!error) discover_peers();

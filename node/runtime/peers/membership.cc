@@ -64,14 +64,18 @@ void Membership::configure(std::map<std::string, std::string> addresses, std::ma
   list_peers();
 }
 
-std::vector<std::string> Membership::addresses_without_key() const {
-  std::vector<std::string> unlisted;
+std::vector<std::string> Membership::addresses_except(const std::set<std::string>& reached) const {
+  std::vector<std::string> addresses;
   for (const auto& [participant, address] : addresses_) {
     const bool is_own = own_index_ && set_.validators[*own_index_].participant == participant;
     if (!is_own && std::ranges::find(peers_, participant, &net::PeerAddress::participant) == peers_.end())
-      unlisted.push_back(address);
+      addresses.push_back(address);
   }
-  return unlisted;
+  for (const net::PeerAddress& peer : peers_)
+    if (!reached.contains(peer.participant) && !peer.address.empty() &&
+        std::ranges::find(addresses, peer.address) == addresses.end())
+      addresses.push_back(peer.address);
+  return addresses;
 }
 
 void Membership::list_peers() {

@@ -39,9 +39,10 @@ class Membership {
   /// Replaces the addresses and keys from the configuration, which the constructor took as `addresses` and
   /// `known_keys`.
   void configure(std::map<std::string, std::string> addresses, std::map<std::string, PublicKey> known_keys);
-  /// Returns the configured addresses of participants for which no key is known. A participant that joined after the
-  /// end of this node's log is not among the peers, but its node can supply the current validators.
-  [[nodiscard]] std::vector<std::string> addresses_without_key() const;
+  /// Returns the peers' addresses without duplicates, except those of the participants in `reached`. The list starts
+  /// with the configured addresses of participants for which no key is known. Such a participant joined after the end
+  /// of this node's log and is not among the peers, but its node can supply the current validators.
+  [[nodiscard]] std::vector<std::string> addresses_except(const std::set<std::string>& reached) const;
 
   /// Sets the registered nodes that are waiting for a validator slot. Returns true if the list changed.
   bool set_candidates(std::vector<ledger::Candidate> candidates);

@@ -71,6 +71,8 @@ class SnapshotSync {
   void start();
   void peer_connected(std::size_t peer);
   void receive(std::size_t peer, const v1::PeerMessage& message);
+  /// Returns true if any peer has offered a snapshot that has not been abandoned.
+  [[nodiscard]] bool has_offer() const { return !offers_.empty(); }
 
  private:
   using Time = NodeClock::time_point;
