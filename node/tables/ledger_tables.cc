@@ -270,9 +270,11 @@ Result<void> LedgerTables::add_block(const TableBlock& block) {
   return {};
 }
 
+// The statement is cached, because it includes the triggers that finish each transaction's postponed work. Compiling
+// them takes longer than writing a block.
 Result<void> LedgerTables::save_position() {
-  TRY_ASSIGN(auto statement,
-             database_.prepare("UPDATE tables SET height = ?, log_size = ?, clock = ?, clock_ms = ?, replay = ?"));
+  TRY_ASSIGN(auto statement, database_.prepare_cached(
+                                 "UPDATE tables SET height = ?, log_size = ?, clock = ?, clock_ms = ?, replay = ?"));
   statement.bind(0, static_cast<std::int64_t>(position_.height.value));
   statement.bind(1, static_cast<std::int64_t>(position_.log_size.value));
   // The clock stays NULL until the genesis state is added.

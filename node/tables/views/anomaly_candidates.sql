@@ -1,5 +1,9 @@
 -- Indexes and trigger-maintained tables that hold the few rows which can be anomalies, so that the indicators need not
 -- scan all certificates. anomaly_counters.sql has the running totals.
+--
+-- A trigger on `certificates` runs for each row, so it must read only a few others. It postpones any larger work by
+-- adding a key to a queue, whose name ends with `_due`. Each transaction ends by updating the metadata table `tables`,
+-- which fires the triggers that empty the queues.
 CREATE INDEX certificates_overdrawn ON certificates (key) WHERE drawn_centicarats > received_centicarats;
 CREATE INDEX certificates_slow ON certificates (key)
   WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20
@@ -17,26 +21,26 @@ CREATE TRIGGER odd_gaps_with AFTER INSERT ON certificates WHEN NEW.printed_numbe
   DELETE FROM odd_gaps WHERE number = substr(NEW.key, 1, 3) || printf('%0*d', length(NEW.key) - 3, CAST(substr(NEW.key, 4) AS INTEGER) + 1);
 END;
 
--- Each office's median number of days from arrival to receipt, by month. The median of the office's latest month is
--- NULL, and is stored only when the office confirms a receipt in a later month. Certificates and receipts that were
--- recorded from paper are excluded, because their times are those of the data entry.
+-- The days from arrival to receipt of each shipment. Certificates and receipts that were recorded from paper are
+-- excluded, because their times are those of the data entry.
 CREATE INDEX certificates_by_wait ON certificates (receiving_body, substr(received, 1, 7))
   WHERE received IS NOT NULL AND arrived IS NOT NULL AND printed_number IS NULL AND receipt_vouched_by IS NOT 'exporter_only';
+CREATE VIEW odd_receipt AS
+SELECT key AS number, receiving_body, substr(received, 1, 7) AS month, julianday(received) - julianday(arrived) AS days
+FROM certificates
+WHERE received IS NOT NULL AND arrived IS NOT NULL AND receiving_body IS NOT NULL AND printed_number IS NULL
+  AND receipt_vouched_by IS NOT 'exporter_only';
+-- Each office's median of those days, by month. The median of the office's latest month is NULL, and is stored only
+-- when the office confirms a receipt in a later month.
 CREATE VIEW odd_waits_counted AS
 SELECT receiving_body, month, iif(month = last, NULL, n) AS certificates,
        iif(month = last, NULL, iif(n % 2, days, (days + next) / 2)) AS days
 FROM (
-  SELECT *, (SELECT substr(received, 1, 7) FROM certificates c
-             WHERE c.receiving_body = w.receiving_body AND received IS NOT NULL AND arrived IS NOT NULL
-               AND printed_number IS NULL AND receipt_vouched_by IS NOT 'exporter_only'
-             ORDER BY substr(received, 1, 7) DESC LIMIT 1) AS last
+  SELECT *, (SELECT month FROM odd_receipt r WHERE r.receiving_body = w.receiving_body ORDER BY month DESC LIMIT 1) AS last
   FROM (
-    SELECT receiving_body, substr(received, 1, 7) AS month, julianday(received) - julianday(arrived) AS days,
-           row_number() OVER ranked AS place, lead(julianday(received) - julianday(arrived)) OVER ranked AS next,
-           count(*) OVER (PARTITION BY receiving_body, substr(received, 1, 7)) AS n
-    FROM certificates WHERE received IS NOT NULL AND arrived IS NOT NULL AND receiving_body IS NOT NULL
-      AND printed_number IS NULL AND receipt_vouched_by IS NOT 'exporter_only'
-    WINDOW ranked AS (PARTITION BY receiving_body, substr(received, 1, 7) ORDER BY julianday(received) - julianday(arrived))
+    SELECT receiving_body, month, days, row_number() OVER ranked AS place, lead(days) OVER ranked AS next,
+           count(*) OVER (PARTITION BY receiving_body, month) AS n
+    FROM odd_receipt WINDOW ranked AS (PARTITION BY receiving_body, month ORDER BY days)
   ) w
   WHERE place = (n + 1) / 2
 );
@@ -80,26 +84,38 @@ CREATE TRIGGER odd_wait_counts INSTEAD OF INSERT ON odd_wait BEGIN
   WHERE receiving_body = NEW.receiving_body AND year_to >= NEW.month
     AND year_to <= (CAST(NEW.month AS INTEGER) + 1) || substr(NEW.month, 5);
 END;
-CREATE TRIGGER odd_waits_with AFTER INSERT ON certificates WHEN NEW.received IS NOT NULL AND NEW.printed_number IS NULL BEGIN
-  INSERT INTO odd_wait
-  SELECT NEW.receiving_body, substr(NEW.received, 1, 7)
-  UNION ALL
-  SELECT receiving_body, max(month) FROM odd_waits
-  WHERE receiving_body = NEW.receiving_body AND month < substr(NEW.received, 1, 7);
+-- A queue of the months whose receipts have changed.
+CREATE VIEW odd_waits_due_counted AS SELECT '' AS receiving_body, '' AS month WHERE 0;
+CREATE TABLE odd_waits_due (receiving_body TEXT, month TEXT, PRIMARY KEY (receiving_body, month)) WITHOUT ROWID;
+-- The rows of `odd_waits` that the queue outdates. A month that remains the office's latest has no median to update, so
+-- an ordinary receipt causes no sorting. If the latest month changes, the later of the two months is in the queue, and
+-- the earlier one gains or loses its median.
+CREATE VIEW odd_outdated_waits AS
+WITH due AS MATERIALIZED (
+  SELECT receiving_body, month, (SELECT max(month) FROM odd_waits w WHERE w.receiving_body = d.receiving_body) AS old_last,
+         (SELECT month FROM odd_receipt r WHERE r.receiving_body = d.receiving_body ORDER BY month DESC LIMIT 1) AS last
+  FROM odd_waits_due d
+)
+SELECT receiving_body, month FROM due WHERE month IS NOT old_last OR month IS NOT last
+UNION
+SELECT receiving_body, min(old_last, last) FROM due WHERE old_last <> last;
+CREATE TRIGGER odd_waits_settle AFTER UPDATE ON tables BEGIN
+  INSERT INTO odd_wait SELECT receiving_body, month FROM odd_outdated_waits;
+  DELETE FROM odd_waits_due;
 END;
--- Updates the median delays when a receipt changes. A new receipt in the office's latest month is skipped, because that
--- month's median is not stored yet. A withdrawn receipt is never skipped, because it may have been the only one in its
--- month.
+CREATE TRIGGER odd_waits_with AFTER INSERT ON certificates WHEN NEW.received IS NOT NULL BEGIN
+  INSERT INTO odd_waits_due SELECT receiving_body, month FROM odd_receipt WHERE number = NEW.key
+  ON CONFLICT (receiving_body, month) DO NOTHING;
+END;
+-- One update can both withdraw a receipt and add another, of a different office or month.
 CREATE TRIGGER odd_waits_after AFTER UPDATE ON certificates
-WHEN OLD.received IS NOT NEW.received AND NEW.printed_number IS NULL AND NOT EXISTS (
-  SELECT 1 FROM odd_waits
-  WHERE receiving_body = NEW.receiving_body AND month = substr(NEW.received, 1, 7) AND certificates IS NULL)
+WHEN (OLD.received, OLD.receiving_body) IS NOT (NEW.received, NEW.receiving_body)
 BEGIN
-  INSERT INTO odd_wait
-  SELECT NEW.receiving_body, substr(coalesce(NEW.received, OLD.received), 1, 7)
+  INSERT INTO odd_waits_due
+  SELECT OLD.receiving_body, substr(OLD.received, 1, 7) WHERE OLD.received IS NOT NULL AND OLD.receiving_body IS NOT NULL
   UNION ALL
-  SELECT receiving_body, max(month) FROM odd_waits
-  WHERE receiving_body = NEW.receiving_body AND month < substr(coalesce(NEW.received, OLD.received), 1, 7);
+  SELECT receiving_body, month FROM odd_receipt WHERE number = NEW.key
+  ON CONFLICT (receiving_body, month) DO NOTHING;
 END;
 
 -- Shipped re-exports with the cost of their sources, if the ledger has a receipt for every source. The cost is in
@@ -146,8 +162,7 @@ CREATE TRIGGER odd_resale_counts INSTEAD OF INSERT ON odd_resale BEGIN
   INSERT INTO odd_returns SELECT number FROM odd_returns_counted WHERE number = NEW.number;
 END;
 -- A queue of re-exports whose anomaly rows must be recomputed. The work is delayed because their sources may be written
--- later in the same transaction. Each transaction ends by updating the metadata table `tables`, which fires the trigger
--- that empties the queue.
+-- later in the same transaction.
 CREATE VIEW odd_resales_due_counted AS SELECT '' AS number WHERE 0;
 CREATE TABLE odd_resales_due (number TEXT PRIMARY KEY) WITHOUT ROWID;
 CREATE TRIGGER odd_resales_settle AFTER UPDATE ON tables BEGIN

@@ -225,6 +225,7 @@ class RandomLedger {
         if (record.drawn_centicarats() > 0) return;
         if (!record.printed_number().empty()) return amend_or_void(life, day);
         record.set_state(v1::CERTIFICATE_STATE_HELD);
+        record.clear_receiving_body();
         record.clear_received_ms();
         record.clear_received_centicarats();
         return record.clear_received_value_cents();
@@ -323,7 +324,7 @@ class AnomaliesTest : public testing::Test {
       }
       const auto expected = rows("SELECT * FROM " + name + "_counted" + filled);
       EXPECT_EQ(rows("SELECT * FROM " + name + filled), expected) << name;
-      EXPECT_EQ(expected.empty(), name == "odd_resales_due") << name;
+      EXPECT_EQ(expected.empty(), name.ends_with("_due")) << name;
     }
   }
 

@@ -1,0 +1,327 @@
+// Tests that the work of writing an event into the tables does not grow with the ledger, and that the triggers which
+// postpone their work get the same rows as a rebuild. Work is counted in steps of SQLite's virtual machine, which do
+// not depend on the machine's speed.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <sqlite3.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "kimberlite/v1/envelope.pb.h"
+#include "kimberlite/v1/event.pb.h"
+#include "node/ledger/genesis_state.h"
+#include "node/tables/ledger_tables.h"
+#include "node/tables/schema_objects.h"
+#include "proto/base/civil_time.h"
+#include "proto/messages/event.h"
+#include "proto/rules_features.h"
+#include "tests/unit/tables/empty_tables.h"
+#include "tests/world/confidential.h"
+#include "tests/world/events.h"
+#include "tests/world/genesis.h"
+#include "tests/world/keys.h"
+#include "tests/world/ledger.h"
+#include "tests/world/temporary_folder.h"
+
+namespace kimberlite::tables {
+namespace {
+
+/// Observes one connection.
+class SqliteMeter {
+ public:
+  /// Opens empty tables, and observes their connection. This object must outlive them.
+  LedgerTables open_tables(const std::filesystem::path& file) {
+    write_empty_tables(file);
+    // LedgerTables hides its connection, but SQLite passes each new one to the automatic extensions.
+    const auto extension = reinterpret_cast<void (*)()>(attach);
+    opening_ = this;
+    sqlite3_auto_extension(extension);
+    Result<LedgerTables> tables = LedgerTables::open(file, Digest());
+    sqlite3_cancel_auto_extension(extension);
+    return std::move(tables).value();
+  }
+
+  std::int64_t steps{};
+  std::set<std::string> fired_triggers;  ///< The triggers whose condition was true.
+
+ private:
+  static int attach(sqlite3* database, char** /*error*/, const sqlite3_api_routines* /*routines*/) {
+    sqlite3_progress_handler(database, 1, count_step, opening_);
+    return sqlite3_trace_v2(database, SQLITE_TRACE_STMT, note_statement, opening_);
+  }
+  static int count_step(void* meter) {
+    ++static_cast<SqliteMeter*>(meter)->steps;
+    return 0;
+  }
+  // SQLite reports a trigger's name before it tests the condition, and then each statement of its body as a comment.
+  static int note_statement(unsigned /*kind*/, void* context, void* /*statement*/, void* sql) {
+    constexpr std::string_view kTrigger = "-- TRIGGER ";
+    SqliteMeter& meter = *static_cast<SqliteMeter*>(context);
+    const std::string_view text = static_cast<const char*>(sql);
+    if (text.starts_with(kTrigger)) {
+      meter.entered_trigger_ = text.substr(kTrigger.size());
+      return 0;
+    }
+    if (text.starts_with("-- ") && !meter.entered_trigger_.empty()) meter.fired_triggers.insert(meter.entered_trigger_);
+    meter.entered_trigger_.clear();
+    return 0;
+  }
+
+  static inline SqliteMeter* opening_{};
+  std::string entered_trigger_;
+};
+
+v1::Genesis metered_genesis(bool is_confidential) {
+  v1::Genesis genesis = test::network_of({"AE", "BW", "EC", "IN"});
+  genesis.set_rules(kNewestRulesVersion);
+  if (is_confidential) test::make_confidential(genesis);
+  return genesis;
+}
+
+/// A ledger with the real rules and one block for each event. The test decides which blocks share a transaction.
+class WriteCostTest : public testing::Test {
+ protected:
+  /// A transaction's first event and its number of steps.
+  using Costs = std::vector<std::pair<std::string, std::int64_t>>;
+  enum class Batching { kEachBlock, kAllBlocks };
+
+  explicit WriteCostTest(const v1::Genesis& genesis = metered_genesis(false),
+                         std::shared_ptr<const Keyring> keyring = nullptr)
+      : world_(genesis), tables_(meter_.open_tables(file())) {
+    tables_.use_keyring(std::move(keyring));
+    EXPECT_TRUE(tables_.add_genesis(ledger::genesis_state(test::document_of(genesis)), world_.now()));
+    world_.applied = [this](const EnvelopePtr& envelope, const StateChanges& changes) {
+      const LogIndex first{2 * height_};  // Each block has two log entries.
+      blocks_.push_back(
+          {Height{++height_}, world_.now(), first, {envelope}, std::make_shared<const StateChanges>(changes)});
+    };
+    begin_next_month();
+  }
+
+  void begin_next_month() {
+    world_.advance_days(1);
+    while (!format_date(world_.today()).ends_with("-01")) world_.advance_days(1);
+  }
+
+  void sign_as(const std::string& participant, const test::AnyEvent& event) {
+    test::accept(world_, test::office_key(participant), event);
+  }
+
+  /// Ships a new certificate from BW to EC, and returns its number.
+  std::string ship_production() {
+    std::string number = test::certificate_number("BW", ++productions_);
+    sign_as("BW", test::production(world_, number, "EC"));
+    sign_as("BW", test::ship(number));
+    return number;
+  }
+
+  void receive(const std::string& number, const std::string& importer, std::int64_t weight = test::kWeight) {
+    test::accept(world_, test::trader(importer), test::acknowledge(number, weight));
+    sign_as(importer, test::confirm(number, importer, weight));
+  }
+
+  /// Adds a shipment whose receipt EC confirms some minutes after its arrival, and returns its number.
+  std::string import_production(std::int64_t received_weight = test::kWeight) {
+    constexpr std::int64_t kMinuteMs = 60'000;
+    std::string number = ship_production();
+    sign_as("EC", test::arrive(number));
+    world_.set_time(TimeMs{world_.now().value + kMinuteMs * static_cast<std::int64_t>(1 + productions_ % 10)});
+    receive(number, "EC", received_weight);
+    return number;
+  }
+
+  void reexport_from(const std::string& source) {
+    constexpr std::int64_t kDrawn = test::kWeight / 4;
+    const std::string number = test::certificate_number("EC", ++reexports_);
+    sign_as("EC", test::reexport(world_, number, "BW", {{source, kDrawn}}, "BW"));
+    sign_as("EC", test::ship(number));
+    sign_as("BW", test::arrive(number));
+    receive(number, "BW", kDrawn);
+  }
+
+  void withdraw_receipt(const std::string& number) {
+    sign_as("EC", test::with(R"({"action":"receipt.withdraw","cause":"a mistake"})", {{"number", number}}));
+  }
+
+  /// Adds `count` imports, of which every third is re-exported, and writes them.
+  void add_history(int count) {
+    for (int index = 0; index < count; ++index) {
+      const std::string number = import_production();
+      if (index % 3 == 0) reexport_from(number);
+    }
+    write(Batching::kAllBlocks);
+  }
+
+  /// Adds each kind of routine event, and returns the costs of writing them.
+  Costs measure_trade(Batching batching) {
+    const std::string incomplete = import_production(test::kWeight / 2);
+    reexport_from(incomplete);
+    sign_as("EC", test::with(test::supplement(incomplete, test::kWeight / 2), {{"id", "SECOND"}}));
+
+    const std::string mistaken = import_production();
+    withdraw_receipt(mistaken);
+    sign_as("EC", test::hold(mistaken));
+    v1::Event split = test::correct(mistaken, test::kWeight / 2, test::kValue / 2);
+    v1::CertificateCorrect& correction = *split.mutable_certificate_correct();
+    *correction.add_hs_lines() = correction.hs_lines(0);
+    correction.mutable_hs_lines(0)->set_code("710210");
+    correction.set_weight_centicarats(test::kWeight);
+    correction.set_value_cents(test::kValue);
+    sign_as("BW", split);
+    sign_as("BW", test::correct(mistaken, test::kWeight, test::kValue / 2));
+    sign_as("EC", test::with(test::confirm(mistaken, "EC"), {{"cause", "corrected"}}));
+
+    receive(ship_production(), "EC");  // Not every office records arrivals.
+
+    const std::string unused = test::certificate_number("BW", ++productions_);
+    sign_as("BW", test::production(world_, unused, "EC"));
+    sign_as("BW", test::void_certificate(unused));
+    return write(batching);
+  }
+
+  /// Returns the costs of trade on a node that is current, and then on one that is catching up.
+  Costs measure_trade() {
+    Costs costs = measure_trade(Batching::kEachBlock);
+    costs.emplace_back("all in one transaction", measure_trade(Batching::kAllBlocks).at(0).second);
+    return costs;
+  }
+
+  Costs write(Batching batching) {
+    const std::vector<TableBlock> blocks = std::exchange(blocks_, {});
+    const auto size = static_cast<std::ptrdiff_t>(batching == Batching::kEachBlock ? 1 : blocks.size());
+    Costs costs;
+    for (auto first = blocks.begin(); first != blocks.end(); first += size) {
+      meter_.steps = 0;
+      const Result<void> added = tables_.add({first, first + size});
+      EXPECT_TRUE(added) << added.error().to_string();
+      costs.emplace_back(open_event(first->envelopes.at(0)->envelope().events(0)).value().kind->name, meter_.steps);
+    }
+    return costs;
+  }
+
+  static void expect_no_growth(const Costs& small, const Costs& large) {
+    // Adding to a running total takes a few steps more than starting one. A scan takes several steps for each row.
+    constexpr std::int64_t kSlackSteps = 100;
+    ASSERT_EQ(small.size(), large.size());
+    for (std::size_t index = 0; index < small.size(); ++index)
+      EXPECT_LE(large[index].second, small[index].second + kSlackSteps) << index << ": " << small[index].first;
+  }
+
+  void expect_a_busy_month_to_cost_the_same() {
+    constexpr int kImports = 30;
+    add_history(kImports);
+    measure_trade();  // starts the running totals
+    const Costs small = measure_trade();
+    add_history(10 * kImports);
+    expect_no_growth(small, measure_trade());
+  }
+
+  /// Returns each month in `odd_waits` with its number of receipts, and expects a rebuild to give the same rows.
+  [[nodiscard]] std::vector<std::string> stored_waits() const {
+    Database database = Database::open(file(), Database::Mode::kRead).value();
+    const auto rows = [&](const std::string& query) {
+      Statement statement = database.prepare(query).value();
+      std::vector<std::string> all;
+      while (statement.step().value()) all.push_back(statement.text(0));
+      return all;
+    };
+    const std::string whole_rows = "SELECT json_array(receiving_body, month, certificates, days) FROM ";
+    EXPECT_EQ(rows(whole_rows + "odd_waits ORDER BY 1"), rows(whole_rows + "odd_waits_counted ORDER BY 1"));
+    return rows("SELECT substr(month, 6) || ' ' || coalesce(certificates, 'latest') FROM odd_waits ORDER BY month");
+  }
+
+  [[nodiscard]] std::filesystem::path file() const { return folder_.path() / "tables.sqlite"; }
+
+  test::TemporaryFolder folder_;
+  test::World world_;
+  SqliteMeter meter_;
+
+ private:
+  LedgerTables tables_;
+  std::vector<TableBlock> blocks_;  ///< The blocks that are not written yet.
+  std::uint64_t height_{};
+  std::uint64_t productions_{};
+  std::uint64_t reexports_{};
+};
+
+class OpenedValuesWriteCostTest : public WriteCostTest {
+ protected:
+  OpenedValuesWriteCostTest()
+      : WriteCostTest(metered_genesis(true),
+                      std::make_shared<const Keyring>(test::keyring_of({"EC"}, test::world_chain_id()))) {}
+};
+
+// If this test fails for a new trigger, add an event that fires it to measure_trade().
+TEST_F(WriteCostTest, TheMeasuredTradeFiresEveryTrigger) {
+  measure_trade();
+  std::set<std::string> triggers;
+  for (const SchemaObject& object : expected_schema())
+    if (object.kind == "trigger") triggers.insert(object.name);
+  EXPECT_THAT(meter_.fired_triggers, testing::ContainerEq(triggers));
+}
+
+TEST_F(WriteCostTest, AnEventCostsTheSameInAMonthWithTenTimesTheTrade) {
+  expect_a_busy_month_to_cost_the_same();
+}
+
+TEST_F(OpenedValuesWriteCostTest, AnEventCostsTheSameInAMonthWithTenTimesTheTrade) {
+  expect_a_busy_month_to_cost_the_same();
+}
+
+// The first receipt of a month stores the median of the month before, and the usual delay of the last twelve.
+TEST_F(WriteCostTest, ANewMonthCostsTheSameAfterTenTimesTheMonths) {
+  const auto measure_after = [this](int months) {
+    constexpr int kImportsPerMonth = 10;  // Months with fewer receipts do not count towards the usual delay.
+    for (int month = 0; month < months; ++month) {
+      begin_next_month();
+      for (int index = 0; index < kImportsPerMonth; ++index) import_production();
+    }
+    write(Batching::kAllBlocks);
+    measure_trade();  // gives each office the same previous month in both measurements
+    begin_next_month();
+    return measure_trade();
+  };
+  const Costs small = measure_after(14);
+  expect_no_growth(small, measure_after(131));  // ends in the same month, eleven years later
+}
+
+TEST_F(WriteCostTest, AWithdrawnReceiptLeavesTheMedianOfItsMonth) {
+  using testing::ElementsAre;
+  world_.set_time(*parse_time("2007-02-28T23:00:00Z"));
+  const std::string first = import_production();
+  const std::string second = import_production();
+  import_production();
+  world_.set_time(*parse_time("2007-03-01T01:00:00Z"));
+  const std::string only_one_in_march = import_production();
+  write(Batching::kAllBlocks);
+  EXPECT_THAT(stored_waits(), ElementsAre("02 3", "03 latest"));
+
+  withdraw_receipt(first);
+  write(Batching::kAllBlocks);
+  EXPECT_THAT(stored_waits(), ElementsAre("02 2", "03 latest"));
+
+  withdraw_receipt(only_one_in_march);
+  write(Batching::kAllBlocks);
+  EXPECT_THAT(stored_waits(), ElementsAre("02 latest"));
+
+  sign_as("EC", test::confirm(first, "EC"));
+  write(Batching::kAllBlocks);
+  EXPECT_THAT(stored_waits(), ElementsAre("02 2", "03 latest"));
+
+  // The row changes only once, from one month to the other.
+  withdraw_receipt(second);
+  sign_as("EC", test::confirm(second, "EC"));
+  write(Batching::kAllBlocks);
+  EXPECT_THAT(stored_waits(), ElementsAre("02 1", "03 latest"));
+}
+
+}  // namespace
+}  // namespace kimberlite::tables
