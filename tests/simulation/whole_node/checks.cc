@@ -177,7 +177,7 @@ bool words(std::uint64_t /*first_seed*/) {
 const simulation::Checks& checks() {
   static const simulation::Checks all{{"determinism", determinism}, {"canary", canary},      {"credulous", credulous},
                                       {"evidence", evidence},       {"judge", check_oracle}, {"quiet", quiet},
-                                      {"recovery", recovery},       {"words", words}};
+                                      {"join", check_idle_join},    {"recovery", recovery},  {"words", words}};
   return all;
 }
 

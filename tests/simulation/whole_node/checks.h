@@ -12,6 +12,7 @@ namespace kimberlite::whole_node {
 /// - canary: every deliberately broken network is caught violating the expected property.
 /// - credulous: a node that skips verifying log ranges halts itself.
 /// - evidence: honest nodes keep evidence against validators that vote twice.
+/// - join: a node that is many epochs behind reaches the tip of an idle network.
 /// - judge: the oracle reports each violation that it can detect.
 /// - quiet: a fault-free network is idle between events, and each node signs its whole log.
 /// - recovery: disaster recovery works at each size, and loses a block with too few statements.
@@ -20,5 +21,7 @@ const simulation::Checks& checks();
 
 /// Runs the "judge" check (oracle_check.cc).
 bool check_oracle(std::uint64_t first_seed);
+/// Runs the "join" check (idle_join.cc).
+bool check_idle_join(std::uint64_t first_seed);
 
 }  // namespace kimberlite::whole_node

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "kimberlite/v1/proof.pb.h"
 #include "proto/base/assert.h"
 #include "proto/log/block.h"
+#include "proto/validators/epoch_chain.h"
 #include "tests/simulation/whole_node/byzantine/byzantine_node.h"
 
 namespace kimberlite::whole_node {
@@ -35,7 +37,8 @@ Participants make_participants(const DeploymentOptions& options) {
                        .applicants = options.applicants,
                        .delta_ms = options.delta_ms,
                        .heartbeat_ms = options.heartbeat_ms,
-                       .genesis_time_ms = TimeMs{kWorldBeginMs - 1'000}});
+                       .genesis_time_ms = TimeMs{kWorldBeginMs - 1'000},
+                       .rules = options.rules});
 }
 
 /// Returns the height of the block that decided this epoch's validators, which is the previous epoch's last block.
@@ -138,18 +141,20 @@ bool Deployment::snapshot_is_offered(NodeId to) const {
   });
 }
 
-// Simulates deploy/manual/operations/join.md: if a joining node is offered no useful snapshot, its operator gives it
-// the other nodes' current keys. If that does not help either, the node syncs from genesis.
-void Deployment::watch_snapshot_join(NodeId id) {
-  world.after(kSnapshotWaitMs, [this, id, life = nodes_[id]->incarnation()] {
+// A joining node that is offered no useful snapshot looks for the other nodes' current keys. If that does not help, its
+// operator sets sync.from to "genesis" (deploy/manual/operations/join.md).
+void Deployment::watch_snapshot_join(NodeId id, bool has_discovered) {
+  world.after(kSnapshotWaitMs, [this, id, has_discovered, life = nodes_[id]->incarnation()] {
     Node& one = *nodes_[id];
     if (!one.joining() || one.incarnation() != life) return;
-    if (snapshot_is_offered(id)) return watch_snapshot_join(id);
+    if (snapshot_is_offered(id)) return watch_snapshot_join(id, false);
+    if (!has_discovered) {
+      discover_validators(id);
+      return watch_snapshot_join(id, true);
+    }
     one.stop();
-    if (one.keys_learned()) one.sync_by_snapshot(false);
-    one.learn_keys();
+    one.sync_by_snapshot(false);
     one.start();
-    if (one.joining()) watch_snapshot_join(id);
   });
 }
 
@@ -165,7 +170,7 @@ void Deployment::start(NodeId id) {
   if (!members_.contains(id) || dead_.contains(id) || nodes_[id]->up()) return;
   nodes_[id]->sync_by_snapshot(by_snapshot_.contains(id) && any_snapshot_exists());
   nodes_[id]->start();
-  if (nodes_[id]->joining()) watch_snapshot_join(id);
+  if (nodes_[id]->joining()) watch_snapshot_join(id, false);
 }
 
 void Deployment::start_all() {
@@ -361,20 +366,28 @@ void Deployment::repeat_registrations() {
   for (const auto& [id, key] : wanted) register_key(id);
 }
 
-void Deployment::restart_isolated_nodes() {
-  for (NodeId id = 0; id < size(); ++id) {
-    Node& one = *nodes_[id];
-    if (!one.up() || one.joining() || !one.is_behind()) continue;
-    const auto peers = connections.peers_of(id);
-    const bool helped = std::ranges::any_of(peers, [this](const PublicKey& peer) {
-      const auto at = connections.find(peer);
-      return at && honest(*at) && !nodes_[*at]->is_behind();
-    });
-    if (helped) continue;
-    one.stop();
-    one.learn_keys();
-    start(id);
+void Deployment::discover_validators() {
+  for (NodeId id = 0; id < size(); ++id)
+    if (nodes_[id]->started() && nodes_[id]->lacks_peers()) discover_validators(id);
+}
+
+// Stands in for runtime::ValidatorDiscovery, which uses sockets and tries all addresses in turn.
+void Deployment::discover_validators(NodeId id) {
+  const storage::Snapshot* newest = nullptr;
+  for (NodeId other = 0; other < size(); ++other) {
+    const Node& source = *nodes_[other];
+    if (!honest(other) || !source.started() || !source.has_peer(nodes_[id]->key())) continue;
+    if (world.is_cut(id, other) || world.is_cut(other, id)) continue;
+    if (newest == nullptr || source.state().tip().height > newest->tip().height) newest = &source.state();
   }
+  if (newest == nullptr) return;
+  EpochSets epochs{{participants.genesis().validators}, {}, {}};
+  while (const auto bytes = newest->epoch_link(Epoch{epochs.sets.size()})) {
+    v1::EpochLink link;
+    if (!link.ParseFromString(*bytes) || !extend_epoch_chain(participants.genesis(), epochs, link))
+      throw simulation::Violation("S1", "a stored epoch link is invalid");
+  }
+  nodes_[id]->discovered(std::move(epochs));
 }
 
 // ---- Clients ----

@@ -32,6 +32,8 @@ struct DeploymentOptions {
   std::size_t undecided_blocks_max{runtime::kTreeBlocksMax};
   std::uint64_t undecided_bytes_max{runtime::kUndecidedBytesMax};
   Broken broken{Broken::kNothing};
+  /// The rules version. The simulated operators install keys only under the first version, which has no candidates.
+  std::uint32_t rules{kFirstRulesVersion};
 };
 
 class Deployment final : public simulation::Target {
@@ -99,9 +101,8 @@ class Deployment final : public simulation::Target {
   void require_only_pooled();
   /// Resubmits the key registrations that have not taken effect.
   void repeat_registrations();
-  /// Restarts each node that is an epoch behind and has no up-to-date honest peer, with the other nodes' current keys,
-  /// as deploy/manual/operations/join.md instructs.
-  void restart_isolated_nodes();
+  /// Runs one round of validator discovery for each node that has too few connections.
+  void discover_validators();
   /// Marks nodes that never start again.
   void set_dead(const std::set<NodeId>& dead) { dead_ = dead; }
   /// Corrects the wall clocks that faults have offset.
@@ -131,7 +132,9 @@ class Deployment final : public simulation::Target {
   /// Returns whether a connected honest validator offers a snapshot that covers at least as much of the log as this
   /// node has imported.
   [[nodiscard]] bool snapshot_is_offered(NodeId to) const;
-  void watch_snapshot_join(NodeId id);
+  void watch_snapshot_join(NodeId id, bool has_discovered);
+  /// Gives the node the epoch links of the most advanced honest node that it can reach and that accepts its key.
+  void discover_validators(NodeId id);
   void submit_forever();
   void voters_changed(const ledger::VotingSet& voters);
   /// Restarts the node with `key` once that is safe. `closed` is the last block of the epoch before the key takes

@@ -36,13 +36,14 @@ class Joining {
   void connected(const PublicKey& peer);
   void disconnected(const PublicKey& peer);
   void receive(const PublicKey& peer, const std::string& bytes);
+  /// Makes these validators the peers.
+  void update_peers(const ValidatorSet& validators);
   [[nodiscard]] const ProcessNetwork& network() const { return network_; }
   /// Returns how much of the log has been imported.
   [[nodiscard]] LogSize log_size() const { return import_->log_size(); }
 
  private:
   [[nodiscard]] runtime::SnapshotSync::Parts port(std::function<void(const Result<void>&)> done);
-  void update_peers(const ValidatorSet& validators);
 
   ledger::VotingSet genesis_set_;
   runtime::Membership membership_;

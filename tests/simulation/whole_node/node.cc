@@ -144,28 +144,27 @@ void Node::joined(const Result<void>& result) {
   start();
 }
 
-Epoch Node::own_epoch() const {
-  return snapshot_ ? ledger::voting_set(*snapshot_).epoch : Epoch{1};
-}
-
 bool Node::is_cut_off() const {
   const Replay& log = setting_.oracle.log();
-  const Epoch own = own_epoch();
+  const Epoch own = snapshot_ ? ledger::voting_set(*snapshot_).epoch : Epoch{1};
   // With f = 0, a peer with a new key may be the only one that knows how the previous epoch ended.
   const ValidatorSet* voters = log.voters(own);
   const std::uint64_t behind_max = voters != nullptr && voters->faulty() == 0 ? 0 : 1;
   return log.newest_voters().epoch.value > own.value + behind_max;
 }
 
-bool Node::is_behind() const {
-  return setting_.oracle.log().newest_voters().epoch > own_epoch();
+void Node::discovered(EpochSets epochs) {
+  run([this, epochs = std::move(epochs)] {
+    if (joining_) return joining_->update_peers(epochs.sets.back());
+    process_->core().on_validators_discovered(epochs);
+  });
 }
 
 // Returns the current peer keys that the operator configures for a node whose log has only outdated ones
-// (deploy/manual/operations/join.md).
+// (the setting peer_keys).
 std::map<std::string, PublicKey> Node::known_keys() const {
   std::map<std::string, PublicKey> keys;
-  if (!is_cut_off() && !keys_learned_) return keys;
+  if (!is_cut_off()) return keys;
   for (const Validator& validator : setting_.oracle.log().newest_voters().validators.all())
     keys.emplace(validator.participant, validator.key);
   return keys;
@@ -402,7 +401,10 @@ void Node::received(const PublicKey& peer, std::shared_ptr<const std::string> fr
 }
 
 runtime::CoreStatus Node::status() const {
-  return process_->core().status();
+  setting_.time.enter(clocks_);
+  runtime::CoreStatus status = process_->core().status();
+  setting_.time.leave();
+  return status;
 }
 
 bool Node::holds(const Digest& envelope) const {

@@ -122,13 +122,10 @@ class Node final : public Endpoint {
   /// REQUIRES: started().
   [[nodiscard]] runtime::CoreStatus status() const;
   [[nodiscard]] const storage::Snapshot& state() const { return *snapshot_; }
-  /// Returns whether the node is so many epochs behind that it may not know any peer's current key.
-  [[nodiscard]] bool is_cut_off() const;
-  /// Returns whether the node has not reached the newest epoch.
-  [[nodiscard]] bool is_behind() const;
-  /// Configures the other nodes' current keys from the next start, as if the operator had obtained them.
-  void learn_keys() { keys_learned_ = true; }
-  [[nodiscard]] bool keys_learned() const { return keys_learned_; }
+  /// Returns whether the node would start a validator discovery. REQUIRES: started().
+  [[nodiscard]] bool lacks_peers() const { return !process_->core().unreachable_addresses().empty(); }
+  /// Delivers the result of a validator discovery.
+  void discovered(EpochSets epochs);
   /// Returns the newest published checkpoint. REQUIRES: up().
   [[nodiscard]] runtime::Checkpoints::Note checkpoint() const;
   /// Returns the largest log size that the node has signed since it started, or 0. REQUIRES: up().
@@ -162,7 +159,8 @@ class Node final : public Endpoint {
   void run(std::function<void()> action);
   void run_now(const std::function<void()>& action);
   [[nodiscard]] std::map<std::string, PublicKey> known_keys() const;
-  [[nodiscard]] Epoch own_epoch() const;
+  /// Returns whether the node is so many epochs behind that it may not know any peer's current key.
+  [[nodiscard]] bool is_cut_off() const;
   void arm(std::optional<TimeMs> due);
   void on_worker(Task task);
   void on_disk(Writer& writer, Task task);
@@ -183,7 +181,6 @@ class Node final : public Endpoint {
   Clocks clocks_;
   std::shared_ptr<const storage::Snapshot> snapshot_;
   std::unique_ptr<Interceptor> interceptor_;
-  bool keys_learned_{};
   bool by_snapshot_{};
   bool made_from_snapshot_{};  ///< The oracle has not checked the imported store yet.
   std::uint64_t batches_written_{};

@@ -55,6 +55,7 @@ std::string Participants::address(NodeId id) const {
 
 v1::Genesis Participants::document() const {
   v1::Genesis genesis = test::new_genesis("kimberlite.example/simulation", options_.genesis_time_ms);
+  if (options_.rules > kFirstRulesVersion) genesis.set_rules(options_.rules);
   genesis.set_heartbeat_ms(options_.heartbeat_ms);
   genesis.set_view_timeout_ms(options_.delta_ms);
   genesis.set_development(options_.founders < kFoundersWithoutDevelopment);

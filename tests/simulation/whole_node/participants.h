@@ -12,6 +12,7 @@
 #include "proto/crypto/ed25519.h"
 #include "proto/genesis/genesis.h"
 #include "proto/recovery/disaster_recovery.h"
+#include "proto/rules_features.h"
 #include "tests/simulation/world.h"
 
 namespace kimberlite::v1 {
@@ -32,6 +33,7 @@ struct ParticipantsOptions {
   std::int64_t delta_ms{};
   std::int64_t heartbeat_ms{};
   TimeMs genesis_time_ms;
+  std::uint32_t rules{kFirstRulesVersion};
 };
 
 class Participants {

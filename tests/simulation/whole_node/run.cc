@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "node/runtime/sync/validator_discovery.h"
 #include "tests/simulation/chaos.h"
 #include "tests/simulation/whole_node/deployment.h"
 #include "tests/simulation/whole_node/disaster.h"
@@ -26,8 +27,6 @@ constexpr std::int64_t kRecoveryLimitMs = 300'000;
 constexpr std::int64_t kRecoveryLimitMsPerFaulty = 30'000;
 constexpr std::int64_t kQuietMs = 600'000;
 constexpr std::int64_t kSettleMs = 60'000;
-/// How often operators check whether their nodes are isolated.
-constexpr std::int64_t kOperatorCheckMs = 30'000;
 constexpr std::int64_t kHeartbeatMs = 4 * 3'600'000;
 constexpr std::int64_t kHeartbeatOftenMs = 30'000;
 /// The maximum duration of a view. Votes for future views keep a network active until those views have passed.
@@ -205,7 +204,7 @@ void Run::heal() {
     else
       node.set_clock_rate(LocalClock::kTrueRate);
     if (node.up()) node.resume();
-    if (node.up() && (dead.contains(id) || node.is_cut_off())) node.crash();
+    if (node.up() && dead.contains(id)) node.crash();
     if (!dead.contains(id) && !node.up()) deployment_.start(id);
   }
   deployment_.set_dead(dead);
@@ -219,11 +218,11 @@ void Run::require_finality() {
   const std::int64_t start_ms = world_.now_ms();
   const std::int64_t limit_ms =
       kRecoveryLimitMs + static_cast<std::int64_t>(deployment_.faulty_max()) * kRecoveryLimitMsPerFaulty;
-  std::int64_t helped_ms = start_ms;
+  std::int64_t discovered_ms = start_ms;
   while (!deployment_.everything_final()) {
-    if (world_.now_ms() >= helped_ms + kOperatorCheckMs) {
-      helped_ms = world_.now_ms();
-      deployment_.restart_isolated_nodes();
+    if (world_.now_ms() >= discovered_ms + runtime::kDiscoveryIntervalMs) {
+      discovered_ms = world_.now_ms();
+      deployment_.discover_validators();
     }
     if (world_.now_ms() >= start_ms + limit_ms)
       throw Violation(
