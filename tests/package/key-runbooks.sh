@@ -64,14 +64,7 @@ start_with_new_node_key() {
 }
 
 start_registered_node() {
-  local epoch
-  epoch=$(at BW <<<"kimberlite status" | grep -oP 'epoch \K\d+(?=, rules)')
   run_step "$1" recover.md "Replace a lost machine" 2
-  # On an idle network, a node that has reached the current epoch can miss that epoch's blocks. The runbook advises a
-  # restart.
-  wait_for_output "$1" "kimberlite status" "epoch ($epoch|$((epoch + 1))), rules"
-  sleep 1
-  at "$1" <<<"kimberlite status >/dev/null 2>&1 || systemctl restart kimberlited"
   run_step "$1" recover.md "Replace a lost machine" 3
 }
 
