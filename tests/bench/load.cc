@@ -138,6 +138,13 @@ class Client final : public grpc::ClientBidiReactor<v1::SubmitRequest, v1::Submi
 
 }  // namespace
 
+bool submit_until_final(cli::NodeClient& node, const std::string& envelope, std::int64_t timeout_ms) {
+  return cluster::wait_until(timeout_ms, [&] {
+    const auto response = node.submit(envelope, timeout_ms);
+    return response && response->outcome() == v1::OUTCOME_FINAL;
+  });
+}
+
 Load::Load(cluster::DaemonNetwork& network, LoadShape shape) : network_(network), shape_(std::move(shape)) {
   if (shape_.codes.empty()) shape_.codes = network.codes();
 }

@@ -34,6 +34,9 @@ struct LoadResult {
   std::vector<cluster::FinalResponse> finals;  ///< The id and log position of every finalized envelope.
 };
 
+/// Submits an envelope to one node until that node reports it as final. Returns false on timeout.
+bool submit_until_final(cli::NodeClient& node, const std::string& envelope, std::int64_t timeout_ms);
+
 class Load {
  public:
   Load(cluster::DaemonNetwork& network, LoadShape shape);

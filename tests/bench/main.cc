@@ -48,7 +48,10 @@ struct Options {
   std::string study = "network";
   std::string out;
   std::string baseline;
+  std::string client;
   WorldwideStudy worldwide;
+  BulkImportStudy bulk_import;
+  HistoryStudy history;
   SustainedStudy sustained;
   NetworkStudy network;
   SizesStudy sizes;
@@ -69,6 +72,11 @@ void add_baseline_option(CLI::App& study, Options& options) {
       ->check(CLI::ExistingFile);
 }
 
+void add_client_option(CLI::App& study, Options& options) {
+  study.add_option("--client", options.client, "Run this kimberlite program instead of this build's")
+      ->check(CLI::ExistingFile);
+}
+
 CLI::App* add_worldwide_study(CLI::App& app, Options& options) {
   auto* worldwide =
       app.add_subcommand("worldwide", "Measure single events on distant validators, some of them offline");
@@ -84,6 +92,35 @@ CLI::App* add_worldwide_study(CLI::App& app, Options& options) {
       ->capture_default_str();
   add_baseline_option(*worldwide, options);
   return worldwide;
+}
+
+CLI::App* add_bulk_import_study(CLI::App& app, Options& options) {
+  BulkImportStudy& study = options.bulk_import;
+  auto* bulk = app.add_subcommand("bulk-import", "Measure a large import on validators with slow, distant links");
+  bulk->add_option("--nodes", study.nodes, "Number of validators")->check(CLI::Range(4, 85))->capture_default_str();
+  bulk->add_option("--rows", study.rows, "Number of certificates")
+      ->check(CLI::Range(1, 100'000))
+      ->capture_default_str();
+  bulk->add_option("--kilobits-per-second", study.kilobits_per_second, "Each node's bandwidth in each direction")
+      ->check(CLI::Range(10, 1'000'000))
+      ->capture_default_str();
+  bulk->add_option("--round-trip", study.round_trip_ms, "Round trip between two nodes, in milliseconds")
+      ->check(CLI::Range(0, 2'000))
+      ->capture_default_str();
+  add_baseline_option(*bulk, options);
+  add_client_option(*bulk, options);
+  return bulk;
+}
+
+CLI::App* add_history_study(CLI::App& app, Options& options) {
+  auto* history = app.add_subcommand("history", "Measure disk space, audits and catching up, with one block per event");
+  history->add_option("--blocks", options.history.blocks, "Ledger sizes (comma-separated)")
+      ->delimiter(',')
+      ->check(CLI::Range(10, 3'000'000))
+      ->capture_default_str();
+  add_baseline_option(*history, options);
+  add_client_option(*history, options);
+  return history;
 }
 
 CLI::App* add_sustained_study(CLI::App& app, Options& options) {
@@ -208,14 +245,14 @@ void add_options(CLI::App& app, Options& options) {
   years->add_option("--certificates", options.years.certificates, "Number of certificates")
       ->check(CLI::Range(3'650, 9'000'000))
       ->capture_default_str();
-  years->add_flag("--alone", options.years.alone, "Put each event in its own envelope and block, as in production");
   auto* imports = app.add_subcommand("import", "Measure the time and memory for checking a large register");
   imports->add_option("--rows", options.imports.rows, "Number of certificates")
       ->check(CLI::Range(1, 500'000))
       ->capture_default_str();
   for (auto* study :
-       {add_worldwide_study(app, options), add_sustained_study(app, options), sizes, recovery, loss,
-        add_documents_study(app, options.documents), soak, rules, versions, tables, trace, years, imports})
+       {add_worldwide_study(app, options), add_bulk_import_study(app, options), add_history_study(app, options),
+        add_sustained_study(app, options), sizes, recovery, loss, add_documents_study(app, options.documents), soak,
+        rules, versions, tables, trace, years, imports})
     study->callback([&options, study] { options.study = study->get_name(); });
 }
 
@@ -225,6 +262,8 @@ bool run(const Options& options, ReportText& text) {
   std::vector<Daemon> daemons{{"this build", ""}};
   if (!options.baseline.empty()) daemons.push_back({"baseline", options.baseline});
   if (options.study == "worldwide") return study_worldwide(options.worldwide, daemons, text);
+  if (options.study == "bulk-import") return study_bulk_import(options.bulk_import, daemons, options.client, text);
+  if (options.study == "history") return study_history(options.history, daemons, options.client, text);
   if (options.study == "sustained") return study_sustained(options.sustained, daemons, text);
   if (options.study == "sizes") {
     text.line("\nceiling: verifications per second / nodes; unit: a synced write and a TLS round trip\n");

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "tests/bench/load.h"
+#include "tests/bench/statistics.h"
 #include "tests/bench/studies.h"
 
 namespace kimberlite::bench {
@@ -18,10 +19,6 @@ constexpr std::uint64_t kSnapshotEveryBlocks = 100;
 constexpr std::int64_t kReadyMs = 60'000;
 constexpr std::chrono::seconds kRest{5};  // Pause after the load, while RocksDB is still compacting.
 constexpr std::int64_t kRecoveryMs = 3'600'000;
-
-double seconds_since(Clock::time_point start) {
-  return std::chrono::duration<double>(Clock::now() - start).count();
-}
 
 /// Finalizes `study.behind` events without the `offline` node. Returns false if any does not become final.
 bool fill(cluster::DaemonNetwork& network, const std::string& offline, const RecoveryStudy& study) {

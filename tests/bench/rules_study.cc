@@ -117,7 +117,6 @@ constexpr std::int32_t kAmpleQuotaKilobytes = 1'000'000;
 /// The number of envelopes that one version applies before the other takes its turn.
 constexpr std::size_t kEnvelopesPerTurn = 200;
 constexpr double kCostRatioTarget = 1.10;
-constexpr double kConfidentialCostRatioTarget = 1.15;
 
 /// The work that is timed for each envelope.
 enum class TimedWork : std::uint8_t { kRules, kSignatureAndRules };
@@ -207,8 +206,7 @@ bool study_versions(const VersionsStudy& study, ReportText& text) {
         study.rounds);
     text.line("| %s | %.2f | %.2f | %.3f |", quota == 0 ? "off" : "on", before, after, after / before);
   }
-  text.line("\n| work | plaintext, CPU us/event | confidential, CPU us/event | ratio (target: at most %.2f) |",
-            kConfidentialCostRatioTarget);
+  text.line("\n| work | plaintext, CPU us/event | confidential, CPU us/event | ratio |");
   text.line("|---|---:|---:|---:|");
   const std::array workloads{workload_of(newest, kAmpleQuotaKilobytes, study.certificates),
                              workload_of(newest, kAmpleQuotaKilobytes, study.certificates, true)};

@@ -1,12 +1,17 @@
-// Percentiles of a benchmark's samples. Thread-safe: pure functions.
+// Takes a benchmark's samples of time, and computes percentiles. Thread-safe.
 #pragma once
 
 #include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <utility>
 #include <vector>
 
 namespace kimberlite::bench {
+
+inline double seconds_since(std::chrono::steady_clock::time_point start) {
+  return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
+}
 
 /// Returns the sample below which `share` (0 to 1) of the samples lie, or 0 if there are none.
 inline double percentile(std::vector<double> samples, double share) {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,26 @@ struct WorldwideStudy {
 };
 /// Measures single events on distant validators: with all online, with a third silent or killed, and after a restart.
 bool study_worldwide(const WorldwideStudy& study, const std::vector<Daemon>& daemons, ReportText& text);
+
+struct BulkImportStudy {
+  std::size_t nodes = 10;
+  std::size_t rows = 1'500;
+  /// Each node's bandwidth. For each peer, the default gives what 1 Mbit/s gives in a network of 46.
+  std::int64_t kilobits_per_second = 200;
+  std::int64_t round_trip_ms = 200;
+};
+/// Measures `kimberlite import` on validators with slow links, and the other offices' single events meanwhile.
+/// `client` is the path of the program, and empty means this build's. Also returns false if the import fails.
+bool study_bulk_import(const BulkImportStudy& study, const std::vector<Daemon>& daemons, const std::string& client,
+                       ReportText& text);
+
+struct HistoryStudy {
+  std::vector<std::size_t> blocks{2'000, 20'000};  ///< Ledger sizes to measure.
+};
+/// Builds ledgers with one block for each event. Measures their size, and the time to audit, mirror, back up and join
+/// them, on loopback and over distant links. `client` is as above.
+bool study_history(const HistoryStudy& study, const std::vector<Daemon>& daemons, const std::string& client,
+                   ReportText& text);
 
 struct SustainedStudy {
   std::size_t events = 115'000;  ///< Number of events in each run, each in its own envelope.
@@ -114,7 +135,6 @@ bool study_trace(const TraceStudy& study, ReportText& text);
 
 struct YearsStudy {
   std::size_t certificates = 1'000'000;  ///< Certificates that 45 participants trade over ten years.
-  bool alone = false;                    ///< Sign each event separately and give it its own block, as in real use.
 };
 /// Measures the HTTP query times and full-table download speed of one node with ten years of history. The queries of
 /// the explorer and the front page are timed without a key, as an observer and as a participant.

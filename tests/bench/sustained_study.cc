@@ -10,6 +10,7 @@
 #include "node/tables/sqlite.h"
 #include "tests/bench/costs.h"
 #include "tests/bench/load.h"
+#include "tests/bench/require.h"
 #include "tests/bench/statistics.h"
 #include "tests/bench/studies.h"
 
@@ -19,12 +20,6 @@ namespace {
 constexpr std::chrono::milliseconds kTablesPollInterval{10};
 constexpr std::chrono::seconds kTablesStallMax{60};
 constexpr std::chrono::seconds kSustainedRunMax{1'200};
-
-template <typename T>
-T value_or_throw(Result<T> result) {
-  if (!result) throw std::runtime_error(result.error().to_string());
-  return *std::move(result);
-}
 
 /// Reads how many envelopes the nodes' query tables contain. It opens their files, because that causes the nodes no
 /// work and is the same for every release.

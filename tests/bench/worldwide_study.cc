@@ -1,11 +1,8 @@
 // Measures the case that the scheme has: dozens of distant validators, single events, and a third of the validators
 // offline. Every connection passes through a relay, which adds the delay and counts the traffic.
-#include <sys/resource.h>
-
 #include <algorithm>
 #include <chrono>
 #include <csignal>
-#include <map>
 #include <numeric>
 #include <stdexcept>
 #include <string>
@@ -18,6 +15,8 @@
 #include "tests/bench/costs.h"
 #include "tests/bench/distances.h"
 #include "tests/bench/load.h"
+#include "tests/bench/relayed_links.h"
+#include "tests/bench/require.h"
 #include "tests/bench/statistics.h"
 #include "tests/bench/studies.h"
 #include "tests/cluster/chaos/links/socket_traffic.h"
@@ -74,14 +73,6 @@ double needed_bytes_per_peer(std::size_t online, double skipped_views, const std
          once / static_cast<double>(online);
 }
 
-/// The relay needs a listener and two sockets for each pair of validators.
-void allow_many_sockets() {
-  rlimit files{};
-  getrlimit(RLIMIT_NOFILE, &files);
-  files.rlim_cur = files.rlim_max;
-  setrlimit(RLIMIT_NOFILE, &files);
-}
-
 class World {
  public:
   World(const WorldwideStudy& study, std::size_t validators, const Daemon& daemon, ReportText& text)
@@ -93,7 +84,7 @@ class World {
         load_(network_, {}),
         online_(validators) {
     std::iota(online_.begin(), online_.end(), std::size_t{});
-    for (const std::size_t node : online_) route_through_relay(node);
+    relay_peers(network_, relay_, [this](std::size_t from, std::size_t to) { return distances_.one_way_ms(from, to); });
   }
 
   /// Throws std::runtime_error if the network stops making progress.
@@ -137,22 +128,6 @@ class World {
 
   [[nodiscard]] const std::string& code(std::size_t node) const { return network_.codes()[node]; }
 
-  static void require(bool holds, const std::string& failure) {
-    if (!holds) throw std::runtime_error(failure);
-  }
-
-  void route_through_relay(std::size_t node) {
-    std::map<std::string, std::string> peers;
-    for (const std::size_t peer : online_) {
-      if (peer == node) continue;
-      const auto port = relay_.add(node, peer, network_.peer_address(code(peer)));
-      if (!port) throw std::runtime_error(port.error().to_string());
-      relay_.set(node, peer, {.delay_ms = distances_.one_way_ms(node, peer)});
-      peers[code(peer)] = "127.0.0.1:" + std::to_string(*port);
-    }
-    network_.set_peers(code(node), peers);
-  }
-
   void restart_one() {
     const std::string& restarted = code(online_.back());
     network_.signal(restarted, SIGKILL);
@@ -176,11 +151,8 @@ class World {
     const std::size_t entry = online_[submitted_++ % online_.size()];
     const auto minimum_ms = static_cast<double>(distances_.finality_min_ms(entry, next_leader(entry), online_));
     const auto start = std::chrono::steady_clock::now();
-    const bool is_final = cluster::wait_until(kEventTimeoutMs, [&] {
-      const auto response = network_.client(code(entry)).submit(envelope, kEventTimeoutMs);
-      return response && response->outcome() == v1::OUTCOME_FINAL;
-    });
-    require(is_final, "an event did not become final at " + code(entry));
+    require(submit_until_final(network_.client(code(entry)), envelope, kEventTimeoutMs),
+            "an event did not become final at " + code(entry));
     const std::chrono::duration<double, std::milli> taken = std::chrono::steady_clock::now() - start;
     std::this_thread::sleep_for(std::chrono::duration<double>(study_.pause_seconds));
     return {taken.count(), minimum_ms};
@@ -192,9 +164,9 @@ class World {
     codes.reserve(online_.size());
     for (const std::size_t node : online_) codes.push_back(code(node));
     Costs sum = costs_of(network_, codes);
-    const auto sent = relay_.sent_wire_bytes();
+    const auto sent = relay_.sent();
     sum.peer_bytes = 0;
-    for (const std::size_t node : online_) sum.peer_bytes += static_cast<double>(sent.at(node));
+    for (const std::size_t node : online_) sum.peer_bytes += static_cast<double>(sent.at(node).wire_bytes);
     return sum;
   }
 
@@ -250,7 +222,6 @@ class World {
 }  // namespace
 
 bool study_worldwide(const WorldwideStudy& study, const std::vector<Daemon>& daemons, ReportText& text) {
-  allow_many_sockets();
   text.line("\nRound trips of %lld to %lld ms. %zu events in each row, with pauses of %.1f s.",
             static_cast<long long>(kRoundTripMinMs), static_cast<long long>(kRoundTripMaxMs), study.events,
             study.pause_seconds);

@@ -34,8 +34,7 @@ constexpr const char* kBegin = "2007-01-01T00:00:00Z";
 constexpr int kRounds = 365;  ///< Each round is ten days, so this is ten years.
 constexpr std::int64_t kRoundMs = 10 * kDayMs;
 constexpr std::size_t kParticipants = 45;
-constexpr std::size_t kParcelsTogether = 100;  ///< Certificates per consignment, signed in one envelope unless --alone.
-constexpr double kEventsOfACertificate = 3;    ///< Issue, shipment and receipt.
+constexpr std::size_t kParcelsTogether = 100;  ///< Certificates per consignment, signed in one envelope.
 constexpr std::size_t kNeverReceived = 1'001;  ///< One in this many consignments is never received.
 constexpr std::size_t kConsignmentsBeforeKill = 50;
 constexpr std::size_t kReexportSources = 256;  ///< The most that a certificate can have.
@@ -57,8 +56,7 @@ struct Consignment {
 /// Generates trade between all participants: each one issues and ships certificates, and confirms its arrivals.
 class Trade {
  public:
-  Trade(cluster::DaemonNetwork& network, bool alone)
-      : network_(network), load_(network, {.clients = 2}), alone_(alone) {
+  explicit Trade(cluster::DaemonNetwork& network) : network_(network), load_(network, {.clients = 2}) {
     for (const auto& participant : network.genesis().genesis->participants()) codes_.push_back(participant.code());
   }
 
@@ -70,12 +68,7 @@ class Trade {
     for (std::size_t i = 0; i < consignments; ++i) send(now, envelopes);
     for (; !on_the_way_.empty() && on_the_way_.front().arrival <= now; on_the_way_.pop_front())
       receive(on_the_way_.front().consignment, now, envelopes);
-    if (!alone_) return load_.open_loop(envelopes, kAtOnce).final_count == envelopes.size();
-    auto& client = network_.client(codes_.front());
-    return std::ranges::all_of(envelopes, [&client](const std::string& envelope) {
-      const auto response = client.submit(envelope, kResponseTimeoutMs);
-      return response && response->outcome() == v1::OUTCOME_FINAL;
-    });
+    return load_.open_loop(envelopes, kAtOnce).final_count == envelopes.size();
   }
 
   /// Issues a re-export that draws one carat from each source. Fails with the refusal.
@@ -115,13 +108,6 @@ class Trade {
     return load_.open_loop({sign(network_.wallet().clock().value(), {event}, before)}, kAtOnce).final_count == 1;
   }
 
-  /// Signs the events in one envelope, or one envelope each with --alone, and appends to `envelopes`.
-  void add(const cli::Signer& signer, const std::vector<v1::Event>& events, TimeMs now,
-           std::vector<std::string>& envelopes) const {
-    if (!alone_) return envelopes.push_back(sign(signer, events, now));
-    for (const v1::Event& event : events) envelopes.push_back(sign(signer, {event}, now));
-  }
-
   void send(TimeMs now, std::vector<std::string>& envelopes) {
     const std::size_t exporter = sent_ % codes_.size();
     const std::size_t distance = 1 + sent_ / codes_.size() % (codes_.size() - 1);
@@ -134,7 +120,7 @@ class Trade {
       events.push_back(test::event_of(test::production(day_of(now), number, consignment.importer)));
       events.push_back(test::ship(number));
     }
-    add(office(consignment.exporter), events, now, envelopes);
+    envelopes.push_back(sign(office(consignment.exporter), events, now));
   }
 
   void receive(const Consignment& consignment, TimeMs now, std::vector<std::string>& envelopes) {
@@ -142,14 +128,13 @@ class Trade {
     for (std::size_t i = 0; i < kParcelsTogether; ++i)
       events.push_back(test::confirm(test::certificate_number(consignment.exporter, consignment.first_number + i),
                                      consignment.importer));
-    add(office(consignment.importer), events, now, envelopes);
+    envelopes.push_back(sign(office(consignment.importer), events, now));
   }
 
   cli::Signer office(const std::string& code) { return network_.wallet().office(code, code + "-AUTHORITY").value(); }
 
   cluster::DaemonNetwork& network_;
   Load load_;
-  bool alone_;
   std::vector<std::string> codes_;
   std::size_t sent_ = 0;  ///< Consignments sent so far.
   std::deque<OnTheWay> on_the_way_;
@@ -330,7 +315,7 @@ bool study_years(const YearsStudy& study, ReportText& text) {
   if (!network.wait_all_ready(kStartTimeoutMs)) return false;
 
   const auto filling = Clock::now();
-  Trade trade(network, study.alone);
+  Trade trade(network);
   const std::size_t consignments = (study.certificates + kParcelsTogether - 1) / kParcelsTogether;
   for (int round = 0; round < kRounds; ++round) {
     const std::size_t sent = consignments * (round + 1) / kRounds - consignments * round / kRounds;
@@ -345,11 +330,6 @@ bool study_years(const YearsStudy& study, ReportText& text) {
   if (!wait_for_tables(network, code, http)) return false;
   text.line("in the tables after %.0f s; the node's memory at most %.0f MiB", milliseconds_since(filling) / 1000,
             static_cast<double>(cluster::memory_of(network.pid(code)).resident_peak_bytes) / kMebibytes);
-  const auto data = network.node_folder(code) / "data";
-  const double events = static_cast<double>(consignments * kParcelsTogether) * kEventsOfACertificate;
-  text.line("on disk: %.0f bytes an event for the ledger, %.0f for the tables",
-            static_cast<double>(cluster::folder_bytes(data / "store")) / events,
-            static_cast<double>(cluster::folder_bytes(data / "tables")) / events);
 
   if (!trade.run_round(TimeMs{begin.value + (kRounds + 1) * kRoundMs}, kConsignmentsBeforeKill)) return false;
   network.signal(code, SIGKILL);

@@ -212,6 +212,7 @@ bool wait_until(std::int64_t timeout_ms, const std::function<bool()>& condition)
 DaemonNetwork::DaemonNetwork(const NetworkOptions& options)
     : folder_(temporary_folder() / "net"),
       daemon_(options.daemon.empty() ? KIMBERLITED_PATH : options.daemon),
+      cli_(options.cli.empty() ? KIMBERLITE_CLI_PATH : options.cli),
       network_(make(options, folder_, ports_.first())),
       wallet_(folder_ / "keys") {
   for (const auto& node : network_.client.nodes) codes_.push_back(node.name);
@@ -305,7 +306,7 @@ std::optional<int> DaemonNetwork::reap(const std::string& code) {
 pid_t DaemonNetwork::start_cli(const std::vector<std::string>& arguments) const {
   std::vector<std::string> all{"--home", folder_.string()};
   all.insert(all.end(), arguments.begin(), arguments.end());
-  return spawn(KIMBERLITE_CLI_PATH, all, log_file("kimberlite").string(), {});
+  return spawn(cli_, all, log_file("kimberlite").string(), {});
 }
 
 PublicKey DaemonNetwork::node_key(const std::string& code) const {
@@ -423,7 +424,7 @@ DaemonNetwork::CommandResult DaemonNetwork::run_cli(const std::vector<std::strin
   std::vector<std::string> all{"--home", folder_.string()};
   all.insert(all.end(), arguments.begin(), arguments.end());
   const bool json = std::ranges::find(arguments, "--json") != arguments.end();
-  return run(shell_words(KIMBERLITE_CLI_PATH, all, json ? ">'" + log_file("kimberlite").string() + "'" : "&1"));
+  return run(shell_words(cli_, all, json ? ">'" + log_file("kimberlite").string() + "'" : "&1"));
 }
 
 DaemonNetwork::CommandResult DaemonNetwork::run_daemon(const std::vector<std::string>& arguments) {

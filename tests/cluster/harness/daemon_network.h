@@ -45,6 +45,7 @@ struct NetworkOptions {
   /// The codes of further participants that are not connected. Each holds its code as its number prefix.
   std::vector<std::string> unconnected = {};
   bool confidential = false;  ///< Values are confidential. The default rules version is then the newest.
+  std::string cli = {};       ///< Path of the command-line client. Empty means this build's.
 };
 
 /// Options for starting one node's process.
@@ -144,6 +145,7 @@ class DaemonNetwork {
 
   std::filesystem::path folder_;
   std::string daemon_;
+  std::string cli_;
   test::PortRange ports_;
   cli::NewNetwork network_;
   cli::Wallet wallet_;

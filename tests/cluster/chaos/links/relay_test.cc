@@ -5,8 +5,11 @@
 #include <array>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 #include <chrono>
+#include <cstddef>
+#include <cstdint>
 #include <string>
 #include <thread>
 
@@ -24,10 +27,22 @@ constexpr std::chrono::milliseconds kQuiet{300};
 class Relay : public testing::Test {
  protected:
   Relay() : listener_(context_, {boost::asio::ip::address_v4::loopback(), 0}), client_(context_), server_(context_) {
-    const auto port = relay_.add(0, 1, "127.0.0.1:" + std::to_string(listener_.local_endpoint().port()));
-    EXPECT_TRUE(port) << port.error().to_string();
-    client_.connect({boost::asio::ip::address_v4::loopback(), *port});
-    listener_.accept(server_);
+    connect(add_link(0, 1), client_, server_);
+  }
+
+  std::uint16_t add_link(std::size_t from, std::size_t to) {
+    return relay_.add(from, to, "127.0.0.1:" + std::to_string(listener_.local_endpoint().port())).value();
+  }
+
+  void connect(std::uint16_t port, tcp::socket& client, tcp::socket& server) {
+    client.connect({boost::asio::ip::address_v4::loopback(), port});
+    listener_.accept(server);
+  }
+
+  static std::string receive_bytes(tcp::socket& socket, std::size_t count) {
+    std::string bytes(count, 0);
+    boost::asio::read(socket, boost::asio::buffer(bytes));
+    return bytes;
   }
 
   static void send_text(tcp::socket& socket, const std::string& text) {
@@ -87,6 +102,66 @@ TEST_F(Relay, LimitsBandwidth) {
     EXPECT_EQ(receive_text(server_), "ten bytes!");
   }
   EXPECT_GE(Clock::now() - begin, std::chrono::milliseconds(200));
+}
+
+TEST_F(Relay, NewConnectionWaitsForItsHandshake) {
+  relay_.set(2, 3, {.delay_ms = 50});
+  relay_.set(3, 2, {.delay_ms = 100});
+  const auto begin = Clock::now();
+  tcp::socket client(context_);
+  tcp::socket server(context_);
+  connect(add_link(2, 3), client, server);
+  send_text(client, "first");
+  EXPECT_EQ(receive_text(server), "first");
+  EXPECT_GE(Clock::now() - begin, std::chrono::milliseconds(200));
+}
+
+TEST_F(Relay, DeliversDelayedBytesBeforeItCloses) {
+  relay_.set(1, 0, {.delay_ms = 100});
+  send_text(server_, "last words");
+  server_.close();
+  EXPECT_EQ(receive_text(client_), "last words");
+  EXPECT_EQ(receive_text(client_), "(end)");
+}
+
+TEST_F(Relay, ConnectionsOfANodeShareItsBandwidthInEachDirection) {
+  const std::array ports{add_link(2, 3), add_link(4, 2)};
+  relay_.limit_bandwidth(2, 10'000);
+  std::array limited{tcp::socket(context_), tcp::socket(context_)};
+  std::array others{tcp::socket(context_), tcp::socket(context_)};
+  connect(ports[0], limited[0], others[0]);
+  connect(ports[1], others[1], limited[1]);
+  const std::string text(2'000, 'x');
+  const auto time_to_send = [&](auto& senders, auto& receivers) {
+    const auto begin = Clock::now();
+    for (tcp::socket& socket : senders) send_text(socket, text);
+    for (tcp::socket& socket : receivers) EXPECT_EQ(receive_bytes(socket, text.size()), text);
+    return Clock::now() - begin;
+  };
+  // With a limit for each connection, the texts would take 200 ms.
+  EXPECT_GE(time_to_send(limited, others), std::chrono::milliseconds(350));
+  EXPECT_GE(time_to_send(others, limited), std::chrono::milliseconds(350));
+  EXPECT_EQ(relay_.sent().at(2).payload_bytes, 2 * text.size());
+}
+
+TEST_F(Relay, LimitedLinkFillsTheSendersSocket) {
+  const std::uint16_t port = add_link(2, 3);
+  relay_.limit_bandwidth(2, 1);
+  tcp::socket client(context_);
+  tcp::socket server(context_);
+  connect(port, client, server);
+  for (tcp::socket* sender : {&client, &server}) {
+    sender->set_option(tcp::socket::send_buffer_size(4'096));
+    sender->non_blocking(true);
+    const std::string text(kRelayBytesMax, 'x');
+    std::size_t accepted = 0;
+    for (int attempt = 0; attempt < 10; ++attempt) {
+      boost::system::error_code would_block;
+      accepted += boost::asio::write(*sender, boost::asio::buffer(text), would_block);
+      std::this_thread::sleep_for(kQuiet / 10);
+    }
+    EXPECT_LT(accepted, 32U * 1024);
+  }
 }
 
 TEST_F(Relay, GarblesOneBit) {

@@ -1,6 +1,10 @@
 // The relay's state is used by one thread. The public functions post their work to that thread.
 #include "tests/cluster/chaos/links/tcp_relay.h"
 
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <sys/socket.h>
+
 #include <algorithm>
 #include <array>
 #include <boost/asio/connect.hpp>
@@ -31,14 +35,71 @@ using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
 constexpr std::size_t kChunkBytes = 16 * 1024;
+/// The payload of a full TCP packet on Ethernet.
+constexpr std::size_t kPayloadBytes = 1'448;
+/// A faster link uses larger packets, so that the relay does not take the CPU from the nodes.
+constexpr std::int64_t kPacketsPerSecondMax = 1'000;
+/// The capacity of a limited connection's receive buffer, and of its queue apart from the delayed bytes.
+constexpr std::size_t kBufferedPackets = 3;
+/// A limited link may make up for this much idle time. Otherwise each late timer would lower its rate.
+constexpr milliseconds kIdleCredit{20};
 
-/// The rule for each direction, the random generator that applies them, and the traffic counters.
+std::size_t packet_bytes(std::int64_t bytes_per_s) {
+  return std::clamp(static_cast<std::size_t>(bytes_per_s / kPacketsPerSecondMax), kPayloadBytes, kChunkBytes);
+}
+
+Clock::duration sending_time(std::size_t bytes, std::int64_t bytes_per_s) {
+  return std::chrono::microseconds(static_cast<std::int64_t>(bytes) * 1'000'000 / bytes_per_s);
+}
+
+/// Keeps the kernel from accepting much more than the link has carried. Call it before the socket listens or connects.
+void shrink_receive_buffer(int socket, std::int64_t bytes_per_s) {
+  const auto packet = static_cast<int>(packet_bytes(bytes_per_s));
+  const int buffer = packet * static_cast<int>(kBufferedPackets);
+  // Loopback's own packets have 64 KiB. They would not fit in the buffer, which stalls the sender.
+  setsockopt(socket, IPPROTO_TCP, TCP_MAXSEG, &packet, sizeof packet);
+  setsockopt(socket, SOL_SOCKET, SO_RCVBUF, &buffer, sizeof buffer);
+}
+
+/// The limited link between a node and all others.
+struct AccessLink {
+  std::int64_t bytes_per_s{};
+  Clock::time_point up_free_at = {};
+  Clock::time_point down_free_at = {};
+};
+
+/// The rule for each direction, the random generator that applies them, the nodes' limits and the traffic counters.
 struct Rules {
-  std::map<std::size_t, std::uint64_t> sent_by_node;
+  std::map<std::size_t, TcpRelay::Traffic> sent_by_node;
+  std::map<std::size_t, AccessLink> limited_nodes;
   std::map<std::pair<std::size_t, std::size_t>, LinkRule> by_direction;
   std::mt19937_64 random;
 
   bool happens(std::uint32_t percent) { return percent > 0 && random() % 100 < percent; }
+
+  /// Returns the lower of two nodes' limits, or 0 if neither has one.
+  [[nodiscard]] std::int64_t bytes_per_s_between(std::size_t one, std::size_t other) const {
+    std::int64_t lowest = 0;
+    for (const std::size_t node : {one, other})
+      if (const auto found = limited_nodes.find(node); found != limited_nodes.end())
+        lowest = lowest == 0 ? found->second.bytes_per_s : std::min(lowest, found->second.bytes_per_s);
+    return lowest;
+  }
+
+  /// Queues a packet on the sender's and the receiver's link, and returns when both will have carried it.
+  Clock::time_point carry(std::size_t from, std::size_t to, std::size_t bytes) {
+    const auto now = Clock::now();
+    auto carried_at = now;
+    const auto occupy = [&](Clock::time_point& free_at, std::int64_t bytes_per_s) {
+      free_at = std::max(free_at, now - kIdleCredit) + sending_time(bytes, bytes_per_s);
+      carried_at = std::max(carried_at, free_at);
+    };
+    if (const auto sender = limited_nodes.find(from); sender != limited_nodes.end())
+      occupy(sender->second.up_free_at, sender->second.bytes_per_s);
+    if (const auto receiver = limited_nodes.find(to); receiver != limited_nodes.end())
+      occupy(receiver->second.down_free_at, receiver->second.bytes_per_s);
+    return carried_at;
+  }
 };
 
 /// One direction of a connection, with its queue of delayed chunks.
@@ -46,12 +107,19 @@ class Direction : public std::enable_shared_from_this<Direction> {
  public:
   Direction(Rules& rules, std::pair<std::size_t, std::size_t> way, std::shared_ptr<tcp::socket> in,
             std::shared_ptr<tcp::socket> out)
-      : rules_(rules), way_(way), in_(std::move(in)), out_(std::move(out)), timer_(in_->get_executor()) {}
+      : rules_(rules),
+        way_(way),
+        bytes_per_s_(rules.bytes_per_s_between(way.first, way.second)),
+        in_(std::move(in)),
+        out_(std::move(out)),
+        timer_(in_->get_executor()),
+        read_timer_(in_->get_executor()) {}
 
-  /// Starts forwarding. `reverse` is the other direction of the same connection.
+  /// Starts forwarding after one round trip. `reverse` is the other direction of the same connection.
   void start(const std::shared_ptr<Direction>& reverse) {
     reverse_ = reverse;
-    read();
+    const auto round_trip_ms = rules_.by_direction[way_].delay_ms + rules_.by_direction[reverse->way_].delay_ms;
+    read_at(Clock::now() + milliseconds(round_trip_ms));
   }
 
   /// Forwards the next chunk if it is due, or sets a timer for it. Call this whenever the rule or the queue changes.
@@ -68,10 +136,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
       });
       return;
     }
-    if (rule.bytes_per_s > 0) {
-      const auto bytes = static_cast<std::int64_t>(waiting_.front().bytes.size());
-      link_free_at_ = now + std::chrono::microseconds(bytes * 1'000'000 / rule.bytes_per_s);
-    }
+    if (rule.bytes_per_s > 0) link_free_at_ = now + sending_time(waiting_.front().bytes.size(), rule.bytes_per_s);
     write();
   }
 
@@ -79,6 +144,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
     if (std::exchange(closed_, true)) return;
     ErrorCode ignored;
     timer_.cancel();
+    read_timer_.cancel();
     count_traffic();
     if (const auto back = reverse_.lock()) back->count_traffic();
     in_->close(ignored);
@@ -89,7 +155,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
   void count_traffic() {
     if (!in_->is_open()) return;
     const std::uint64_t total = received_wire_bytes(in_->native_handle());
-    rules_.sent_by_node[way_.first] += total - std::exchange(counted_bytes_, total);
+    rules_.sent_by_node[way_.first].wire_bytes += total - std::exchange(counted_bytes_, total);
   }
   [[nodiscard]] bool closed() const { return closed_ || !in_->is_open(); }
 
@@ -99,20 +165,45 @@ class Direction : public std::enable_shared_from_this<Direction> {
     std::string bytes;
   };
 
-  void read() {
-    if (closed_ || reading_ || waiting_bytes_ >= kRelayBytesMax) return;
+  [[nodiscard]] std::size_t waiting_bytes_max() const {
+    if (bytes_per_s_ == 0) return kRelayBytesMax;
+    const auto delayed_ms = rules_.by_direction[way_].delay_ms + kIdleCredit.count();
+    return static_cast<std::size_t>(bytes_per_s_ * delayed_ms / 1000) + kBufferedPackets * packet_bytes(bytes_per_s_);
+  }
+
+  void read_at(Clock::time_point time) {
+    if (time <= Clock::now()) return read();
     reading_ = true;
-    in_->async_read_some(asio::buffer(buffer_), [self = shared_from_this()](const ErrorCode& error, std::size_t size) {
+    read_timer_.expires_at(time);
+    read_timer_.async_wait([self = shared_from_this()](const ErrorCode& /*error*/) {
       self->reading_ = false;
-      if (error) return self->close();
+      self->read();
+    });
+  }
+
+  void read() {
+    if (closed_ || ended_ || reading_ || waiting_bytes_ >= waiting_bytes_max()) return;
+    reading_ = true;
+    const auto buffer = asio::buffer(buffer_, bytes_per_s_ == 0 ? kChunkBytes : packet_bytes(bytes_per_s_));
+    in_->async_read_some(buffer, [self = shared_from_this()](const ErrorCode& error, std::size_t size) {
+      self->reading_ = false;
+      if (error) return self->end();
       self->arrived(size);
     });
+  }
+
+  /// Closes the connection once the sender's last bytes are delivered. On a cut link, they are lost.
+  void end() {
+    ended_ = true;
+    if (waiting_.empty() || rules_.by_direction[way_].cut) close();
   }
 
   void arrived(std::size_t size) {
     const auto& rule = rules_.by_direction[way_];
     const auto jitter = rule.jitter_ms > 0 ? static_cast<std::int64_t>(rules_.random() % (rule.jitter_ms + 1)) : 0;
-    Chunk chunk{Clock::now() + milliseconds(rule.delay_ms + jitter), std::string(buffer_.data(), size)};
+    const auto carried_at = rules_.carry(way_.first, way_.second, size);
+    rules_.sent_by_node[way_.first].payload_bytes += size;
+    Chunk chunk{carried_at + milliseconds(rule.delay_ms + jitter), std::string(buffer_.data(), size)};
     if (rules_.happens(rule.garble_percent)) {
       auto& byte = chunk.bytes[rules_.random() % size];
       byte = static_cast<char>(byte ^ 0x10);
@@ -120,7 +211,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
     waiting_bytes_ += size;
     waiting_.push_back(std::move(chunk));
     forward_due();
-    read();
+    read_at(carried_at);
   }
 
   void write() {
@@ -131,6 +222,7 @@ class Direction : public std::enable_shared_from_this<Direction> {
                         if (error) return self->close();
                         self->waiting_bytes_ -= self->waiting_.front().bytes.size();
                         self->waiting_.pop_front();
+                        if (self->ended_) self->end();
                         self->forward_due();
                         self->read();
                       });
@@ -138,17 +230,20 @@ class Direction : public std::enable_shared_from_this<Direction> {
 
   Rules& rules_;
   std::pair<std::size_t, std::size_t> way_;
+  std::int64_t bytes_per_s_;  // The lower of the two nodes' limits, or 0.
   std::shared_ptr<tcp::socket> in_;
   std::shared_ptr<tcp::socket> out_;
   std::weak_ptr<Direction> reverse_;
   std::uint64_t counted_bytes_ = 0;
   asio::steady_timer timer_;
+  asio::steady_timer read_timer_;
   std::array<char, kChunkBytes> buffer_{};
   std::deque<Chunk> waiting_;
   std::size_t waiting_bytes_ = 0;
   Clock::time_point link_free_at_;
   bool reading_ = false;
   bool writing_ = false;
+  bool ended_ = false;  // The sender has closed its socket.
   bool closed_ = false;
 };
 
@@ -182,6 +277,11 @@ struct TcpRelay::State {
 
   void connect(Link& link, const std::shared_ptr<tcp::socket>& client) {
     auto server = std::make_shared<tcp::socket>(context);
+    if (const auto bytes_per_s = rules.bytes_per_s_between(link.from, link.to); bytes_per_s > 0) {
+      ErrorCode reported_by_connect;
+      server->open(link.target.protocol(), reported_by_connect);
+      shrink_receive_buffer(server->native_handle(), bytes_per_s);
+    }
     server->async_connect(link.target, [this, &link, client, server](const ErrorCode& error) {
       ErrorCode ignored;
       if (error) {
@@ -261,8 +361,22 @@ Result<std::uint16_t> TcpRelay::add(std::size_t from, std::size_t to, const std:
   return bound;
 }
 
-std::map<std::size_t, std::uint64_t> TcpRelay::sent_wire_bytes() const {
-  std::promise<std::map<std::size_t, std::uint64_t>> totals;
+void TcpRelay::limit_bandwidth(std::size_t node, std::int64_t bytes_per_s) {
+  // The caller waits, because the kernel accepts connections without the relay's thread.
+  std::promise<void> applied;
+  auto result = applied.get_future();
+  asio::post(state_->context, [state = state_.get(), node, bytes_per_s, applied = std::move(applied)]() mutable {
+    state->rules.limited_nodes[node] = {.bytes_per_s = bytes_per_s};
+    for (const auto& link : state->links)
+      if (link->from == node || link->to == node)
+        shrink_receive_buffer(link->acceptor.native_handle(), state->rules.bytes_per_s_between(link->from, link->to));
+    applied.set_value();
+  });
+  result.get();
+}
+
+std::map<std::size_t, TcpRelay::Traffic> TcpRelay::sent() const {
+  std::promise<std::map<std::size_t, Traffic>> totals;
   auto result = totals.get_future();
   asio::post(state_->context, [state = state_.get(), totals = std::move(totals)]() mutable {
     for (const auto& link : state->links)
