@@ -28,7 +28,7 @@ Result<void> check_peers(const std::vector<PeerAddress>& peers, const PublicKey&
 Result<std::unique_ptr<PeerNetwork>> PeerNetwork::start(NetworkOptions options, const SecretKey& node_key,
                                                         NetworkHandlers handlers) {
   TRY(check_peers(options.peers, node_key.public_key()));
-  TRY_ASSIGN(auto tls, make_tls_context(node_key));
+  TRY_ASSIGN(auto tls, make_tls_context(node_key, Protocol::kPaced));
   auto network =
       std::make_unique<Network>(std::move(options), node_key.public_key(), std::move(handlers), std::move(tls));
   TRY(network->listen());

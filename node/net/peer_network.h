@@ -45,9 +45,15 @@ inline constexpr std::size_t kPeersMax = 1'024;
 /// A peer whose clock differs from ours by more than this is logged.
 inline constexpr std::int64_t kClockOffsetMaxMs = 10'000;
 
-/// Message priorities, highest first.
+/// Message priorities, highest first. The last two are for bulk data.
 enum class Priority : std::uint8_t { kVote, kProposal, kEnvelope, kCatchUp };
 inline constexpr std::size_t kPriorities = 4;
+
+/// The protocols of a connection, oldest first. Two nodes use the newest that both support.
+enum class Protocol : std::uint8_t {
+  kWholeFrames,  ///< each frame is sent in one piece; the only protocol of releases up to 0.4.0
+  kPaced,        ///< bulk data is sent in pieces, which the receiver confirms; also has the message EnvelopeOffer
+};
 
 /// Which side of a pair opens the connection.
 enum class Initiator : std::uint8_t {
@@ -78,6 +84,7 @@ struct PeerHello {
   std::int64_t clock_offset_ms{};  ///< the peer's wall clock minus ours
   std::uint64_t final_height{};
   std::uint32_t rules{kFirstRulesVersion};  ///< the newest rules version that the peer supports
+  Protocol protocol{Protocol::kPaced};      ///< the protocol that the TLS handshake selected
 };
 
 /// A received frame's payload, a serialised PeerMessage. It counts against the peer's kInboundBytesMax until destroyed.
@@ -137,13 +144,14 @@ class PeerNetwork {
   virtual std::vector<std::optional<std::size_t>> set_peers(const std::vector<PeerAddress>& peers) = 0;
   /// Queues a serialised PeerMessage. Silently drops it if the peer is offline, since consensus retransmits after
   /// reconnecting. A frame larger than kFrameBytesMax, or a catch-up frame that does not fit its queue, is refused and
-  /// counted as dropped. REQUIRES: the message is not empty.
+  /// counted as dropped. A message that is already queued is not queued again (see SendQueue::push). REQUIRES: the
+  /// message is not empty.
   virtual void send(std::size_t peer, Priority priority, std::shared_ptr<const std::string> message) = 0;
   /// Disconnects a peer that sent an unparsable or unverifiable message, and counts the fault. The peer cannot
   /// reconnect until a back-off delay has passed.
   virtual void punish(std::size_t peer, const Error& why) = 0;
-  /// Returns the bytes in the peer's send queue for this priority. Code that serves the peer's requests should pause
-  /// above half of the queue's limit.
+  /// Returns the bytes in the peer's send queue for this priority, including the unsent part of a frame. Code that
+  /// serves the peer's requests should pause above half of the queue's limit.
   [[nodiscard]] virtual std::size_t backlog(std::size_t peer, Priority priority) const = 0;
   [[nodiscard]] virtual std::vector<PeerState> states() const = 0;
   [[nodiscard]] virtual ListenerState listener() const { return {}; }

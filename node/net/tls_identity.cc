@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <boost/system/system_error.hpp>
+#include <iterator>
 #include <memory>
 #include <utility>
 
@@ -25,14 +26,6 @@ struct CertificateDeleter {
 };
 using KeyPointer = std::unique_ptr<EVP_PKEY, KeyDeleter>;
 using CertificatePointer = std::unique_ptr<X509, CertificateDeleter>;
-
-/// kAlpn in the ALPN wire format: a length byte followed by the name.
-constexpr std::array<unsigned char, kAlpn.size() + 1> kAlpnWire = [] {
-  std::array<unsigned char, kAlpn.size() + 1> wire{};
-  wire[0] = static_cast<unsigned char>(kAlpn.size());
-  std::ranges::copy(kAlpn, wire.begin() + 1);
-  return wire;
-}();
 
 constexpr long kCertificateLifeSeconds = 10L * 365 * 24 * 3600;
 
@@ -111,22 +104,40 @@ int verify_pinned(X509_STORE_CTX* store, void* /*unused*/) {
   return 0;
 }
 
+std::optional<Protocol> protocol_named(std::string_view name) {
+  const auto* const found = std::ranges::find(kProtocolNames, name);
+  if (found == kProtocolNames.end()) return std::nullopt;
+  return static_cast<Protocol>(found - kProtocolNames.begin());
+}
+
+/// Returns the protocols up to `newest` in the ALPN wire format: newest first, each as a length byte and a name.
+std::vector<unsigned char> protocol_list(Protocol newest) {
+  std::vector<unsigned char> wire;
+  for (std::size_t count = static_cast<std::size_t>(newest) + 1; count > 0; --count) {
+    const std::string_view name = kProtocolNames[count - 1];
+    wire.push_back(static_cast<unsigned char>(name.size()));
+    std::ranges::copy(name, std::back_inserter(wire));
+  }
+  return wire;
+}
+
+/// Selects the first of the client's protocols that this node supports.
 int select_alpn(SSL* /*session*/, const unsigned char** chosen, unsigned char* chosen_size,
                 const unsigned char* offered, unsigned int offered_size, void* /*unused*/) {
+  const std::string_view wire(reinterpret_cast<const char*>(offered), offered_size);
   for (unsigned int at = 0; at < offered_size; at += offered[at] + 1U) {
-    const std::string_view wire(reinterpret_cast<const char*>(offered) + at, offered_size - at);
-    if (wire.substr(0, 1)[0] == static_cast<char>(kAlpn.size()) && wire.substr(1).starts_with(kAlpn)) {
-      *chosen = offered + at + 1;
-      *chosen_size = static_cast<unsigned char>(kAlpn.size());
-      return SSL_TLSEXT_ERR_OK;
-    }
+    const std::string_view name = wire.substr(at + 1, offered[at]);
+    if (!protocol_named(name)) continue;
+    *chosen = offered + at + 1;
+    *chosen_size = static_cast<unsigned char>(name.size());
+    return SSL_TLSEXT_ERR_OK;
   }
   return SSL_TLSEXT_ERR_ALERT_FATAL;
 }
 
 }  // namespace
 
-Result<boost::asio::ssl::context> make_tls_context(const SecretKey& node_key) {
+Result<boost::asio::ssl::context> make_tls_context(const SecretKey& node_key, Protocol newest) {
   const KeyPointer key = openssl_key(node_key);
   if (!key) return openssl_failed("reading the node key");
   const CertificatePointer certificate = self_issued(key.get(), node_key.public_key());
@@ -142,12 +153,13 @@ Result<boost::asio::ssl::context> make_tls_context(const SecretKey& node_key) {
     // OpenSSL's macros require mutable strings.
     std::string signatures = "ed25519";
     std::string groups = "X25519";
+    const auto protocols = protocol_list(newest);
     const bool configured =
         SSL_CTX_set_min_proto_version(native, TLS1_3_VERSION) == 1 &&
         SSL_CTX_set_max_proto_version(native, TLS1_3_VERSION) == 1 && SSL_CTX_set_num_tickets(native, 0) == 1 &&
         SSL_CTX_set1_sigalgs_list(native, signatures.data()) == 1 &&
         SSL_CTX_set1_groups_list(native, groups.data()) == 1 &&
-        SSL_CTX_set_alpn_protos(native, kAlpnWire.data(), kAlpnWire.size()) == 0 &&
+        SSL_CTX_set_alpn_protos(native, protocols.data(), static_cast<unsigned int>(protocols.size())) == 0 &&
         SSL_CTX_use_certificate(native, certificate.get()) == 1 && SSL_CTX_use_PrivateKey(native, key.get()) == 1;
     if (!configured) return openssl_failed("configuring TLS");
     return context;
@@ -161,11 +173,11 @@ void pin_keys(SSL* session, PinnedKeys& pinned) {
                     "the pinned keys can be attached to a TLS session");
 }
 
-bool agreed_on_protocol(const SSL* session) {
+std::optional<Protocol> agreed_protocol(const SSL* session) {
   const unsigned char* name = nullptr;
   unsigned int size = 0;
   SSL_get0_alpn_selected(session, &name, &size);
-  return name != nullptr && std::string_view(reinterpret_cast<const char*>(name), size) == kAlpn;
+  return name == nullptr ? std::nullopt : protocol_named({reinterpret_cast<const char*>(name), size});
 }
 
 }  // namespace kimberlite::net

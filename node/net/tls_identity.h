@@ -4,19 +4,21 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <boost/asio/ssl/context.hpp>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "node/net/peer_network.h"
 #include "proto/base/error.h"
 #include "proto/crypto/ed25519.h"
 
 namespace kimberlite::net {
 
-/// Application protocol that both sides must agree on (ALPN).
-inline constexpr std::string_view kAlpn = "kimberlite/1";
+/// The name of each Protocol in the TLS handshake (ALPN).
+inline constexpr std::array<std::string_view, 2> kProtocolNames{"kimberlite/1", "kimberlite/2"};
 
 /// The keys that one connection accepts, and the key that its peer presented. Must outlive the connection's TLS
 /// session.
@@ -29,13 +31,14 @@ struct PinnedKeys {
 };
 
 /// Creates a context for both client and server: TLS 1.3 and Ed25519 only, mutual authentication, no session tickets
-/// and no resumption. Fails with BAD_CONFIGURATION if OpenSSL rejects a setting.
-Result<boost::asio::ssl::context> make_tls_context(const SecretKey& node_key);
+/// and no resumption. As a client, it offers the protocols up to `newest`. As a server, it accepts all. Fails with
+/// BAD_CONFIGURATION if OpenSSL rejects a setting.
+Result<boost::asio::ssl::context> make_tls_context(const SecretKey& node_key, Protocol newest = Protocol::kWholeFrames);
 
 /// Makes a session accept exactly the keys in `pinned`. A session without this call refuses every peer.
 void pin_keys(SSL* session, PinnedKeys& pinned);
 
-/// Returns whether both sides agreed on kAlpn. Call after the handshake.
-bool agreed_on_protocol(const SSL* session);
+/// Returns the protocol on which both sides agreed, or nullopt if there is none. Call after the handshake.
+std::optional<Protocol> agreed_protocol(const SSL* session);
 
 }  // namespace kimberlite::net

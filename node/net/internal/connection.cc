@@ -34,8 +34,8 @@ constexpr int kKeepaliveProbes = 3;
 // within that timeout; otherwise a single lost probe could end the connection.
 static_assert((kKeepaliveIdleS + kKeepaliveIntervalS * kKeepaliveProbes) * 1000 <= kUnacknowledgedTimeoutMs,
               "all keepalive probes must fit within the timeout for unacknowledged data");
-/// Limit on unsent bytes in the kernel, so that a vote does not wait behind megabytes of catch-up data.
-constexpr int kUnsentBytesMax = 128 * 1024;
+/// Limit on unsent bytes in the kernel, where a vote cannot overtake them. It matters for Protocol::kWholeFrames.
+constexpr int kUnsentBytesMax = 16 * 1024;
 
 void set_options(asio::ip::tcp::socket& socket) {
   error_code ignored;  // these options are optimisations, so a failure is not fatal
@@ -118,11 +118,13 @@ Error Connection::handshake_error(const error_code& error) const {
 
 void Connection::on_secured() {
   if (closed_) return;
-  if (!agreed_on_protocol(stream_.native_handle()))
+  const auto protocol = agreed_protocol(stream_.native_handle());
+  if (!protocol)
     return close(Error{Reason::MALFORMED, "",
-                       "the peer does not support the protocol " + std::string(kAlpn) +
+                       "the peer does not support the protocol " + std::string(kProtocolNames.front()) +
                            ". Check that its address is the peer port of a Kimberlite node."},
                  Fault::kPeer);
+  protocol_ = *protocol;
   const auto hello = owner_.secured(*this);
   if (!hello) return close(hello.error(), Fault::kPeer);
   if (owner_.was_too_old(*peer_key()))
@@ -180,6 +182,10 @@ void Connection::on_read(const error_code& error, std::size_t bytes) {
     if (!*payload) break;
     if (const auto taken = on_payload(*std::move(*payload)); !taken) return end_after_write(taken.error());
   }
+  if (const FlowReport flow = decoder_.take_flow(); !closed_ && flow.received + flow.confirmed > 0) {
+    if (const auto accepted = owner_.on_flow(*this, flow); !accepted) return close(accepted.error(), Fault::kPeer);
+    write_more();
+  }
   read_more();
 }
 
@@ -188,14 +194,15 @@ Result<void> Connection::on_payload(std::string payload) {
     owner_.received(*this, std::move(payload));
     return {};
   }
-  const auto hello = read_hello(payload, chain_id_, wall_clock_now());
+  auto hello = read_hello(payload, chain_id_, wall_clock_now());
   if (const auto ours = std::exchange(withheld_hello_, std::nullopt))
     write_hello(!hello && hello.error().reason == Reason::RELEASE_TOO_OLD ? encode_refusing_hello(chain_id_) : *ours);
   if (!hello) return std::unexpected(hello.error());
+  hello->protocol = protocol_;
   owner_.established(shared_from_this(), *hello);
   established_ = true;
   timer_.cancel();
-  decoder_.set_payload_bytes_max(kFrameBytesMax);
+  decoder_ = FrameDecoder(kFrameBytesMax, protocol_);
   write_more();
   return {};
 }

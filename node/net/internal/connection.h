@@ -41,6 +41,8 @@ class ConnectionOwner {
   virtual void established(const std::shared_ptr<Connection>& connection, const PeerHello& hello) = 0;
   /// Called for each frame received after the Hello.
   virtual void received(Connection& connection, std::string payload) = 0;
+  /// Called when pieces or receipts have arrived, which only Protocol::kPaced has. An error closes the connection.
+  virtual Result<void> on_flow(Connection& /*connection*/, const FlowReport& /*report*/) { return {}; }
   /// Returns whether the connection may read more bytes. After returning false, the owner must call read_more() to
   /// resume.
   virtual bool may_read(Connection& connection) = 0;
@@ -91,6 +93,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   boost::asio::steady_timer timer_;
   ConnectionOwner& owner_;
   const Digest chain_id_;
+  Protocol protocol_{};
   FrameDecoder decoder_;
   std::array<char, 16 * 1024> read_buffer_{};  // the maximum payload of a TLS record
   std::string write_buffer_;

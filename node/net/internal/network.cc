@@ -20,7 +20,7 @@ namespace asio = boost::asio;
 using boost::system::error_code;
 
 /// Maximum size of one TLS write, which may hold many votes or part of a long frame.
-constexpr std::size_t kWriteBytesMax = 64 * 1024;
+constexpr std::size_t kWriteBytesMax = 16 * 1024;
 /// Delay before accepting again after accept() failed, for example for lack of file descriptors.
 constexpr std::chrono::milliseconds kAcceptRetry{100};
 /// Number of DNS lookup threads. A lookup blocks its thread while the name server does not respond, and a participant
@@ -368,7 +368,7 @@ void Network::established(const std::shared_ptr<Connection>& connection, const P
   if (!is_outgoing) peer.refused_until = peer.connected_at + back_off(peer);
   peer.reported.clear();
   peer.is_too_old = false;
-  peer.link.open();
+  peer.link.open(hello.protocol);
   handlers_.connected(index, hello);
 }
 
@@ -377,6 +377,10 @@ void Network::received(Connection& connection, std::string payload) {
   Peer& peer = *peers_[index];
   peer.link.note_received(kFrameHeaderBytes + payload.size());
   handlers_.received(index, make_frame(std::move(payload), peer.inbound));
+}
+
+Result<void> Network::on_flow(Connection& connection, const FlowReport& report) {
+  return peers_[index_of(connection)]->link.on_flow(report);
 }
 
 bool Network::may_read(Connection& connection) {

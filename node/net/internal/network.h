@@ -97,6 +97,7 @@ class Network final : public PeerNetwork, private ConnectionOwner {
   void established(const std::shared_ptr<Connection>& connection, const PeerHello& hello) override;
   void received(Connection& connection, std::string payload) override;
   bool may_read(Connection& connection) override;
+  Result<void> on_flow(Connection& connection, const FlowReport& report) override;
   void fill(Connection& connection, std::string& out) override;
   void closed(const std::shared_ptr<Connection>& connection, const Error& why, Fault fault) override;
 

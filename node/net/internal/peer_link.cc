@@ -1,8 +1,17 @@
 #include "node/net/internal/peer_link.h"
 
+#include <chrono>
 #include <utility>
 
 namespace kimberlite::net {
+namespace {
+
+TimeMs steady_clock_now() {
+  const auto since_boot = std::chrono::steady_clock::now().time_since_epoch();
+  return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(since_boot).count()};
+}
+
+}  // namespace
 
 bool PeerLink::push(Priority priority, std::shared_ptr<const std::string> message) {
   const std::lock_guard lock(mutex_);
@@ -14,9 +23,14 @@ bool PeerLink::push(Priority priority, std::shared_ptr<const std::string> messag
 void PeerLink::fill(std::string& out, std::size_t bytes_max) {
   const std::lock_guard lock(mutex_);
   const std::size_t before = out.size();
-  queue_.fill(out, bytes_max);
+  queue_.fill(out, bytes_max, steady_clock_now());
   state_.bytes_sent += out.size() - before;
   fetch_due_ = out.size() > before;
+}
+
+Result<void> PeerLink::on_flow(const FlowReport& report) {
+  const std::lock_guard lock(mutex_);
+  return queue_.on_flow(report, steady_clock_now());
 }
 
 void PeerLink::configure(const PeerAddress& peer) {
@@ -32,8 +46,9 @@ void PeerLink::unconfigure() {
   state_.configured = false;
 }
 
-void PeerLink::open() {
+void PeerLink::open(Protocol protocol) {
   const std::lock_guard lock(mutex_);
+  queue_.reset(protocol);
   state_.connected = true;
   ++state_.connects;
   fetch_due_ = false;
@@ -41,7 +56,7 @@ void PeerLink::open() {
 
 void PeerLink::close(const std::string& why) {
   const std::lock_guard lock(mutex_);
-  queue_.clear();
+  queue_.reset(Protocol::kWholeFrames);
   state_.connected = false;
   state_.last_error = why;
 }

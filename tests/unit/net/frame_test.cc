@@ -51,13 +51,43 @@ TEST(Frame, ZeroLengthIsRefused) {
   EXPECT_EQ(test::error_of(decoder.next(input)).reason, Reason::MALFORMED);
 }
 
-TEST(Frame, RaisedLimitHoldsForTheNextFrame) {
-  FrameDecoder decoder(2);
-  const std::string bytes = framed("ab") + framed("abc");
+std::string segment(Segment kind, const std::string& payload) {
+  const auto header = frame_header(payload.size(), kind);
+  return std::string(header.data(), header.size()) + (kind == Segment::kReceipt ? "" : payload);
+}
+
+TEST(Frame, InterleavedPiecesAreJoinedByPriority) {
+  const std::string bytes = segment(Segment::kCatchUpPiece, "ra") + segment(Segment::kEnvelopePiece, "enve") +
+                            framed("vote") + segment(Segment::kReceipt, "12345") +
+                            segment(Segment::kLastEnvelopePiece, "lope") + segment(Segment::kLastCatchUpPiece, "nge");
+  for (std::size_t step = 1; step <= bytes.size(); ++step) {
+    FrameDecoder decoder(kFrameBytesMax, Protocol::kPaced);
+    std::vector<std::string> payloads;
+    for (std::size_t at = 0; at < bytes.size(); at += step) {
+      std::string_view input = std::string_view(bytes).substr(at, step);
+      while (auto payload = decoder.next(input).value()) payloads.push_back(*payload);
+      EXPECT_EQ(decoder.between_frames(), at + step >= bytes.size());
+    }
+    EXPECT_EQ(payloads, (std::vector<std::string>{"vote", "envelope", "range"}));
+    const FlowReport flow = decoder.take_flow();
+    EXPECT_EQ(flow.received, 13U);
+    EXPECT_EQ(flow.confirmed, 5U);
+  }
+}
+
+TEST(Frame, PiecesTogetherMayNotExceedTheLimit) {
+  FrameDecoder decoder(4, Protocol::kPaced);
+  const std::string bytes = segment(Segment::kCatchUpPiece, "abc") + segment(Segment::kCatchUpPiece, "de");
   std::string_view input = bytes;
-  ASSERT_TRUE(decoder.next(input).value().has_value());
-  decoder.set_payload_bytes_max(3);
-  EXPECT_EQ(decoder.next(input).value(), "abc");
+  EXPECT_EQ(test::error_of(decoder.next(input)).reason, Reason::MALFORMED);
+}
+
+TEST(Frame, KindThatTheProtocolLacksIsRefused) {
+  const std::string piece = segment(Segment::kLastEnvelopePiece, "a");
+  std::string_view input = piece;
+  EXPECT_EQ(test::error_of(FrameDecoder(kFrameBytesMax).next(input)).reason, Reason::MALFORMED);
+  input = std::string_view("\x06\x00\x00\x01", 4);
+  EXPECT_EQ(test::error_of(FrameDecoder(kFrameBytesMax, Protocol::kPaced).next(input)).reason, Reason::MALFORMED);
 }
 
 TEST(Frame, PartialFrameIsBufferedUntilComplete) {

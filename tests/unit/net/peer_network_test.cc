@@ -21,6 +21,13 @@
 namespace kimberlite::net {
 namespace {
 
+/// Returns a message that differs from those with other numbers, so that a send queue keeps all of them.
+std::string numbered(std::size_t number, std::size_t bytes, char filler) {
+  std::string text = std::to_string(number);
+  text.resize(bytes, filler);
+  return text;
+}
+
 class PeerNetworkTest : public testing::Test {
  protected:
   std::vector<SecretKey> keys_ = ascending_keys(3);
@@ -54,7 +61,11 @@ TEST_F(PeerNetworkTest, NodesConnectAndExchange) {
   EXPECT_TRUE(state.connected);
   EXPECT_EQ(state.connects, 1U);
   EXPECT_EQ(state.frames_dropped, 0U);
-  EXPECT_EQ(state.bytes_sent, 4 + 4 + 4 + large.size());
+  EXPECT_EQ(connecting.hellos()[0].protocol, Protocol::kPaced);
+  EXPECT_EQ(listening.hellos()[0].protocol, Protocol::kPaced);
+  const std::size_t header_bytes = state.bytes_sent - 4 - large.size();  // the large frame goes in pieces
+  EXPECT_EQ(header_bytes % kFrameHeaderBytes, 0U);
+  EXPECT_LT(header_bytes, large.size() / 100);
   EXPECT_EQ(state.bytes_received, 4 + std::string("proposal").size());
   EXPECT_TRUE(connecting.disconnects().empty());
 }
@@ -254,9 +265,11 @@ TEST_F(PeerNetworkTest, ASlowReaderCostsABoundedAmountOfMemory) {
   slow.write_frame(raw_hello());
   ASSERT_TRUE(listening.wait_connects(1));
 
+  EXPECT_EQ(listening.hellos()[0].protocol, Protocol::kWholeFrames);
+
   constexpr std::size_t kPiece = 256 * 1024;
-  for (int i = 0; i < 200; ++i) listening.send(0, Priority::kEnvelope, std::string(kPiece, 'e'));
-  for (int i = 0; i < 200; ++i) listening.send(0, Priority::kCatchUp, std::string(kPiece, 'c'));
+  for (std::size_t i = 0; i < 200; ++i) listening.send(0, Priority::kEnvelope, numbered(i, kPiece, 'e'));
+  for (std::size_t i = 0; i < 200; ++i) listening.send(0, Priority::kCatchUp, numbered(i, kPiece, 'c'));
   listening.send(0, Priority::kVote, "vote");
   const PeerState state = listening.state(0);
   const auto dropped = [&](Priority priority) {
@@ -279,7 +292,7 @@ TEST_F(PeerNetworkTest, ASlowReaderCostsABoundedAmountOfMemory) {
     const auto frame = slow.read_frame();
     ASSERT_TRUE(frame.has_value());
     EXPECT_EQ(frame->size(), kPiece);
-    EXPECT_EQ(frame->find_first_not_of((*frame)[0]), std::string::npos);
+    EXPECT_EQ(*frame, numbered(std::stoul(*frame), kPiece, frame->back()));
   }
 }
 
@@ -294,7 +307,7 @@ TEST_F(PeerNetworkTest, ReadingPausesWhileFramesAreHeld) {
     for (std::size_t i = 0; i < kPieces; ++i) {
       connecting.wait_until(
           [&] { return connecting.network().backlog(0, Priority::kCatchUp) < kCatchUpQueueBytesMax / 2; });
-      connecting.send(0, Priority::kCatchUp, std::string(kPiece, 'c'));
+      connecting.send(0, Priority::kCatchUp, numbered(i, kPiece, 'c'));
     }
   });
   ASSERT_TRUE(listening.wait_frames(kHeld));
@@ -374,9 +387,9 @@ TEST_F(PeerNetworkTest, StoppingDuringTrafficReportsNoDisconnect) {
   TestNode listening(listener_, only_initiator());
   TestNode connecting(initiator_, only_listener(listening.port()));
   ASSERT_TRUE(connecting.wait_connects(1));
-  for (int i = 0; i < 1000; ++i) {
-    connecting.send(0, Priority::kEnvelope, std::string(10'000, 'e'));
-    listening.send(0, Priority::kEnvelope, std::string(10'000, 'e'));
+  for (std::size_t i = 0; i < 1000; ++i) {
+    connecting.send(0, Priority::kEnvelope, numbered(i, 10'000, 'e'));
+    listening.send(0, Priority::kEnvelope, numbered(i, 10'000, 'e'));
   }
   connecting.stop();
   EXPECT_TRUE(connecting.disconnects().empty());

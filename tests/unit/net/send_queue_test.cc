@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "kimberlite/v1/peer.pb.h"
 #include "node/net/frame.h"
 
 namespace kimberlite::net {
@@ -28,7 +29,7 @@ std::vector<std::string> drain(SendQueue& queue, std::size_t step) {
   std::vector<std::string> payloads;
   for (;;) {
     std::string out;
-    queue.fill(out, step);
+    queue.fill(out, step, TimeMs{});
     if (out.empty()) break;
     EXPECT_LE(out.size(), step + kFrameHeaderBytes);
     std::string_view input = out;
@@ -53,7 +54,7 @@ TEST(SendQueue, SmallFramesAreGatheredIntoOneWrite) {
   SendQueue queue;
   for (int i = 0; i < 10; ++i) queue.push(Priority::kVote, message("vote"));
   std::string out;
-  queue.fill(out, 1000);
+  queue.fill(out, 1000, TimeMs{});
   EXPECT_EQ(out.size(), 10 * (kFrameHeaderBytes + 4));
 }
 
@@ -61,10 +62,10 @@ TEST(SendQueue, AStartedFrameIsFinishedBeforeAVote) {
   SendQueue queue;
   queue.push(Priority::kCatchUp, sized('r', 100));
   std::string out;
-  queue.fill(out, 10);
+  queue.fill(out, 10, TimeMs{});
   EXPECT_EQ(out.size(), 10U);
   queue.push(Priority::kVote, message("vote"));
-  queue.fill(out, 1000);
+  queue.fill(out, 1000, TimeMs{});
   FrameDecoder decoder(kFrameBytesMax);
   std::string_view input = out;
   EXPECT_EQ(decoder.next(input).value()->size(), 100U);
@@ -104,7 +105,7 @@ TEST(SendQueue, FullQueueDoesNotAffectOtherPriorities) {
   SendQueue queue;
   queue.push(Priority::kVote, message("vote"));
   queue.push(Priority::kCatchUp, message("range"));
-  for (int i = 0; i < 10; ++i) queue.push(Priority::kEnvelope, sized('e', kFrameBytesMax));
+  for (char name = '0'; name <= '9'; ++name) queue.push(Priority::kEnvelope, sized(name, kFrameBytesMax));
   EXPECT_EQ(queue.dropped(Priority::kEnvelope), 6U);
   EXPECT_EQ(queue.dropped(Priority::kVote), 0U);
   EXPECT_EQ(queue.dropped(Priority::kCatchUp), 0U);
@@ -130,13 +131,39 @@ TEST(SendQueue, AVoteLargerThanItsQueueIsDroppedNotKept) {
   EXPECT_EQ(queue.dropped(Priority::kVote), 1U);
 }
 
-TEST(SendQueue, ClearDropsPartlyWrittenFrame) {
+TEST(SendQueue, AMessageIsQueuedAgainOnlyOnceItHasBeenWritten) {
+  SendQueue queue;
+  queue.push(Priority::kProposal, sized('a', 100));
+  queue.push(Priority::kProposal, sized('a', 100));
+  EXPECT_EQ(queue.bytes(Priority::kProposal), 100U);
+  std::string out;
+  queue.fill(out, kFrameHeaderBytes + 60, TimeMs{});
+  queue.push(Priority::kProposal, sized('a', 100));
+  EXPECT_EQ(queue.bytes(Priority::kProposal), 40U);
+  queue.fill(out, 1000, TimeMs{});
+  queue.push(Priority::kProposal, sized('a', 100));
+  EXPECT_EQ(drain(queue, 1000).size(), 1U);
+  EXPECT_EQ(queue.dropped(Priority::kProposal), 0U);
+}
+
+TEST(SendQueue, AStatusThatChangesBackArrivesLast) {
+  SendQueue queue;
+  std::vector<std::string> reports;
+  for (const bool votes : {true, false, true}) {
+    v1::PeerMessage report;
+    report.mutable_standing()->set_votes(votes);
+    queue.push(Priority::kVote, message(reports.emplace_back(report.SerializeAsString())));
+  }
+  EXPECT_EQ(drain(queue, 1000), reports);
+}
+
+TEST(SendQueue, ResetDropsPartlyWrittenFrame) {
   SendQueue queue;
   queue.push(Priority::kProposal, sized('a', 100));
   queue.push(Priority::kVote, message("vote"));
   std::string out;
-  queue.fill(out, 20);
-  queue.clear();
+  queue.fill(out, 20, TimeMs{});
+  queue.reset(Protocol::kWholeFrames);
   EXPECT_TRUE(drain(queue, 1000).empty());
   queue.push(Priority::kVote, message("next"));
   EXPECT_EQ(drain(queue, 1000), std::vector<std::string>{"next"});
