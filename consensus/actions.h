@@ -151,7 +151,7 @@ struct Actions {
   /// to that block, from any node that has it, and then respond with a CaughtUp input. Until then the replica returns
   /// no second request and no `finalized` blocks.
   std::optional<QuorumCertificate> catch_up;
-  /// If set, the current leader, which has not proposed within half of its timeout. Send it the pending envelopes,
+  /// If set, the current leader, which has not proposed within half of its timeout. Offer it the pending envelopes,
   /// because it may be missing them.
   std::optional<ValidatorIndex> forward_pool_to;
   std::vector<Evidence> evidence;

@@ -250,10 +250,10 @@ void Replica::Impl::echo_peer_votes(ValidatorIndex peer) {
 
 // ---- retrying (rule 9) --------------------------------------------------------------------------------------------
 
-void Replica::Impl::send_votes(std::optional<ValidatorIndex> to) {
+void Replica::Impl::send_votes(std::optional<ValidatorIndex> to, OwnProposal proposal) {
   if (!may_vote()) return;
   for (const Vote& vote : own_.cast_in(view_))
-    if (vote.kind == VoteKind::kNotarize && round_.own_proposal)
+    if (vote.kind == VoteKind::kNotarize && round_.own_proposal && proposal == OwnProposal::kWhole)
       send(to, *round_.own_proposal);
     else
       send(to, VoteMessage{vote, certificates_.final_view()});
@@ -265,7 +265,8 @@ void Replica::Impl::retry() {
   if (!retry_at_ || now_ < *retry_at_) return;
   retry_at_ = later(now_, retry_ms());
   ++retries_;
-  send_votes(std::nullopt);
+  // A connection loses no proposal. If one is late, the link is slow, and a copy would add to the delay.
+  send_votes(std::nullopt, OwnProposal::kVoteOnly);
   for (ValidatorIndex validator = 0; validator < peers_.size(); ++validator)
     if (validator != config_.self && peers_[validator].reached_view < view_) send_position(validator);
   request_missing_certificates(leader_of(view_));

@@ -159,7 +159,8 @@ class Replica::Impl {
   void serve_certificate_request(const QuorumCertificateRequest& request, ValidatorIndex to);
   void send_position(ValidatorIndex to, Position detail = Position::kShortest);
   void echo_peer_votes(ValidatorIndex peer);  // sends a peer its own newest votes
-  void send_votes(std::optional<ValidatorIndex> to);
+  enum class OwnProposal : std::uint8_t { kWhole, kVoteOnly };
+  void send_votes(std::optional<ValidatorIndex> to, OwnProposal proposal = OwnProposal::kWhole);
   void send(std::optional<ValidatorIndex> to, Message message);
 
   // recovery.cc

@@ -27,6 +27,22 @@ TEST(Rule9Retry, VotesOfTheViewAreRepeated) {
   EXPECT_EQ(votes[0].second.vote.block, kFirst.digest);
 }
 
+TEST(Rule9Retry, LeaderRepeatsItsVoteButSendsItsProposalOnlyOnANewConnection) {
+  Bench bench(1);
+  bench.work();
+  bench.step(Built{View{1}, kFirst});
+  bench.durable();
+  const Actions retry = bench.wait(2 * kDelta);
+  EXPECT_TRUE(sent<Proposal>(retry).empty());
+  const auto votes = sent<VoteMessage>(retry);
+  ASSERT_EQ(votes.size(), 1U);
+  EXPECT_EQ(votes[0].second.vote.block, kFirst.digest);
+  EXPECT_EQ(
+      sent<Proposal>(bench.step(PeerConnected{static_cast<ValidatorIndex>((votes[0].second.vote.validator + 1) % 4)}))
+          .size(),
+      1U);
+}
+
 TEST(Rule9Retry, UndecidedFinalizeVotesAreRepeated) {
   Bench bench;
   bench.notarize(kFirst, 1, 0);
