@@ -83,8 +83,8 @@ struct Share {
   std::size_t envelopes{};
   std::size_t bytes{};
   std::uint64_t work_bytes{};
-  [[nodiscard]] bool is_used_up() const {
-    return envelopes >= kBlockEnvelopesMax / kBlockShares || bytes >= kBlockBytesMax / kBlockShares ||
+  [[nodiscard]] bool is_used_up(std::size_t block_envelopes_max) const {
+    return envelopes * kBlockShares >= block_envelopes_max || bytes >= kBlockBytesMax / kBlockShares ||
            work_bytes >= kBlockWorkBytesMax / kBlockShares;
   }
 };
@@ -201,7 +201,7 @@ void Execution::fill(ExecutedBlock& block, const Parent& parent, const BlockTemp
     return true;
   };
   for (const auto& envelope : candidates)
-    if (of_participant[envelope->envelope().participant()].is_used_up())
+    if (of_participant[envelope->envelope().participant()].is_used_up(block_template.envelopes_max))
       over_share.push_back(envelope);
     else if (!try_add(envelope))
       return;

@@ -62,7 +62,32 @@ EnvelopePtr Pool::find(const Digest& id) const {
 
 bool Pool::needs_dry_run(const Digest& id) const {
   const auto it = by_id_.find(id);
-  return it != by_id_.end() && !it->second->decided && !it->second->is_work();
+  return it != by_id_.end() && !it->second->decided && (it->second->blocked || it->second->unvalidated_from);
+}
+
+bool Pool::is_blocked(const Digest& id) const {
+  const auto it = by_id_.find(id);
+  return it != by_id_.end() && it->second->blocked;
+}
+
+bool Pool::is_pending(const Digest& id) const {
+  const auto it = by_id_.find(id);
+  return it != by_id_.end() && !it->second->decided;
+}
+
+void Pool::hold(const Digest& id) {
+  const auto it = by_id_.find(id);
+  if (it != by_id_.end()) update(*it->second, [](Entry& entry) { entry.is_own = entry.held = true; });
+}
+
+void Pool::release(const Digest& id) {
+  const auto it = by_id_.find(id);
+  if (it != by_id_.end()) update(*it->second, [](Entry& entry) { entry.held = false; });
+}
+
+bool Pool::is_held(const Digest& id) const {
+  const auto it = by_id_.find(id);
+  return it != by_id_.end() && it->second->held && !it->second->decided;
 }
 
 void Pool::remove(const Digest& id) {
@@ -175,19 +200,17 @@ std::vector<EnvelopePtr> Pool::on_final(Height height) {
   return envelopes;
 }
 
-std::vector<EnvelopePtr> Pool::in_order(std::size_t count) const {
+std::vector<EnvelopePtr> Pool::released() const {
   std::vector<EnvelopePtr> all;
-  for (const auto& entry : entries_) {
-    if (all.size() == count) break;
-    if (!entry.decided) all.push_back(entry.envelope);
-  }
+  for (const auto& entry : entries_)
+    if (entry.is_own && !entry.held && !entry.decided) all.push_back(entry.envelope);
   return all;
 }
 
 std::vector<EnvelopePtr> Pool::candidates() const {
   auto all = unblocked(entries_.size());
   for (const auto& entry : entries_)
-    if (entry.blocked && !entry.decided) all.push_back(entry.envelope);
+    if (entry.blocked && !entry.decided && !entry.held) all.push_back(entry.envelope);
   return all;
 }
 
@@ -195,7 +218,7 @@ std::vector<EnvelopePtr> Pool::unblocked(std::size_t count) const {
   std::vector<EnvelopePtr> all;
   for (const auto& entry : entries_) {
     if (all.size() == count) break;
-    if (!entry.blocked && !entry.decided) all.push_back(entry.envelope);
+    if (!entry.blocked && !entry.decided && !entry.held) all.push_back(entry.envelope);
   }
   return all;
 }

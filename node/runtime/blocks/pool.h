@@ -7,6 +7,9 @@
 // - valid: its last dry run passed. Only valid envelopes count as work for consensus;
 // - blocked: its last execution failed, but it may pass on a later state;
 // - decided: it is in a finalized block that is not durable yet.
+//
+// An envelope from one of this node's clients is also *held* until Gossip sends it to the peers. A held envelope is no
+// work and no candidate for a block, because the peers could not verify that block.
 #pragma once
 
 #include <cstddef>
@@ -66,7 +69,20 @@ class Pool {
   [[nodiscard]] EnvelopePtr find(const Digest& id) const;
   /// Returns true if the envelope is in the pool, and either has had no dry run or failed its last execution.
   [[nodiscard]] bool needs_dry_run(const Digest& id) const;
+  /// Returns true if the envelope is in the pool, and its last execution failed.
+  [[nodiscard]] bool is_blocked(const Digest& id) const;
+  /// Returns true if the envelope is in the pool, and not in a finalized block.
+  [[nodiscard]] bool is_pending(const Digest& id) const;
   void remove(const Digest& id);
+
+  /// Marks an envelope as held, and as submitted by one of this node's clients.
+  void hold(const Digest& id);
+  /// Ends hold(). Does nothing if the envelope is not held.
+  void release(const Digest& id);
+  /// Returns true if the envelope is pending and held.
+  [[nodiscard]] bool is_held(const Digest& id) const;
+  /// Returns the pending envelopes of this node's clients that are no longer held, in arrival order.
+  [[nodiscard]] std::vector<EnvelopePtr> released() const;
 
   /// An envelope from a peer that has had no dry run yet.
   struct Unvalidated {
@@ -100,15 +116,13 @@ class Pool {
   ///   chosen.
   std::vector<EnvelopePtr> on_final(Height height);
 
-  /// Returns up to `count` envelopes in arrival order, leaving out those in finalized blocks.
-  [[nodiscard]] std::vector<EnvelopePtr> in_order(std::size_t count) const;
-  /// Returns up to `count` valid or unvalidated envelopes, in arrival order.
+  /// Returns up to `count` valid or unvalidated envelopes that are not held, in arrival order.
   [[nodiscard]] std::vector<EnvelopePtr> unblocked(std::size_t count) const;
   /// Returns the envelopes that a leader tries to put into a block. Envelopes whose last execution failed are included,
   /// because they may pass on the state of the leader's parent block. They come last, so that Byzantine peers cannot
   /// use them to displace valid envelopes.
   [[nodiscard]] std::vector<EnvelopePtr> candidates() const;
-  /// Returns true if the pool has a valid envelope that is not in a finalized block yet.
+  /// Returns true if the pool has a valid envelope that is neither held nor in a finalized block.
   [[nodiscard]] bool has_work() const { return work_ > 0; }
   [[nodiscard]] std::size_t size() const { return entries_.size(); }
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
@@ -123,7 +137,9 @@ class Pool {
     std::optional<std::size_t> precheck_failed_from{};  // the peer charged with the failed dry run
     bool blocked{};
     bool decided{};
-    [[nodiscard]] bool is_work() const { return !blocked && !decided && !unvalidated_from; }
+    bool is_own{};  // submitted by one of this node's clients
+    bool held{};
+    [[nodiscard]] bool is_work() const { return !blocked && !decided && !unvalidated_from && !held; }
   };
   using Entries = std::list<Entry>;
   Added add(EnvelopePtr envelope, Height checked_at, std::optional<std::size_t> unvalidated_from, bool needed);

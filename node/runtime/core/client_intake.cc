@@ -21,9 +21,7 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
   const Height now = parts_.execution.final_state().tip().height;
   if (auto refusal = submissions_.current_refusal(id, now)) return refused(unavailable_if_stale().value_or(*refusal));
   if (draining_) return refused({Reason::UNAVAILABLE, 0, "node", "this node is shutting down"});
-  if (submissions_.waiting() >= parts_.submissions_max)
-    return refused(
-        {Reason::OVERLOADED, 0, "submissions", "too many submissions are waiting to become final on this node"});
+  if (auto refusal = overload(*envelope)) return refused(*std::move(refusal));
   if (auto refusal = parts_.too_early(*envelope)) return refused(unavailable_if_stale().value_or(*refusal));
   // An envelope that is already in the pool still needs a dry run if it has had none, or if its last execution failed.
   Pool& pool = parts_.pool;
@@ -37,10 +35,15 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
                            now);  // Clients may still be waiting from an earlier submission of the same envelope.
       return refused(*std::move(refusal));
     }
+    // What a peer has gossiped is on its way to everyone, unless it failed for a while and may have been dropped.
+    const bool needs_gossip = !pool.find(id) || pool.is_blocked(id);
     if (pool.add(envelope, now) == Pool::Added::kFull)
       return refused({Reason::OVERLOADED, 0, "pool", "the node's pool of pending envelopes is full"});
     pool.mark_valid(id);
-    gossip(std::move(envelope));
+    if (needs_gossip)
+      parts_.gossip.add(std::move(envelope));
+    else
+      parts_.more_work();
   }
   submitted_.try_emplace(id, NodeClock::now());
   submissions_.wait(id, deadline, std::move(callback));
@@ -56,26 +59,15 @@ void ClientIntake::find(const Digest& id, const SubmitCallback& callback) const 
     callback({parts_.pool.find(id) ? Outcome::kPending : Outcome::kUnknown, {}, {}});
 }
 
-// Sends the first envelope immediately, and batches those that follow closely, so that each peer wakes up once per
-// batch.
-void ClientIntake::gossip(EnvelopePtr envelope) {
-  gossip_.push_back(std::move(envelope));
-  if (gossip_.size() > 1) return;
-  const auto due = last_gossip_ + std::chrono::milliseconds(kGossipIntervalMs);
-  if (NodeClock::now() >= due) {
-    boost::asio::post(parts_.context, [this] { send_gossip(); });
-    return;
-  }
-  gossip_timer_.expires_at(due);
-  gossip_timer_.async_wait([this](const boost::system::error_code& error) {
-    if (!error) send_gossip();
-  });
-}
-
-void ClientIntake::send_gossip() {
-  last_gossip_ = NodeClock::now();
-  parts_.connections.send_envelopes(std::nullopt, std::exchange(gossip_, {}));
-  parts_.more_work();
+std::optional<ledger::Refusal> ClientIntake::overload(const OpenedEnvelope& envelope) const {
+  if (submissions_.waiting() >= parts_.submissions_max)
+    return ledger::Refusal{Reason::OVERLOADED, 0, "submissions",
+                           "too many submissions are waiting to become final on this node"};
+  if (!parts_.pool.find(envelope.id()) && parts_.gossip.is_backlogged(envelope.key()))
+    return ledger::Refusal{Reason::OVERLOADED, 0, "links",
+                           "this key's earlier envelopes are still waiting for the node's links to the other nodes. "
+                           "Wait until they are final, and send fewer at a time."};
+  return std::nullopt;
 }
 
 void ClientIntake::on_final(const ExecutedBlock& block) {
@@ -177,7 +169,6 @@ void ClientIntake::drain() {
 void ClientIntake::stop() {
   stopped_ = true;
   submission_timer_.cancel();
-  gossip_timer_.cancel();
 }
 
 }  // namespace kimberlite::runtime

@@ -1,5 +1,5 @@
-// ClientIntake handles the envelopes that clients submit to this node. It dry-runs each envelope, gossips it to the
-// peers, and responds once the envelope is final or rejected. A pooled envelope can become invalid, so the pool is
+// ClientIntake handles the envelopes that clients submit to this node. It dry-runs each envelope, passes it to
+// Gossip, and responds once the envelope is final or rejected. A pooled envelope can become invalid, so the pool is
 // revalidated after each commit. Only the core thread may use this class.
 #pragma once
 
@@ -11,26 +11,22 @@
 #include <optional>
 #include <string>
 #include <unordered_map>
-#include <vector>
 
 #include "node/runtime/blocks/execution.h"
 #include "node/runtime/blocks/pool.h"
 #include "node/runtime/blocks/submissions.h"
-#include "node/runtime/peers/peer_connections.h"
+#include "node/runtime/core/gossip.h"
 #include "node/runtime/platform/clock.h"
 #include "node/runtime/platform/metrics.h"
 #include "node/runtime/platform/timer.h"
 
 namespace kimberlite::runtime {
 
-/// Minimum interval between gossip batches. After an idle period, the first envelope is sent immediately.
-inline constexpr std::int64_t kGossipIntervalMs = 10;
-
 class ClientIntake {
  public:
   /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
-    const PeerConnections& connections;
+    Gossip& gossip;
     const Execution& execution;
     Pool& pool;
     Metrics& metrics;
@@ -44,11 +40,11 @@ class ClientIntake {
     std::function<std::string()> why_not_ready;
     /// Called after revalidation has changed the pool.
     std::function<void()> pool_changed;
-    /// Called when new envelopes are ready for a block, so that a leader that had nothing to propose tries again.
+    /// Called when an envelope that a peer has gossiped turns out to be valid, so that a leader that had nothing to
+    /// propose tries again.
     std::function<void()> more_work;
   };
-  explicit ClientIntake(Parts parts)
-      : parts_(std::move(parts)), submission_timer_(parts_.context), gossip_timer_(parts_.context) {}
+  explicit ClientIntake(Parts parts) : parts_(std::move(parts)), submission_timer_(parts_.context) {}
 
   void submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback);
   void find(const Digest& id, const SubmitCallback& callback) const;
@@ -66,8 +62,8 @@ class ClientIntake {
   [[nodiscard]] std::size_t waiting() const { return submissions_.waiting(); }
 
  private:
-  void gossip(EnvelopePtr envelope);
-  void send_gossip();
+  /// Returns OVERLOADED if the node cannot take a further envelope from this signer now.
+  [[nodiscard]] std::optional<ledger::Refusal> overload(const OpenedEnvelope& envelope) const;
   void revalidate_batch();
   /// Returns the rejection without the details that the envelope's signer is not allowed to read.
   [[nodiscard]] ledger::Refusal redact_refusal(const OpenedEnvelope& envelope, ledger::Refusal refusal) const;
@@ -81,9 +77,6 @@ class ClientIntake {
   // The submission time of each pending local envelope, for the latency metric. Never iterated.
   std::unordered_map<Digest, SteadyTime, DigestHash> submitted_;
   Timer submission_timer_;
-  std::vector<EnvelopePtr> gossip_;  // the envelopes of the next gossip batch
-  SteadyTime last_gossip_{};
-  Timer gossip_timer_;
   std::deque<EnvelopePtr> revalidation_queue_;
   bool revalidation_posted_{};
   bool draining_{};

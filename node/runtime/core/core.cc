@@ -14,6 +14,15 @@
 #include "proto/base/assert.h"
 
 namespace kimberlite::runtime {
+namespace {
+
+// Returns how long the node waits for envelopes that are probably on their way, before it asks another peer for them.
+std::int64_t envelope_wait_ms(std::int64_t delta_ms) {
+  return delta_ms / 4;
+}
+
+}  // namespace
+
 Core::Core(Parts parts)
     : parts_(std::move(parts)),
       signer_(parts_.genesis.chain_id, parts_.key),
@@ -31,7 +40,17 @@ Core::Core(Parts parts)
                   .store = parts_.store,
                   .keep = parts_.keep_conflict,
                   .halt = [this] { halt(); }}),
-      intake_({.connections = connections_,
+      gossip_({.connections = connections_,
+               .membership = membership_,
+               .pool = pool_,
+               .context = parts_.context,
+               .delta_ms = parts_.delta_ms,
+               .released = [this] { on_more_work(); }}),
+      offers_({.connections = connections_,
+               .context = parts_.context,
+               .wait_ms = envelope_wait_ms(parts_.delta_ms),
+               .is_known = [this](const Digest& id) { return pool_.find(id) || execution_.final_location(id); }}),
+      intake_({.gossip = gossip_,
                .execution = execution_,
                .pool = pool_,
                .metrics = parts_.metrics,
@@ -40,11 +59,7 @@ Core::Core(Parts parts)
                .too_early = [this](const OpenedEnvelope& envelope) { return refuse_early_envelope(envelope); },
                .why_not_ready = [this] { return status().why; },
                .pool_changed = [this] { update_work(); },
-               .more_work =
-                   [this] {
-                     update_work();
-                     signal_more_work();
-                   }}),
+               .more_work = [this] { on_more_work(); }}),
       eligibility_({.genesis = parts_.genesis,
                     .key = parts_.key,
                     .execution = execution_,
@@ -63,7 +78,6 @@ Core::Core(Parts parts)
                .execution = execution_,
                .pool = pool_}),
       request_handler_({.connections = connections_,
-                        .pool = pool_,
                         .execution = execution_,
                         .store = parts_.store,
                         .snapshots = parts_.snapshots,
@@ -89,6 +103,7 @@ Core::Core(Parts parts)
                   .metrics = parts_.metrics,
                   .context = parts_.context,
                   .delta_ms = parts_.delta_ms,
+                  .gossip_wait_ms = envelope_wait_ms(parts_.delta_ms),
                   .undecided_bytes_max = parts_.undecided_bytes_max,
                   .executed = [this](const ExecutedPtr& block) { block_executed(block); },
                   .respond = [this](consensus::Input input) { step(std::move(input)); },
@@ -254,6 +269,8 @@ void Core::stop() {
   wake_timer_.cancel();
   heartbeat_timer_.cancel();
   intake_.stop();
+  gossip_.stop();
+  offers_.stop();
   body_fetch_.stop();
   epochs_.stop();
   idle_checkpoint_timer_.cancel();
@@ -298,7 +315,7 @@ void Core::perform(consensus::Actions actions) {
   evidence_.record(actions.evidence, membership_.validators());
   for (const auto& refusal : actions.refused) parts_.metrics.peer_message_refused(reason_name(refusal.reason));
   if (actions.rolled_back) eligibility_.revoke();
-  if (actions.forward_pool_to) forward_pool(*actions.forward_pool_to);
+  if (actions.forward_pool_to) offer_pool(*actions.forward_pool_to);
   for (const auto& request : actions.fetch) fetch(request);
   if (actions.catch_up) catch_up_->start(*actions.catch_up);
   if (!actions.finalized.empty()) finalize(actions);
@@ -379,7 +396,8 @@ void Core::update_work() {
 }
 
 // Signals work again even if it was already signalled, so that a leader that found nothing to build tries again.
-void Core::signal_more_work() {
+void Core::on_more_work() {
+  update_work();
   if (work_signalled_) step(consensus::WorkChanged{true});
 }
 

@@ -23,8 +23,10 @@
 #include "node/runtime/core/checkpoint_saver.h"
 #include "node/runtime/core/client_intake.h"
 #include "node/runtime/core/commit_pipeline.h"
+#include "node/runtime/core/envelope_offers.h"
 #include "node/runtime/core/epoch_manager.h"
 #include "node/runtime/core/evidence_recorder.h"
+#include "node/runtime/core/gossip.h"
 #include "node/runtime/core/peer_info.h"
 #include "node/runtime/core/proposals.h"
 #include "node/runtime/core/recovery_conflicts.h"
@@ -223,7 +225,7 @@ class Core {
   void wake_at(std::optional<TimeMs> time);
   void update_work();
   void update_work_later();
-  void signal_more_work();
+  void on_more_work();
   void arm_heartbeat();
   void keep_certificates(const std::vector<consensus::QuorumCertificate>& certificates);
 
@@ -285,10 +287,13 @@ class Core {
   void receive(std::size_t peer, const consensus::Message& message, Epoch message_epoch);
   void send(const consensus::Outgoing& outgoing);
   bool encode_proposal(const consensus::Proposal& proposal, v1::Proposal& out) const;
+
+  // Envelopes from peers and for peers (core_envelopes.cc).
   std::optional<std::uint64_t> admit_envelope(const Pool::Unvalidated& unvalidated, bool may_dry_run);
   void on_envelopes(std::size_t peer, const EnvelopesFrame& frame);
   std::uint64_t dry_run_envelope(const Pool::Unvalidated& unvalidated);
-  void forward_pool(consensus::ValidatorIndex leader);
+  void on_offer(std::size_t peer, EnvelopeOfferFrame offer);
+  void offer_pool(consensus::ValidatorIndex leader);
 
   Parts parts_;
   consensus::Ed25519VoteSigner signer_;
@@ -308,6 +313,8 @@ class Core {
   std::deque<std::pair<Epoch, consensus::Input>> inputs_;  // queued replica inputs, with their epochs
   bool stepping_{};
   PeerConnections connections_;
+  Gossip gossip_;
+  EnvelopeOffers offers_;
   ClientIntake intake_;
   VotingEligibility eligibility_;
   UndecidedBodies bodies_;

@@ -19,9 +19,6 @@
 namespace kimberlite::runtime {
 namespace {
 
-// Maximum number of pooled envelopes forwarded at once to a leader or a newly connected peer.
-constexpr std::size_t kForwardEnvelopesMax = 1'000;
-
 template <typename... Visitors>
 struct Overloaded : Visitors... {
   using Visitors::operator()...;
@@ -45,6 +42,7 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
   eligibility_.on_peer_height(peer, hello.final_height);
   if (!announced_voting_) send_voting_status(peer);
   send_initial_state(peer);
+  if (!is_halted()) gossip_.connected(peer, hello.protocol);
   schedule_offline_report();
   eligibility_.reevaluate();
 }
@@ -57,14 +55,13 @@ void Core::send_initial_state(std::size_t peer) {
   if (is_halted()) return;
   if (const auto newest = decode_certificate(parts_.store.finalization()); newest && !membership_.validator_of(peer))
     send_certificate(peer, *newest);
-  // The peer missed the gossip while it was offline, and this node may hold the only copy of an envelope.
-  connections_.send_envelopes(peer, pool_.in_order(kForwardEnvelopesMax));
   if (const auto vote = parts_.checkpoints.own_newest(); vote && self()) send_checkpoint(*vote, peer);
 }
 
 void Core::peer_disconnected(std::size_t peer, const Error& why) {
   const bool was_connected = connections_.is_connected(peer);
   connections_.disconnected(peer);
+  gossip_.disconnected(peer);
   request_handler_.disconnected(peer);
   epochs_.reset_peer(peer);
   PeerInfo& note = peer_info_[peer];
@@ -154,6 +151,8 @@ void Core::deliver(std::size_t peer, PeerInput input) {
                  [&](OtherEpochFrame& frame) { epochs_.on_other_epoch_frame(peer, std::move(frame)); },
                  [&](ProposalFrame& frame) { on_proposal(peer, std::move(frame)); },
                  [&](const EnvelopesFrame& frame) { on_envelopes(peer, frame); },
+                 [&](const EnvelopeRequestFrame& frame) { gossip_.respond(peer, frame.ids); },
+                 [&](EnvelopeOfferFrame& frame) { on_offer(peer, std::move(frame)); },
                  [&](BlockFrame& frame) { on_body(peer, std::move(frame)); },
                  [&](LogRangeFrame& frame) { catch_up_->on_range(peer, std::move(frame)); },
                  [&](const VotingStatusFrame& frame) { peer_info_[peer].votes = frame.votes; },
@@ -236,74 +235,9 @@ void Core::send_checkpoint(const CheckpointVote& vote, std::optional<std::size_t
   v1::PeerMessage message;
   encode(vote, *message.mutable_cosigned_checkpoint());
   if (peer)
-    connections_.send(*peer, net::Priority::kEnvelope, message);
+    connections_.send(*peer, net::Priority::kProposal, message);
   else
-    connections_.send_to_all(net::Priority::kEnvelope, message);
-}
-
-void Core::on_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
-  if (frame.envelopes.empty()) return;
-  Proposals::Envelopes* const wanted = proposals_.newest_incomplete();
-  if (wanted != nullptr) pool_.evict_for_proposal(wanted->ids);
-  std::uint64_t work_bytes = 0;
-  for (const auto& envelope : frame.envelopes) {
-    const Digest& id = envelope->id();
-    if (pool_.find(id) || execution_.final_location(id)) continue;
-    if (needs_future_rules(*envelope)) continue;
-    const bool needed = wanted != nullptr && wanted->requested.contains(id);
-    const auto spent = admit_envelope({envelope, peer, needed}, work_bytes <= kDryRunWorkBytesMax);
-    if (!spent) {
-      parts_.metrics.peer_message_refused(reason_name(Reason::OVERLOADED));
-      continue;
-    }
-    work_bytes += *spent;
-    if (needed) wanted->requested.erase(id);
-  }
-  retry_waiting();
-  update_work();
-  signal_more_work();
-}
-
-// Adds a peer's envelope to the pool. If the pool has too many unvalidated envelopes, dry-runs this one immediately.
-// Returns the cost of the dry run in bytes, or 0 if there was none. Returns nullopt if the envelope was dropped,
-// because the pool is full or because it needs a dry run and `may_dry_run` is false.
-std::optional<std::uint64_t> Core::admit_envelope(const Pool::Unvalidated& unvalidated, bool may_dry_run) {
-  const Height height = execution_.final_state().tip().height;
-  const bool crowded = pool_.unvalidated_limit_reached();
-  if (crowded && !unvalidated.needed && !may_dry_run) return std::nullopt;
-  const auto added = unvalidated.needed ? pool_.add_needed(unvalidated.envelope, height, unvalidated.peer)
-                                        : pool_.add_unvalidated(unvalidated.envelope, height, unvalidated.peer);
-  if (added == Pool::Added::kFull) return std::nullopt;
-  return crowded && may_dry_run ? dry_run_envelope(unvalidated) : 0;
-}
-
-// Dry-runs a peer's envelope and returns the cost in bytes. A failing envelope is kept, up to a limit per peer, because
-// a proposal may still need it.
-std::uint64_t Core::dry_run_envelope(const Pool::Unvalidated& unvalidated) {
-  const Digest& id = unvalidated.envelope->id();
-  const auto dry_run = execution_.dry_run(*unvalidated.envelope, wall_now_ms());
-  if (!dry_run.refusal) {
-    pool_.mark_valid(id);
-  } else if (unvalidated.needed || pool_.precheck_failures(unvalidated.peer) < kPrecheckFailuresPerPeerMax) {
-    pool_.mark_precheck_failed(id, unvalidated.peer);
-  } else {
-    pool_.remove(id);
-    parts_.metrics.peer_message_refused(reason_name(Reason::OVERLOADED));
-  }
-  return dry_run.work_bytes;
-}
-
-// Revalidates the pool's envelopes and forwards them to the leader. Without revalidation, an envelope that has become
-// invalid would keep consensus running forever, although no leader can propose it.
-void Core::forward_pool(consensus::ValidatorIndex leader) {
-  std::uint64_t work_bytes = 0;
-  for (const auto& envelope : pool_.unblocked(kForwardEnvelopesMax)) {
-    if (work_bytes > kDryRunWorkBytesMax) break;
-    if (!execution_.undecided_has(envelope->id())) work_bytes += intake_.revalidate(envelope);
-  }
-  update_work();
-  if (const auto peer = membership_.peer_of(leader))
-    connections_.send_envelopes(peer, pool_.in_order(kForwardEnvelopesMax));
+    connections_.send_to_all(net::Priority::kProposal, message);
 }
 
 }  // namespace kimberlite::runtime

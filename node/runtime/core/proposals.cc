@@ -49,7 +49,8 @@ bool Proposals::build(const consensus::BuildRequest& request, bool heartbeat) {
   if (delay_for_batching(request)) return false;
   const TimeMs parent_time = parts_.execution.time_of(request.parent.digest);
   const BlockTemplate block_template{request.view, std::max(TimeMs{parent_time.value + 1}, wall_now_ms()),
-                                     parts_.membership.validators()[*self].participant, envelopes_max()};
+                                     parts_.membership.validators()[*self].participant,
+                                     std::min(envelopes_max(), block_limit_.envelopes_max(steady_now_ms()))};
   const auto block = parts_.execution.build(
       request.parent.digest, block_template, parts_.pool.candidates(), heartbeat,
       [this](const EnvelopePtr& envelope, const ledger::Refusal&) { parts_.pool.mark_blocked(envelope->id()); });
@@ -64,6 +65,7 @@ bool Proposals::build(const consensus::BuildRequest& request, bool heartbeat) {
   Entry entry{.record_leaf = block->record_leaf};
   for (const auto& envelope : block->envelopes) entry.envelopes.ids.push_back(envelope->id());
   remember({block->digest, *self}, std::move(entry));
+  block_limit_.on_block(block->envelopes.size(), steady_now_ms());
   parts_.executed(block);
   parts_.respond(consensus::Built{request.view, block->ref()});
   return true;
@@ -123,7 +125,8 @@ void Proposals::verify(const consensus::VerifyRequest& request) {
   }
   it->second.verify = request;
   it->second.awaits_envelopes = false;
-  it->second.envelopes.requested.clear();
+  it->second.envelopes.missing.clear();
+  it->second.gossip_due = TimeMs{steady_now_ms().value + parts_.gossip_wait_ms};
   it->second.missing_envelope.reset();
   try_verify(key);
 }
@@ -150,7 +153,9 @@ void Proposals::try_verify(const Key& key) {
 
   const std::string& proposer = parts_.membership.validators()[key.leader].participant;
   const std::int64_t early_ms = header->time_ms.value - wall_now_ms().value - kBlockTimeAheadMaxMs;
-  if (early_ms > 0 && early_ms <= parts_.delta_ms) return wait_for_time(early_ms);
+  // The leader of a block that is slightly too early may be honest: if the parent's timestamp was already at the limit,
+  // the leader had to choose a later one.
+  if (early_ms > 0 && early_ms <= parts_.delta_ms) return retry_after(early_ms);
   Result<void> as_proposed = check_proposed(*header, *entry.verify, proposer, early_ms);
   if (as_proposed && envelopes.size() > envelopes_max())
     as_proposed = fail(Reason::OVERLOADED, "count",
@@ -165,33 +170,45 @@ void Proposals::try_verify(const Key& key) {
     respond_to_verify(entry, false);
     return;
   }
+  block_limit_.on_block((*block)->envelopes.size(), steady_now_ms());
   parts_.executed(*block);
   respond_to_verify(entry, true);
   parts_.retry_all();
 }
 
-// Collects the proposal's envelopes from the pool, and requests missing ones from the leader. Returns true if all are
-// present. The function runs whenever envelopes arrive. To stay cheap, it remembers one missing envelope and scans the
-// list again only once that envelope is in the pool.
+// Collects the proposal's envelopes from the pool. Returns true if all are present. Missing ones are probably on their
+// way, because a proposal can overtake gossip, so they are requested from the leader only after a wait.
+//
+// The function runs whenever envelopes arrive. To stay cheap, it remembers one missing envelope and scans the list
+// again only once that envelope is in the pool.
 bool Proposals::collect_envelopes(const Key& key, Entry& entry, std::vector<EnvelopePtr>& envelopes) {
-  if (entry.missing_envelope && !parts_.pool.find(*entry.missing_envelope)) return false;
-  v1::PeerMessage request;
-  for (const auto& id : entry.envelopes.ids) {
-    auto envelope = parts_.pool.find(id);
-    if (envelope) {
-      envelopes.push_back(std::move(envelope));
-      continue;
+  const TimeMs now = steady_now_ms();
+  const bool wait_has_ended = entry.gossip_due && now >= *entry.gossip_due;
+  if (wait_has_ended) entry.gossip_due.reset();
+  if (wait_has_ended || !entry.missing_envelope || parts_.pool.find(*entry.missing_envelope)) {
+    std::vector<Digest> to_request;
+    for (const auto& id : entry.envelopes.ids) {
+      if (auto envelope = parts_.pool.find(id)) {
+        envelopes.push_back(std::move(envelope));
+        continue;
+      }
+      entry.missing_envelope = id;
+      if (entry.envelopes.missing.insert(id).second || wait_has_ended) to_request.push_back(id);
     }
-    entry.missing_envelope = id;
-    if (entry.envelopes.requested.insert(id).second)
-      request.mutable_envelope_request()->add_ids(std::string(id.view()));
+    if (envelopes.size() == entry.envelopes.ids.size()) return true;
+    entry.awaits_envelopes = true;
+    if (!entry.gossip_due) request_from_leader(key, to_request);
   }
-  if (envelopes.size() == entry.envelopes.ids.size()) return true;
-  entry.awaits_envelopes = true;
-  const auto peer = parts_.membership.peer_of(key.leader);
-  if (peer && request.envelope_request().ids_size() > 0)
-    parts_.connections.send(*peer, net::Priority::kProposal, request);
+  if (entry.gossip_due) retry_after(entry.gossip_due->value - now.value);
   return false;
+}
+
+void Proposals::request_from_leader(const Key& key, const std::vector<Digest>& ids) const {
+  const auto peer = parts_.membership.peer_of(key.leader);
+  if (!peer || ids.empty()) return;
+  v1::PeerMessage request;
+  for (const Digest& id : ids) request.mutable_envelope_request()->add_ids(std::string(id.view()));
+  parts_.connections.send(*peer, net::Priority::kProposal, request);
 }
 
 Proposals::Envelopes* Proposals::newest_incomplete() {
@@ -203,16 +220,14 @@ Proposals::Envelopes* Proposals::newest_incomplete() {
   return newest == nullptr ? nullptr : &newest->envelopes;
 }
 
-// Retries verification after a delay, for a block whose timestamp is slightly too far ahead of the local clock. Its
-// leader may be honest: if the parent's timestamp was already at the limit, the leader had to choose a later one.
-void Proposals::wait_for_time(std::int64_t wait_ms) {
+void Proposals::retry_after(std::int64_t wait_ms) {
   const SteadyTime then = NodeClock::now() + std::chrono::milliseconds(wait_ms);
-  if (early_until_ && *early_until_ <= then) return;  // an earlier timer will retry all proposals anyway
-  early_until_ = then;
-  early_timer_.expires_at(then);
-  early_timer_.async_wait([this](const boost::system::error_code& error) {
+  if (retry_at_ && *retry_at_ <= then) return;  // an earlier timer will retry all proposals anyway
+  retry_at_ = then;
+  retry_timer_.expires_at(then);
+  retry_timer_.async_wait([this](const boost::system::error_code& error) {
     if (error) return;
-    early_until_.reset();
+    retry_at_.reset();
     parts_.retry_all();
   });
 }
@@ -242,7 +257,7 @@ void Proposals::forget_decided() {
 }
 
 void Proposals::stop() {
-  early_timer_.cancel();
+  retry_timer_.cancel();
   build_timer_.cancel();
 }
 

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "consensus/actions.h"
+#include "node/runtime/blocks/block_limit.h"
 #include "node/runtime/blocks/execution.h"
 #include "node/runtime/blocks/pool.h"
 #include "node/runtime/blocks/undecided_bodies.h"
@@ -56,6 +57,7 @@ class Proposals {
     Metrics& metrics;
     boost::asio::io_context& context;
     std::int64_t delta_ms{};
+    std::int64_t gossip_wait_ms{};  ///< how long missing envelopes may take before they are requested from the leader
     /// with more bytes of non-final blocks on disk, a block may have only one envelope
     std::uint64_t undecided_bytes_max{};
     std::function<void(const ExecutedPtr& block)> executed;  ///< called when a block has been executed
@@ -64,7 +66,10 @@ class Proposals {
     std::function<void()> retry_all;  ///< retries all waiting proposals and fetched blocks
   };
   explicit Proposals(Parts parts)
-      : parts_(std::move(parts)), early_timer_(parts_.context), build_timer_(parts_.context) {}
+      : parts_(std::move(parts)),
+        block_limit_(parts_.delta_ms),
+        retry_timer_(parts_.context),
+        build_timer_(parts_.context) {}
 
   /// Builds a block on the requested parent, if the pool has valid envelopes or `heartbeat` is set. Returns true if the
   /// result was delivered to consensus. Returns false if building is delayed to batch more envelopes; the callback
@@ -84,7 +89,7 @@ class Proposals {
   /// The envelopes of a proposal.
   struct Envelopes {
     std::vector<Digest> ids;
-    std::unordered_set<Digest, DigestHash> requested;  ///< the ids requested from the leader and not yet received
+    std::unordered_set<Digest, DigestHash> missing;  ///< the ids that the verification waits for
   };
   /// Returns the envelopes of the newest proposal whose verification is waiting for missing envelopes, or null if there
   /// is none.
@@ -109,6 +114,7 @@ class Proposals {
     std::optional<consensus::VerifyRequest> verify;  // set while consensus waits for the result
     bool awaits_envelopes{};                         // true if the current verification found envelopes missing
     std::optional<Digest> missing_envelope;          // one envelope that was missing at the last full scan
+    std::optional<TimeMs> gossip_due;                // set while the verification waits for gossip; steady time
     std::uint64_t order{};
   };
   bool delay_for_batching(const consensus::BuildRequest& request);
@@ -116,14 +122,16 @@ class Proposals {
   [[nodiscard]] std::size_t envelopes_max() const;
   void try_verify(const Key& key);
   bool collect_envelopes(const Key& key, Entry& entry, std::vector<EnvelopePtr>& envelopes);
-  void wait_for_time(std::int64_t wait_ms);
+  void request_from_leader(const Key& key, const std::vector<Digest>& ids) const;
+  void retry_after(std::int64_t wait_ms);
   void respond_to_verify(Entry& entry, bool valid);
 
   Parts parts_;
   std::map<Key, Entry> proposals_;
   std::uint64_t order_{};
-  Timer early_timer_;
-  std::optional<SteadyTime> early_until_;  // the expiry of `early_timer_`, while it runs
+  BlockLimit block_limit_;
+  Timer retry_timer_;
+  std::optional<SteadyTime> retry_at_;  // the expiry of `retry_timer_`, while it runs
   Timer build_timer_;
   View delayed_view_;  // the last view whose block was delayed for batching
 };

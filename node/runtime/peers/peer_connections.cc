@@ -23,15 +23,12 @@ void PeerConnections::send_to_all(net::Priority priority, const v1::PeerMessage&
   for (const std::size_t peer : connected_) network().send(peer, priority, bytes);
 }
 
-void PeerConnections::send_envelopes(std::optional<std::size_t> peer, const std::vector<EnvelopePtr>& envelopes) const {
+void PeerConnections::send_envelopes(std::size_t peer, const std::vector<EnvelopePtr>& envelopes) const {
   v1::PeerMessage message;
   std::size_t bytes = 0;
   const auto flush = [&] {
     if (bytes == 0) return;
-    if (peer)
-      send(*peer, net::Priority::kEnvelope, message);
-    else
-      send_to_all(net::Priority::kEnvelope, message);
+    send(peer, net::Priority::kEnvelope, message);
     message.Clear();
     bytes = 0;
   };

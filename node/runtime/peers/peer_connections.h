@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <memory>
-#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -38,8 +37,8 @@ class PeerConnections {
 
   void send(std::size_t peer, net::Priority priority, const v1::PeerMessage& message) const;
   void send_to_all(net::Priority priority, const v1::PeerMessage& message) const;
-  /// Sends envelopes to one peer, or to all if `peer` is nullopt. Splits them into frames of about 1 MiB.
-  void send_envelopes(std::optional<std::size_t> peer, const std::vector<EnvelopePtr>& envelopes) const;
+  /// Sends envelopes to a peer. Splits them into frames of about 1 MiB.
+  void send_envelopes(std::size_t peer, const std::vector<EnvelopePtr>& envelopes) const;
 
  private:
   net::PeerNetwork* network_{};

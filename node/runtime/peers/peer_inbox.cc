@@ -137,6 +137,10 @@ Result<PeerInput> open_kind(const v1::PeerMessage& message) {
       TRY_ASSIGN(auto ids, digests("ids", message.envelope_request().ids(), kEnvelopeIdsMax));
       return EnvelopeRequestFrame{std::move(ids)};
     }
+    case v1::PeerMessage::kEnvelopeOffer: {
+      TRY_ASSIGN(auto ids, digests("ids", message.envelope_offer().ids(), kOfferedIdsMax));
+      return EnvelopeOfferFrame{std::move(ids)};
+    }
     case v1::PeerMessage::kBlockRequest:
       return open_request(message.block_request());
     case v1::PeerMessage::kLogRangeRequest:

@@ -33,6 +33,8 @@ namespace kimberlite::runtime {
 
 /// Maximum number of envelope ids in one request or proposal.
 inline constexpr int kEnvelopeIdsMax = 4'096;
+/// Maximum number of envelope ids in one offer. A leader needs only enough to propose a block.
+inline constexpr int kOfferedIdsMax = 32;
 
 /// A proposal, with its block's record and the ids of its envelopes.
 struct ProposalFrame {
@@ -44,6 +46,9 @@ struct EnvelopesFrame {
   std::vector<EnvelopePtr> envelopes;
 };
 struct EnvelopeRequestFrame {
+  std::vector<Digest> ids;
+};
+struct EnvelopeOfferFrame {
   std::vector<Digest> ids;
 };
 struct BlockRequestFrame {
@@ -91,10 +96,11 @@ struct OtherEpochFrame {
 };
 
 /// A parsed peer message, as delivered to the core thread.
-using PeerInput = std::variant<consensus::VoteMessage, consensus::QuorumCertificate,
-                               consensus::QuorumCertificateRequest, ProposalFrame, OtherEpochFrame, EnvelopesFrame,
-                               EnvelopeRequestFrame, BlockRequestFrame, BlockFrame, LogRangeRequestFrame, LogRangeFrame,
-                               SnapshotRequestFrame, StateChunkRequestFrame, EpochLinksRequestFrame, VotingStatusFrame>;
+using PeerInput =
+    std::variant<consensus::VoteMessage, consensus::QuorumCertificate, consensus::QuorumCertificateRequest,
+                 ProposalFrame, OtherEpochFrame, EnvelopesFrame, EnvelopeRequestFrame, EnvelopeOfferFrame,
+                 BlockRequestFrame, BlockFrame, LogRangeRequestFrame, LogRangeFrame, SnapshotRequestFrame,
+                 StateChunkRequestFrame, EpochLinksRequestFrame, VotingStatusFrame>;
 
 /// Converts a log range message and checks its structure; verify_range() checks its proof. Fails with MALFORMED or
 /// FIELD_OUT_OF_RANGE.

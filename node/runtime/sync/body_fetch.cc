@@ -22,7 +22,7 @@ bool BodyFetch::fetch(const consensus::FetchBlock& request) {
   Fetch& fetch = fetches_[request.digest];
   fetch.voters = request.voters;
   fetch.rounds = 0;
-  request_body(request.digest);
+  if (fetch.attempts == 0) request_body(request.digest);  // later attempts are left to the timer
   bool executed = fetch.body && fetch_parent(*fetch.body, request.voters);
   arm_timer();
   executed = try_execute(request.digest) || executed;  // the parent may have arrived since the last attempt
@@ -44,7 +44,7 @@ void BodyFetch::request_body(const Digest& block) {
   if (fetch.body) return;
   const auto peer = choose_peer(fetch.voters, fetch.refused, fetch.attempts);
   if (!peer) return;
-  ++fetch.attempts;
+  fetch.timeouts_left = std::min(++fetch.attempts, kFetchTimeoutsPerPeerMax);
   fetch.requested.insert(*peer);
   send_request(*peer, block);
 }
@@ -88,7 +88,8 @@ void BodyFetch::arm_timer() {
     const std::size_t rounds_max = kFetchRoundsMin + parts_.connections.peers().size();
     for (auto& [digest, fetch] : fetches_) ++fetch.rounds;
     std::erase_if(fetches_, [rounds_max](const auto& item) { return item.second.rounds > rounds_max; });
-    for (const auto& [digest, fetch] : fetches_) request_body(digest);
+    for (auto& [digest, fetch] : fetches_)
+      if (fetch.timeouts_left == 0 || --fetch.timeouts_left == 0) request_body(digest);
     arm_timer();
   });
 }

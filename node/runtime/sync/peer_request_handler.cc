@@ -2,9 +2,7 @@
 
 #include <boost/asio/post.hpp>
 #include <chrono>
-#include <set>
 #include <utility>
-#include <vector>
 
 #include "kimberlite/v1/peer.pb.h"
 #include "node/runtime/peers/range_response.h"
@@ -53,22 +51,6 @@ std::optional<v1::BlockBody> final_block_in(const storage::Snapshot& state, cons
     body.add_envelopes(*std::move(signed_bytes));
   }
   return body;
-}
-
-// An honest peer requests only the envelopes of one block, so duplicate ids are ignored and the response stops at the
-// block size limit.
-void PeerRequestHandler::handle(std::size_t peer, const EnvelopeRequestFrame& request) {
-  if (parts_.connections.network().backlog(peer, net::Priority::kEnvelope) > net::kEnvelopeQueueBytesMax / 2) return;
-  std::vector<EnvelopePtr> found;
-  std::size_t bytes = 0;
-  for (const auto& id : std::set<Digest>(request.ids.begin(), request.ids.end())) {
-    auto envelope = parts_.pool.find(id);
-    if (!envelope) continue;
-    bytes += envelope->signed_bytes().size();
-    found.push_back(std::move(envelope));
-    if (bytes > kBlockBytesMax) break;
-  }
-  parts_.connections.send_envelopes(peer, found);
 }
 
 void PeerRequestHandler::handle(std::size_t peer, const BlockRequestFrame& request) {

@@ -1,4 +1,4 @@
-// PeerRequestHandler serves peers' requests for envelopes, blocks, log ranges and snapshots. Store reads run on the
+// PeerRequestHandler serves peers' requests for blocks, log ranges and snapshots. Store reads run on the
 // workers, one per peer at a time, so that a lagging peer cannot slow this node down. Only the core thread may use this
 // class.
 #pragma once
@@ -14,7 +14,6 @@
 #include <string>
 
 #include "node/runtime/blocks/execution.h"
-#include "node/runtime/blocks/pool.h"
 #include "node/runtime/blocks/submissions.h"
 #include "node/runtime/blocks/undecided_bodies.h"
 #include "node/runtime/peers/peer_connections.h"
@@ -40,7 +39,6 @@ class PeerRequestHandler {
   /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
     PeerConnections& connections;
-    const Pool& pool;
     const Execution& execution;
     const storage::Store& store;
     const StateSnapshots& snapshots;
@@ -50,7 +48,6 @@ class PeerRequestHandler {
   };
   explicit PeerRequestHandler(Parts parts) : parts_(std::move(parts)) {}
 
-  void handle(std::size_t peer, const EnvelopeRequestFrame& request);
   void handle(std::size_t peer, const BlockRequestFrame& request);
   void handle(std::size_t peer, const LogRangeRequestFrame& request);
   void handle(std::size_t peer, const SnapshotRequestFrame& request);

@@ -16,9 +16,12 @@ namespace kimberlite::whole_node {
 /// - judge: the oracle reports each violation that it can detect.
 /// - quiet: a fault-free network is idle between events, and each node signs its whole log.
 /// - recovery: disaster recovery works at each size, and loses a block with too few statements.
+/// - thin: clients that flood a network with thin links neither stop it nor delay other users for long.
 /// - words: the trace can describe any malformed frame.
 const simulation::Checks& checks();
 
+/// Runs the "thin" check (thin_links.cc).
+bool check_thin_links(std::uint64_t first_seed);
 /// Runs the "judge" check (oracle_check.cc).
 bool check_oracle(std::uint64_t first_seed);
 /// Runs the "join" check (idle_join.cc).

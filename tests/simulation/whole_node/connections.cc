@@ -36,6 +36,12 @@ void Connections::add(Endpoint& endpoint) {
   connections_.resize(endpoints_.size() * (endpoints_.size() - 1) / 2);
 }
 
+void Connections::limit_links(LimitedLinks::Options options) {
+  links_.emplace(world_, std::move(options), [this](NodeId from, NodeId to, std::shared_ptr<const std::string> bytes) {
+    if (connection(from, to).up) send_packet(from, to, std::move(bytes));
+  });
+}
+
 const Connections::Connection& Connections::connection(NodeId a, NodeId b) const {
   KIMBERLITE_ASSERT(a != b, "a node never connects to itself");
   if (a > b) std::swap(a, b);
@@ -85,6 +91,7 @@ void Connections::establish(NodeId a, NodeId b) {
   Connection& between = connection(a, b);
   between.up = true;
   ++between.generation;
+  if (links_) links_->reset(a, b);
   notify_connected(a, b);
   notify_connected(b, a);
 }
@@ -97,8 +104,9 @@ void Connections::notify_connected(NodeId id, NodeId peer) {
   const Endpoint& other = *endpoints_[peer];
   between.known_generation[side] = between.generation;
   between.known_peer_keys[side] = other.key();
-  endpoints_[id]->connected(other.key(), {"simulation", other.wall_offset_ms() - endpoints_[id]->wall_offset_ms(),
-                                          other.final_height(), ledger::newest_supported_rules_version()});
+  endpoints_[id]->connected(
+      other.key(), {"simulation", other.wall_offset_ms() - endpoints_[id]->wall_offset_ms(), other.final_height(),
+                    ledger::newest_supported_rules_version(), links_ ? links_->protocol() : net::Protocol::kPaced});
 }
 
 void Connections::notify_disconnected(NodeId id, NodeId peer, std::uint64_t generation) {
@@ -163,10 +171,24 @@ std::vector<PublicKey> Connections::peers_of(NodeId id) const {
   return keys;
 }
 
-void Connections::send(NodeId from, const PublicKey& to, std::shared_ptr<const std::string> bytes) {
+void Connections::send(NodeId from, const PublicKey& to, std::shared_ptr<const std::string> bytes,
+                       net::Priority priority) {
   const auto peer = find(to);
   if (!peer || *peer == from || !connection(from, *peer).up) return;  // Byzantine nodes may also address themselves.
-  world_.send(from, *peer, std::make_shared<const Frame>(Frame{endpoints_[from]->key(), to, std::move(bytes)}));
+  if (links_)
+    links_->send(from, *peer, priority, std::move(bytes));
+  else
+    send_packet(from, *peer, std::move(bytes));
+}
+
+void Connections::send_packet(NodeId from, NodeId to, std::shared_ptr<const std::string> bytes) {
+  world_.send(from, to,
+              std::make_shared<const Frame>(Frame{endpoints_[from]->key(), endpoints_[to]->key(), std::move(bytes)}));
+}
+
+std::size_t Connections::backlog(NodeId from, const PublicKey& to, net::Priority priority) const {
+  const auto peer = links_ ? find(to) : std::nullopt;
+  return peer ? links_->backlog(from, *peer, priority) : 0;
 }
 
 }  // namespace kimberlite::whole_node

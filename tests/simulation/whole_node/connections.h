@@ -13,6 +13,7 @@
 
 #include "node/net/peer_network.h"
 #include "proto/crypto/ed25519.h"
+#include "tests/simulation/whole_node/limited_links.h"
 #include "tests/simulation/world.h"
 
 namespace kimberlite::whole_node {
@@ -50,6 +51,8 @@ class Connections {
   explicit Connections(FrameWorld& world) : world_(world) {}
   /// Adds the next machine. Add all machines before time advances.
   void add(Endpoint& endpoint);
+  /// Gives the links a bandwidth, which is otherwise unlimited. Call it before any node starts.
+  void limit_links(LimitedLinks::Options options);
 
   /// Opens and closes connections after a change, such as a node start, a cut or restored link, or a new peer list.
   void refresh();
@@ -65,7 +68,10 @@ class Connections {
   /// Returns the keys of the machine's connected peers.
   [[nodiscard]] std::vector<PublicKey> peers_of(NodeId id) const;
   /// Sends a frame, or drops it if there is no connection.
-  void send(NodeId from, const PublicKey& to, std::shared_ptr<const std::string> bytes);
+  void send(NodeId from, const PublicKey& to, std::shared_ptr<const std::string> bytes,
+            net::Priority priority = net::Priority::kVote);
+  /// Like net::PeerNetwork::backlog().
+  [[nodiscard]] std::size_t backlog(NodeId from, const PublicKey& to, net::Priority priority) const;
   /// Sets the longest time before a lost frame breaks its connection.
   void set_unnoticed_ms_max(std::int64_t ms) { unnoticed_ms_max_ = ms; }
 
@@ -85,11 +91,13 @@ class Connections {
   void refresh(NodeId a, NodeId b);
   void begin_connect(NodeId a, NodeId b);
   void establish(NodeId a, NodeId b);
+  void send_packet(NodeId from, NodeId to, std::shared_ptr<const std::string> bytes);
   void lost(NodeId from, NodeId to);
   void notify_disconnected(NodeId id, NodeId peer, std::uint64_t generation);
   void notify_connected(NodeId id, NodeId peer);
 
   FrameWorld& world_;
+  std::optional<LimitedLinks> links_;
   std::vector<Endpoint*> endpoints_;
   std::vector<Connection> connections_;        ///< The pair a < b is at index b * (b - 1) / 2 + a.
   mutable std::map<PublicKey, NodeId> found_;  ///< Caches each key's last machine, to avoid scanning a large network.

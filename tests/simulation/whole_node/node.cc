@@ -75,9 +75,12 @@ void Node::start() {
             .store = [this](Task task) { on_disk(store_writer_, std::move(task)); },
             .committed = [this](auto snapshot) { committed(std::move(snapshot)); },
             .punish = [this](const PublicKey& peer, const Error& why) { punish(peer, why); },
-            .send = [this](const PublicKey& peer, const FrameBytes& frame) { send(peer, frame); },
+            .send = [this](const PublicKey& peer, net::Priority priority,
+                           const FrameBytes& frame) { send(peer, priority, frame); },
             .on_peers_changed = [this] { setting_.world.after(0, [this] { setting_.connections.refresh(id_); }); },
-            .keep_conflict = [this](const std::string&) { setting_.oracle.found_conflict(id_); }});
+            .keep_conflict = [this](const std::string&) { setting_.oracle.found_conflict(id_); },
+            .backlog = [this](const PublicKey& peer,
+                              net::Priority priority) { return setting_.connections.backlog(id_, peer, priority); }});
   }
   setting_.time.leave();
   if (!clock) {
@@ -117,7 +120,8 @@ void Node::join() {
   joining_ = std::make_unique<Joining>(
       process_options(), disk_.open_import(),
       Joining::Hooks{
-          .send = [this](const PublicKey& peer, const FrameBytes& frame) { send(peer, frame); },
+          .send = [this](const PublicKey& peer, net::Priority priority,
+                         const FrameBytes& frame) { send(peer, priority, frame); },
           .punish = [this](const PublicKey& peer, const Error& why) { punish(peer, why); },
           .on_peers_changed = [this] { setting_.world.after(0, [this] { setting_.connections.refresh(id_); }); },
           .done =
@@ -379,11 +383,11 @@ void Node::disconnected(const PublicKey& peer, const Error& why) {
   });
 }
 
-void Node::send(const PublicKey& peer, const FrameBytes& frame) {
+void Node::send(const PublicKey& peer, net::Priority priority, const FrameBytes& frame) {
   if (interceptor_)
     interceptor_->send(peer, frame);
   else
-    setting_.connections.send(id_, peer, frame);
+    setting_.connections.send(id_, peer, frame, priority);
 }
 
 std::uint64_t Node::final_height() const {

@@ -168,7 +168,7 @@ class Node final : public Endpoint {
   void persist_partial_writes();
   void forget_process();
   void committed(std::shared_ptr<const storage::Snapshot> snapshot);
-  void send(const PublicKey& peer, const FrameBytes& frame);
+  void send(const PublicKey& peer, net::Priority priority, const FrameBytes& frame);
   void punish(const PublicKey& peer, const Error& why);
   void note(const char* words);
 

@@ -272,6 +272,8 @@ std::string describe_frame(const std::string& frame) {
       return "a block";
     case v1::PeerMessage::kEnvelopeRequest:
       return "wants " + std::to_string(message.envelope_request().ids_size()) + " envelopes";
+    case v1::PeerMessage::kEnvelopeOffer:
+      return "offers " + std::to_string(message.envelope_offer().ids_size()) + " envelopes";
     case v1::PeerMessage::kSnapshotRequest:
       return "wants a snapshot";
     case v1::PeerMessage::kSnapshotOffer:

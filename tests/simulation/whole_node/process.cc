@@ -33,8 +33,8 @@ std::vector<std::optional<std::size_t>> ProcessNetwork::set_peers(const std::vec
   return indices;
 }
 
-void ProcessNetwork::send(std::size_t peer, net::Priority /*priority*/, std::shared_ptr<const std::string> message) {
-  if (current_peers_.contains(keys_.at(peer))) send_(keys_.at(peer), std::move(message));
+void ProcessNetwork::send(std::size_t peer, net::Priority priority, std::shared_ptr<const std::string> message) {
+  if (current_peers_.contains(keys_.at(peer))) send_(keys_.at(peer), priority, std::move(message));
 }
 
 void ProcessNetwork::punish(std::size_t peer, const Error& why) {
@@ -51,7 +51,8 @@ Process::Process(const ProcessOptions& options, DiskContents contents, Hooks hoo
       workers_(std::move(hooks.worker)),
       journal_thread_(std::move(hooks.journal)),
       store_thread_(std::move(hooks.store)),
-      network_(std::move(hooks.send), std::move(hooks.punish), std::move(hooks.on_peers_changed)),
+      network_(std::move(hooks.send), std::move(hooks.punish), std::move(hooks.on_peers_changed),
+               std::move(hooks.backlog)),
       engine_({.genesis = options.genesis,
                .key = options.key,
                .addresses = {},

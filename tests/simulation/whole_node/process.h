@@ -23,16 +23,22 @@ namespace kimberlite::whole_node {
 /// Adapts the simulated connections to the runtime's network interface, which identifies peers by index.
 class ProcessNetwork final : public net::PeerNetwork {
  public:
-  using Send = std::function<void(const PublicKey& peer, std::shared_ptr<const std::string> bytes)>;
+  using Send = std::function<void(const PublicKey& peer, net::Priority, std::shared_ptr<const std::string> bytes)>;
+  using Backlog = std::function<std::size_t(const PublicKey& peer, net::Priority)>;
   using Punish = std::function<void(const PublicKey& peer, const Error& why)>;
-  /// `on_peers_changed` is called after each set_peers().
-  ProcessNetwork(Send send, Punish punish, std::function<void()> on_peers_changed)
-      : send_(std::move(send)), punish_(std::move(punish)), on_peers_changed_(std::move(on_peers_changed)) {}
+  /// `on_peers_changed` is called after each set_peers(). Without `backlog`, no frame ever waits.
+  ProcessNetwork(Send send, Punish punish, std::function<void()> on_peers_changed, Backlog backlog = {})
+      : send_(std::move(send)),
+        punish_(std::move(punish)),
+        on_peers_changed_(std::move(on_peers_changed)),
+        backlog_(std::move(backlog)) {}
 
   std::vector<std::optional<std::size_t>> set_peers(const std::vector<net::PeerAddress>& peers) override;
   void send(std::size_t peer, net::Priority priority, std::shared_ptr<const std::string> message) override;
   void punish(std::size_t peer, const Error& why) override;
-  [[nodiscard]] std::size_t backlog(std::size_t /*peer*/, net::Priority /*priority*/) const override { return 0; }
+  [[nodiscard]] std::size_t backlog(std::size_t peer, net::Priority priority) const override {
+    return backlog_ ? backlog_(keys_.at(peer), priority) : 0;
+  }
   [[nodiscard]] std::vector<net::PeerState> states() const override { return {}; }
   [[nodiscard]] std::uint16_t port() const override { return 0; }
 
@@ -44,6 +50,7 @@ class ProcessNetwork final : public net::PeerNetwork {
   Send send_;
   Punish punish_;
   std::function<void()> on_peers_changed_;
+  Backlog backlog_;
   std::vector<PublicKey> keys_;
   std::map<PublicKey, std::size_t> indices_;
   std::set<PublicKey> current_peers_;
@@ -73,6 +80,7 @@ class Process {
     ProcessNetwork::Send send;
     std::function<void()> on_peers_changed;
     std::function<void(const std::string&)> keep_conflict = {};
+    ProcessNetwork::Backlog backlog = {};
   };
   Process(const ProcessOptions& options, DiskContents contents, Hooks hooks);
   Process(const Process&) = delete;

@@ -53,6 +53,12 @@ constexpr std::uint64_t kSmallTreePerMille = 300;
 constexpr std::uint64_t kSmallTreeDraw = 2026;
 constexpr std::int64_t kSmallTreeMax = 6;
 constexpr std::uint64_t kSmallDiskBytesMax = 4'000;
+/// The probability that links have a bandwidth, and its range in bytes per peer and Δ. Runs with Byzantine nodes have
+/// none, because their floods would fill it.
+constexpr std::uint64_t kLimitedLinksPerMille = 400;
+constexpr std::uint64_t kLimitedLinksDraw = 1858;
+constexpr std::int64_t kLinkBytesMin = 3'000;
+constexpr std::int64_t kLinkBytesMax = 30'000;
 constexpr int kEventsAfterFaults = 3;
 /// Fault-free runs submit this many pairs of events. The second event arrives around the time when the first is
 /// checkpointed.
@@ -134,6 +140,14 @@ Run::Run(const RunOptions& options, std::size_t replicas)
       disk_faults_(deployment_, options.seed),
       disaster_(deployment_, options.seed) {
   result_.replicas = replicas;
+  Random random(simulation::mix(options.seed, kLimitedLinksDraw));
+  const bool is_ordinary = options.broken == Broken::kNothing && setup_.byzantine_count == 0;
+  if (!is_ordinary || !random.chance(kLimitedLinksPerMille)) return;
+  LimitedLinks::Options links;
+  for (NodeId id = 0; id < deployment_.size(); ++id)
+    links.bytes_per_s.push_back(random.between(kLinkBytesMin, kLinkBytesMax) * deployment_.size() * 1'000 /
+                                setup_.delta_ms);
+  deployment_.connections.limit_links(std::move(links));
 }
 
 /// Picks the nodes that never return. Together with the impaired nodes, they are at most f.

@@ -41,10 +41,12 @@ CoreHarness::CoreHarness(std::uint64_t undecided_bytes_max, bool leader_connects
           .committed = [](const auto&) {},
           .punish = [this, index](const PublicKey& peer, const Error&) { punished_.push_back(index(peer)); },
           .send =
-              [this, index](const PublicKey& peer, const auto& bytes) {
+              [this, index](const PublicKey& peer, net::Priority, const auto& bytes) {
                 EXPECT_TRUE(sent_.emplace_back(index(peer), v1::PeerMessage()).second.ParseFromString(*bytes));
               },
-          .on_peers_changed = [] {}});
+          .on_peers_changed = [] {},
+          .backlog = [this, index](const PublicKey& peer,
+                                   net::Priority) { return is_congested_.at(index(peer)) ? 1U : 0U; }});
   process_->start();
   for (ValidatorIndex peer = 0; peer < keys_.size(); ++peer) {
     if (peer == self_ || (!leader_connects && peer == leader(View{1}))) continue;
@@ -68,6 +70,37 @@ void CoreHarness::settle() {
 void CoreHarness::send_from(ValidatorIndex peer, const v1::PeerMessage& message) {
   process_->receive(keys_[peer].public_key(), std::make_shared<const std::string>(message.SerializeAsString()));
   settle();
+}
+
+std::optional<ledger::Refusal> CoreHarness::submit(const EnvelopePtr& envelope) {
+  const auto refusal = std::make_shared<std::optional<ledger::Refusal>>();
+  core().submit(envelope, NodeClock::now() + std::chrono::hours(1), [refusal](const SubmitResult& result) {
+    if (result.outcome == Outcome::kRefused) *refusal = result.refusal;
+  });
+  settle();
+  return *refusal;
+}
+
+void CoreHarness::reconnect(ValidatorIndex peer, net::Protocol protocol) {
+  const std::size_t index = *process_->network().index_of(keys_[peer].public_key());
+  core().peer_disconnected(index, {Reason::UNAVAILABLE, "", "closed"});
+  core().peer_connected(index, {.software = "test", .protocol = protocol});
+  settle();
+}
+
+void CoreHarness::advance(std::int64_t ms) {
+  constexpr std::int64_t kStepMs = 10;
+  for (std::int64_t passed = 0; passed < ms; passed += kStepMs) {
+    time_.advance(kStepMs);
+    settle();
+  }
+}
+
+std::vector<v1::PeerMessage> CoreHarness::sent_to(ValidatorIndex peer, v1::PeerMessage::KindCase kind) const {
+  std::vector<v1::PeerMessage> messages;
+  for (const auto& [to, message] : sent_)
+    if (to == peer && message.kind_case() == kind) messages.push_back(message);
+  return messages;
 }
 
 bool CoreHarness::advance_until(const std::function<bool()>& condition) {

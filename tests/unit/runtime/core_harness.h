@@ -2,6 +2,7 @@
 // keys of the three peers, so it can send any message that they could produce together. Not thread-safe.
 #pragma once
 
+#include <array>
 #include <chrono>
 #include <cstdint>
 #include <deque>
@@ -62,6 +63,13 @@ class CoreHarness {
 
   /// Delivers a message from a peer, and runs the node until it is idle.
   void send_from(consensus::ValidatorIndex peer, const v1::PeerMessage& message);
+  /// Submits a client's envelope, and runs the node until it is idle. Returns the rejection, if there is one at once.
+  std::optional<ledger::Refusal> submit(const EnvelopePtr& envelope);
+  /// Replaces the connection to a peer.
+  void reconnect(consensus::ValidatorIndex peer, net::Protocol protocol);
+  /// Sets whether the send queue for a peer seems to have envelopes left.
+  void set_congested(consensus::ValidatorIndex peer, bool is_congested) { is_congested_.at(peer) = is_congested; }
+  void advance(std::int64_t ms);
   /// Advances the clock until the condition holds. Returns false if it does not hold within 100 times kDeltaMs.
   bool advance_until(const std::function<bool()>& condition);
 
@@ -76,6 +84,9 @@ class CoreHarness {
   /// Returns the recipient and content of the node's last message of this kind, or nullopt if it has sent none.
   [[nodiscard]] std::optional<std::pair<consensus::ValidatorIndex, v1::PeerMessage>> last_sent(
       v1::PeerMessage::KindCase kind) const;
+  /// Returns the node's messages of this kind to a peer, oldest first.
+  [[nodiscard]] std::vector<v1::PeerMessage> sent_to(consensus::ValidatorIndex peer,
+                                                     v1::PeerMessage::KindCase kind) const;
   [[nodiscard]] bool voted_for(const Digest& block) const;
   /// Returns the metric's count of peer messages rejected for this reason.
   [[nodiscard]] std::uint64_t refused(Reason reason);
@@ -97,6 +108,7 @@ class CoreHarness {
   std::deque<whole_node::Task> tasks_;
   std::vector<std::pair<consensus::ValidatorIndex, v1::PeerMessage>> sent_;
   std::vector<consensus::ValidatorIndex> punished_;
+  std::array<bool, 4> is_congested_{};
   std::unique_ptr<whole_node::Process> process_;
 };
 

@@ -30,11 +30,11 @@ TEST(Pool, KeepsOrderAndTakesEachIdOnce) {
   Pool pool(10);
   for (std::uint8_t i = 3; i > 0; --i) EXPECT_EQ(pool.add(envelope(i), Height{1}), Pool::Added::kNew);
   EXPECT_EQ(pool.add(envelope(2), Height{1}), Pool::Added::kKnown);
-  const auto all = pool.in_order(10);
+  const auto all = pool.unblocked(10);
   ASSERT_EQ(all.size(), 3U);
   EXPECT_EQ(all[0]->id().bytes[0], 3);
   EXPECT_EQ(all[2]->id().bytes[0], 1);
-  EXPECT_EQ(pool.in_order(2).size(), 2U);
+  EXPECT_EQ(pool.unblocked(2).size(), 2U);
 }
 
 // If a client submits such an envelope, it is dry-run immediately, so the client need not wait for the next block.
@@ -52,6 +52,23 @@ TEST(Pool, PeerEnvelopeNeedsADryRunUntilMarkedValid) {
   EXPECT_TRUE(pool.needs_dry_run(id));
   pool.mark_decided(id);
   EXPECT_FALSE(pool.needs_dry_run(id)) << "the envelope is in a final block";
+}
+
+TEST(Pool, HeldEnvelopeIsPendingButNoWorkAndNoCandidate) {
+  Pool pool(10);
+  const Digest id = envelope(1)->id();
+  pool.add(envelope(1), Height{1});
+  pool.hold(id);
+  EXPECT_TRUE(pool.is_pending(id) && pool.is_held(id));
+  EXPECT_FALSE(pool.has_work() || pool.needs_dry_run(id));
+  EXPECT_TRUE(pool.candidates().empty() && pool.released().empty());
+  pool.release(id);
+  pool.add(envelope(2), Height{1});
+  EXPECT_EQ(pool.candidates().size(), 2U);
+  ASSERT_EQ(pool.released().size(), 1U);
+  EXPECT_EQ(pool.released()[0]->id(), id);
+  pool.remove(envelope(2)->id());
+  EXPECT_TRUE(pool.has_work());
 }
 
 TEST(Pool, RefusesWhenFull) {
@@ -222,7 +239,7 @@ TEST(Pool, UnvalidatedEnvelopesAreNoWork) {
   Pool pool(10);
   for (std::uint16_t i = 1; i <= 4; ++i) EXPECT_EQ(pool.add_unvalidated(envelope(i), Height{}, 7), Pool::Added::kNew);
   EXPECT_FALSE(pool.has_work());
-  EXPECT_EQ(pool.in_order(10).size(), 4U) << "a leader may still put an unvalidated envelope in a block";
+  EXPECT_EQ(pool.candidates().size(), 4U) << "a leader may still put an unvalidated envelope in a block";
   ASSERT_TRUE(pool.next_unvalidated());
   EXPECT_EQ(pool.next_unvalidated()->envelope->id(), envelope(1)->id());
   EXPECT_EQ(pool.next_unvalidated()->peer, 7U);

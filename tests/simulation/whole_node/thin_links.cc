@@ -1,0 +1,156 @@
+// The check "thin": clients flood a network whose links are as thin as the manual allows. Blocks must keep coming, and
+// another office's events must not wait for the flood.
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <iostream>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "tests/simulation/violation.h"
+#include "tests/simulation/whole_node/checks.h"
+#include "tests/simulation/whole_node/deployment.h"
+#include "tests/world/full_run.h"
+
+namespace kimberlite::whole_node {
+namespace {
+
+/// A share of 1 Mbit/s among 45 peers.
+constexpr std::int64_t kThinBytesPerPeerAndS = 2'778;
+constexpr std::int64_t kFloodStepMs = 50;
+constexpr std::int64_t kConnectMs = 5'000;
+constexpr std::int64_t kPauseMsMax = 10'000;
+constexpr std::int64_t kOtherOfficeMsMax = 15'000;
+constexpr std::int64_t kOtherOfficeIntervalMs = 5'000;
+constexpr std::int64_t kFloodMsMax = 900'000;
+/// An impatient client gives all its pending envelopes to the next node at this interval.
+constexpr std::int64_t kImpatienceMs = 10'000;
+
+enum class Flood : std::uint8_t {
+  kAtOneNode,  ///< One office submits everything to its node at once.
+  kImpatient,  ///< It also tries one node after the other.
+  kSpread,     ///< Every node gets a part of the envelopes.
+};
+
+struct Scenario {
+  const char* name;
+  Flood flood{};
+  std::size_t validators{};
+  std::size_t envelopes{};
+  std::int64_t distance_ms{};
+  /// The longest duration, in percent of the time that one link needs to send every envelope to every peer.
+  std::int64_t duration_percent_max{};
+  bool has_slow_peer{};  ///< The last validator's link has a twentieth of the bandwidth.
+  net::Protocol protocol{net::Protocol::kPaced};
+};
+
+class FloodRun {
+ public:
+  FloodRun(const Scenario& scenario, std::uint64_t seed)
+      : scenario_(scenario), deployment_({.seed = seed, .founders = scenario.validators}, {}) {
+    deployment_.setting.crash_per_mille = 0;
+    std::vector<std::int64_t> rates(scenario.validators, bytes_per_s());
+    if (scenario.has_slow_peer) rates.back() /= 20;
+    deployment_.connections.limit_links({std::move(rates), scenario.distance_ms, scenario.protocol});
+  }
+
+  /// Returns whether the network kept within all limits, and prints its figures.
+  bool run() {
+    deployment_.start_all();
+    deployment_.run_for(kConnectMs);
+    const std::int64_t start_ms = now_ms();
+    const std::int64_t minimum_ms = begin_flood();
+    while (!flood_.empty() && now_ms() < start_ms + kFloodMsMax) step(now_ms() - start_ms);
+    const std::int64_t percent = 100 * (now_ms() - start_ms) / minimum_ms;
+    while (!singles_.empty() && single_ms_ <= kOtherOfficeMsMax) observe();
+    std::cout << scenario_.name << ": " << percent << "% of one link's minimum, longest pause " << pause_ms_
+              << " ms, another office waits up to " << single_ms_ << " ms, " << deployment_.oracle.log().height().value
+              << " blocks\n";
+    return percent <= scenario_.duration_percent_max && pause_ms_ <= kPauseMsMax && single_ms_ <= kOtherOfficeMsMax;
+  }
+
+ private:
+  [[nodiscard]] std::int64_t now_ms() const { return deployment_.world.now_ms(); }
+  [[nodiscard]] std::int64_t peers() const { return static_cast<std::int64_t>(scenario_.validators) - 1; }
+  [[nodiscard]] std::int64_t bytes_per_s() const { return kThinBytesPerPeerAndS * peers(); }
+  [[nodiscard]] bool is_final(const std::string& envelope) const {
+    return deployment_.oracle.log().find(envelope_id(envelope)).has_value();
+  }
+
+  void submit(std::size_t at, const std::string& envelope) {
+    deployment_.node(static_cast<NodeId>(at % scenario_.validators)).submit(envelope, [](const runtime::SubmitResult&) {
+    });
+  }
+
+  // Returns the minimum duration in milliseconds.
+  std::int64_t begin_flood() {
+    std::int64_t bytes = 0;
+    for (std::size_t i = 0; i < scenario_.envelopes; ++i) {
+      flood_.push_back(deployment_.participants.issue(0, 1, deployment_.time.true_wall_ms()));
+      bytes += static_cast<std::int64_t>(flood_.back().size());
+      submit(scenario_.flood == Flood::kSpread ? i : 0, flood_.back());
+    }
+    last_block_ms_ = now_ms();
+    return bytes * peers() * 1'000 / bytes_per_s();
+  }
+
+  void step(std::int64_t elapsed_ms) {
+    if (scenario_.flood == Flood::kImpatient && elapsed_ms % kImpatienceMs == 0)
+      for (const std::string& envelope : flood_) submit(static_cast<std::size_t>(elapsed_ms / kImpatienceMs), envelope);
+    if (elapsed_ms % kOtherOfficeIntervalMs == 0) {
+      singles_.emplace_back(deployment_.participants.issue(1, 0, deployment_.time.true_wall_ms()), now_ms());
+      // Alternate between the office's own node and the flooded one.
+      submit(static_cast<std::size_t>(elapsed_ms / kOtherOfficeIntervalMs % 2), singles_.back().first);
+    }
+    observe();
+  }
+
+  void observe() {
+    deployment_.run_for(kFloodStepMs);
+    pause_ms_ = std::max(pause_ms_, now_ms() - last_block_ms_);
+    for (const auto& [envelope, since_ms] : singles_) single_ms_ = std::max(single_ms_, now_ms() - since_ms);
+    if (std::exchange(height_, deployment_.oracle.log().height()) == deployment_.oracle.log().height()) return;
+    last_block_ms_ = now_ms();
+    std::erase_if(flood_, [this](const std::string& envelope) { return is_final(envelope); });
+    std::erase_if(singles_, [this](const auto& single) { return is_final(single.first); });
+  }
+
+  Scenario scenario_;
+  Deployment deployment_;
+  std::vector<std::string> flood_;                             // the envelopes that are not final yet
+  std::vector<std::pair<std::string, std::int64_t>> singles_;  // the other office's, with their times of submission
+  Height height_;
+  std::int64_t last_block_ms_{};
+  std::int64_t pause_ms_{};
+  std::int64_t single_ms_{};
+};
+
+}  // namespace
+
+bool check_thin_links(std::uint64_t first_seed) {
+  std::vector<Scenario> scenarios{
+      {"one node", Flood::kAtOneNode, 10, 300, 0, 160},
+      {"one distant node", Flood::kAtOneNode, 4, 300, 150, 170},
+      {"a slow peer", Flood::kAtOneNode, 7, 200, 20, 170, true},
+      {"an impatient client", Flood::kImpatient, 7, 400, 20, 200},
+      {"all nodes", Flood::kSpread, 7, 700, 20, 60},
+  };
+  if (test::is_full_run()) {
+    scenarios.push_back({"46 validators", Flood::kAtOneNode, 46, 300, 100, 170});
+    scenarios.push_back({"all of 46 validators", Flood::kSpread, 46, 3'000, 100, 30});
+  }
+  bool good = true;
+  try {
+    for (const Scenario& scenario : scenarios) good = FloodRun(scenario, first_seed).run() && good;
+    // The check must notice a network whose votes wait behind the gossip.
+    const Scenario unpaced{"broken: no pacing",        Flood::kImpatient, 4, 600, 20, 1'000, false,
+                           net::Protocol::kWholeFrames};
+    return !FloodRun(unpaced, first_seed).run() && good;
+  } catch (const simulation::Violation& violation) {
+    std::cout << violation.what() << "\n";
+    return false;
+  }
+}
+
+}  // namespace kimberlite::whole_node
