@@ -106,7 +106,8 @@ std::string_view describe_failure(Reason reason) {
 void collect_evidence(const Context& context, const NodeAddress& address, const GenesisDocument& genesis,
                       CollectedEvidence& all) {
   NodeClient node(address, context.timeout_ms());
-  const auto ours = node.check_network(genesis.chain_id);
+  const auto ours = call_and_record(address, {NodePort::kGrpc, context.timeout_ms()},
+                                    [&] { return node.check_network(genesis.chain_id); });
   const auto pairs = ours ? node.evidence() : std::unexpected(ours.error());
   const auto conflicts = pairs ? node.recovery_conflicts() : std::unexpected(pairs.error());
   const auto chain = conflicts ? node.epochs() : std::unexpected(conflicts.error());
@@ -140,7 +141,7 @@ Result<void> report_proven(const Context& context, const ClientConfig& config, c
   const TimeMs not_after{status.ledger_time_ms() + kNotAfterMs};
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   SignerChoice choice(wallet, genesis);
-  Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor);
+  Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err);
   std::set<std::string> keys;
   for (auto& [bytes, evidence] : all.pairs) {
     if (!evidence.fault.empty() || !keys.insert(evidence.pair.node_key()).second) continue;

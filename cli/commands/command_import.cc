@@ -347,7 +347,7 @@ ExitCode send_all(const Context& context, const ImportArguments& arguments, Load
   if (!status) return context.report(status.error());
   registers::assign_ids(prepared.file, arguments.options.default_actor, status->rules(),
                         has_confidential_values(*genesis));
-  Submitter submitter(*config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor);
+  Submitter submitter(*config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err);
   const ImportOutcome outcome = run_import(context, arguments, prepared.file, *genesis, submitter, *config, *journal,
                                            TimeMs{status->ledger_time_ms()});
   if (context.options.json)

@@ -456,15 +456,16 @@ ExitCode list(const Context& context, const ListOptions& options) {
 /// that refused an envelope remembers the refusal. If no node has the envelope and some node failed to respond, returns
 /// the first error.
 Result<v1::GetEnvelopeResponse> find_envelope(const ClientConfig& config, std::int64_t timeout_ms, const Digest& id) {
-  Result<v1::GetEnvelopeResponse> unknown = v1::GetEnvelopeResponse();
-  for (const auto& address : config.default_first()) {
+  const auto find = [&](const NodeAddress& address) -> Result<v1::GetEnvelopeResponse> {
     NodeClient node(address, timeout_ms);
-    const auto ours = node.check_network(config.chain_id);
-    auto response = ours ? node.envelope(id) : std::unexpected(ours.error());
-    if (response && response->outcome() != v1::OUTCOME_UNKNOWN) return response;
-    if (!response && unknown) unknown = std::move(response);
-  }
-  return unknown;
+    TRY(node.check_network(config.chain_id));
+    return node.envelope(id);
+  };
+  const auto rank = [](const Result<v1::GetEnvelopeResponse>& response) {
+    if (!response) return 1;
+    return response->outcome() == v1::OUTCOME_UNKNOWN ? 2 : kDefinite;
+  };
+  return try_nodes<v1::GetEnvelopeResponse>(config.default_first(), {{NodePort::kGrpc, timeout_ms}, find, rank});
 }
 
 ExitCode show_envelope_outcome(const Context& context, const std::string& id_text) {

@@ -13,6 +13,7 @@
 #include "cli/documents/document_text.h"
 #include "cli/documents/document_transfer.h"
 #include "cli/home/access_key.h"
+#include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/table_queries.h"
@@ -67,19 +68,18 @@ std::unexpected<Error> DocumentFinder::not_found(const std::string& text, const 
 }
 
 Result<std::optional<std::string>> DocumentFinder::proven_value(const std::string& key) const {
-  std::optional<Error> problem;
-  for (const NodeAddress& node : nodes_) {
+  using Value = std::optional<std::string>;
+  const auto fetch = [&](const NodeAddress& node) -> Result<Value> {
     const bool is_public_log = node.genesis->genesis->log_readers() != v1::LOG_READERS_MEMBERS;
     auto proof = HttpGet(node.http, context_.timeout_ms(), is_public_log ? nullptr : node.access_key, node.tls)
                      .get("/v1/proof/" + key);
     if (!proof && (proof.error().reason == Reason::NOT_FOUND || proof.error().reason == Reason::NOT_A_PARTICIPANT))
       return std::nullopt;
-    auto proven =
-        proof ? verify_fetched_proof(*std::move(proof), *node.genesis, key, node.http) : std::unexpected(proof.error());
-    if (proven) return std::move(proven->value);
-    if (!problem || problem->reason == Reason::UNAVAILABLE) problem = proven.error();
-  }
-  return std::unexpected(problem.value_or(Error{Reason::UNAVAILABLE, key, "no node is configured"}));
+    TRY(proof);
+    TRY_ASSIGN(auto proven, verify_fetched_proof(*std::move(proof), *node.genesis, key, node.http));
+    return std::move(proven.value);
+  };
+  return try_nodes<Value>(nodes_, {{NodePort::kHttp, context_.timeout_ms()}, fetch, rank_until_success<Value>});
 }
 
 Result<std::optional<v1::DocumentRecord>> DocumentFinder::proven_document(const DocumentId& id) const {
@@ -192,11 +192,13 @@ Result<std::pair<v1::DocumentRecord, DocumentFile>> DocumentFinder::download(
 }
 
 std::optional<std::uint32_t> DocumentFinder::copies_of(const v1::DocumentRecord& record) const {
-  for (NodeAddress node : nodes_) {
+  const auto count = [&](NodeAddress node) -> Result<std::uint32_t> {
     if (record.audience() == v1::DOCUMENT_AUDIENCE_PUBLIC) node.access_key = nullptr;
     if (const auto copies = query_copies(context_, node, document_id_of(record))) return copies->count;
-  }
-  return std::nullopt;
+    return fail(Reason::UNAVAILABLE, node.http, "the node did not report the copies of a document");
+  };
+  const auto copies = try_nodes<std::uint32_t>(nodes_, {{NodePort::kHttp, context_.timeout_ms()}, count});
+  return copies ? std::optional(*copies) : std::nullopt;
 }
 
 }  // namespace kimberlite::cli

@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
 #include "cli/nodes/http_put.h"
 #include "cli/terminal/progress.h"
@@ -60,10 +61,10 @@ bool is_problem_of_one_node(Reason reason) {
 }
 
 /// Ranks the errors of a download. The lowest tells the user most.
-std::ptrdiff_t rank_of_download_error(const Error& error) {
+int rank_of_download_error(const Error& error) {
   constexpr std::array kReasons{Reason::WRONG_DIGEST,     Reason::DOCUMENT_WITHDRAWN, Reason::DOCUMENT_MISSING,
                                 Reason::DOCUMENT_REFUSED, Reason::PASS_REFUSED,       Reason::NOT_FOUND};
-  return std::ranges::find(kReasons, error.reason) - kReasons.begin();
+  return kDefinite + 1 + static_cast<int>(std::ranges::find(kReasons, error.reason) - kReasons.begin());
 }
 
 }  // namespace
@@ -82,14 +83,14 @@ Result<std::vector<NodeAddress>> http_nodes(const ClientConfig& config) {
 
 Result<NodeAddress> upload_document(const Context& context, std::span<const NodeAddress> nodes, const DocumentId& id,
                                     const DocumentFile& file) {
-  std::optional<Error> first_error;
-  for (const NodeAddress& node : nodes) {
-    const auto uploaded = upload_to_node(context, node, id, file);
-    if (uploaded) return node;
-    if (!is_problem_of_one_node(uploaded.error().reason)) return std::unexpected(uploaded.error());
-    if (!first_error) first_error = uploaded.error();
-  }
-  return std::unexpected(first_error.value_or(Error{Reason::UNAVAILABLE, "node", "no node is configured"}));
+  const auto upload = [&](const NodeAddress& node) -> Result<NodeAddress> {
+    TRY(upload_to_node(context, node, id, file));
+    return node;
+  };
+  const auto rank = [](const Result<NodeAddress>& result) {
+    return !result && is_problem_of_one_node(result.error().reason) ? 1 : kDefinite;
+  };
+  return try_nodes<NodeAddress>(nodes, {{NodePort::kHttp, context.timeout_ms()}, upload, rank});
 }
 
 std::optional<DocumentCopies> query_copies(const Context& context, const NodeAddress& node, const DocumentId& id) {
@@ -124,29 +125,30 @@ Result<void> read_document(const Context& context, const NodeAddress& node, cons
 
 Result<DocumentFile> download_document(const Context& context, std::span<const NodeAddress> nodes,
                                        const v1::DocumentRecord& record) {
-  std::vector<Error> errors;
-  for (const NodeAddress& node : nodes) {
-    TRY_ASSIGN(OpenFile file, OpenFile::temporary());
+  std::vector<Error> wrong_copies;
+  // The inner result has this machine's errors, with which another node cannot help.
+  using Download = Result<Result<DocumentFile>>;
+  const auto download = [&](const NodeAddress& node) -> Download {
+    auto file = OpenFile::temporary();
+    if (!file) return Download(std::in_place, std::unexpected(file.error()));
     Progress progress(context.err, "bytes", record.bytes(), shows_progress_bar(record.bytes()));
     Result<void> written;
     std::uint64_t bytes = 0;
     const auto read = read_document(context, node, record, [&](std::string_view piece) {
-      if (written) written = file.append(piece);
+      if (written) written = file->append(piece);
       bytes += piece.size();
       progress.update(std::min<std::uint64_t>(bytes, record.bytes()));
     });
-    progress.finish();
-    TRY(written);
-    if (!read) {
-      errors.push_back(read.error());
-      continue;
-    }
-    for (const Error& error : errors)
-      if (error.reason == Reason::WRONG_DIGEST) context.err << "warning: " << printable(error.message) << '\n';
-    return DocumentFile(std::move(file), record);
-  }
-  if (errors.empty()) return fail(Reason::UNAVAILABLE, "node", "no node is configured");
-  return std::unexpected(*std::ranges::min_element(errors, {}, rank_of_download_error));
+    if (!written) return Download(std::in_place, std::unexpected(written.error()));
+    if (!read && read.error().reason == Reason::WRONG_DIGEST) wrong_copies.push_back(read.error());
+    TRY(read);
+    return Download(std::in_place, DocumentFile(*std::move(file), record));
+  };
+  const auto rank = [](const Download& result) { return result ? kDefinite : rank_of_download_error(result.error()); };
+  Download file = try_nodes<Result<DocumentFile>>(nodes, {{NodePort::kHttp, context.timeout_ms()}, download, rank});
+  if (!file) return std::unexpected(file.error());
+  for (const Error& error : wrong_copies) context.err << "warning: " << printable(error.message) << '\n';
+  return *std::move(file);
 }
 
 }  // namespace kimberlite::cli

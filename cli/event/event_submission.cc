@@ -17,7 +17,6 @@
 #include "cli/event/next_step.h"
 #include "cli/event/offline_completion.h"
 #include "cli/event/review_texts.h"
-#include "cli/event/slow_response_notice.h"
 #include "cli/event/trader_names.h"
 #include "cli/home/access_key.h"
 #include "cli/home/files.h"
@@ -66,7 +65,7 @@ EventSubmission::EventSubmission(const Context& context, ClientConfig config, Ge
       wallet_(std::filesystem::path(context.options.home) / "keys", context.err),
       choice_(wallet_, genesis_),
       config_(config),
-      submitter_(std::move(config), context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor),
+      submitter_(std::move(config), context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err),
       pending_(std::filesystem::path(context.options.home) / "unanswered"),
       completion_(submitter_, make_usual_figures_lookup(config_)),
       encryption_(context, config_, genesis_),
@@ -347,19 +346,11 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   return verdict;
 }
 
-Result<Verdict> EventSubmission::submit_and_wait(const SignedBytes& envelope, const std::string& party) {
-  const std::int64_t seconds = context_.timeout_ms() * kSubmitTimeoutFactor / 1000;
-  const SlowResponseNotice wait(context_.err,
-                                "The event is not final yet. Waiting up to " + std::to_string(seconds) +
-                                    " s for the other nodes. Run `kimberlite status` to see which nodes are offline.");
-  return submitter_.submit(envelope, party);
-}
-
 Result<Verdict> EventSubmission::submit_deduplicated(const SignedBytes& envelope, const std::string& party) {
   if (const auto before = pending_.find_equivalent(envelope)) {
     context_.err << "You signed this event earlier, but no response arrived. Resending the original envelope, so the "
                     "event is recorded only once.\n";
-    auto verdict = submit_and_wait(*before, party);
+    auto verdict = submitter_.submit(*before, party);
     if (!verdict) return verdict;
     pending_.remove(envelope);
     // If the earlier envelope is refused as expired, it was never accepted, because the ledger recognizes an accepted
@@ -372,7 +363,7 @@ Result<Verdict> EventSubmission::submit_deduplicated(const SignedBytes& envelope
     context_.err << "warning: could not save a copy of the envelope. If no response arrives, check the outcome with "
                     "`kimberlite tx` before you send the event again. "
                  << kept.error().to_string() << '\n';
-  auto verdict = submit_and_wait(envelope, party);
+  auto verdict = submitter_.submit(envelope, party);
   if (verdict) pending_.remove(envelope);
   return verdict;
 }

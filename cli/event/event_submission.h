@@ -144,7 +144,6 @@ class EventSubmission {
   void warn_about_quorum(const std::string& party, const SignedBytes& envelope);
   void warn(std::string text);
   Result<Verdict> submit_signed(const std::string& party, const v1::Event& event, const SignedBytes& envelope);
-  Result<Verdict> submit_and_wait(const SignedBytes& envelope, const std::string& party);
   /// Submits the envelope. If an earlier command sent the same event and got no outcome, resends the earlier envelope
   /// instead, so that the event takes effect only once.
   Result<Verdict> submit_deduplicated(const SignedBytes& envelope, const std::string& party);

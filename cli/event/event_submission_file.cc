@@ -49,7 +49,7 @@ Result<Verdict> EventSubmission::submit_file(const EventArguments& arguments) {
   if (dry_run_) return run_dry_run(envelope);
   declined_ = prompts_user_ && !confirm_sending(context_, advice_);
   if (declined_) return fail(Reason::BAD_REQUEST, "", "the file was not sent, because you did not confirm it.");
-  return submit_and_wait(envelope, party_);
+  return submitter_.submit(envelope, party_);
 }
 
 }  // namespace kimberlite::cli

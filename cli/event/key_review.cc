@@ -175,7 +175,7 @@ Result<void> revoke_reviewed_keys(const Context& context, const ClientConfig& co
   TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   TRY_ASSIGN(const auto root, wallet.root(party));
-  Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor);
+  Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err);
   while (!keys.empty()) {
     std::vector<v1::Event> events;
     for (const KeyToReview& key : keys.first(std::min(keys.size(), kEnvelopeEventsMax)))

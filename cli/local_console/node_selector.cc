@@ -1,8 +1,8 @@
 #include "cli/local_console/node_selector.h"
 
 #include <algorithm>
-#include <optional>
 
+#include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
 #include "proto/base/json_object.h"
 
@@ -15,18 +15,24 @@ constexpr std::int64_t kStatusCheckTimeoutMs = 3'000;
 
 std::size_t select_node(const ConsoleNodes& nodes) {
   if (nodes.addresses.size() <= 1) return 0;
-  std::optional<std::size_t> first_responding;
-  for (std::size_t at = 0; at < nodes.addresses.size(); ++at) {
-    const NodeAddress& node = nodes.addresses[at];
-    const auto body =
-        HttpGet(node.http, std::min(nodes.timeout_ms, kStatusCheckTimeoutMs), {}, node.tls).get("/v1/status");
-    if (!body || !check_release_in_status(*body, node.http)) continue;
-    const auto status = parse_object(*body, "status");
+  struct Candidate {
+    std::size_t index{};
+    bool is_ready{};
+  };
+  const RequestKind kind{NodePort::kHttp, std::min(nodes.timeout_ms, kStatusCheckTimeoutMs)};
+  const auto check = [&](const NodeAddress& node) -> Result<Candidate> {
+    TRY_ASSIGN(const auto body, HttpGet(node.http, kind.timeout_ms, {}, node.tls).get("/v1/status"));
+    TRY(check_release_in_status(body, node.http));
+    const auto status = parse_object(body, "status");
     const auto* progressing = status ? status->if_contains("progressing") : nullptr;
-    if (progressing != nullptr && progressing->is_bool() && progressing->get_bool()) return at;
-    if (!first_responding) first_responding = at;
-  }
-  return first_responding.value_or(0);
+    return Candidate{static_cast<std::size_t>(std::ranges::find(nodes.addresses, node) - nodes.addresses.begin()),
+                     progressing != nullptr && progressing->is_bool() && progressing->get_bool()};
+  };
+  const auto rank = [](const Result<Candidate>& candidate) {
+    if (!candidate) return 2;
+    return candidate->is_ready ? kDefinite : 1;
+  };
+  return try_nodes<Candidate>(nodes.addresses, {kind, check, rank}).value_or(Candidate()).index;
 }
 
 }  // namespace

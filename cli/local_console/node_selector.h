@@ -26,8 +26,8 @@ class NodeSelector {
   /// Returns the index of the node to use. Calls select_again() if the last selection is more than a few seconds old.
   std::size_t selected();
   /// Requests the nodes' status, and returns the index of the first ready node. If none is ready, returns the first
-  /// node that responds, or 0. Skips nodes whose release is too old. Blocks for a few seconds for each node that does
-  /// not respond.
+  /// node that responds, or 0. Skips nodes whose release is too old. Blocks for a few seconds for each node that has
+  /// newly become silent.
   std::size_t select_again();
 
  private:

@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <map>
-#include <string>
 #include <type_traits>
 
 #include "cli/home/home.h"
@@ -40,9 +39,9 @@ inline Result<bool> is_node_ready(NodeClient& node, const ClientConfig& config) 
 template <typename Call>
 auto call_any_node(const ClientConfig& config, std::int64_t timeout_ms, const Call& call) {
   using Response = std::invoke_result_t<Call, NodeClient&>;
-  std::map<std::string, NodeClient> clients;
+  std::map<const NodeAddress*, NodeClient> clients;
   const auto client_of = [&](const NodeAddress& address) -> NodeClient& {
-    return clients.try_emplace(address.name, address, timeout_ms).first->second;
+    return clients.try_emplace(&address, address, timeout_ms).first->second;
   };
   const auto call_node = [&](const NodeAddress& address) -> Response {
     NodeClient& node = client_of(address);

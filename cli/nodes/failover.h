@@ -74,6 +74,13 @@ bool should_try_another_node(Reason reason);
 /// The rank of a result that ends the search for a node.
 inline constexpr int kDefinite = 0;
 
+/// A ranking that tries another node after every error, and prefers a node's own error to the lack of a response.
+template <typename T>
+int rank_until_success(const Result<T>& result) {
+  if (result) return kDefinite;
+  return result.error().reason == Reason::UNAVAILABLE ? 2 : 1;
+}
+
 /// A request that any of several nodes can serve.
 template <typename T>
 struct NodeRequest {
@@ -88,18 +95,18 @@ struct NodeRequest {
   std::function<Result<bool>(const NodeAddress&)> is_ready = {};
 };
 
-/// Runs `call(node)`, and records its outcome in the process's list.
+/// Runs `call()`, which makes a request to the node, and records its outcome in the process's list.
 template <typename Call>
 auto call_and_record(const NodeAddress& node, RequestKind kind, const Call& call) {
   const auto started = std::chrono::steady_clock::now();
-  auto result = call(node);
+  auto result = call();
   failover_list().record(node, kind, result ? nullptr : &result.error(), started, std::chrono::steady_clock::now());
   return result;
 }
 
-/// Runs `call(node)` for a request that no other node can serve. Fails at once if the node's port is silent.
+/// Runs `call()` for a request that no other node can serve. Fails at once if the node's port is silent.
 template <typename Call>
-auto call_unless_silent(const NodeAddress& node, RequestKind kind, const Call& call) -> decltype(call(node)) {
+auto call_unless_silent(const NodeAddress& node, RequestKind kind, const Call& call) -> decltype(call()) {
   if (auto silence = failover_list().silence_of(node, kind, std::chrono::steady_clock::now()))
     return std::unexpected(*std::move(silence));
   return call_and_record(node, kind, call);
@@ -124,9 +131,12 @@ Result<T> try_nodes(std::span<const NodeAddress> nodes, const NodeRequest<T>& re
     }
     return rank.first == kDefinite;
   };
-  const auto call = [&](const NodeAddress* node) { return call_and_record(*node, request.kind, request.call); };
+  const auto call = [&](const NodeAddress* node) {
+    return call_and_record(*node, request.kind, [&] { return request.call(*node); });
+  };
   const auto check = [&](const NodeAddress* node) {
-    return request.is_ready ? call_and_record(*node, request.kind, request.is_ready) : Result<bool>(true);
+    return request.is_ready ? call_and_record(*node, request.kind, [&] { return request.is_ready(*node); })
+                            : Result<bool>(true);
   };
   std::vector<const NodeAddress*> not_ready;
   std::vector<std::pair<const NodeAddress*, Error>> silent;

@@ -1,45 +1,43 @@
 #include "cli/nodes/follow.h"
 
-#include <algorithm>
 #include <condition_variable>
 #include <mutex>
 #include <stop_token>
+#include <string>
 #include <thread>
-#include <vector>
+#include <utility>
 
 #include "cli/nodes/any_node.h"
 
 namespace kimberlite::cli {
 namespace {
 
-/// Returns the index of the first ready node, starting at `from` and wrapping around.
-std::optional<std::size_t> first_ready_node(const ClientConfig& config, std::int64_t timeout_ms, std::size_t from,
-                                            const std::stop_token& stop) {
-  const auto nodes = config.default_first();
-  for (std::size_t step = 0; step < nodes.size() && !stop.stop_requested(); ++step) {
-    const std::size_t at = (from + step) % nodes.size();
-    const auto status = NodeClient(nodes[at], timeout_ms).checked_status(config.chain_id);
-    if (status && status->progressing()) return at;
-  }
-  return std::nullopt;
+/// Returns whether the default node is not ready and another one is. Returns false soon after `stop` is requested.
+bool has_better_node(const ClientConfig& config, std::int64_t timeout_ms, const std::stop_token& stop) {
+  // The result is nullopt for a node that is not ready.
+  const auto replaces_default = [&](const NodeAddress& node) -> Result<std::optional<bool>> {
+    if (stop.stop_requested()) return std::optional(false);
+    TRY_ASSIGN(const auto status, NodeClient(node, timeout_ms).checked_status(config.chain_id));
+    return status.progressing() ? std::optional(node.name != config.default_node) : std::nullopt;
+  };
+  const auto rank = [](const Result<std::optional<bool>>& result) { return result && *result ? kDefinite : 1; };
+  const auto found =
+      try_nodes<std::optional<bool>>(config.default_first(), {{NodePort::kGrpc, timeout_ms}, replaces_default, rank});
+  return found && found->value_or(false);
 }
 
-/// Starts a thread that monitors the node at index `at`. When that node is not ready and another one is, the thread
-/// stores the other node's index in `better` and cancels the stream. Read `better` only after the thread has ended.
-std::jthread monitor_node(const ClientConfig& config, std::int64_t timeout_ms, std::size_t at,
-                          std::optional<std::size_t>& better, std::stop_source stream) {
+/// Starts a thread that monitors the node `name`, and cancels the stream when has_better_node() returns true.
+std::jthread monitor_node(ClientConfig config, std::int64_t timeout_ms, const std::string& name,
+                          std::stop_source stream) {
   if (config.nodes.size() == 1) return {};
-  return std::jthread([&config, timeout_ms, at, &better, stream](const std::stop_token& stop) mutable {
+  config.default_node = name;
+  return std::jthread([nodes = std::move(config), timeout_ms, stream](const std::stop_token& stop) mutable {
     std::mutex mutex;
     std::condition_variable_any stopped;
     std::unique_lock lock(mutex);
-    while (!stopped.wait_for(lock, stop, kFollowCheckInterval, [&] { return stop.stop_requested(); })) {
-      const auto ready = first_ready_node(config, timeout_ms, at, stop);
-      if (!ready || *ready == at) continue;
-      better = ready;
-      stream.request_stop();
-      return;
-    }
+    while (!stream.stop_requested() &&
+           !stopped.wait_for(lock, stop, kFollowCheckInterval, [&] { return stop.stop_requested(); }))
+      if (has_better_node(nodes, timeout_ms, stop)) stream.request_stop();
   });
 }
 
@@ -49,46 +47,34 @@ Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std
                         const Follower& follower) {
   TRY_ASSIGN(const auto status, call_any_node(config, timeout_ms, [](NodeClient& node) { return node.status(); }));
   std::uint64_t next = from.value_or(status.log_size());
-  const auto nodes = config.default_first();
-  std::size_t at = 0;
-  std::vector<Error> failures;  // errors since the last successful stream, one per node
-  while (true) {
-    const auto each = [&](const v1::WatchResponse& response) {
-      failures.clear();
-      next = response.index() + 1;
-      return follower.on_leaf(response);
-    };
-    NodeClient node(nodes[at], timeout_ms);
-    const auto ours = node.check_network(config.chain_id);
+  const auto each = [&](const v1::WatchResponse& response) {
+    next = response.index() + 1;
+    return follower.on_leaf(response);
+  };
+  std::size_t denials = 0;
+  // Returns true if the follower has finished, and false if a node should be chosen again.
+  const auto stream_from = [&](NodeClient& node) -> Result<bool> {
     const auto started = std::chrono::steady_clock::now();
-    std::optional<std::size_t> better;
-    const auto watch = [&] {
-      std::stop_source stream;
-      const std::jthread monitor = monitor_node(config, timeout_ms, at, better, stream);
-      return node.watch(next, each, stream.get_token());
-    };
-    const auto watched = ours ? watch() : ours;
-    if (watched) return {};
-    if (better) {
-      at = *better;
-      failures.clear();
-      continue;
-    }
+    const std::stop_source stream;
+    const std::jthread monitor = monitor_node(config, timeout_ms, node.address().name, stream);
+    const auto watched = node.watch(next, each, stream.get_token());
+    if (watched) return true;
     const Reason why = watched.error().reason;
-    if (!should_try_another_node(why)) return watched;
-    // A node ends the stream when the access token expires. Reconnect to the same node with a new token.
-    if (why == Reason::UNAVAILABLE && std::chrono::steady_clock::now() - started >= kFollowRetryDelay) {
-      failures.clear();
-      continue;
-    }
-    failures.push_back(watched.error());
-    at = (at + 1) % nodes.size();
-    if (failures.size() < nodes.size()) continue;
+    // A node ends the stream when the access token expires.
+    const bool has_lasted = std::chrono::steady_clock::now() - started >= kFollowRetryDelay;
+    if (stream.stop_requested() || (why == Reason::UNAVAILABLE && has_lasted)) return false;
+    denials += why == Reason::NOT_A_PARTICIPANT ? 1 : 0;
+    return std::unexpected(watched.error());
+  };
+  while (true) {
+    denials = 0;
+    const Result<bool> finished = call_any_node(config, timeout_ms, stream_from);
+    if (finished && *finished) return {};
+    if (finished) continue;
     // Retrying cannot help if every node denies access.
-    if (std::ranges::all_of(failures, [](const Error& one) { return one.reason == Reason::NOT_A_PARTICIPANT; }))
-      return std::unexpected(failures.front());
-    follower.on_interrupted(failures.back(), next);
-    failures.clear();
+    if (!should_try_another_node(finished.error().reason) || denials == config.nodes.size())
+      return std::unexpected(finished.error());
+    follower.on_interrupted(finished.error(), next);
     std::this_thread::sleep_for(kFollowRetryDelay);
   }
 }

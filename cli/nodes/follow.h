@@ -14,7 +14,7 @@
 namespace kimberlite::cli {
 
 /// Pause before retrying after all nodes have failed. A stream that lasted at least this long is not counted as a
-/// failure, and is reopened at the same node.
+/// failure, and is reopened at once.
 inline constexpr std::chrono::seconds kFollowRetryDelay{2};
 /// Interval between status checks of the streaming node. Without them, a disconnected or hung node would look like an
 /// idle network.
@@ -23,7 +23,7 @@ inline constexpr std::chrono::seconds kFollowCheckInterval{3};
 struct Follower {
   /// Called once with each leaf, in the order of the log. Returns false to stop.
   std::function<bool(const v1::WatchResponse&)> on_leaf;
-  /// Called each time all nodes have failed in a row. `why` is the last node's error, and `next` is the index at which
+  /// Called each time all nodes have failed in a row. `why` is the first node's error, and `next` is the index at which
   /// streaming will resume.
   std::function<void(const Error& why, std::uint64_t next)> on_interrupted;
 };

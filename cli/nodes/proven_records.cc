@@ -37,13 +37,15 @@ Result<ProvenRecord> fetch_proven_record(const ClientConfig& config, const Genes
 }
 
 bool is_before_first_block(const ClientConfig& config, std::int64_t timeout_ms) {
-  bool has_response = false;
-  for (const NodeAddress& address : config.nodes) {
-    const auto status = NodeClient(address, timeout_ms).checked_status(config.chain_id);
-    if (status && status->final_height() > 0) return false;
-    has_response = has_response || status.has_value();
-  }
-  return has_response;
+  const auto has_block = [&](const NodeAddress& node) -> Result<bool> {
+    TRY_ASSIGN(const auto status, NodeClient(node, timeout_ms).checked_status(config.chain_id));
+    return status.final_height() > 0;
+  };
+  const auto rank = [](const Result<bool>& result) {
+    if (!result) return 2;
+    return *result ? kDefinite : 1;
+  };
+  return !try_nodes<bool>(config.nodes, {{NodePort::kGrpc, timeout_ms}, has_block, rank}).value_or(true);
 }
 
 RemoteState proven_state(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms) {

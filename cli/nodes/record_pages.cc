@@ -14,15 +14,16 @@ constexpr std::uint32_t kPageSize = 500;
 Result<void> for_each_record(const ClientConfig& config, std::int64_t timeout_ms, const std::string& prefix,
                              const std::function<bool(const std::string& key, const std::string& value)>& visit) {
   std::string page_token;
-  do {
-    TRY_ASSIGN(const auto page, call_any_node(config, timeout_ms, [&](NodeClient& node) {
-                 return node.list(prefix, page_token, kPageSize);
-               }));
-    for (const auto& item : page.items())
-      if (!visit(item.key(), item.value())) return {};
-    page_token = page.next_page_token();
-  } while (!page_token.empty());
-  return {};
+  // After a failover, the next node continues with the same page.
+  return call_any_node(config, timeout_ms, [&](NodeClient& node) -> Result<void> {
+    do {
+      TRY_ASSIGN(const auto page, node.list(prefix, page_token, kPageSize));
+      for (const auto& item : page.items())
+        if (!visit(item.key(), item.value())) return {};
+      page_token = page.next_page_token();
+    } while (!page_token.empty());
+    return {};
+  });
 }
 
 }  // namespace kimberlite::cli

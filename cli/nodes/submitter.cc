@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
+#include <iterator>
 #include <utility>
 
+#include "cli/nodes/failover.h"
+#include "proto/base/printable.h"
 #include "proto/base/stale_node.h"
 
 namespace kimberlite::cli {
@@ -16,10 +19,15 @@ constexpr std::chrono::milliseconds kBackOffMin{20};
 constexpr std::chrono::milliseconds kBackOffMax{1000};
 constexpr std::chrono::milliseconds kHeightPoll{2};
 constexpr std::chrono::milliseconds kStatusLifetime{1000};
-
-std::int64_t milliseconds_until(std::chrono::steady_clock::time_point deadline) {
-  return std::chrono::duration_cast<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now()).count();
-}
+/// Delays before a wait is explained. Most events are final within a second, but an import queues its own.
+constexpr std::chrono::seconds kExplainSingleAfter{3};
+constexpr std::chrono::seconds kExplainBulkAfter{5};
+/// A censoring node can follow the ledger and report every envelope as pending. New blocks therefore keep an envelope
+/// at a node for only this many timeouts after the node last finalized another one.
+constexpr std::int64_t kStayTimeoutsMax = 3;
+/// Limit for the stay at a node that finalizes other envelopes, but withholds this one.
+constexpr std::int64_t kOvertakenTimeoutsMax = 12;
+constexpr std::int64_t kProgressChecksPerTimeout = 5;
 
 /// Returns whether the error describes the node's current condition rather than the envelope, so that a retry may
 /// succeed.
@@ -41,26 +49,21 @@ Result<void> check_ready(const v1::GetStatusResponse& status) {
   return std::unexpected(stale_node_error(status.why()));
 }
 
-Submitter::Submitter(ClientConfig config, std::int64_t timeout_ms, std::int64_t submit_timeout_ms)
-    : config_(std::move(config)), timeout_ms_(timeout_ms), submit_timeout_ms_(submit_timeout_ms) {
+Submitter::Submitter(ClientConfig config, std::int64_t timeout_ms, std::int64_t submit_timeout_ms,
+                     std::ostream& notices)
+    : config_(std::move(config)), timeout_(timeout_ms), submit_timeout_(submit_timeout_ms), notices_(notices) {
   for (const auto& address : config_.nodes)
     nodes_[address.name].client = std::make_unique<NodeClient>(address, timeout_ms);
 }
 
-std::vector<Submitter::Node*> Submitter::order_for(std::string_view party) {
-  const std::string& preferred = config_.node_for(party).name;
+std::vector<NodeAddress> Submitter::nodes_for(std::string_view party) const {
+  std::vector<NodeAddress> nodes = config_.nodes;
+  const auto preferred = std::ranges::find(nodes, config_.node_for(party).name, &NodeAddress::name);
+  std::rotate(nodes.begin(), preferred, std::next(preferred));
   const auto now = Clock::now();
-  std::vector<Node*> order;
-  std::vector<Node*> failed_lately;
-  const auto add = [&](const std::string& name) {
-    Node& node = nodes_.at(name);
-    (node.avoid_until <= now ? order : failed_lately).push_back(&node);
-  };
-  add(preferred);
-  for (const auto& address : config_.nodes)
-    if (address.name != preferred) add(address.name);
-  order.insert(order.end(), failed_lately.begin(), failed_lately.end());
-  return order;
+  std::ranges::stable_partition(nodes,
+                                [&](const NodeAddress& node) { return nodes_.at(node.name).avoid_until <= now; });
+  return nodes;
 }
 
 void Submitter::run_after(std::chrono::milliseconds delay, std::function<void()> continuation) {
@@ -76,14 +79,23 @@ void Submitter::when_caught_up(Node& node, Clock::time_point deadline, bool must
 }
 
 void Submitter::request_status(Node& node) {
-  node.client->status([this, &node, events = io_](Result<v1::GetStatusResponse> status) {
-    boost::asio::post(*events, [this, &node, status = std::move(status)] { handle_status(node, status); });
+  if (std::exchange(node.is_status_requested, true)) return;
+  node.client->status([this, &node, events = io_, started = Clock::now()](Result<v1::GetStatusResponse> status) {
+    boost::asio::post(*events, [this, &node, status = std::move(status), call = CallTimes{started, Clock::now()}] {
+      handle_status(node, status, call);
+    });
   });
 }
 
-void Submitter::handle_status(Node& node, const Result<v1::GetStatusResponse>& status) {
+void Submitter::handle_status(Node& node, const Result<v1::GetStatusResponse>& status, CallTimes call) {
   const auto now = Clock::now();
+  node.is_status_requested = false;
+  failover_list().record(node.client->address(), {NodePort::kGrpc, timeout_.count()},
+                         status ? nullptr : &status.error(), call.started, call.ended);
   if (status) {
+    const bool is_first = node.status_expires == Clock::time_point();
+    if (!is_first && status->final_height() > node.height) node.last_block = call.ended;
+    node.last_response = std::max(node.last_response, call.ended);
     node.height = std::max<std::uint64_t>(node.height, status->final_height());
     node.ready = check_ready(*status);
     node.status_expires = now + kStatusLifetime;
@@ -112,94 +124,208 @@ void Submitter::handle_status(Node& node, const Result<v1::GetStatusResponse>& s
 }
 
 void Submitter::send(SignedBytes envelope, std::string_view party) {
-  try_next(std::make_shared<InFlightEnvelope>(std::move(envelope), std::string(party),
-                                              Clock::now() + std::chrono::milliseconds(submit_timeout_ms_), kBackOffMin,
-                                              nodes_.size() > 1));
+  const auto sent = std::make_shared<InFlightEnvelope>(next_sequence_++, std::move(envelope), std::string(party),
+                                                       Clock::now(), kBackOffMin, nodes_.size() > 1);
+  sent->last_error = {Reason::UNAVAILABLE, "node", "it waited behind earlier envelopes"};
+  is_bulk_ = is_bulk_ || !active_.empty();
+  held_.emplace(sent->sequence, sent);
+  fill_window();
+  if (!std::exchange(is_checking_progress_, true)) check_progress();
+}
+
+void Submitter::fill_window() {
+  while (!held_.empty() && active_.size() < window_.size()) {
+    const InFlightPtr sent = held_.begin()->second;
+    active_.insert(held_.extract(held_.begin()));
+    window_.on_sent(active_.size());
+    try_next(sent);
+  }
+}
+
+void Submitter::hold(const InFlightPtr& sent) {
+  held_.insert(active_.extract(sent->sequence));
+}
+
+void Submitter::hold_after_pause(const InFlightPtr& sent) {
+  const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline_of(*sent) - Clock::now());
+  run_after(std::min(sent->back_off, left), [this, sent] { hold(sent); });
+  sent->back_off = std::min(sent->back_off * 2, kBackOffMax);
+}
+
+void Submitter::finish(const InFlightPtr& sent, Result<Verdict> verdict) {
+  results_.push_back({sent->envelope.id, std::move(verdict)});
+  active_.erase(sent->sequence);
+}
+
+Submitter::Clock::time_point Submitter::deadline_of(const InFlightEnvelope& sent) const {
+  return std::max(sent.queued, last_final_) + submit_timeout_;
 }
 
 void Submitter::try_next(const InFlightPtr& sent) {
   const auto now = Clock::now();
-  if (now >= sent->deadline) {
-    results_.push_back({sent->envelope.id, std::unexpected(no_verdict(sent->envelope.id, sent->last_error))});
-    return;
+  if (now >= deadline_of(*sent)) return finish(sent, std::unexpected(no_verdict(sent->envelope.id, sent->last_error)));
+  if (!sent->first_sent) sent->first_sent = now;
+  if (sent->node != nullptr && sent->node->last_left <= sent->at_node_since) return submit_to_node(sent);
+  const std::vector<NodeAddress> nodes = nodes_for(sent->party);
+  for (const NodeAddress* address : failover_list().in_order(nodes, timeout_.count(), now)) {
+    if (sent->must_be_ready && failover_list().silence_of(*address, {NodePort::kGrpc, timeout_.count()}, now)) continue;
+    Node& node = nodes_.at(address->name);
+    if (!sent->tried.insert(&node).second) continue;
+    sent->node = &node;
+    sent->at_node_since = now;
+    return submit_to_node(sent);
   }
-  for (Node* node : order_for(sent->party))
-    if (sent->tried.insert(node).second) return submit_to(*node, sent);
+  sent->node = nullptr;
   sent->tried.clear();
   sent->must_be_ready = false;  // Also use nodes that are not ready. They hold the envelope until the network resumes.
-  const auto left = std::chrono::ceil<std::chrono::milliseconds>(sent->deadline - now);
-  run_after(std::min(sent->back_off, left), [this, sent] { try_next(sent); });
-  sent->back_off = std::min(sent->back_off * 2, kBackOffMax);
+  hold_after_pause(sent);
 }
 
-void Submitter::submit_to(Node& node, const InFlightPtr& sent) {
-  const auto catch_up_deadline = std::min(sent->deadline, Clock::now() + std::chrono::milliseconds(timeout_ms_));
-  when_caught_up(node, catch_up_deadline, sent->must_be_ready, [this, &node, sent](const Result<void>& caught_up) {
-    if (!caught_up) return handle_failure(node, sent, caught_up.error());
-    const std::int64_t budget_ms = std::clamp<std::int64_t>(milliseconds_until(sent->deadline), 1, timeout_ms_);
-    node.client->submit(
-        sent->envelope.bytes, budget_ms, [this, &node, sent, events = io_](Result<v1::SubmitResponse> response) {
-          boost::asio::post(
-              *events, [this, &node, sent, response = std::move(response)] { handle_response(node, sent, response); });
-        });
-  });
+void Submitter::submit_to_node(const InFlightPtr& sent) {
+  const auto submit = [this, sent](const Result<void>& caught_up) {
+    if (!caught_up) return leave_node(sent, caught_up.error());
+    const auto started = Clock::now();
+    const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline_of(*sent) - started);
+    const auto on_response = [this, sent, started, events = io_](Result<v1::SubmitResponse> response) {
+      boost::asio::post(*events, [this, sent, response = std::move(response), call = CallTimes{started, Clock::now()}] {
+        handle_response(sent, response, call);
+      });
+    };
+    sent->node->client->submit(sent->envelope.bytes, std::clamp<std::int64_t>(left.count(), 1, timeout_.count()),
+                               on_response);
+  };
+  when_caught_up(*sent->node, std::min(deadline_of(*sent), Clock::now() + timeout_), sent->must_be_ready, submit);
 }
 
-void Submitter::handle_response(Node& node, const InFlightPtr& sent, const Result<v1::SubmitResponse>& response) {
+void Submitter::handle_response(const InFlightPtr& sent, const Result<v1::SubmitResponse>& response, CallTimes call) {
+  Node& node = *sent->node;
+  if (response || response.error().reason != Reason::UNAVAILABLE)
+    node.last_response = std::max(node.last_response, call.ended);
   Verdict verdict{.id = sent->envelope.id, .node = node.client->address().name, .refusal = {}};
   if (!response) {
     const Error& error = response.error();
-    if (is_transient(error.reason)) return handle_failure(node, sent, error);
+    if (is_transient(error.reason)) return handle_failure(sent, error, call);
     verdict.refusal = RefusalText{std::string(reason_name(error.reason)), error.field, error.message};
   } else if (response->outcome() == v1::OUTCOME_FINAL) {
     verdict.height = response->height();
     verdict.log_index = response->log_index();
     node.height = std::max(node.height, verdict.height);
     height_ = std::max(height_, verdict.height);
+    node.last_final = last_final_ = call.ended;
+    window_.on_final(sent->at_node_since, call.ended);
   } else if (response->outcome() == v1::OUTCOME_REFUSED) {
     const auto& refusal = response->refusal();
     verdict.refusal = RefusalText{refusal.reason(), refusal.field(), refusal.message()};
   } else {
-    return handle_failure(node, sent,
-                          {Reason::UNAVAILABLE, node.client->address().grpc, "the envelope is not final yet"});
+    sent->last_error = {Reason::UNAVAILABLE, node.client->address().grpc, "the envelope is not final yet"};
+    window_.on_timeout(call.ended);
+    return stay_or_leave(sent, call.ended);
   }
   failovers_ += verdict.node == config_.node_for(sent->party).name ? 0 : 1;
-  results_.push_back({verdict.id, std::move(verdict)});
+  finish(sent, std::move(verdict));
 }
 
-void Submitter::handle_failure(Node& node, const InFlightPtr& sent, const Error& error) {
+void Submitter::handle_failure(const InFlightPtr& sent, const Error& error, CallTimes call) {
+  const Node& node = *sent->node;
   sent->last_error = error;
-  node.avoid_until = Clock::now() + kAvoidAfterFailure;
-  try_next(sent);
+  if (error.reason == Reason::OVERLOADED) {
+    window_.on_congestion(sent->at_node_since, call.ended);
+    return stay_or_leave(sent, call.ended);
+  }
+  if (call.ended - call.started < timeout_ / 2) return leave_node(sent, error);
+  window_.on_timeout(call.ended);
+  // Over a long distance, the response "pending" arrives after the call's deadline, so the status decides.
+  if (call.ended - node.last_response < timeout_ / 2) return stay_or_leave(sent, call.ended);
+  failover_list().record(node.client->address(), {NodePort::kGrpc, timeout_.count()}, &error, call.started, call.ended);
+  leave_node(sent, error);
+}
+
+void Submitter::stay_or_leave(const InFlightPtr& sent, Clock::time_point now) {
+  const Node& node = *sent->node;
+  // A node responds shortly before the timeout, and that counts as a whole one.
+  const auto is_within = [&](Clock::time_point since, std::int64_t timeouts) {
+    return now - since < timeout_ * timeouts - timeout_ / kProgressChecksPerTimeout;
+  };
+  const bool ledger_advances =
+      node.ready && is_within(std::max({sent->at_node_since, node.last_block, node.last_final}), 1);
+  const bool may_be_censored =
+      !is_within(std::max(sent->first_sent.value_or(now), node.last_final), kStayTimeoutsMax) ||
+      !is_within(sent->at_node_since, kOvertakenTimeoutsMax);
+  if (ledger_advances && !may_be_censored) return hold_after_pause(sent);
+  leave_node(sent, sent->last_error);
+}
+
+void Submitter::leave_node(const InFlightPtr& sent, const Error& error) {
+  const auto now = Clock::now();
+  Node& node = *std::exchange(sent->node, nullptr);
+  // Otherwise an import would return to the node, and wait for it again, with every few envelopes.
+  const bool has_waited = now - sent->at_node_since >= timeout_ / 2;
+  node.avoid_until =
+      std::max(node.avoid_until, now + (has_waited ? timeout_ * kSilenceMemoryTimeouts : kAvoidAfterFailure));
+  node.last_left = now;
+  sent->last_error = error;
+  hold(sent);
+}
+
+void Submitter::check_progress() {
+  is_checking_progress_ = !active_.empty() || !held_.empty();
+  if (!is_checking_progress_) return;
+  const auto now = Clock::now();
+  const auto interval = std::min(kStatusLifetime, timeout_ / kProgressChecksPerTimeout);
+  for (const auto& [sequence, sent] : active_) {
+    if (sent->node != nullptr && now - sent->at_node_since >= interval) request_status(*sent->node);
+    explain_wait(*sent, now - sent->first_sent.value_or(now));
+  }
+  run_after(interval, [this] { check_progress(); });
+}
+
+void Submitter::explain_wait(const InFlightEnvelope& sent, Clock::duration waited) {
+  if (waited < (is_bulk_ ? kExplainBulkAfter : kExplainSingleAfter) || std::exchange(has_explained_wait_, true)) return;
+  const std::string limit = std::to_string(std::chrono::floor<std::chrono::seconds>(submit_timeout_).count()) + " s";
+  if (sent.node != nullptr && sent.last_error.reason == Reason::OVERLOADED)
+    notices_ << printable("The node " + sent.node->client->address().name + " is busy (" + sent.last_error.message +
+                          "). ");
+  notices_ << (is_bulk_ ? "Events take long to become final, so fewer are sent at a time. Waiting up to " + limit +
+                              " for the next one. Run `kimberlite status` to check the network.\n"
+                        : "The event is not final yet. Waiting up to " + limit +
+                              " for the other nodes. Run `kimberlite status` to see which nodes are offline.\n")
+           << std::flush;
 }
 
 std::vector<SubmitResult> Submitter::wait_for_results() {
-  while (results_.empty()) io_->run_one();
+  for (fill_window(); results_.empty(); fill_window()) io_->run_one();
   io_->poll();
+  fill_window();
   return std::exchange(results_, {});
 }
 
 template <typename Read>
 auto Submitter::read(std::string_view party, const Read& read) -> std::invoke_result_t<Read, NodeClient&> {
-  const auto deadline = Clock::now() + std::chrono::milliseconds(timeout_ms_);
-  Error last_error;
-  std::vector<Node*> nodes = order_for(party);
-  for (const bool must_be_ready : {true, false}) {
-    for (Node* node : std::exchange(nodes, {})) {
-      std::optional<Result<void>> caught_up;
-      when_caught_up(*node, deadline, must_be_ready,
-                     [&caught_up](const Result<void>& outcome) { caught_up = outcome; });
-      while (!caught_up) io_->run_one();
-      auto result = *caught_up ? read(*node->client) : std::unexpected(caught_up->error());
-      if (result) {
-        records_current_ = node->ready;
-        return result;
-      }
-      last_error = result.error();
-      if (!node->ready) nodes.push_back(node);
-    }
-  }
-  return std::unexpected(last_error);
+  using Response = std::invoke_result_t<Read, NodeClient&>;
+  const auto deadline = Clock::now() + timeout_;
+  const auto catch_up = [&](Node& node, bool must_be_ready) {
+    std::optional<Result<void>> caught_up;
+    when_caught_up(node, deadline, must_be_ready, [&caught_up](const Result<void>& outcome) { caught_up = outcome; });
+    while (!caught_up) io_->run_one();
+    return *std::move(caught_up);
+  };
+  const auto is_ready = [&](const NodeAddress& address) -> Result<bool> {
+    Node& node = nodes_.at(address.name);
+    const Result<void> caught_up = catch_up(node, true);
+    if (!node.ready && Clock::now() < node.status_expires) return false;
+    TRY(caught_up);
+    return true;
+  };
+  const auto call = [&](const NodeAddress& address) -> Response {
+    Node& node = nodes_.at(address.name);
+    TRY(catch_up(node, false));
+    Response response = read(*node.client);
+    if (response) records_current_ = node.ready;
+    return response;
+  };
+  using Value = Response::value_type;
+  return try_nodes<Value>(nodes_for(party),
+                          {{NodePort::kGrpc, timeout_.count()}, call, rank_until_success<Value>, is_ready});
 }
 
 Result<std::optional<std::string>> Submitter::record(const std::string& key, std::string_view party) {

@@ -3,13 +3,15 @@
 #include <algorithm>
 #include <functional>
 #include <iterator>
-#include <optional>
+#include <map>
 #include <ostream>
 #include <utility>
+#include <vector>
 
 #include "cli/home/home.h"
 #include "cli/home/wallet.h"
-#include "cli/nodes/any_node.h"
+#include "cli/nodes/client.h"
+#include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
 #include "node/tables/csv.h"
 #include "node/tables/rows.h"
@@ -51,7 +53,8 @@ bool is_own_node(const Context& context, const ClientConfig& config, const NodeA
                                                : std::vector{read_as.substr(0, read_as.find('/'))};
   if (parties.empty()) return node.name == config.default_node;
   if (is_participant_code(node.name)) return std::ranges::count(parties, node.name) > 0;
-  const auto status = NodeClient(node, context.timeout_ms()).status();
+  const auto status = call_unless_silent(node, {NodePort::kGrpc, context.timeout_ms()},
+                                         [&] { return NodeClient(node, context.timeout_ms()).status(); });
   return status && std::ranges::count(parties, status->participant()) > 0;
 }
 
@@ -66,43 +69,53 @@ Result<Response> request_if_supported(HttpGet& http, bool has_access_key, const 
   return result;
 }
 
-/// Runs `request` on the default node, with failover to the others. On a network with confidential values, a query
-/// that has a typed price goes only to the reader's own node. A response for which `is_stale` returns true is
-/// used only if no node has a current one.
-template <typename Response, typename Request>
-Result<Response> request_from_nodes(const Context& context, const tables::Query& query, const Request& request,
-                                    const std::function<bool(const Response&)>& is_stale = {}) {
+/// Returns the configured nodes that may receive the query, with the default node first. On a network with confidential
+/// values, a query that has a typed price goes only to the reader's own node. Fails with BAD_REQUEST if there is none.
+Result<std::vector<NodeAddress>> nodes_for_query(const Context& context, const tables::Query& query) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
-  Error problem{Reason::BAD_REQUEST, "--http",
-                "no node has an HTTP address. Give one with --http, or query an SQLite file with --tables."};
-  std::optional<Response> stale;
-  for (const NodeAddress& node : config.default_first()) {
-    if (node.http.empty()) continue;
-    if (node.genesis && has_confidential_values(*node.genesis) && has_condition_on_dollars(query) &&
-        !is_own_node(context, config, node)) {
-      if (problem.reason == Reason::BAD_REQUEST)
-        problem = {Reason::BAD_REQUEST, "CONDITION",
-                   "a condition on dollars would reveal the amount to another government, and no node of your own is "
-                   "available. Omit the condition, or query a file from `kimberlite audit --sqlite` with --tables."};
-      continue;
-    }
-    HttpGet http(node.http, context.timeout_ms(), node.access_key, node.tls);
-    http.wait_for_tables();
-    Result<Response> result = request_if_supported<Response>(http, node.access_key != nullptr, request);
-    if (result && is_stale && is_stale(*result)) {
-      if (!stale) stale = *std::move(result);
-      continue;
-    }
-    if (result || (!stale && !should_try_another_node(result.error().reason))) return result;
-    if (problem.reason == Reason::BAD_REQUEST) problem = result.error();
-  }
-  if (stale) return *std::move(stale);
-  return std::unexpected(problem);
+  std::vector<NodeAddress> nodes = config.default_first();
+  std::erase_if(nodes, [](const NodeAddress& node) { return node.http.empty(); });
+  if (nodes.empty())
+    return fail(Reason::BAD_REQUEST, "--http",
+                "no node has an HTTP address. Give one with --http, or query an SQLite file with --tables.");
+  std::erase_if(nodes, [&](const NodeAddress& node) {
+    return node.genesis && has_confidential_values(*node.genesis) && has_condition_on_dollars(query) &&
+           !is_own_node(context, config, node);
+  });
+  if (nodes.empty())
+    return fail(Reason::BAD_REQUEST, "CONDITION",
+                "a condition on dollars would reveal the amount to another government, and no node of your own is "
+                "available. Omit the condition, or query a file from `kimberlite audit --sqlite` with --tables.");
+  return nodes;
 }
 
-}  // namespace
+/// The open connections of a series of requests, by the name of the node.
+using TableConnections = std::map<std::string, HttpGet>;
 
-Result<tables::QueryResult> query_tables(const Context& context, const tables::Query& query, const std::string& file) {
+/// Runs `request` on the default node, with failover to the others. A response for which `is_stale` returns true is
+/// used only if no node has a current one.
+template <typename Response, typename Request>
+Result<Response> request_from_nodes(const Context& context, const tables::Query& query, TableConnections& connections,
+                                    const Request& request, const std::function<bool(const Response&)>& is_stale = {}) {
+  TRY_ASSIGN(const auto nodes, nodes_for_query(context, query));
+  const auto call = [&](const NodeAddress& node) {
+    HttpGet& http =
+        connections.try_emplace(node.name, node.http, context.timeout_ms(), node.access_key, node.tls).first->second;
+    http.wait_for_tables();
+    return request_if_supported<Response>(http, node.access_key != nullptr, request);
+  };
+  bool has_stale = false;
+  const auto rank = [&](const Result<Response>& result) {
+    if (!result) return has_stale || should_try_another_node(result.error().reason) ? 2 : kDefinite;
+    if (!is_stale || !is_stale(*result)) return kDefinite;
+    has_stale = true;
+    return 1;
+  };
+  return try_nodes<Response>(nodes, {{NodePort::kHttp, context.timeout_ms()}, call, rank});
+}
+
+Result<tables::QueryResult> query_page(const Context& context, const tables::Query& query, const std::string& file,
+                                       TableConnections& connections) {
   if (!file.empty()) return query_table_file(file, query);
   // Accept a stale `refusals` table. It lists only the events that this node rejected, so another node's table is no
   // substitute.
@@ -115,7 +128,14 @@ Result<tables::QueryResult> query_tables(const Context& context, const tables::Q
     if (result) result->stale_reason = http.stale_reason();
     return result;
   };
-  return request_from_nodes<tables::QueryResult>(context, query, request, is_stale);
+  return request_from_nodes<tables::QueryResult>(context, query, connections, request, is_stale);
+}
+
+}  // namespace
+
+Result<tables::QueryResult> query_tables(const Context& context, const tables::Query& query, const std::string& file) {
+  TableConnections connections;
+  return query_page(context, query, file, connections);
 }
 
 Result<void> write_csv(const Context& context, tables::Query query, const std::string& file) {
@@ -124,7 +144,7 @@ Result<void> write_csv(const Context& context, tables::Query query, const std::s
   if (!file.empty()) return write_csv_of_file(context.out, query, file);
   // Fail over only before the first chunk, because another node cannot continue a partial output. Later errors are
   // returned in the inner Result, which does not trigger a failover.
-  const auto written = request_from_nodes<Result<void>>(context, query, [&](HttpGet& http) -> Result<Result<void>> {
+  const auto request = [&](HttpGet& http) -> Result<Result<void>> {
     bool begun = false;
     const Result<void> read = http.read("/v1/" + tables::to_target(query), [&](std::string_view piece) {
       begun = true;
@@ -132,16 +152,19 @@ Result<void> write_csv(const Context& context, tables::Query query, const std::s
     });
     if (!read && !begun) return std::unexpected(read.error());
     return read;
-  });
+  };
+  TableConnections connections;
+  const auto written = request_from_nodes<Result<void>>(context, query, connections, request);
   return written ? *written : std::unexpected(written.error());
 }
 
 Result<tables::QueryResult> query_all_rows(const Context& context, tables::Query query, const std::string& file) {
   query.limit = tables::kRowsMax;
-  auto all = query_tables(context, query, file);
+  TableConnections connections;
+  auto all = query_page(context, query, file, connections);
   for (std::size_t page = 1; all && all->more && page < kPagesMax; ++page) {
     TRY_ASSIGN(query, tables::parse_query(all->next));
-    auto next = query_tables(context, query, file);
+    auto next = query_page(context, query, file, connections);
     if (!next) return next;
     all->more = next->more;
     all->next = std::move(next->next);
@@ -151,7 +174,8 @@ Result<tables::QueryResult> query_all_rows(const Context& context, tables::Query
 }
 
 Result<std::string> download_from_nodes(const Context& context, const std::string& target) {
-  return request_from_nodes<std::string>(context, {}, [&](HttpGet& http) { return http.get(target); });
+  TableConnections connections;
+  return request_from_nodes<std::string>(context, {}, connections, [&](HttpGet& http) { return http.get(target); });
 }
 
 Result<void> check_party(const Context& context, const std::string& code, const std::string& file) {

@@ -11,6 +11,7 @@
 
 #include "cli/home/access_key.h"
 #include "cli/home/token_key.h"
+#include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/json_object.h"
@@ -22,7 +23,9 @@ namespace {
 using MessagesByCertificate = std::map<std::string, std::vector<guidance::TraderMessage>>;
 
 Result<MessagesByCertificate> fetch_trader_messages(const NodeAddress& node, std::int64_t timeout_ms) {
-  const auto body = HttpGet(node.http, timeout_ms, node.access_key, node.tls).get("/v1/office/remarks");
+  const auto body = call_unless_silent(node, {NodePort::kHttp, timeout_ms}, [&] {
+    return HttpGet(node.http, timeout_ms, node.access_key, node.tls).get("/v1/office/remarks");
+  });
   // Another government's node, or one of a release without office records, has no messages for this reader.
   if (!body && body.error().reason != Reason::UNAVAILABLE && body.error().reason != Reason::OVERLOADED)
     return MessagesByCertificate();

@@ -106,9 +106,12 @@ void ValueReader::add_seed(const std::string& commitment, const std::string& see
 const std::vector<std::string>& ValueReader::readers() {
   if (readers_) return *readers_;
   std::vector<std::string> parties = Wallet(std::filesystem::path(options_.home) / "keys").parties();
-  if (parties.empty() && !config_.nodes.empty())
-    if (const auto status = NodeClient(config_.default_first().front(), options_.timeout_s * 1000).status())
+  if (parties.empty() && !config_.nodes.empty()) {
+    const NodeAddress node = config_.default_first().front();
+    const RequestKind kind{NodePort::kGrpc, options_.timeout_s * 1000};
+    if (const auto status = call_unless_silent(node, kind, [&] { return NodeClient(node, kind.timeout_ms).status(); }))
       parties.push_back(status->participant());
+  }
   std::erase_if(parties, [](const std::string& party) { return !is_participant_code(party); });
   return readers_.emplace(std::move(parties));
 }
@@ -148,6 +151,7 @@ ValueReader::Source& ValueReader::source_of(const std::string& party) {
     const std::filesystem::path file = key_for_opening(keys / party);
     key = file.empty() ? nullptr : std::make_shared<const AccessKey>(party, file, chain_id_);
   }
+  source.address = node;
   source.node = std::make_shared<HttpGet>(node.http, options_.timeout_s * 1000, std::move(key), node.tls);
   return source;
 }
@@ -177,7 +181,8 @@ ValueAccess ValueReader::seek(const std::string& party, const std::string& numbe
   if (missing.empty()) return ValueAccess::kOpens;
   if (config_.nodes.empty() || !is_certificate_id(number)) return ValueAccess::kConfidential;
   if (!source.node) return ValueAccess::kNodeUnavailable;
-  const auto body = source.node->get("/v1/opening/" + number);
+  const auto body = call_unless_silent(source.address, {NodePort::kHttp, options_.timeout_s * 1000},
+                                       [&] { return source.node->get("/v1/opening/" + number); });
   if (!body && body.error().reason != Reason::UNAVAILABLE) return ValueAccess::kConfidential;
   if (!body) {
     source.node.reset();

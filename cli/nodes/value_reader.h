@@ -76,6 +76,7 @@ class ValueReader {
   /// The secrets and the node of one party.
   struct Source {
     std::optional<Keyring> keyring;
+    NodeAddress address;
     std::shared_ptr<HttpGet> node;  ///< null if the party has no node that responds
   };
   /// What is known about one value.

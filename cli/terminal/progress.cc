@@ -69,7 +69,8 @@ void Progress::draw() {
                      format_count(static_cast<std::uint64_t>(per_second)) + "/s";
   if (per_second > 0 && done_ < total_)
     line += "  " + minutes_and_seconds(static_cast<double>(total_ - done_) / per_second) + " left";
-  err_ << line << "\033[K" << std::flush;
+  // With the cursor at the start of the line, a notice replaces the bar instead of continuing it.
+  err_ << line << "\033[K\r" << std::flush;
   drawn_ = true;
 }
 

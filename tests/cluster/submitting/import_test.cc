@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/nodes/submit_window.h"
 #include "proto/base/civil_time.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
@@ -92,7 +93,8 @@ TEST(Import, SendsNoDuplicatesAfterClientOrNodeCrash) {
   const auto start_held_import = [&] {
     signal_half(SIGSTOP);
     const pid_t process = network.start_cli({"import", file.string()});
-    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return pool_size() > 200U; })) << read(network.log_file("kimberlite"));
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return pool_size() >= cli::kSubmitWindowStart; }))
+        << read(network.log_file("kimberlite"));
     return process;
   };
   const pid_t first = start_held_import();

@@ -108,7 +108,7 @@ TEST_F(Failover, WaitsForASilentNodeAgainOnlyIfNoOtherResponds) {
 
 TEST_F(Failover, RequestForOneNodeFailsAtOnceOnlyOnItsSilentPort) {
   time_out(0, kHttp, now_);
-  const auto succeed = [](const NodeAddress&) { return Result<void>(); };
+  const auto succeed = [] { return Result<void>(); };
   EXPECT_FALSE(call_unless_silent(nodes_[0], kHttp, succeed));
   EXPECT_TRUE(call_unless_silent(nodes_[0], kGrpc, succeed));
 }
