@@ -13,7 +13,7 @@ add_library(kimberlite_cli STATIC ${cli_sources} "${CMAKE_BINARY_DIR}/generated/
 target_link_libraries(kimberlite_cli
   PUBLIC kimberlite_proto kimberlite_registers kimberlite_ledger kimberlite_guidance kimberlite_tables kimberlite_console kimberlite_rpc Boost::headers
     PkgConfig::p11kit
-  PRIVATE kimberlite_warnings OpenSSL::SSL CLI11::CLI11 tomlplusplus::tomlplusplus gRPC::grpc++ PkgConfig::bsd
+  PRIVATE kimberlite_warnings OpenSSL::SSL CURL::libcurl CLI11::CLI11 tomlplusplus::tomlplusplus gRPC::grpc++ PkgConfig::bsd
     Threads::Threads)
 
 add_executable(kimberlite main.cc)

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/http/web_proxy.h"
 #include "cli/run.h"
 #include "cli/terminal/exit_code.h"
 #include "node/registers/process/reader_process.h"
@@ -14,6 +15,7 @@ int main(int argc, char** argv) {
   using kimberlite::cli::ExitCode;
   if (const auto status = kimberlite::registers::run_as_reader(argc, argv)) return *status;
   kimberlite::disable_core_dumps();
+  kimberlite::cli::disable_grpc_proxy_exceptions();
   // Debian's Abseil, which gRPC uses, would otherwise look for deadlocks at every lock.
   absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
   const std::vector<std::string> arguments(argv + 1, argv + argc);

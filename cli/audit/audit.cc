@@ -4,6 +4,7 @@
 #include "cli/audit/audit.h"
 
 #include <optional>
+#include <vector>
 
 #include "cli/audit/checkpoint_check.h"
 #include "cli/audit/log_hashes.h"
@@ -26,6 +27,18 @@ struct LeafHashMismatch {
   std::string by_tile;
 };
 
+/// Returns the tiles in the order in which an audit reads them: each bundle from index `begin` on with its level-0
+/// tile, and then the higher levels. The hash tiles could be computed, but other clients rely on this copy of them.
+std::vector<TileId> tiles_in_audit_order(LogSize size, std::uint64_t begin) {
+  std::vector<TileId> tiles;
+  for (std::uint64_t index = begin; index < tile_count(size, 0); ++index)
+    tiles.insert(tiles.end(), {bundle_at(size, index), tile_at(size, 0, index)});
+  for (unsigned level = 1; level < tile_levels(size); ++level)
+    for (std::uint64_t index = 0; index < tile_count(size, level); ++index)
+      tiles.push_back(tile_at(size, level, index));
+  return tiles;
+}
+
 class Auditor {
  public:
   Auditor(TileSource& source, const GenesisDocument& genesis, const AuditProgress& progress, AuditSink* sink,
@@ -46,10 +59,10 @@ class Auditor {
   /// Restores the state that an earlier audit saved in the resume file, if the file is usable. Returns false, and adds
   /// a finding, if the log being audited is a fork of the log that the earlier audit verified.
   Result<bool> try_resume(const ObservedCheckpoint& presented, const EpochSets& epochs);
-  Result<void> read_bundles();
+  Result<void> read_bundles(TileReader& tiles, std::uint64_t begin);
   Result<void> process_bundle(const FetchedBundle& bundle, ReadAhead& ahead);
   void compare_leaves_and_tiles();
-  Result<void> check_upper_tiles(const LogHashes& trusted);
+  Result<void> check_upper_tiles(TileReader& tiles, const LogHashes& trusted);
   Result<void> check_genesis_copy();
   void check_signing_set(const ValidatorSet& signing);
 
@@ -167,10 +180,9 @@ Result<bool> Auditor::try_resume(const ObservedCheckpoint& presented, const Epoc
   }
 }
 
-Result<void> Auditor::read_bundles() {
-  const std::uint64_t begin = by_leaves_.range.size().value / kTileWidth;
+Result<void> Auditor::read_bundles(TileReader& tiles, std::uint64_t begin) {
   report_.tiles = 2 * begin;
-  ReadAhead ahead(source_, report_.size, begin, genesis_.chain_id);
+  ReadAhead ahead(tiles, report_.size, begin, genesis_.chain_id);
   for (std::uint64_t index = begin; index < tile_count(report_.size, 0); ++index) {
     TRY(process_bundle(ahead.next_bundle(), ahead));
     progress_(std::min((index + 1) * kTileWidth, report_.size.value), report_.size.value);
@@ -228,12 +240,12 @@ void Auditor::compare_leaves_and_tiles() {
     add(std::move(*replay_finding_));
 }
 
-Result<void> Auditor::check_upper_tiles(const LogHashes& trusted) {
+Result<void> Auditor::check_upper_tiles(TileReader& tiles, const LogHashes& trusted) {
   for (unsigned level = 1; level < tile_levels(report_.size); ++level) {
     const auto& hashes = trusted.levels.at(level);
     for (std::uint64_t index = 0; index < tile_count(report_.size, level); ++index) {
       const TileId tile = tile_at(report_.size, level, index);
-      const auto bytes = fetch_tile(source_, tile);
+      const auto bytes = tiles.next();
       TRY_ASSIGN(const auto complete, check_tile_complete(tile, bytes));
       for (std::uint64_t at = 0; complete && at < tile.width; ++at) {
         const Digest found = hash_in_tile(*bytes, at);
@@ -285,6 +297,9 @@ void Auditor::check_signing_set(const ValidatorSet& signing) {
 
 Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
   TRY_ASSIGN(auto note, source_.get("checkpoint"));
+  // The epoch links are requested after the checkpoint, so that they cover its epoch.
+  source_.prefetch(std::string(kEpochsFile));
+  source_.prefetch("genesis.json");
   const auto epochs = read_epochs(source_, genesis_);
   if (!epochs) {
     if (epochs.error().reason == Reason::UNAVAILABLE || epochs.error().reason == Reason::STORE_IO)
@@ -308,13 +323,15 @@ Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
   report_.log_root = verified->checkpoint.root;
   report_.recoveries = epochs->recoveries;
   for (const std::size_t signer : verified->signers) report_.signers.push_back(signing[signer].participant);
+  TRY_ASSIGN(const bool same_log,
+             resume_file_.empty()
+                 ? Result<bool>(true)
+                 : try_resume({.note = note, .checkpoint = verified->checkpoint, .log = &source_}, *epochs));
+  const std::uint64_t begin = by_leaves_.range.size().value / kTileWidth;
+  TileReader tiles(source_, same_log ? tiles_in_audit_order(report_.size, begin) : std::vector<TileId>());
   TRY(check_genesis_copy());
-  if (!resume_file_.empty()) {
-    TRY_ASSIGN(const auto same_log,
-               try_resume({.note = note, .checkpoint = verified->checkpoint, .log = &source_}, *epochs));
-    if (!same_log) return std::move(report_);
-  }
-  TRY(read_bundles());
+  if (!same_log) return std::move(report_);
+  TRY(read_bundles(tiles, begin));
   if (!replay_finding_ && by_leaves_.complete) {
     TRY_ASSIGN(auto finding, replay_->finish());
     replay_finding_ = std::move(finding);
@@ -323,7 +340,7 @@ Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
   check_signing_set(signing);
   const bool leaves_match_root = by_leaves_.complete && by_leaves_.range.root() == report_.log_root;
   const LogHashes& trusted = leaves_match_root || !by_tiles_.complete ? by_leaves_ : by_tiles_;
-  if (trusted.complete) TRY(check_upper_tiles(trusted));
+  if (trusted.complete) TRY(check_upper_tiles(tiles, trusted));
   TRY(replay_->commit_state());
   report_.envelopes = replay_->envelopes();
   report_.blocks = replay_->blocks();

@@ -1,8 +1,10 @@
 #include "cli/audit/mirror.h"
 
-#include <algorithm>
+#include <functional>
 #include <map>
-#include <tuple>
+#include <optional>
+#include <utility>
+#include <vector>
 
 #include "cli/audit/checkpoint_check.h"
 #include "cli/audit/tile_fetch.h"
@@ -107,25 +109,25 @@ struct EdgeTiles final : TileSource {
 };
 
 /// Brings a folder's tiles up to a checkpoint. It verifies every tile against the checkpoint's root, whether the tile
-/// comes from the folder or from the source, and it writes only verified tiles.
+/// comes from the folder or from the source, and it writes only verified tiles. It computes the full tiles of level 0
+/// from the bundles, which saves about a sixth of the download.
 class TileCopier {
  public:
-  TileCopier(TileSource& source, const fs::path& folder, const Checkpoint& checkpoint, MirrorReport& report)
-      : source_(source), folder_(folder), checkpoint_(checkpoint), report_(report) {}
+  TileCopier(TileSource& source, const fs::path& folder, const Checkpoint& checkpoint, MirrorReport& report,
+             const std::function<void(std::uint64_t, std::uint64_t)>& progress)
+      : source_(source),
+        folder_(folder),
+        checkpoint_(checkpoint),
+        report_(report),
+        progress_(progress),
+        tiles_(all_tiles(checkpoint.size)) {}
 
-  Result<void> copy_all(const std::function<void(std::uint64_t, std::uint64_t)>& progress) {
-    std::vector<TileId> tiles = all_tiles(checkpoint_.size);
-    TRY(copy_edge(tiles));
-    // Work from the top down, so that each tile's parent is verified and in the folder.
-    std::ranges::sort(tiles, [](const TileId& a, const TileId& b) {
-      return std::tuple(a.entries, b.level, a.index) < std::tuple(b.entries, a.level, b.index);
-    });
-    std::uint64_t done = 0;
-    for (const TileId& tile : tiles) {
-      if (!is_edge(tile)) TRY(copy_tile(tile));
-      progress(++done, tiles.size());
-    }
-    return {};
+  // Works from the top down, so that each tile's parent is verified and in the folder.
+  Result<void> copy_all() {
+    TRY(copy_edge());
+    for (unsigned levels = tile_levels(checkpoint_.size); levels > 1; --levels)
+      TRY(copy_tiles([levels](const TileId& tile) { return tile.level == levels - 1 && !is_edge(tile); }));
+    return copy_tiles([](const TileId& tile) { return tile.entries; });
   }
 
  private:
@@ -141,12 +143,14 @@ class TileCopier {
                                     std::to_string(tile.width * Digest::kSize));
   }
 
-  Result<void> copy_edge(const std::vector<TileId>& tiles) {
+  Result<void> copy_edge() {
     EdgeTiles edge;
     edge.source = source_.name();
-    for (const TileId& tile : tiles) {
-      if (!is_edge(tile)) continue;
-      TRY_ASSIGN(auto bytes, fetch_tile(source_, tile));
+    std::vector<TileId> wanted = tiles_;
+    std::erase_if(wanted, std::not_fn(is_edge));
+    TileReader reader(source_, wanted);
+    for (const TileId& tile : wanted) {
+      TRY_ASSIGN(auto bytes, reader.next());
       TRY(check_size(tile, bytes));
       edge.tiles.emplace(tile.path(), std::move(bytes));
     }
@@ -158,35 +162,84 @@ class TileCopier {
     return {};
   }
 
-  Result<void> copy_tile(const TileId& tile) {
-    const TileId parent = tile.entries ? tile_at(checkpoint_.size, 0, tile.index)
-                                       : tile_at(checkpoint_.size, tile.level + 1, tile.index / kTileWidth);
-    TRY_ASSIGN(const auto hashes, read_file(folder_ / parent.path()));
-    const auto check = [&](std::string_view bytes) {
-      return tile.entries ? check_bundle(tile, bytes, hashes) : check_hashes(tile, bytes, parent, hashes);
-    };
-    const fs::path path = folder_ / tile.path();
-    const auto present = read_file(path);
-    if (tile.width == kTileWidth && present && check(*present)) {
-      ++report_.kept;
-      return {};
+  /// Verifies the folder's copies of the selected tiles, and fetches those that are missing or damaged.
+  Result<void> copy_tiles(const std::function<bool(const TileId&)>& is_selected) {
+    std::vector<TileId> wanted;
+    for (const TileId& tile : tiles_) {
+      if (!is_selected(tile)) continue;
+      const auto present = read_file(folder_ / tile.path());
+      const auto hashes = present && tile.width == kTileWidth ? verified_hashes(tile, *present) : std::nullopt;
+      if (!hashes) {
+        wanted.push_back(tile);
+        continue;
+      }
+      if (tile.entries) TRY(store_leaf_hashes(tile, *hashes));
+      count(report_.kept);
     }
-    TRY_ASSIGN(const auto bytes, fetch_tile(source_, tile));
-    TRY(check(bytes));
-    return store(path, bytes);
+    TileReader reader(source_, wanted);
+    for (const TileId& tile : wanted) {
+      TRY_ASSIGN(const auto bytes, reader.next());
+      if (!tile.entries)
+        TRY(check_hashes(tile, bytes));
+      else
+        TRY(accept_bundle(tile, bytes));
+      TRY(store(folder_ / tile.path(), bytes));
+    }
+    return {};
+  }
+
+  /// Returns the hashes in a full hash tile, or of the leaves of a full bundle, if they match the parent tile.
+  [[nodiscard]] std::optional<std::string> verified_hashes(const TileId& tile, const std::string& bytes) const {
+    if (!tile.entries) return check_hashes(tile, bytes) ? std::optional(bytes) : std::nullopt;
+    const LeafBundle bundle = split_bundle(bytes, tile.width, false);
+    std::string hashes;
+    for (const std::string_view leaf : bundle.leaves) hashes += leaf_hash(leaf).view();
+    if (!bundle.fault.empty() || !check_hashes(leaf_hash_tile(tile), hashes)) return std::nullopt;
+    return hashes;
+  }
+
+  /// Verifies a fetched bundle, and makes sure that the folder has its level-0 tile.
+  Result<void> accept_bundle(const TileId& bundle, const std::string& bytes) {
+    const TileId tile = leaf_hash_tile(bundle);
+    if (is_edge(tile)) {
+      TRY_ASSIGN(const auto hashes, read_file(folder_ / tile.path()));
+      return check_bundle(bundle, bytes, hashes);
+    }
+    if (const auto hashes = verified_hashes(bundle, bytes)) return store_leaf_hashes(bundle, *hashes);
+    // The source's hash tile shows which leaf was altered.
+    TRY_ASSIGN(const auto hashes, fetch_tile(source_, tile));
+    TRY(check_hashes(tile, hashes));
+    TRY(check_bundle(bundle, bytes, hashes));
+    return store_leaf_hashes(bundle, hashes);
+  }
+
+  [[nodiscard]] TileId leaf_hash_tile(const TileId& bundle) const { return tile_at(checkpoint_.size, 0, bundle.index); }
+
+  Result<void> store_leaf_hashes(const TileId& bundle, const std::string& hashes) {
+    const fs::path path = folder_ / leaf_hash_tile(bundle).path();
+    if (read_file(path) != hashes) return store(path, hashes);
+    count(report_.kept);
+    return {};
   }
 
   Result<void> store(const fs::path& path, std::string_view bytes) {
     const auto present = read_file(path);
     if (present ? *present != bytes : present.error().reason != Reason::NOT_FOUND) ++report_.repaired;
-    ++report_.fetched;
+    count(report_.fetched);
     TRY(make_folder(path.parent_path()));
     return replace_file(path, bytes);
   }
 
-  static Result<void> check_hashes(const TileId& tile, std::string_view bytes, const TileId& parent,
-                                   std::string_view parent_hashes) {
+  void count(std::uint64_t& tiles) {
+    ++tiles;
+    progress_(report_.kept + report_.fetched, tiles_.size());
+  }
+
+  /// Checks a full hash tile against its parent in the folder.
+  [[nodiscard]] Result<void> check_hashes(const TileId& tile, std::string_view bytes) const {
     TRY(check_size(tile, bytes));
+    const TileId parent = tile_at(checkpoint_.size, tile.level + 1, tile.index / kTileWidth);
+    TRY_ASSIGN(const auto parent_hashes, read_file(folder_ / parent.path()));
     CompactRange row;
     for (std::uint64_t at = 0; at < tile.width; ++at) row.append(hash_in_tile(bytes, at));
     if (hash_in_tile(parent_hashes, tile.index % kTileWidth) == row.root()) return {};
@@ -206,6 +259,8 @@ class TileCopier {
   const fs::path& folder_;
   const Checkpoint& checkpoint_;
   MirrorReport& report_;
+  const std::function<void(std::uint64_t, std::uint64_t)>& progress_;
+  const std::vector<TileId> tiles_;
 };
 
 }  // namespace
@@ -221,12 +276,14 @@ Result<MirrorReport> mirror_log(TileSource& source, const GenesisDocument& genes
   TRY_ASSIGN(const auto verified, verify_mirror_checkpoint(note, genesis, epochs, source.name() + "/checkpoint"));
   MirrorReport report{.size = verified.checkpoint.size};
   const ObservedCheckpoint presented{.note = note, .checkpoint = verified.checkpoint, .log = &source};
+  if (report.size.value > 0) source.prefetch(bundle_at(report.size, 0).path());
+  prefetch_proof_tiles(source, report.size, report.size);
   TRY(check_extends_mirror(folder, genesis, presented));
   TRY(check_genesis(source, genesis, report.size, folder));
   TRY(make_folder(folder));
   TRY(replace_file(folder / "genesis.json", genesis.bytes));
   if (chain && !chain->empty()) TRY(replace_file(folder / kEpochsFile, *chain));
-  TRY(TileCopier(source, folder, verified.checkpoint, report).copy_all(progress));
+  TRY(TileCopier(source, folder, verified.checkpoint, report, progress).copy_all());
   TRY(replace_file(folder / "checkpoint", note));
   for (const auto& tile : all_tiles(report.size))
     if (tile.width == kTileWidth) report.removed += remove_partial_tiles(folder, tile);

@@ -16,10 +16,10 @@ namespace kimberlite::cli {
 
 struct MirrorReport {
   LogSize size;
-  std::uint64_t fetched{};   ///< number of tiles and bundles downloaded
+  std::uint64_t fetched{};   ///< number of tiles and bundles downloaded or computed
   std::uint64_t kept{};      ///< number of full tiles that the folder already had
   std::uint64_t removed{};   ///< number of partial tiles that a full tile replaced
-  std::uint64_t repaired{};  ///< number of the downloads that replaced a damaged file
+  std::uint64_t repaired{};  ///< number of the fetched tiles that replaced a damaged file
 };
 
 /// Mirrors the log up to the source's checkpoint. Verifies the checkpoint's signatures first, and verifies all

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "cli/audit/tile_fetch.h"
 #include "proto/log/block.h"
 #include "proto/log/merkle_log.h"
 
@@ -19,8 +18,8 @@ OpenedLeaf open_leaf(std::string_view leaf, const Digest& chain_id) {
   return opened;
 }
 
-ReadAhead::ReadAhead(TileSource& source, LogSize size, std::uint64_t begin, const Digest& chain_id)
-    : source_(source), size_(size), chain_id_(chain_id), fetched_(begin) {
+ReadAhead::ReadAhead(TileReader& tiles, LogSize size, std::uint64_t begin, const Digest& chain_id)
+    : tiles_(tiles), size_(size), chain_id_(chain_id), fetched_(begin) {
   const unsigned threads = std::clamp(std::thread::hardware_concurrency(), kReadAheadThreadsMin, kReadAheadThreadsMax);
   for (unsigned thread = 0; thread < threads; ++thread) threads_.emplace_back([this] { work(); });
 }
@@ -60,8 +59,8 @@ void ReadAhead::skip_batched_bundles() {
 
 std::unique_ptr<FetchedBundle> ReadAhead::fetch(std::uint64_t index) const {
   const TileId tile = bundle_at(size_, index);
-  auto bytes = fetch_tile(source_, tile);
-  auto hashes = fetch_tile(source_, tile_at(size_, 0, index));
+  auto bytes = tiles_.next();
+  auto hashes = tiles_.next();
   auto bundle = std::make_unique<FetchedBundle>(tile, std::move(bytes), std::move(hashes), LeafBundle());
   if (bundle->bytes) bundle->split = split_bundle(*bundle->bytes, tile.width, false);
   return bundle;

@@ -15,7 +15,7 @@
 #include <thread>
 #include <vector>
 
-#include "cli/nodes/tile_source.h"
+#include "cli/audit/tile_fetch.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/crypto/digest.h"
@@ -56,8 +56,9 @@ OpenedLeaf open_leaf(std::string_view leaf, const Digest& chain_id);
 
 class ReadAhead {
  public:
-  /// Starts reading at bundle index `begin`. REQUIRES: no other code uses `source` while this object exists.
-  ReadAhead(TileSource& source, LogSize size, std::uint64_t begin, const Digest& chain_id);
+  /// Starts reading at bundle index `begin`. REQUIRES: `tiles` returns each bundle from there on, followed by its
+  /// level-0 tile, and no other code uses `tiles` or its source while this object exists.
+  ReadAhead(TileReader& tiles, LogSize size, std::uint64_t begin, const Digest& chain_id);
   ~ReadAhead();
   ReadAhead(const ReadAhead&) = delete;
   ReadAhead& operator=(const ReadAhead&) = delete;
@@ -84,7 +85,7 @@ class ReadAhead {
   void skip_batched_bundles();
   [[nodiscard]] std::unique_ptr<FetchedBundle> fetch(std::uint64_t index) const;
 
-  TileSource& source_;
+  TileReader& tiles_;
   const LogSize size_;
   const Digest chain_id_;
 

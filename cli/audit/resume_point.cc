@@ -42,6 +42,7 @@ LogHashes truncate_to_full_bundles(LogSize size, std::vector<Digest> peaks,
 /// Checks with an inclusion proof that `leaf` is at index `size` - 1 of the presented log.
 Result<void> check_last_leaf(const std::string& leaf, LogSize size, const ObservedCheckpoint& presented) {
   const LogIndex last{size.value - 1};
+  prefetch_proof_tiles(*presented.log, presented.checkpoint.size, size);
   TRY_ASSIGN(const auto proof,
              inclusion_proof(last, presented.checkpoint.size, tile_nodes(*presented.log, presented.checkpoint.size)));
   return verify_inclusion(leaf_hash(leaf), last, presented.checkpoint.size, proof, presented.checkpoint.root);

@@ -45,6 +45,7 @@ Result<void> check_same_log(const ObservedCheckpoint& stored, const ObservedChec
   const bool grown = stored.checkpoint.size < presented.checkpoint.size;
   const ObservedCheckpoint& shorter = grown ? stored : presented;
   const ObservedCheckpoint& longer = grown ? presented : stored;
+  prefetch_proof_tiles(*longer.log, longer.checkpoint.size, shorter.checkpoint.size);
   const NodeReader nodes = tile_nodes(*longer.log, longer.checkpoint.size);
   TRY_ASSIGN(const auto end, log_root(longer.checkpoint.size, nodes));
   if (end != longer.checkpoint.root) {

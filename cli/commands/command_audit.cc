@@ -26,6 +26,7 @@
 #include "cli/home/home.h"
 #include "cli/home/viewing_keys.h"
 #include "cli/network/genesis_review.h"
+#include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
 #include "cli/nodes/value_reader.h"
 #include "cli/recovery/recovery_report.h"
@@ -60,18 +61,12 @@ struct AuditOptions {
 /// Returns a tile source for the default node, or for the first other node that responds over HTTP.
 Result<std::unique_ptr<TileSource>> open_any_node(const Context& context) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
-  Error problem{
-      Reason::BAD_REQUEST, "--http",
-      "no configured node has an HTTP address. Specify one with --http, or specify a copy of the log with --tiles."};
-  for (const NodeAddress& node : config.default_first()) {
-    if (node.http.empty()) continue;
-    auto source = open_tiles(node.http, context.timeout_ms(), node.access_key, node.tls);
-    if (!source) return source;
-    const auto note = (*source)->get("checkpoint");
-    if (note || note.error().reason != Reason::UNAVAILABLE) return source;
-    if (problem.reason != Reason::UNAVAILABLE) problem = note.error();
-  }
-  return std::unexpected(problem);
+  const auto nodes = http_nodes(config);
+  if (!nodes)
+    return fail(
+        Reason::BAD_REQUEST, "--http",
+        "no configured node has an HTTP address. Specify one with --http, or specify a copy of the log with --tiles.");
+  return open_tiles_of_any_node(*nodes, context.timeout_ms());
 }
 
 /// Returns the tile source that --tiles or --http names, or else one for a configured node.
@@ -150,13 +145,17 @@ Result<NodeAddress> node_for_documents(const Context& context, const GenesisDocu
     return fail(config.error().reason, "--documents",
                 "a copy of the log has no documents, and no node is configured. Name a node with --http. (" +
                     config.error().without_remedy() + ")");
-  TRY_ASSIGN(auto nodes, http_nodes(*config));
-  const auto responding = std::ranges::find_if(nodes, [&](const NodeAddress& node) {
-    return HttpGet(node.http, context.timeout_ms(), {}, node.tls).get("/v1/status").has_value();
-  });
-  NodeAddress& node = responding == nodes.end() ? nodes.front() : *responding;
+  TRY_ASSIGN(const auto nodes, http_nodes(*config));
+  const auto probe = [&](const NodeAddress& node) -> Result<NodeAddress> {
+    TRY(HttpGet(node.http, context.timeout_ms(), {}, node.tls).get("/v1/status"));
+    return node;
+  };
+  NodeAddress node = try_nodes<NodeAddress>(nodes, {.kind = {NodePort::kHttp, context.timeout_ms()},
+                                                    .call = probe,
+                                                    .rank = [](const auto& result) { return result ? kDefinite : 1; }})
+                         .value_or(nodes.front());
   node.access_key = key;
-  return std::move(node);
+  return node;
 }
 
 /// Returns a callback that appends each document of the audited state to `documents`.

@@ -1,22 +1,20 @@
 #include "cli/local_console/node_relay.h"
 
+#include <absl/strings/numbers.h>
+
 #include <algorithm>
-#include <boost/asio/ssl/error.hpp>
-#include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/http/buffer_body.hpp>
-#include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/read.hpp>
-#include <boost/beast/http/write.hpp>
 #include <functional>
+#include <limits>
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
+#include "cli/http/http_client.h"
 #include "cli/local_console/response_filter.h"
+#include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
 #include "cli/nodes/http_put.h"
-#include "cli/nodes/node_connection.h"
-#include "proto/base/http_url.h"
 #include "proto/base/json_object.h"
 #include "proto/base/release.h"
 #include "proto/messages/document.h"
@@ -26,10 +24,7 @@ namespace kimberlite::cli {
 namespace {
 
 namespace http = boost::beast::http;
-using boost::system::error_code;
-using ResponseParser = http::response_parser<http::buffer_body>;
 
-constexpr std::uint32_t kHeadBytesMax = 16 * 1024;
 constexpr std::size_t kRelayPieceBytes = 64 * 1024;
 constexpr std::size_t kStatusBytesMax = 4 * 1024 * 1024;
 /// Timeout for receiving the response headers. A node processes a request for at most 10 seconds.
@@ -43,22 +38,23 @@ bool is_status_request(const ConsoleRequest& request) {
 }
 
 /// Returns the request to send to the node: the browser's method, target and body, with only the necessary headers.
-ConsoleRequest make_upstream_request(const HttpAuthority& node, const ConsoleRequest& request) {
-  ConsoleRequest upstream(request.method(), request.target(), 11);
-  upstream.set(http::field::host, node.to_string());
-  upstream.set(http::field::user_agent, "kimberlite-desk/" + std::string(release_version()));
-  upstream.keep_alive(false);
-  for (const http::field field : {http::field::accept, http::field::authorization, http::field::content_type})
-    if (const auto value = request[field]; !value.empty()) upstream.set(field, value);
-  if (const auto last = request["Last-Event-ID"]; !last.empty()) upstream.set("Last-Event-ID", last);
+HttpRequest make_upstream_request(const ConsoleRequest& request) {
+  HttpRequest upstream{.method = std::string(request.method_string()),
+                       .target = std::string(request.target()),
+                       .headers = {{"User-Agent", "kimberlite-desk/" + std::string(release_version())}},
+                       .body = request.body(),
+                       .head_timeout_ms = kHeadTimeoutMs,
+                       .body_timeout_ms = kIdleTimeoutMs};
+  const auto pass_on = [&](const char* name) {
+    if (const auto value = request[name]; !value.empty()) upstream.headers.emplace_back(name, std::string(value));
+  };
+  for (const char* name : {"Accept", "Authorization", "Content-Type", "Last-Event-ID"}) pass_on(name);
   if (is_document_request(request)) {
-    if (const auto range = request[http::field::range]; !range.empty()) upstream.set(http::field::range, range);
+    pass_on("Range");
   } else if (!is_status_request(request) &&
              request[http::field::accept_encoding].find("gzip") != boost::beast::string_view::npos) {
-    upstream.set(http::field::accept_encoding, "gzip");
+    upstream.headers.emplace_back("Accept-Encoding", "gzip");
   }
-  upstream.body() = request.body();
-  upstream.prepare_payload();
   return upstream;
 }
 
@@ -68,105 +64,79 @@ std::unexpected<Error> unreadable(const std::string& why) {
                   "). Contact the node's operator, or choose another node with --node.");
 }
 
-/// Reads the headers of the final response, skipping interim (1xx) responses.
-Result<void> read_head(NodeConnection& node, boost::beast::flat_buffer& buffer, std::optional<ResponseParser>& parser,
-                       bool has_body) {
-  node.expires_after(kHeadTimeoutMs);
-  for (int interim = 0; interim <= kHttpInterimResponsesMax; ++interim) {
-    parser.emplace();
-    parser->header_limit(kHeadBytesMax);
-    parser->body_limit(boost::none);  // The body is streamed, not buffered.
-    parser->skip(!has_body);
-    error_code error;
-    http::read_header(node, buffer, *parser, error);
-    if (error) return unreadable(error.message());
-    if (parser->get().result_int() / 100 != 1) return {};
+/// Returns the error for a response that is absent or incomplete. REQUIRES: `response` has a failure.
+std::unexpected<Error> failure_of(const HttpResponse& response) {
+  return response.was_sent ? unreadable(response.failure->message) : std::unexpected(*response.failure);
+}
+
+/// Returns the headers for the browser, or the error of response_filter.h.
+Result<ConsoleResponseHead> filtered_head(const ConsoleRequest& request, const HttpResponse& response) {
+  http::response_header<> head;
+  head.result(response.status);
+  for (const auto& [name, value] : response.headers) head.insert(name, value);
+  if (!is_document_request(request)) return head_for_browser(head);
+  std::uint64_t length = 0;
+  const bool has_length = absl::SimpleAtoi(response.header("Content-Length"), &length);
+  return document_head_for_browser(head, has_length ? std::optional(length) : std::nullopt);
+}
+
+/// One request of the browser on its way to a node.
+struct RelayedRequest {
+  const ConsoleRequest& request;
+  BrowserConnection& browser;
+  std::function<bool()> may_retry;   ///< returns whether a response with the status 503 should be discarded
+  std::function<bool()> superseded;  ///< returns whether an event stream should end
+  bool was_sent{};                   ///< whether a node may have received it
+};
+
+/// Relays the request to one node, and returns true. If the node responds with 503 and `may_retry` returns true, sends
+/// the browser nothing and returns false, so that the caller can try another node.
+Result<bool> relay_to_node(const NodeAddress& node, std::int64_t timeout_ms, RelayedRequest& relayed) {
+  BrowserConnection& browser = relayed.browser;
+  const bool is_status = is_status_request(relayed.request);
+  bool should_retry = false;
+  bool is_stream = false;
+  std::optional<Result<ConsoleResponseHead>> head;
+  HttpRequest upstream = make_upstream_request(relayed.request);
+  upstream.on_head = [&](const HttpResponse& response) {
+    should_retry = response.status == static_cast<unsigned>(http::status::service_unavailable) && relayed.may_retry();
+    if (should_retry) return false;
+    is_stream = response.header("Content-Type").starts_with("text/event-stream");
+    head = filtered_head(relayed.request, response);
+    return head->has_value() && (is_status || browser.begin_stream(**head));
+  };
+  upstream.response_bytes_max = is_status ? kStatusBytesMax : std::numeric_limits<std::uint64_t>::max();
+  upstream.may_trickle = !is_status;
+  if (!is_status) {
+    upstream.on_piece = [&](HttpResponse&, std::string_view piece) {
+      return browser.write_piece(piece) && !(is_stream && relayed.superseded());
+    };
   }
-  return unreadable("too many interim responses");
-}
-
-/// Passes the body to `on_piece`, until it ends or `should_end` returns true. Returns false if the connection fails or
-/// `on_piece` returns false.
-bool read_body(NodeConnection& node, boost::beast::flat_buffer& buffer, ResponseParser& parser,
-               const std::function<bool(std::string_view)>& on_piece, const std::function<bool()>& should_end) {
-  std::string piece(kRelayPieceBytes, '\0');
-  buffer.reserve(kRelayPieceBytes);  // Otherwise Beast reads 512 bytes at a time.
-  while (!parser.is_done() && !should_end()) {
-    parser.get().body() = {.data = piece.data(), .size = piece.size(), .more = true};
-    node.expires_after(kIdleTimeoutMs);
-    error_code error;
-    http::read_some(node, buffer, parser, error);
-    const std::size_t bytes = piece.size() - parser.get().body().size;
-    if (bytes > 0 && !on_piece(std::string_view(piece).substr(0, bytes))) return false;
-    // Nodes close a TLS stream without sending close_notify.
-    if (error == boost::asio::ssl::error::stream_truncated && parser.need_eof()) break;
-    if (error && error != http::error::need_buffer) return false;
+  const HttpResponse response = HttpClient(node.http, node.tls, timeout_ms).send(std::move(upstream));
+  relayed.was_sent = response.was_sent;
+  if (should_retry) return false;
+  if (head && !*head) return std::unexpected(head->error());
+  if (!head || (is_status && response.failure)) return failure_of(response);
+  if (is_status) {
+    TRY(check_release_in_status(response.body, node.http));
+    if (!browser.begin_stream(**head) || (!response.body.empty() && !browser.write_piece(response.body))) return true;
   }
-  return true;
-}
-
-void relay_body(NodeConnection& node, boost::beast::flat_buffer& buffer, ResponseParser& parser,
-                BrowserConnection& browser, const std::function<bool()>& superseded) {
-  const bool is_stream = parser.get()[http::field::content_type].starts_with("text/event-stream");
-  const auto write = [&](std::string_view piece) { return browser.write_piece(piece); };
-  if (read_body(node, buffer, parser, write, [&] { return is_stream && superseded(); })) browser.end_stream();
-}
-
-/// Returns the body of the node's status. Fails with RELEASE_TOO_OLD or UNAVAILABLE.
-Result<std::string> read_status(NodeConnection& node, const HttpAuthority& name, boost::beast::flat_buffer& buffer,
-                                ResponseParser& parser) {
-  std::string body;
-  const auto append = [&](std::string_view piece) { return body.append(piece).size() <= kStatusBytesMax; };
-  if (!read_body(node, buffer, parser, append, [] { return false; }))
-    return unreadable("its status is incomplete or too long");
-  TRY(check_release_in_status(body, name.to_string()));
-  return body;
-}
-
-/// Relays the request to one node, and returns true. If the node responds with 503 and the callback `may_retry` returns
-/// true, sends the browser nothing and returns false, so that the caller can try another node.
-Result<bool> relay_to_node(NodeConnection& node, const HttpAuthority& name, const ConsoleRequest& request,
-                           BrowserConnection& browser, const std::function<bool()>& may_retry,
-                           const std::function<bool()>& superseded) {
-  const ConsoleRequest upstream = make_upstream_request(name, request);
-  error_code error;
-  node.expires_after(kIdleTimeoutMs);
-  http::write(node, upstream, error);
-  if (error) return unreadable(error.message());
-  boost::beast::flat_buffer buffer;
-  std::optional<ResponseParser> parser;
-  TRY(read_head(node, buffer, parser, request.method() != http::verb::head));
-  if (parser->get().result() == http::status::service_unavailable && may_retry()) return false;
-  const auto length = parser->content_length();
-  TRY_ASSIGN(const auto head,
-             is_document_request(request)
-                 ? document_head_for_browser(parser->get(), length ? std::optional(*length) : std::nullopt)
-                 : head_for_browser(parser->get()));
-  if (is_status_request(request)) {
-    TRY_ASSIGN(const auto status, read_status(node, name, buffer, *parser));
-    if (browser.begin_stream(head) && (status.empty() || browser.write_piece(status))) browser.end_stream();
-  } else if (browser.begin_stream(head)) {
-    relay_body(node, buffer, *parser, browser, superseded);
-  }
+  // The browser must notice a truncated response, but an event stream has no proper end.
+  if (!response.failure || is_stream) browser.end_stream();
   return true;
 }
 
 /// Calls relay_to_node() for the first reachable node, starting at index `first`.
-Result<bool> relay_to_first_reachable(const ConsoleNodes& nodes, std::size_t first, const ConsoleRequest& request,
-                                      BrowserConnection& browser, const std::function<bool()>& may_retry,
-                                      const std::function<bool()>& superseded) {
-  Error why{Reason::UNAVAILABLE, "node", "no node has a valid HTTP address. Set one in client.toml or with --http."};
-  for (std::size_t step = 0; step < nodes.addresses.size(); ++step) {
-    const NodeAddress& address = nodes.addresses[(first + step) % nodes.addresses.size()];
-    const auto server = parse_http_authority(address.http);
-    if (!server) continue;
-    NodeConnection node;
-    if (const auto opened = node.open(*server, address.tls, nodes.timeout_ms); opened)
-      return relay_to_node(node, *server, request, browser, may_retry, superseded);
-    else
-      why = opened.error();
-  }
-  return std::unexpected(why);
+Result<bool> relay_to_first_reachable(const ConsoleNodes& nodes, std::size_t first, RelayedRequest relayed) {
+  std::vector<NodeAddress> addresses = nodes.addresses;
+  std::ranges::rotate(addresses, addresses.begin() + static_cast<std::ptrdiff_t>(first));
+  std::erase_if(addresses, [](const NodeAddress& node) { return node.http.empty(); });
+  if (addresses.empty())
+    return fail(Reason::UNAVAILABLE, "node", "no node has an HTTP address. Set one in client.toml or with --http.");
+  return try_nodes<bool>(
+      addresses, {.kind = {NodePort::kHttp, nodes.timeout_ms},
+                  .call = [&](const NodeAddress& node) { return relay_to_node(node, nodes.timeout_ms, relayed); },
+                  .rank = [&](const Result<bool>&) { return relayed.was_sent ? kDefinite : 1; }});
 }
 
 }  // namespace
@@ -183,16 +153,16 @@ Result<void> relay(NodeSelector& selector, const ConsoleRequest& request, Browse
     return chosen != before;
   };
   TRY_ASSIGN(const auto relayed,
-             relay_to_first_reachable(selector.nodes(), chosen, request, browser, chooses_another, superseded));
+             relay_to_first_reachable(selector.nodes(), chosen, {request, browser, chooses_another, superseded}));
   if (!relayed)
-    TRY(relay_to_first_reachable(selector.nodes(), chosen, request, browser, [] { return false; }, superseded));
+    TRY(relay_to_first_reachable(selector.nodes(), chosen, {request, browser, [] { return false; }, superseded}));
   return {};
 }
 
 Result<void> relay_only_to(const ConsoleNodes& nodes, std::size_t index, const ConsoleRequest& request,
                            BrowserConnection& browser) {
   const auto never = [] { return false; };
-  TRY(relay_to_first_reachable({{nodes.addresses.at(index)}, nodes.timeout_ms}, 0, request, browser, never, never));
+  TRY(relay_to_first_reachable({{nodes.addresses.at(index)}, nodes.timeout_ms}, 0, {request, browser, never, never}));
   return {};
 }
 
@@ -232,22 +202,13 @@ Result<void> relay_upload(NodeSelector& selector, const ConsoleRequest& head, Br
 
 Result<boost::json::object> post_json(const NodeAddress& node, std::int64_t timeout_ms, const std::string& target,
                                       const std::string& authorization, const boost::json::object& body) {
-  const auto server = parse_http_authority(node.http);
-  if (!server) return unreadable("it has no valid HTTP address");
-  NodeConnection connection;
-  TRY(connection.open(*server, node.tls, timeout_ms));
   ConsoleRequest request(http::verb::post, target, 11, boost::json::serialize(body));
   request.set(http::field::authorization, authorization);
   request.set(http::field::content_type, "application/json");
-  connection.expires_after(kHeadTimeoutMs);
-  error_code error;
-  http::write(connection, make_upstream_request(*server, request), error);
-  boost::beast::flat_buffer buffer;
-  ConsoleResponse response;
-  if (!error) http::read(connection, buffer, response, error);
-  if (error) return unreadable(error.message());
-  auto object = parse_object(response.body(), "response");
-  if (object && response.result() == http::status::ok) return object;
+  const HttpResponse response = HttpClient(node.http, node.tls, timeout_ms).send(make_upstream_request(request));
+  if (response.failure) return failure_of(response);
+  auto object = parse_object(response.body, "response");
+  if (object && response.status == static_cast<unsigned>(http::status::ok)) return object;
   return unreadable(object ? text_at(*object, "message") : object.error().message);
 }
 

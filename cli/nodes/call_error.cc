@@ -5,7 +5,7 @@
 #include <optional>
 #include <string_view>
 
-#include "cli/nodes/web_proxy.h"
+#include "cli/http/web_proxy.h"
 #include "kimberlite/v1/service.pb.h"
 
 namespace kimberlite::cli {

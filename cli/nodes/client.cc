@@ -11,8 +11,8 @@
 
 #include "cli/home/access_key.h"
 #include "cli/home/files.h"
+#include "cli/http/web_proxy.h"
 #include "cli/nodes/call_error.h"
-#include "cli/nodes/web_proxy.h"
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "proto/base/encoding.h"
 #include "proto/base/release.h"

@@ -1,7 +1,8 @@
-// An HTTP client for GET and HEAD, with one keep-alive connection and a timeout. It decompresses gzip responses. Not
-// thread-safe.
+// Reads from a node or a web server with GET and HEAD. It attaches access tokens, decompresses gzip responses and turns
+// error responses into errors. Not thread-safe.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <limits>
@@ -11,16 +12,14 @@
 #include <string_view>
 
 #include "proto/base/error.h"
-#include "proto/base/http_url.h"
 
 namespace kimberlite::cli {
 
-inline constexpr std::uint64_t kHttpBodyBytesMax = 64UL * 1024 * 1024;
-/// Maximum number of interim (1xx) responses before the final response.
-inline constexpr int kHttpInterimResponsesMax = 16;
-
-class NodeConnection;
 class AccessKey;
+class HttpClient;
+class HttpPrefetcher;
+struct HttpRequest;
+struct HttpResponse;
 
 /// Parses a node's JSON error response. Returns nullopt for any other body.
 std::optional<Error> parse_error_body(const std::string& body);
@@ -30,8 +29,7 @@ Result<void> check_release_in_status(const std::string& body, const std::string&
 
 class HttpGet {
  public:
-  /// Connects on first use. `host_port` is, for example, "127.0.0.1:7301" or "[::1]:7301"; the port defaults to 80, or
-  /// 443 with TLS. `access_key` signs access tokens and may be null. `tls` has the meaning of NodeAddress::tls.
+  /// `access_key` signs access tokens and may be null. The other arguments are those of HttpClient.
   HttpGet(const std::string& host_port, std::int64_t timeout_ms, std::shared_ptr<const AccessKey> access_key = {},
           std::string tls = {});
   ~HttpGet();
@@ -59,33 +57,39 @@ class HttpGet {
   };
   /// Sends a HEAD request, and returns the status and one header. Fails with UNAVAILABLE if no response arrives.
   Result<Head> head(const std::string& target, std::string_view header);
+  /// Announces a later call of get() or read() for `target`, so that many requests can be in flight (http_prefetch.h).
+  /// That call returns a response that is as old as the announcement.
+  void prefetch(const std::string& target);
+  /// Like prefetch(), for a later call of head().
+  void prefetch_head(const std::string& target);
+  /// Lowers the maximum number of prefetching requests in flight. REQUIRES: `requests` is at least 1.
+  void limit_prefetching(std::size_t requests);
   /// Returns the Authorization header for this node, or "" if there is no access key or the node does not state its
-  /// participant. Fails if the key cannot sign.
+  /// participant. Fails if the key cannot sign, or if the node does not respond.
   Result<std::string> authorization();
-  /// Fails with RELEASE_TOO_OLD if the node's status shows that. The status is requested at most once, and a client
-  /// with an access key needs it anyway.
+  /// Fails with RELEASE_TOO_OLD if the node's status shows that, or with UNAVAILABLE if the node does not respond. The
+  /// status is read only once, and a client with an access key needs it anyway.
   Result<void> check_release();
 
  private:
-  /// Closes the connection, and returns an UNAVAILABLE error that names the URL.
-  std::unexpected<Error> unavailable(const std::string& target, const std::string& what);
-  [[nodiscard]] std::string url_of(const std::string& target) const;
-  /// Sends a GET or HEAD request, and connects first if necessary.
-  Result<void> send(const std::string& target, bool is_head, bool accepts_gzip);
-  /// Makes one request without retrying. Passes the body to `on_chunk` if that is set, and returns it otherwise.
-  Result<std::string> get_once(const std::string& target, const ChunkHandler& on_chunk, std::uint64_t bytes_max);
-  void fetch_node_identity();
-  void fetch_status();
+  Result<HttpRequest> make_request(const std::string& method, const std::string& target);
+  void expect(const std::string& method, const std::string& target);
+  /// Returns the prefetched response, or else sends the request.
+  Result<HttpResponse> fetch(const std::string& method, const std::string& target);
+  /// Returns the decompressed body, or the error that get() describes.
+  Result<std::string> body_of(HttpResponse response, const std::string& target);
+  Result<void> fetch_status();
 
   std::string authority_;
-  std::optional<HttpAuthority> server_;  ///< nullopt if authority_ is not a valid address
   std::int64_t timeout_ms_;
   std::shared_ptr<const AccessKey> access_key_;
-  std::string tls_;
+  std::unique_ptr<HttpClient> client_;
+  std::unique_ptr<HttpPrefetcher> prefetcher_;
   std::optional<std::string> node_;  ///< the participant code that the node reports; empty if unknown
   std::int64_t node_clock_ahead_ms_{};
   Result<void> release_check_;
-  std::unique_ptr<NodeConnection> connection_;
+  std::optional<Error>
+      unreported_failure_;  ///< why prefetch() could not get the status, for the next request to return
   std::string stale_reason_;
   bool waits_for_tables_{};
 };

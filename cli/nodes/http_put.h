@@ -24,8 +24,8 @@ struct PutResponse {
 };
 
 /// Sends the request on a new connection, and returns the node's final response. Sends the body only after the node has
-/// accepted the headers. `timeout_ms` limits each step, not the whole upload. Fails with UNAVAILABLE if the node sends
-/// no readable response, or with the error of `next_piece`.
+/// accepted the headers. `timeout_ms` limits the time without progress, as in HttpClient. Fails with UNAVAILABLE if the
+/// node sends no readable response, or with the error of `next_piece`.
 Result<PutResponse> http_put(const NodeAddress& node, std::int64_t timeout_ms, const PutRequest& request);
 
 }  // namespace kimberlite::cli

@@ -1,9 +1,12 @@
 #include "cli/nodes/tile_source.h"
 
 #include <filesystem>
+#include <optional>
+#include <utility>
 
 #include "cli/home/files.h"
 #include "cli/home/home.h"
+#include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
 #include "proto/base/host_port.h"
 #include "proto/base/http_url.h"
@@ -43,12 +46,32 @@ class HttpTiles : public TileSource {
     }
     return bytes;
   }
+  void prefetch(const std::string& path) override {
+    http_.prefetch(prefix_ + "/" + path);
+    if (path == kGenesisFile) http_.prefetch(prefix_ + "/genesis");
+  }
   [[nodiscard]] std::string name() const override { return name_; }
 
  private:
   std::string name_;
   std::string prefix_;
   HttpGet http_;
+};
+
+/// A source whose checkpoint was already requested. It returns that response once, which saves a round trip.
+class ProbedTiles : public TileSource {
+ public:
+  ProbedTiles(std::unique_ptr<TileSource> source, Result<std::string> checkpoint)
+      : source_(std::move(source)), checkpoint_(std::move(checkpoint)) {}
+  Result<std::string> get(const std::string& path) override {
+    return path == "checkpoint" && checkpoint_ ? *std::exchange(checkpoint_, std::nullopt) : source_->get(path);
+  }
+  void prefetch(const std::string& path) override { source_->prefetch(path); }
+  [[nodiscard]] std::string name() const override { return source_->name(); }
+
+ private:
+  std::unique_ptr<TileSource> source_;
+  std::optional<Result<std::string>> checkpoint_;
 };
 
 }  // namespace
@@ -71,6 +94,17 @@ Result<std::unique_ptr<TileSource>> open_tiles(const std::string& url_or_folder,
   if (url->scheme == "https" && tls.empty()) tls = kSystemTrust;
   return std::make_unique<HttpTiles>(url->server.to_string(), std::move(prefix), timeout_ms, std::move(access_key),
                                      tls);
+}
+
+Result<std::unique_ptr<TileSource>> open_tiles_of_any_node(std::span<const NodeAddress> nodes,
+                                                           std::int64_t timeout_ms) {
+  const auto probe = [timeout_ms](const NodeAddress& node) -> Result<std::unique_ptr<TileSource>> {
+    TRY_ASSIGN(auto source, open_tiles(node.http, timeout_ms, node.access_key, node.tls));
+    auto checkpoint = source->get("checkpoint");
+    if (!checkpoint && checkpoint.error().reason == Reason::UNAVAILABLE) return std::unexpected(checkpoint.error());
+    return std::make_unique<ProbedTiles>(std::move(source), std::move(checkpoint));
+  };
+  return try_nodes<std::unique_ptr<TileSource>>(nodes, {.kind = {NodePort::kHttp, timeout_ms}, .call = probe});
 }
 
 }  // namespace kimberlite::cli

@@ -5,25 +5,15 @@
 
 #include <algorithm>
 #include <boost/asio/ip/address_v6.hpp>
-#include <charconv>
 #include <cstring>
 #include <memory>
-#include <string>
+
+#include "proto/base/address_range.h"
 
 namespace kimberlite::access {
 namespace {
 
 namespace ip = boost::asio::ip;
-
-constexpr unsigned short kBitsOfV6 = 128;
-constexpr unsigned short kBitsBeforeV4 = 96;  // The prefix length of an IPv4-mapped IPv6 address.
-
-/// Converts an address to IPv6, mapping IPv4, so that addresses from any kind of socket can be compared.
-ip::address_v6 normalized_address(const ip::address& address) {
-  if (address.is_v4()) return ip::make_address_v6(ip::v4_mapped, address.to_v4());
-  const auto bytes = address.to_v6().to_bytes();
-  return ip::address_v6(bytes);  // Drops the scope id of a link-local address.
-}
 
 bool is_loopback(const ip::address_v6& address) {
   return address.is_v4_mapped() ? ip::make_address_v4(ip::v4_mapped, address).is_loopback() : address.is_loopback();
@@ -61,20 +51,9 @@ bool is_of_this_machine(const ip::address_v6& address) {
 std::optional<ReaderAddresses> ReaderAddresses::parse(std::string_view text) {
   ReaderAddresses out;
   if (text == "local") return out;
-  const std::size_t slash = text.find('/');
-  boost::system::error_code error;
-  const auto address = ip::make_address(std::string(text.substr(0, slash)), error);
-  if (error) return std::nullopt;
-  const unsigned short before = address.is_v4() ? kBitsBeforeV4 : 0;
-  unsigned short bits = kBitsOfV6 - before;
-  if (slash != std::string_view::npos) {
-    const std::string_view digits = text.substr(slash + 1);
-    const auto [end, wrong] = std::from_chars(digits.data(), digits.data() + digits.size(), bits);
-    if (wrong != std::errc() || end != digits.data() + digits.size() || bits > kBitsOfV6 - before) return std::nullopt;
-  }
-  out.network_ =
-      ip::make_network_v6(normalized_address(address), static_cast<unsigned short>(before + bits)).canonical();
-  out.trusts_proxies_ = before + bits == kBitsOfV6;
+  out.network_ = parse_address_range(text);
+  if (!out.network_) return std::nullopt;
+  out.trusts_proxies_ = out.network_->prefix_length() == kIpv6Bits;
   return out;
 }
 
@@ -85,9 +64,7 @@ ReaderAddresses ReaderAddresses::local_programs() {
 }
 
 bool ReaderAddresses::contains(const ip::address& address) const {
-  const ip::address_v6 one = normalized_address(address);
-  if (!network_) return is_of_this_machine(one);
-  return ip::make_network_v6(one, network_->prefix_length()).canonical() == *network_;
+  return network_ ? range_contains(*network_, address) : is_of_this_machine(normalized_address(address));
 }
 
 }  // namespace kimberlite::access

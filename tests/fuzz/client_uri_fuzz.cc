@@ -2,7 +2,7 @@
 #include <string>
 
 #include "cli/home/token_uri.h"
-#include "cli/nodes/web_proxy.h"
+#include "cli/http/web_proxy.h"
 #include "edits.h"
 #include "proto/base/assert.h"
 
@@ -18,7 +18,7 @@ void check_token_uri(const std::string& text) {
 }
 
 void check_proxy(const std::string& text) {
-  static_cast<void>(cli::bypasses_proxy("ledger.example", text));
+  for (const char* host : {"ledger.example", "192.0.2.7"}) static_cast<void>(cli::bypasses_proxy({host, "443"}, text));
   const auto proxy = cli::parse_web_proxy(text);
   if (!proxy) return;
   KIMBERLITE_ASSERT(proxy->authorization.find_first_of("\r\n") == std::string::npos, "the login is one header line");

@@ -5,6 +5,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <set>
+
 #include "cli/audit/mirror.h"
 #include "cli/audit/witness.h"
 #include "cli/home/files.h"
@@ -30,12 +33,17 @@ class MemoryTiles : public TileSource {
         files[std::filesystem::relative(entry.path(), folder).string()] = *read_file(entry.path());
   }
   Result<std::string> get(const std::string& path) override {
+    (announced.erase(path) > 0 ? prefetched : unannounced).push_back(path);
     const auto found = files.find(path);
     return found == files.end() ? fail(Reason::NOT_FOUND, path, "no such file") : Result<std::string>(found->second);
   }
+  void prefetch(const std::string& path) override { announced.insert(path); }
   [[nodiscard]] std::string name() const override { return "memory"; }
 
   std::map<std::string, std::string> files;
+  std::set<std::string> announced;
+  std::vector<std::string> prefetched;
+  std::vector<std::string> unannounced;  ///< each costs a round trip
 };
 
 MemoryTiles tiles_of(const TestLog& log) {
@@ -152,6 +160,38 @@ TEST(Audit, LocatesAlterationsOnEveryTileLevel) {
   const AuditReport report = audit(tiles, log.genesis());
   ASSERT_EQ(report.finding_count, 1U);
   EXPECT_THAT(report.findings.front().place, HasSubstr("in tile/entries/001.p/74"));
+}
+
+TEST(Audit, PrefetchesEverythingButTheCheckpoint) {
+  const TestLog log = long_log();
+  MemoryTiles tiles = tiles_of(log);
+  EXPECT_EQ(audit(tiles, log.genesis()).finding_count, 0U);
+  EXPECT_THAT(tiles.unannounced, UnorderedElementsAre("checkpoint"));
+  EXPECT_THAT(tiles.announced, ::testing::IsEmpty());
+}
+
+TEST(Mirror, PrefetchesItsTilesAndComputesThoseOfLevelZero) {
+  TestLog log = small_log();
+  const TemporaryFolder folder;
+  for (int growth = 0; growth < 2; ++growth) {
+    for (int block = 0; block < 300; ++block) log.add_block({});
+    MemoryTiles tiles = tiles_of(log);
+    test::must(mirror_log(tiles, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {}));
+    EXPECT_TRUE(std::ranges::includes(MemoryTiles(folder.path()).files, tiles.files));
+    EXPECT_THAT(tiles.unannounced, UnorderedElementsAre("checkpoint", "epochs"));
+    EXPECT_THAT(tiles.prefetched, ::testing::Not(::testing::Contains("tile/0/000")));
+  }
+}
+
+TEST(Mirror, NamesTheAlteredLeafOfAFullBundle) {
+  const TestLog log = long_log();
+  MemoryTiles tiles = tiles_of(log);
+  constexpr std::size_t kOffset = 5'000;
+  tiles.files.at("tile/entries/000")[kOffset] ^= 1;
+  const TemporaryFolder folder;
+  EXPECT_THAT(
+      test::error_of(mirror_log(tiles, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {})).message,
+      HasSubstr("leaf " + std::to_string(leaf_at(log, kOffset)) + " was altered"));
 }
 
 TEST(Audit, ReportsMissingAndTruncatedFiles) {
@@ -446,7 +486,12 @@ TEST(Mirror, DiscardsAlteredTiles) {
           file.resize(file.size() - 7);
         else
           file[file.size() / 2] = static_cast<char>(file[file.size() / 2] ^ 1);
-        const Error error = test::error_of(mirror_log(source, log.genesis(), folder.path(), silent));
+        const auto mirrored = mirror_log(source, log.genesis(), folder.path(), silent);
+        if (from_nothing && path == "tile/0/000") {  // The mirror computes this tile instead of reading it.
+          EXPECT_EQ(MemoryTiles(folder.path()).files, honest.files);
+          continue;
+        }
+        const Error error = test::error_of(mirrored);
         EXPECT_EQ(error.reason, Reason::PROOF_INVALID) << error.to_string();
         const auto after = MemoryTiles(folder.path()).files;
         EXPECT_EQ(after.contains("checkpoint"), !from_nothing);

@@ -98,6 +98,7 @@ add_layers(
     TEXTS,
     {"cli/terminal": set()},
     {"cli/home": set()},
+    {"cli/http": set()},
     {"cli/nodes": {"node/guidance", "node/tables"}, "cli/network": {"node/ledger"}},
     {"cli/documents": {"node/ledger", "node/guidance", "node/tables"}},
     {

@@ -1,4 +1,4 @@
-#include "cli/nodes/web_proxy.h"
+#include "cli/http/web_proxy.h"
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_split.h>
@@ -12,7 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "cli/nodes/node_connection.h"
+#include "cli/http/http_client.h"
+#include "proto/base/address_range.h"
 #include "proto/base/encoding.h"
 #include "proto/base/percent_encoding.h"
 
@@ -21,6 +22,7 @@ namespace {
 
 constexpr std::string_view kProxyScheme = "http://";
 constexpr const char* kDefaultProxyPort = "80";
+constexpr const char* kLoopbackEntries = "localhost,127.0.0.0/8,::1,";
 
 /// What is known about the way to one server.
 struct Route {
@@ -45,10 +47,28 @@ std::string_view first_variable(std::initializer_list<const char*> names) {
 }
 
 Route probe_route(const HttpAuthority& server, const WebProxy& proxy) {
-  const auto tunnel = NodeConnection().connect(server, proxy, kRouteProbeTimeoutMs);
+  const auto tunnel = probe_connection(server, proxy, kRouteProbeTimeoutMs);
   if (tunnel) return {true, ""};
-  if (NodeConnection().connect(server, std::nullopt, kRouteProbeTimeoutMs)) return {false, ""};
+  if (probe_connection(server, std::nullopt, kRouteProbeTimeoutMs)) return {false, ""};
   return {std::nullopt, tunnel.error().message};
+}
+
+/// Returns true if one entry of no_proxy covers the server. REQUIRES: the entry and the host are in lower case.
+bool is_listed_in(const std::string& entry, const HttpAuthority& server) {
+  std::string listed = entry;
+  if (const auto authority = parse_http_authority(entry)) {
+    if (!authority->port.empty() && authority->port != server.port) return false;
+    listed = authority->host;
+  }
+  if (listed == "*") return true;
+  boost::system::error_code is_name;
+  const auto address = boost::asio::ip::make_address(server.host, is_name);
+  if (!is_name) {
+    const auto range = parse_address_range(listed);
+    return range && range_contains(*range, address);
+  }
+  const std::string domain = listed.substr(std::min(listed.find_first_not_of("*."), listed.size()));
+  return !domain.empty() && (server.host == domain || server.host.ends_with("." + domain));
 }
 
 }  // namespace
@@ -64,21 +84,20 @@ std::optional<WebProxy> parse_web_proxy(std::string_view text) {
   return WebProxy{*server, "Basic " + to_base64(percent_decoded(text.substr(0, host_begin - 1)))};
 }
 
-bool bypasses_proxy(std::string_view host, std::string_view no_proxy) {
-  const std::string name = absl::AsciiStrToLower(std::string(host));
-  boost::system::error_code is_name;
-  if (boost::asio::ip::make_address(name, is_name).is_loopback()) return true;
-  const std::vector<std::string> entries = absl::StrSplit("localhost," + absl::AsciiStrToLower(std::string(no_proxy)),
-                                                          absl::ByAnyChar(", "), absl::SkipEmpty());
-  return std::ranges::any_of(entries, [&](const std::string& entry) {
-    const std::string domain = entry.substr(std::min(entry.find_first_not_of("*."), entry.size()));
-    return entry == "*" || name == domain || (is_name && name.ends_with("." + domain));
-  });
+bool bypasses_proxy(const HttpAuthority& server, std::string_view no_proxy) {
+  const HttpAuthority lower_case{absl::AsciiStrToLower(server.host), server.port};
+  const std::vector<std::string> entries = absl::StrSplit(
+      kLoopbackEntries + absl::AsciiStrToLower(std::string(no_proxy)), absl::ByAnyChar(", "), absl::SkipEmpty());
+  return std::ranges::any_of(entries, [&](const std::string& entry) { return is_listed_in(entry, lower_case); });
+}
+
+void disable_grpc_proxy_exceptions() {
+  ::setenv("no_grpc_proxy", "", 1);
 }
 
 std::optional<WebProxy> proxy_for(const HttpAuthority& server) {
   const std::string_view setting = first_variable({"https_proxy", "HTTPS_PROXY", "http_proxy"});
-  if (setting.empty() || bypasses_proxy(server.host, first_variable({"no_proxy", "NO_PROXY"}))) return std::nullopt;
+  if (setting.empty() || bypasses_proxy(server, first_variable({"no_proxy", "NO_PROXY"}))) return std::nullopt;
   auto proxy = parse_web_proxy(setting);
   Routes& routes = process_routes();
   std::unique_lock lock(routes.mutex);
