@@ -55,6 +55,7 @@ target_sources(unit_runtime PRIVATE rules_4/partial_world.cc rules_4/rules_4_wor
 kimberlite_unit_test(api 1 kimberlite_api)
 # The HTTP tests fill a real store with the fixture of the storage tests.
 target_sources(unit_api PRIVATE storage/test_chain.cc)
+kimberlite_unit_test(http 1 kimberlite_cli test_world)
 kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_ledger)
 target_sources(unit_cli PRIVATE proto/sample_proof.cc proto/samples.cc)
 target_link_options(unit_cli PRIVATE LINKER:--wrap=PKCS5_PBKDF2_HMAC)
