@@ -159,6 +159,16 @@ inline constexpr Audience kAnomalies{.observer = rows_of("main.anomalies_without
 /// The stored totals cover all certificates, so a trader's totals are recomputed from its own certificates.
 inline constexpr Audience kTotals{.trader = rows_of("sums_counted"), .observer = kEveryRow, .member = kEveryRow};
 
+/// A trader sees what is left of the certificates that name it.
+inline constexpr Audience kStock{
+    .trader = rows_where("source IN (SELECT number FROM own) AND vouched_by <> 'opening_stock'"),
+    .observer = kEveryRow,
+    .member = kEveryRow};
+
+/// A trader's totals of stock are recomputed from the lots that it sees.
+inline constexpr Audience kStockTotals{
+    .trader = rows_of("stock_totals_counted"), .observer = kEveryRow, .member = kEveryRow};
+
 /// Dollar totals that observers may see, because each covers enough certificates to hide individual prices. A trader
 /// sees the totals of its own certificates.
 inline constexpr Audience kDollarTotals{.trader = kDerived, .observer = kEveryRow, .member = kEveryRow};

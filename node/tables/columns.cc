@@ -26,7 +26,7 @@ using ValueKind = TableColumn::ValueKind;
 
 /// Column names that identify times, party codes and amounts. A column that a view computes has no schema field, so
 /// only its name shows what kind of value it holds.
-constexpr std::string_view kTimes[] = {"at", "due", "ended", "until", "visited", "planned"};
+constexpr std::string_view kTimes[] = {"at", "due", "ended", "since", "until", "visited", "planned"};
 constexpr std::string_view kParties[] = {"participant", "exporter", "importer", "partner"};
 constexpr std::string_view kAmounts[] = {"centicarats", "cents"};
 

@@ -15,6 +15,7 @@
 #include "node/tables/columns.h"
 #include "node/tables/custody/custody_tables.h"
 #include "node/tables/dollars/readable_totals.h"
+#include "node/tables/stock_conditions.h"
 #include "node/tables/value_tables.h"
 #include "proto/base/formats.h"
 
@@ -105,7 +106,7 @@ constexpr VirtualTable kVirtualTables[] = {
 /// not, and a total of `known_cents` would pass for the whole.
 bool adds_up(const std::string& column) {
   const bool amount = column.ends_with("centicarats") || column.ends_with(kCents) || column == "certificates" ||
-                      column.ends_with(kUncheckedEntries);
+                      column == "lots" || column.ends_with(kUncheckedEntries);
   return amount && !column.ends_with("price_cents") && column != "carat_cents" && column != "known_cents";
 }
 
@@ -263,6 +264,7 @@ bool selects_found(const Query& query, const Condition& condition) {
 Result<Comparison> comparison_of(const SqlBuilder& builder, const Condition& condition) {
   const std::size_t parameter = builder.values.size() + 1;
   if (selects_office(builder.query, condition)) return compare({.name = "office", .typed = true}, condition, parameter);
+  if (is_stock_condition(builder.query, condition)) return compare_stock(condition, parameter);
   if (selects_party(builder.query, condition))
     return Comparison{absl::StrCat("(exporter = ?", parameter, " OR importer = ?", parameter, ")"), condition.value};
   if (selects_found(builder.query, condition))
@@ -274,7 +276,7 @@ Result<Comparison> comparison_of(const SqlBuilder& builder, const Condition& con
 /// Fails with BAD_REQUEST if the query has no rows because a condition has an impossible value.
 Result<void> check_empty_result(Database& database, const Query& query, const std::vector<TableColumn>& columns) {
   for (const Condition& condition : query.conditions) {
-    if (selects_found(query, condition)) continue;
+    if (selects_found(query, condition) || is_stock_condition(query, condition)) continue;
     if (selects_office(query, condition)) {
       TRY(check_office(database, query, condition.value));
       continue;

@@ -25,15 +25,18 @@ struct ExtraCondition {
   std::string_view name;
   bool is_the_only_one{};
 };
-constexpr std::array<ExtraCondition, 9> kExtraConditions{{{tables::kTrace, "number", true},
-                                                          {tables::kShares, "number", true},
-                                                          {tables::kMiningTrace, "number", true},
-                                                          {tables::kCustodyLinks, "number", true},
-                                                          {tables::kSearch, "text", true},
-                                                          {"parcels", "text"},
-                                                          {"parcels", "party"},
-                                                          {"today", "office"},
-                                                          {"work_queue", "office"}}};
+constexpr std::array<ExtraCondition, 12> kExtraConditions{{{tables::kTrace, "number", true},
+                                                           {tables::kShares, "number", true},
+                                                           {tables::kMiningTrace, "number", true},
+                                                           {tables::kCustodyLinks, "number", true},
+                                                           {tables::kSearch, "text", true},
+                                                           {"parcels", "text"},
+                                                           {"parcels", "party"},
+                                                           {"stock", "sources"},
+                                                           {"stock", "mined_in"},
+                                                           {"stock", "text"},
+                                                           {"today", "office"},
+                                                           {"work_queue", "office"}}};
 
 json::object column_schema(const TableColumn& column) {
   if (column.enum_type != nullptr) {

@@ -77,7 +77,7 @@ const std::map<std::string, Audience>& named_tables() {
         "certificate_duties counted decisions_to_carry_out diggings dollars draws events exports flows goods history "
         "custody_links imports matters mining_trace shares "
         "papers parcels periods report_duties recovery_signatures reported root_key_uses scheme_duties stock summary "
-        "sums sums_counted "
+        "stock_totals sums sums_counted "
         "certificates_values supplements supports today totals trace trade "
         "vintages work_queue "
         "yearbook");
