@@ -52,6 +52,7 @@ import {showVerify} from './pages/verify';
 import {pendingCount} from './queue/work';
 import {pollForTrader, traderTaskCount} from './trader/shipments';
 import {append, h, replace} from './ui/dom';
+import {clearIncomplete, retryButton, showIncomplete} from './ui/failures';
 import {followLinks, navigationSignal, redraw, startRouter} from './ui/router';
 import {clearNotice} from './ui/step';
 import {loadRemedies, TextKey, translate, useEnglish} from './words/words';
@@ -117,15 +118,17 @@ function pageOf(path: string): {here: string, subject: string} {
   return {here, subject: decodeURIComponent(rest.join('/'))};
 }
 
-async function showDuties(ledger: Ledger): Promise<void> {
+/// Never throws.
+async function showDuties(ledger: Ledger, signal: AbortSignal): Promise<void> {
   if (!ledger.key) return;
-  if (ledger.key.kind === 'trader') return showPendingCount(await traderTaskCount(ledger));
-  showPendingCount(await pendingCount(ledger));
+  const counted = await (ledger.key.kind === 'trader' ? traderTaskCount : pendingCount)(ledger).catch(() => undefined);
+  if (!signal.aborted) showPendingCount(counted);
 }
 
 async function start(): Promise<void> {
   const signal = navigationSignal();
   shownLedger = undefined;
+  clearIncomplete();
   const page = await beginPage('public', 'concerns', 'evidence', 'console', 'schema');
   const {here, subject} = pageOf(location.pathname);
   const chosen = pages[here];
@@ -143,12 +146,19 @@ async function start(): Promise<void> {
     if (chosen?.needsKey && !key) return await showSignInForm(ledger, page, redraw);
     const draw = async () => {
       await chosen?.show(ledger, page, subject);
-      void showDuties(ledger).catch(() => undefined);
+      void showDuties(ledger, signal);
+    };
+    const update = () => {
+      clearIncomplete();
+      return draw().catch((error: unknown) => {
+        if (!signal.aborted) showIncomplete(error);
+        throw error;
+      });
     };
     // Skip the redraw while a step, form or menu is open, so that the user's input is not lost.
-    const again = async () => page.querySelector('.step,form:not([role=search]),.menu[open]') ? undefined : draw();
+    const again = async () => page.querySelector('.step,form:not([role=search]),.menu[open]') ? undefined : update();
     const isTrader = key?.kind === 'trader';
-    if (isTrader) void pollForTrader(ledger, signal, chosen?.live ? again : () => showDuties(ledger));
+    if (isTrader) void pollForTrader(ledger, signal, chosen?.live ? again : () => showDuties(ledger, signal));
     await draw();
     if (!chosen?.live || isTrader) return;
     // Anonymous users of a members-only network never expect to read the log, so they get no notice.
@@ -162,8 +172,9 @@ async function start(): Promise<void> {
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
     const forbidden = error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
-    const problem =
-        h('p', {class: forbidden ? 'warning' : 'error', role: 'alert'}, forbidden ? why : translate('failed', {why}));
+    const problem = forbidden ?
+        h('p', {class: 'warning', role: 'alert'}, why) :
+        [h('p', {class: 'error', role: 'alert'}, translate('failed', {why})), h('p', {}, retryButton(redraw))];
     if (page.querySelector('h1'))
       append(page, problem);
     else

@@ -239,7 +239,7 @@ test('the stock is filtered by text, owner and origin, and downloaded', async ()
   const total = async () => (await textOf(officer, '#stock tfoot')).trim().replace(/\s+/g, ' ');
   await open(officer, 'stock');
   assert.equal(await total(), 'Total of 23 lots 21,720.00');
-  await officer.choose('origin', 'Botswana');
+  await officer.choose('origin', 'BW');
   assert.equal(await total(), 'Total of 3 lots 1,720.00');
   await officer.choose('owner', 'IN-TRADER-01');
   assert.equal(await total(), 'Total of 2 lots 1,420.00');

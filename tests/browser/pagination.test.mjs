@@ -51,6 +51,11 @@ test('a trader sees the complete count of sent shipments', async () => {
   await browser.press('My shipments');
   const {rows} = await sums('certificates', 'exporter=BW&exporter_trader=BW-TRADER-01');
   await browser.see(`Sent ${shown(rows)}`);
+  const numbers = () => browser.run('return [...document.querySelectorAll("#sent tbody a")].map((one) => one.text)');
+  await browser.press(`View all ${shown(rows)}`);
+  const first = await numbers();
+  await browser.press('Next page');
+  assert.equal(new Set([...first, ...await numbers()]).size, 200);
 });
 
 test('charts show the node’s totals', async () => {

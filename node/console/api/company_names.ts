@@ -1,7 +1,8 @@
 // Looks up the names of the companies on certificates. Only the participant's own node knows names, so every lookup
 // falls back to the trader's pseudonym.
-import {Ledger, Refusal} from './ledger';
+import {Ledger} from './ledger';
 import {companies, foreignParties, foreignPartiesMax, ForeignParty, isOwnOfficer, isOwnTrader} from './office';
+import {optional} from './optional_data';
 
 /// A table row or record with `number`, `exporter`, `importer`, `exporter_trader` and `importer_trader`.
 type Certificate = Record<string, unknown>;
@@ -20,6 +21,11 @@ export class CompanyNames {
     return this.own.get(String(trader))?.name || String(trader ?? '');
   }
 
+  /// Returns the pseudonyms of the node's own traders whose name `matches` accepts.
+  tradersNamed(matches: (name: string) => boolean): string[] {
+    return [...this.own].filter(([, {name}]) => matches(name)).map(([trader]) => trader);
+  }
+
   /// Returns the name and address of the company on one side of a certificate, if the node knows them.
   details(certificate: Certificate, side: Side): ForeignParty|undefined {
     return certificate[side] === this.participant ? this.own.get(String(certificate[`${side}_trader`])) :
@@ -33,20 +39,18 @@ export class CompanyNames {
 }
 
 /// Loads the node's own companies, and the foreign parties of `certificates`. A page stays usable without names, so a
-/// refused request yields pseudonyms.
+/// refused or failed request yields pseudonyms.
 export async function loadCompanyNames(ledger: Ledger, certificates: Certificate[] = []): Promise<CompanyNames> {
   const {participant} = ledger.status;
   const none = new CompanyNames(participant, new Map(), {});
   if (!isOwnOfficer(ledger) && !isOwnTrader(ledger)) return none;
   const numbers = [...new Set(certificates.map(({number}) => String(number)))].slice(0, certificatesMax);
-  try {
+  const load = async () => {
     const own = new Map((await companies(ledger)).companies.map((company) => [company.trader, company]));
     const foreign = {};
     for (let at = 0; at < numbers.length; at += foreignPartiesMax)
       Object.assign(foreign, await foreignParties(ledger, numbers.slice(at, at + foreignPartiesMax)));
     return new CompanyNames(participant, own, foreign);
-  } catch (error) {
-    if (error instanceof Refusal) return none;
-    throw error;
-  }
+  };
+  return optional(load(), none);
 }

@@ -3,10 +3,12 @@ import {createAccessToken, Key} from '../keys/keys';
 import {Fields, Json, Schema} from '../proof/wire';
 import {translate, translateRefusal} from '../words/words';
 
+import {BoundedQuery, Query, SmallTable, WorkView} from './bounded_queries';
 import {nowMs, syncClock} from './clock';
 
 export type Row = Record<string, string|number|undefined>;
-export type Query = Record<string, string|number>;
+export type {Query};
+export type Conditions = Record<string, Query[string]|string[]>;
 export interface Table {
   columns: string[];
   rows: Row[];
@@ -15,11 +17,21 @@ export interface Table {
   height?: number;  ///< the block height that the rows reflect
 }
 
-/// An error with the node's reason code and the offending field.
+/// An error with the node's reason code and the offending field. `isFailure` is true if the node did not respond or
+/// could not process the request, so that the error says nothing about the requested data.
 export class Refusal extends Error {
-  constructor(readonly reason: string, readonly field: string, message: string) {
+  constructor(readonly reason: string, readonly field: string, message: string, readonly isFailure = false) {
     super(message);
   }
+}
+
+/// Returns `fallback` if the node refuses the request, for example because the reader may not see its subject. Still
+/// throws if the request fails, so that a failure never passes for an empty result.
+export function unlessRefused<T, Fallback>(request: Promise<T>, fallback: Fallback): Promise<T|Fallback> {
+  return request.catch((error: unknown) => {
+    if (error instanceof Refusal && !error.isFailure) return fallback;
+    throw error;
+  });
 }
 
 /// A refusal in the node's JSON format.
@@ -66,8 +78,8 @@ export interface Status {
 }
 
 /// Maximum number of rows in one response from a node.
-const responseRowsMax = 1_000;
-/// Maximum number of rows that a page loads, because the browser holds them all in memory.
+export const responseRowsMax = 1_000;
+/// Maximum number of rows that the console loads, because the browser holds them all in memory.
 const rowsMax = 100_000;
 /// Default timeout: a request fails after this long without receiving a byte.
 const defaultTimeoutMs = 20_000;
@@ -156,25 +168,32 @@ export class Ledger {
     });
   }
 
-  /// Returns one page of a table. `query` holds the URL's query parameters.
-  async table(table: string, query: Query = {}): Promise<Table> {
+  /// Returns one page of a table. `query` holds the URL's query parameters. An array repeats a condition.
+  async table(table: string, query: Conditions = {}): Promise<Table> {
     const response = await this.request(withQuery(`/v1/${table}`, query)) as unknown as Table;
     this.heightMin = Math.min(this.heightMin, response.height ?? Infinity);
     return response;
   }
-  /// Returns all rows of a table, following the pagination. Throws if there are more than `rowsMax`.
-  async fullTable(table: string, query: Query = {}): Promise<Table> {
-    const all = await this.table(table, {...query, limit: responseRowsMax});
-    for (let last = all; last.more;) {
+  /// Returns the first `count` rows of a table, following the pagination. Throws if there are more than `rowsMax`.
+  async firstRows(table: string, query: Conditions, count: number): Promise<Table> {
+    const all = await this.table(table, {...query, limit: Math.min(count, responseRowsMax)});
+    let last = all;
+    while (last.more && all.rows.length < count) {
       if (!last.next || all.rows.length >= rowsMax) throw new Error(translate('table_long', {count: all.rows.length}));
       last = await this.request(`/v1/${last.next}`) as unknown as Table;
       all.rows.push(...last.rows);
     }
-    return {...all, more: false};
+    return {...all, rows: all.rows.slice(0, count), more: last.more || all.rows.length > count};
+  }
+  /// Returns all rows of any table. Call it only for a file that the user has asked for.
+  tableToDownload(table: string, query: Conditions = {}): Promise<Table> {
+    return this.firstRows(table, query, Infinity);
   }
   /// Returns a table's rows: one page if `query` has a limit, and otherwise all rows.
+  query(table: SmallTable|WorkView, query?: Query): Promise<Row[]>;
+  query(table: string, query: BoundedQuery): Promise<Row[]>;
   async query(table: string, query: Query = {}): Promise<Row[]> {
-    return ('limit' in query ? await this.table(table, query) : await this.fullTable(table, query)).rows;
+    return ('limit' in query ? await this.table(table, query) : await this.firstRows(table, query, Infinity)).rows;
   }
   /// Returns the number of matching rows and the totals of their amounts.
   async sums(table: string, query: Query = {}): Promise<Row> {
@@ -267,8 +286,9 @@ export async function openStream(
   });
 }
 
-function withQuery(path: string, query: Query): string {
-  const conditions = new URLSearchParams(Object.entries(query).map(([name, value]) => [name, String(value)]));
+function withQuery(path: string, query: Conditions): string {
+  const conditions = new URLSearchParams(
+      Object.entries(query).flatMap(([name, values]) => [values].flat().map((value) => [name, String(value)])));
   return `${path}${conditions.toString() ? '?' : ''}${conditions}`;
 }
 
@@ -286,7 +306,7 @@ function cacheOf(path: string): RequestCache {
 }
 
 export function noResponse(): Refusal {
-  return new Refusal('UNAVAILABLE', '', translate('no_answer'));
+  return new Refusal('UNAVAILABLE', '', translate('no_answer'), true);
 }
 
 /// Parses the bytes as JSON. Returns undefined if they are invalid or truncated.
@@ -338,7 +358,8 @@ export function refusalOf(status: number, content: Json|undefined, headers: Head
   const message = forbidden ? translate('Authorization' in headers ? 'members_other' : 'members_only') :
       error['message']      ? translateRefusal(reason, String(error['message'])) :
                               translate('no_answer');
-  return new Refusal(reason, String(error['field'] ?? ''), message);
+  const isFailure = !error['reason'] || status >= 500 || ['OVERLOADED', 'PASS_REFUSED'].includes(reason);
+  return new Refusal(reason, String(error['field'] ?? ''), message, isFailure);
 }
 
 /// A GET that returns 503 after this long has timed out on the node and would do so again, so it is not retried.

@@ -1,5 +1,6 @@
 // The form that collects one event for each of several certificates: the weights and parcels of arrivals, or the seals
 // of shipments. bulk/batch_review.ts checks and signs its entries.
+import {OpenState} from '../api/bounded_queries';
 import {CompanyNames, Side} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row as Parcel} from '../api/ledger';
@@ -19,8 +20,8 @@ export interface BatchKind {
   event: string;
   noun: 'receipts'|'shipments'|'arrivals';  ///< selects the texts
   side: Side;
-  states: string[];  ///< the certificate states that the batch can include
-  shared: string[];  ///< the optional fields that the user fills in once for all rows
+  states: OpenState[];  ///< the certificate states that the batch can include
+  shared: string[];     ///< the optional fields that the user fills in once for all rows
 }
 
 /// The supported batches. The node fills in all other fields, as it does for a single event.

@@ -2,6 +2,7 @@
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {isOwnOfficer, isOwnTrader, Remark, remarks} from '../api/office';
+import {optional} from '../api/optional_data';
 import {namesByCode} from '../api/participant_names';
 import {isUnconnected} from '../api/unconnected';
 import {Assessment} from '../concerns/concern';
@@ -43,17 +44,10 @@ async function earlierReports(ledger: Ledger, number: string, steps: Row[]): Pro
   return rows.flatMap((row) => acknowledgementIn(row, '') ?? []);
 }
 
-/// The page is usable without these rows, so a refusal yields none.
-function optional<T>(rows: Promise<T[]>): Promise<T[]> {
-  return rows.catch((error: unknown) => {
-    if (error instanceof Refusal) return [];
-    throw error;
-  });
-}
-
 async function ownDuties(ledger: Ledger, number: string): Promise<Row[]> {
   const {key} = ledger;
-  return key && key.kind !== 'trader' ? optional(ledger.query('today', {participant: key.party, about: number})) : [];
+  return key && key.kind !== 'trader' ? optional(ledger.query('today', {participant: key.party, about: number}), []) :
+                                        [];
 }
 
 /// Throws Refusal: NOT_FOUND if the tables have no such certificate, and NOT_A_PARTICIPANT if the user may not read it.
@@ -70,17 +64,18 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
   ]);
   if (!stored) throw new Refusal('NOT_FOUND', 'number', translate('certificate_not_found'));
   const ownKeys = steps.filter(({by}) => by === ledger.key?.party).map((step) => String(step['public_key']));
-  const incidentRows = (table: string) => stored['second_papers'] ? optional(ledger.query(table, {key: number})) : [];
+  const incidentRows = (table: string) =>
+      stored['second_papers'] ? optional(ledger.query(table, {key: number}), []) : [];
   const [shares, [checked], revealed, officers, earlier, duties, companies, sentRemarks, reports, answers] =
       await Promise.all([
-        optional(loadShares(ledger, number)),
+        optional(loadShares(ledger, number), []),
         stored['presented_twice'] ? ledger.query('check', {number}) : [],
         withLocalValues(ledger, stored),
-        namesOf(ledger, ownKeys).catch(() => new Map<string, string>()),
+        optional(namesOf(ledger, ownKeys), new Map<string, string>()),
         earlierReports(ledger, number, steps),
         ownDuties(ledger, number),
         loadCompanyNames(ledger, [stored]),
-        isOwnOfficer(ledger) || isOwnTrader(ledger) ? optional(remarks(ledger, number)) : [],
+        isOwnOfficer(ledger) || isOwnTrader(ledger) ? optional(remarks(ledger, number), []) : [],
         incidentRows('incidents_reports'),
         incidentRows('incidents_answers'),
       ]);

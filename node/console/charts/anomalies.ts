@@ -3,6 +3,7 @@ import {Ledger, Query, Refusal, Row, tablePage} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {certificateLink} from '../records/certificate_link';
 import {Child, h, link, replace} from '../ui/dom';
+import {showIncomplete} from '../ui/failures';
 import {tag, Tone} from '../ui/status';
 import {count, periodName, translate, translateMessage, translateName} from '../words/words';
 
@@ -136,8 +137,9 @@ async function fetchAnomalies(ledger: Ledger, indicator: string): Promise<{rows:
   try {
     return await ledger.table('anomalies', {indicator, limit: rowsPerQueryMax});
   } catch (error) {
-    if (error instanceof Refusal && error.reason === 'OVERLOADED') return {rows: [], more: true};
-    throw error;
+    if (!(error instanceof Refusal) || error.reason !== 'OVERLOADED') throw error;
+    showIncomplete(error);
+    return {rows: [], more: true};
   }
 }
 
@@ -183,8 +185,8 @@ export async function showAnomalies(
   const left = found.length - list.children.length;
   replace(
       status,
-      found.length === 0 ? translate('no_anomalies') :
-          left > 0       ? translate('odd_more', {count: count(left)}) :
-                           '',
+      found.length === 0 && partly.length === 0 ? translate('no_anomalies') :
+          left > 0                              ? translate('odd_more', {count: count(left)}) :
+                                                  '',
       partly.length > 0 ? ` ${translate('odd_partly', {names: partly.join(', ')})}` : '');
 }

@@ -1,6 +1,6 @@
 // The offline cache of the public page. It stores the page's files, the keys of all issuing offices and part of the
 // schema, so that the browser can verify the signature in a certificate's QR code without a connection.
-import {Ledger} from '../api/ledger';
+import {Ledger, Refusal} from '../api/ledger';
 import {genesisOf, prove} from '../api/proofs';
 import {Schema, toHex} from '../proof/wire';
 import {wordsPath} from '../words/language';
@@ -81,7 +81,12 @@ async function issuingKeys(ledger: Ledger, before: IssuingKey[]): Promise<Issuin
     };
     const known =
         before.some(({participant, publicKey}) => participant === key.participant && publicKey === key.publicKey);
-    if (known || await verifier.verify(key).catch(() => false)) keys.push(key);
+    const rejected = (error: unknown) => {
+      // A cache without the key would reject genuine certificates, so keep the old cache.
+      if (error instanceof Refusal && error.isFailure) throw error;
+      return false;
+    };
+    if (known || await verifier.verify(key).catch(rejected)) keys.push(key);
   }
   return keys;
 }

@@ -1,7 +1,7 @@
 // Reveals a certificate's confidential values with seeds from the node. The browser recomputes each value against its
 // commitment, so it never trusts the node's own figures.
 import {localConsoleHeaders} from '../account/local_console';
-import {Ledger, Refusal, Row} from '../api/ledger';
+import {Ledger, Row, unlessRefused} from '../api/ledger';
 import {amountOf} from '../proof/decode';
 import {OpenedValue, openValue, revealPrices} from '../proof/value';
 import {Fields, fromHex, hundredths, Json, Schema} from '../proof/wire';
@@ -12,13 +12,11 @@ import {decodeQrPayload, toBase64Url} from './qr_payload';
 export type Seeds = Map<string, string>;
 
 /// Returns the seeds of a certificate's values. The result is empty if the node does not open them for this user.
-/// Throws Refusal if the node is unreachable.
+/// Throws Refusal if the request fails.
 export async function fetchSeeds(ledger: Ledger, number: string): Promise<Seeds> {
   const headers = localConsoleHeaders();
-  const response = await ledger.request(`/v1/opening/${number}`, undefined, {headers}).catch((error: unknown) => {
-    if (error instanceof Refusal && error.reason !== 'UNAVAILABLE') return {};
-    throw error;
-  }) as {values?: {commitment: string, seed: string}[]};
+  const response = await unlessRefused(ledger.request(`/v1/opening/${number}`, undefined, {headers}), {}) as
+      {values?: {commitment: string, seed: string}[]};
   return new Map(response.values?.map(({commitment, seed}) => [commitment, seed]));
 }
 

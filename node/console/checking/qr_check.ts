@@ -1,6 +1,6 @@
 // Checks the signed envelope in a printed certificate's QR code, either against the ledger or offline.
 import {nowMs} from '../api/clock';
-import {Ledger, Refusal, Row} from '../api/ledger';
+import {Ledger, Row, unlessRefused} from '../api/ledger';
 import {openValue, revealPrices} from '../proof/value';
 import {Fields, hundredths, Json, Schema, toHex} from '../proof/wire';
 import {eventTable} from '../records/event_table';
@@ -86,10 +86,7 @@ async function corrected(ledger: Ledger, schema: Schema, payload: QrPayload): Pr
   const kind = schema.events.find(({name}) => name === 'cert.correct');
   const changed =
       (schema.messages[kind?.message ?? ''] ?? []).map(({json}) => json).filter((name) => name !== 'number');
-  const record = await ledger.record(`certificate/${payload.event['number']}`).catch((error: unknown) => {
-    if (error instanceof Refusal) return undefined;
-    throw error;
-  });
+  const record = await unlessRefused(ledger.record(`certificate/${payload.event['number']}`), undefined);
   const event: Fields = {};
   for (const [name, value] of Object.entries(payload.event))
     if (!changed.includes(name))

@@ -3,7 +3,7 @@
 //
 // The fragment is NUMBER, NUMBER.ENVELOPE or NUMBER.ENVELOPE.SEED. The envelope and the seed are in base64url without
 // padding, and the seed opens the envelope's confidential value.
-import {Ledger, Refusal} from '../api/ledger';
+import {Ledger, unlessRefused} from '../api/ledger';
 import {envelopeTag} from '../keys/keys';
 import {fieldsOf, shapeOf} from '../proof/decode';
 import {verifySignature} from '../proof/ed25519';
@@ -51,10 +51,7 @@ async function entry(ledger: Ledger, index: number): Promise<Uint8Array> {
 export async function ownEnvelope(ledger: Ledger, number: string, action: QrEventName): Promise<Uint8Array|undefined> {
   const [issue] = await ledger.query('events', {number, action, order: '-log_index', limit: 1});
   if (!issue) return undefined;
-  const leaf = await entry(ledger, Number(issue['log_index'])).catch((error: unknown) => {
-    if (error instanceof Refusal) return undefined;
-    throw error;
-  });
+  const leaf = await unlessRefused(entry(ledger, Number(issue['log_index'])), undefined);
   if (!leaf) return undefined;
   const signed = read(leaf, {1: ['accepted', 'bytes']})['accepted'] as Uint8Array;
   const {events} = read(read(signed, signedShape)['payload'], envelopeShape);

@@ -1,9 +1,10 @@
 // Verifies in the browser that the data on a page matches a state proof signed by the validators.
-import {Ledger, Row} from '../api/ledger';
+import {Ledger, Refusal, Row} from '../api/ledger';
 import {genesisOf, prove} from '../api/proofs';
 import {Proven} from '../proof/proof';
 import {Fields, Json, toHex} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
+import {retryButton} from '../ui/failures';
 import {messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {alertBox} from '../ui/status';
@@ -118,6 +119,9 @@ export async function showVerification(
       shown = await reload();
     }
   } catch (error) {
-    replace(place, alertBox('attention', translate('trust_none', {why: messageOf(error)})));
+    const text = h('p', {class: 'grow'}, translate('trust_none', {why: messageOf(error)}));
+    const retry = retryButton(() => void showVerification(ledger, place, number, row, reload));
+    const hasFailed = error instanceof Refusal && error.isFailure;
+    replace(place, alertBox('attention', h('div', {class: 'row'}, text, hasFailed ? retry : null)));
   }
 }

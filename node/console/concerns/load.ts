@@ -1,5 +1,6 @@
 // Requests the concerns of certificates and lots from the node.
 import {Ledger} from '../api/ledger';
+import {optional} from '../api/optional_data';
 
 import {Assessment, assessmentIn, notChecked} from './concern';
 
@@ -15,7 +16,7 @@ export async function loadConcerns(ledger: Ledger, ids: string[]): Promise<Asses
   const found = new Map<string, Assessment>();
   for (let first = 0; first < wanted.length; first += idsPerRequestMax) {
     const numbers = wanted.slice(first, first + idsPerRequestMax).map(encodeURIComponent).join(',');
-    const response = await ledger.request(`/v1/concerns?number=${numbers}`).catch(() => ({}));
+    const response = await optional(ledger.request(`/v1/concerns?number=${numbers}`), {});
     const {records = []} = response as {records?: (Assessment & {number: string})[]};
     for (const record of records) found.set(record.number, assessmentIn(record));
   }

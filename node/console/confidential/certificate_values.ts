@@ -2,6 +2,7 @@
 import {isLocalConsole} from '../account/local_console';
 import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
+import {optional} from '../api/optional_data';
 import {prove} from '../api/proofs';
 import {fetchSeeds, revealRecord} from '../checking/openings';
 import {hundredths} from '../proof/wire';
@@ -16,9 +17,8 @@ export async function withLocalValues(ledger: Ledger, certificate: Row): Promise
   const {number, exporter, importer, value_cents: declared} = certificate;
   const isParty = [exporter, importer].includes(ledger.key?.party);
   if (!isLocalConsole() || !isConfidential(ledger) || !isParty || declared !== undefined) return certificate;
-  const [{record = {}}, seeds] =
-      await Promise.all([prove(ledger, `certificate/${number}`), fetchSeeds(ledger, String(number))])
-          .catch(() => [{record: undefined}, new Map()] as const);
+  const opening = Promise.all([prove(ledger, `certificate/${number}`), fetchSeeds(ledger, String(number))]);
+  const [{record = {}}, seeds] = await optional(opening, [{record: undefined}, new Map()] as const);
   const {usd, received_usd: received} = revealRecord(record, ledger.status.chain_id, seeds);
   const cents = (column: string, dollars: unknown) => dollars ? {[column]: Number(hundredths(String(dollars)))} : {};
   return {...certificate, ...cents('value_cents', usd), ...cents('received_value_cents', received)};

@@ -75,7 +75,7 @@ class CustodyPage {
 
   private verifyButton(): HTMLElement {
     const click = () => void this.verifyOnce();
-    return h('button', {type: 'button', class: 'link noprint', click}, translate('custody_verify_now'));
+    return h('button', {type: 'button', class: 'link retry noprint', click}, translate('custody_verify_now'));
   }
 
   private display(chain: Chain): void {

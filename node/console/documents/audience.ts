@@ -1,5 +1,5 @@
 // The choice of who may read a document.
-import {Ledger} from '../api/ledger';
+import {Ledger, unlessRefused} from '../api/ledger';
 import {Fields} from '../proof/wire';
 import {h} from '../ui/dom';
 import {choiceField, FieldError} from '../ui/fields';
@@ -8,12 +8,12 @@ import {optionalText, translate} from '../words/words';
 
 import {Attachment, Audience, audiences} from './attachments';
 import {ChosenFile} from './files';
-import {ownDocument, unlessHidden} from './records';
+import {ownDocument} from './records';
 
 /// Returns the names of the parties that can be a document's further readers, by code: the observers and applicants.
 async function possibleReaders(ledger: Ledger): Promise<Map<string, string>> {
   const [observers, applications, participants] = await Promise.all(
-      [ledger.query('observers'), unlessHidden(ledger.query('applications'), []), ledger.query('participants')]);
+      [ledger.query('observers'), unlessRefused(ledger.query('applications'), []), ledger.query('participants')]);
   const isMember = (code: string) =>
       participants.some((row) => row['code'] === code && !ledger.hasPassed(row['withdrawn']));
   const applicants = applications.filter(({code}) => !isMember(String(code)));

@@ -1,5 +1,7 @@
 // Reads the records and tables of documents, and links digests to them.
-import {Ledger, Query, Refusal, Row} from '../api/ledger';
+import {BoundedQuery} from '../api/bounded_queries';
+import {Ledger, Row, unlessRefused} from '../api/ledger';
+import {optional} from '../api/optional_data';
 import {Fields} from '../proof/wire';
 import {Child, h, link, replace} from '../ui/dom';
 import {icon} from '../ui/icons';
@@ -7,17 +9,9 @@ import {fileSize, optionalText, translate} from '../words/words';
 
 import {idText} from './transfer';
 
-/// Returns `fallback` if the node refuses a request because the reader may not see its subject, or there is none.
-export function unlessHidden<T>(request: Promise<T>, fallback: T): Promise<T> {
-  return request.catch((error: unknown) => {
-    if (error instanceof Refusal && ['NOT_A_PARTICIPANT', 'NOT_FOUND'].includes(error.reason)) return fallback;
-    throw error;
-  });
-}
-
 /// Returns the rows of a table of documents that the reader may see. A network without documents has none.
-export async function documentRows(ledger: Ledger, table: string, query: Query): Promise<Row[]> {
-  return ledger.hasDocuments ? unlessHidden(ledger.query(table, query), []) : [];
+export async function documentRows(ledger: Ledger, table: string, query: BoundedQuery): Promise<Row[]> {
+  return ledger.hasDocuments ? unlessRefused(ledger.query(table, query), []) : [];
 }
 
 /// Returns true if the signed-in key can add documents. Traders and applicants cannot.
@@ -31,7 +25,7 @@ export async function mayAddDocuments(ledger: Ledger): Promise<boolean> {
 /// Returns the record of the signed-in party's document with this digest, unless there is none or it is withdrawn.
 export async function ownDocument(ledger: Ledger, digest: string): Promise<Fields|undefined> {
   const key = `document/${idText({party: ledger.key?.party ?? '', digest})}`;
-  const record = await unlessHidden(ledger.record(key), undefined);
+  const record = await unlessRefused(ledger.record(key), undefined);
   return record?.['withdrawn'] ? undefined : record;
 }
 
@@ -87,8 +81,7 @@ export function linkedDigest(ledger: Ledger, name: string, digest: string, citin
   const code = h('code', {dir: 'ltr'}, digest);
   if (!name.endsWith('digest') || otherDigests.test(name)) return code;
   const place = h('div', {class: 'cited'});
-  // The digest is complete without its link, and the page itself reports a node that does not respond.
-  void linkForDigest(ledger, digest, citing).then((found) => replace(place, found), () => undefined);
+  void optional(linkForDigest(ledger, digest, citing), null).then((found) => replace(place, found));
   return [place, code];
 }
 

@@ -1,6 +1,6 @@
 // The documents that are reports of reviews: their further readers, and their publication.
 import {actingChair} from '../api/chair';
-import {Ledger} from '../api/ledger';
+import {Ledger, unlessRefused} from '../api/ledger';
 import {Json} from '../proof/wire';
 import {h} from '../ui/dom';
 import {choiceField} from '../ui/fields';
@@ -10,13 +10,13 @@ import {Attachment, AttachmentSource} from './attachments';
 import {keptReaders} from './audience';
 import {FilePicker} from './file_picker';
 import {inspectFile, tooLargeText} from './files';
-import {documentRows, mayAddDocuments, ownDocument, preferredDocument, unlessHidden} from './records';
+import {documentRows, mayAddDocuments, ownDocument, preferredDocument} from './records';
 import {download} from './transfer';
 
 /// Returns the parties that must read a review's report and may be outside its audience: the team's observers, and the
 /// reviewed party, which can be an applicant.
 export async function reportReaders(ledger: Ledger, id: Json|undefined): Promise<string[]> {
-  const review = await unlessHidden(ledger.record(`review/${id}`), undefined);
+  const review = await unlessRefused(ledger.record(`review/${id}`), undefined);
   return review ? [...(review['observers'] ?? []) as string[], String(review['participant'])] : [];
 }
 
@@ -24,7 +24,7 @@ export async function reportReaders(ledger: Ledger, id: Json|undefined): Promise
 export async function publishedReviewOf(ledger: Ledger, digest: string): Promise<string|undefined> {
   const [citations, chair] = await Promise.all([documentRows(ledger, 'citations', {digest}), actingChair(ledger)]);
   const keys = new Set(citations.map(({record}) => String(record)).filter((key) => key.startsWith('review/')));
-  const reviews = await Promise.all([...keys].map((key) => unlessHidden(ledger.record(key), undefined)));
+  const reviews = await Promise.all([...keys].map((key) => unlessRefused(ledger.record(key), undefined)));
   const found = reviews.find(
       (review) => review?.['state'] === 'published' && review['digest'] === digest &&
           [review['leader'], review['participant'], chair].includes(ledger.key?.party));
@@ -36,7 +36,7 @@ export async function publishedReviewOf(ledger: Ledger, digest: string): Promise
 /// document unless the user chooses a file. Throws Refusal.
 export async function publicationOffer(ledger: Ledger, review: string): Promise<AttachmentSource|undefined> {
   if (!await mayAddDocuments(ledger)) return undefined;
-  const record = await unlessHidden(ledger.record(`review/${review}`), undefined);
+  const record = await unlessRefused(ledger.record(`review/${review}`), undefined);
   if (!record?.['digest']) return undefined;
   const digest = String(record['digest']);
   const [own, others] = await Promise.all([ownDocument(ledger, digest), documentRows(ledger, 'documents', {digest})]);

@@ -1,6 +1,7 @@
 // Rebuilds events from the tables event_*, which apply the reader's access rules. The log itself would show prices.
 // node/tables/message_table.h defines how fields become columns.
-import {Ledger, Query, Row} from '../api/ledger';
+import {BoundedQuery} from '../api/bounded_queries';
+import {Ledger, Row} from '../api/ledger';
 import {amountOf, decodeEvent} from '../proof/decode';
 import {EventKind, Field, Fields, fromHex, Json, Schema} from '../proof/wire';
 
@@ -49,7 +50,7 @@ class EventReader {
 
 /// Returns the events of one kind within `range`, by position. It makes one request for each of the kind's tables.
 async function loadKind(
-    ledger: Ledger, schema: Schema, kind: EventKind, range: Query): Promise<Map<Row[string], StoredEvent>> {
+    ledger: Ledger, schema: Schema, kind: EventKind, range: BoundedQuery): Promise<Map<Row[string], StoredEvent>> {
   const table = `event_${kind.name.replace(/[.-]/g, '_')}`;
   const all = schema.messages[kind.message] ?? [];
   const lists = all.filter(({list}) => list);

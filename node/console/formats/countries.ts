@@ -41,6 +41,8 @@ export function countryOf(text: string, participants: Map<string, string>): Coun
   return countries.member_states.includes(code) ? {code: europe, signsFor: code} : {code};
 }
 
+export const countryCodes = () => Object.keys(countries.names);
+
 /// Returns a country's common English name.
 export function countryName(code: string): string {
   return (countries.names as Record<string, string[]>)[code]?.[0] ?? code;

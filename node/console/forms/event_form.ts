@@ -2,6 +2,7 @@
 import {isAccepted, isConfidential} from '../api/confidentiality';
 import {isIrreversible} from '../api/irreversible';
 import {Ledger} from '../api/ledger';
+import {optional} from '../api/optional_data';
 import {Attachment, AttachmentSource, distinctAttachments} from '../documents/attachments';
 import {carriesValue, valueField} from '../proof/prices';
 import {EventKind, Field, Fields, Json, Schema} from '../proof/wire';
@@ -105,7 +106,7 @@ function isRequired(kind: EventKind, field: Field, presets: Presets): boolean {
 
 function contextOf(ledger: Ledger, event: string, current: () => Fields, hidden: Fields = {}): FormContext {
   const context: FormContext = {ledger, event, participants: [], current, hidden, attachments: []};
-  void ledger.query('participants').then((rows) => context.participants = rows, () => undefined);
+  void optional(ledger.query('participants'), []).then((rows) => context.participants = rows);
   return context;
 }
 

@@ -1,6 +1,7 @@
 // Suggests values for text fields: the most recent trading partners and traders first.
 import {loadCompanyNames, Side} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
+import {optional} from '../api/optional_data';
 import {fitsField, isUnconnected} from '../api/unconnected';
 import {Field} from '../proof/wire';
 import {h, replace} from '../ui/dom';
@@ -15,7 +16,7 @@ const stockMax = 300;
 
 /// Returns the most recent certificates that match `conditions`, newest first. Suggestions work without them.
 function recentCertificates(ledger: Ledger, conditions: Record<string, string>): Promise<Row[]> {
-  return ledger.query('parcels', {...conditions, order: '-issued', limit: recentMax}).catch(() => []);
+  return optional(ledger.query('parcels', {...conditions, order: '-issued', limit: recentMax}), []);
 }
 
 /// Moves the suggestions whose values are in `recent` to the front, in that order.
@@ -75,6 +76,6 @@ export function suggest(input: HTMLInputElement, load: () => Promise<Suggestion[
     replace(list, found.map(([value, label]) => h('option', {value}, label)));
     if (found.length > 0) input.setAttribute('list', list.id);
   };
-  input.addEventListener('focus', () => void load().then(show, () => undefined));  // the user can still type a value
+  input.addEventListener('focus', () => void optional(load(), []).then(show));  // the user can still type a value
   return list;
 }

@@ -35,10 +35,11 @@ export function startPageOf(key: Holder): string {
   return `/${navigationOf(key)[0]?.[0]}`;
 }
 
-/// Shows the number of pending tasks beside the first link, and in the title of the browser's tab.
-export function showPendingCount(counted: number): void {
-  setTitlePrefix(counted > 0 ? `(${count(counted)}) ` : '');
+/// Shows the number of pending tasks beside the first link, and in the title of the browser's tab. Shows a question
+/// mark if the number is undefined, because no number would mean that there is nothing to do.
+export function showPendingCount(counted: number|undefined): void {
+  setTitlePrefix(counted === 0 ? '' : `(${counted === undefined ? '?' : count(counted)}) `);
   const first = document.querySelector('.nav a');
   first?.querySelector('.count')?.remove();
-  if (counted > 0) first?.append(' ', countBadge(counted));
+  if (counted !== 0) first?.append(' ', countBadge(counted ?? null));
 }

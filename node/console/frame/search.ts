@@ -115,7 +115,10 @@ async function addressOf(ledger: Ledger, text: string): Promise<string> {
   const [only, ...others] = exact.length > 0 ? exact : rows;
   if (only) return others.length === 0 ? `/certificate/${only['number']}` : certificatesPage({text});
   // Names have no digits, and are not worth a request for each kind of record.
-  const matches = /\p{N}/u.test(text) ? await findById(ledger, text).then(({matches}) => matches, () => []) : [];
+  const found = /\p{N}/u.test(text) ? await findById(ledger, text).catch(() => undefined) : {matches: []};
+  // The explorer's search repeats these requests, and reports their failure.
+  if (!found) return searchPage(text);
+  const {matches} = found;
   if (matches[0] && matches.length === 1) return matches[0].address;
   return isId || matches.length > 1 ? searchPage(text) : certificatesPage({text});
 }

@@ -1,5 +1,6 @@
 // The part of the front page below the certificate check: totals, the network's health, measures, links and the
 // operator's contact.
+import {SmallTable} from '../api/bounded_queries';
 import {Ledger, Query, Refusal, Row, Status} from '../api/ledger';
 import {healthOf, validatorsOf} from '../api/network_health';
 import {namesByCode} from '../api/participant_names';
@@ -19,7 +20,7 @@ const measuresMax = 5;
 const partialMeasures = ['monitored_export', 'partial_export'];
 
 /// Returns a table's rows, or the refusal if the visitor may not read the table.
-async function rowsOrRefusal(ledger: Ledger, table: string, query: Query = {}): Promise<Row[]|Refusal> {
+async function rowsOrRefusal(ledger: Ledger, table: SmallTable, query: Query = {}): Promise<Row[]|Refusal> {
   return ledger.query(table, query).catch((error: unknown) => {
     if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') return error;
     throw error;

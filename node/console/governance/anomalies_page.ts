@@ -3,7 +3,7 @@ import {isConfidential} from '../api/confidentiality';
 import {tablePage} from '../api/ledger';
 import {showAnomalies} from '../charts/anomalies';
 import {h, link, replace} from '../ui/dom';
-import {messageOf} from '../ui/fields';
+import {loadFailure} from '../ui/failures';
 import {card, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {capitalized, translate, translateName} from '../words/words';
@@ -20,7 +20,7 @@ export async function showAnomaliesPage(context: Context, page: HTMLElement): Pr
     const list = h('div');
     replace(place, list);
     await showAnomalies(ledger, list, currentSelection(), nameOf)
-        .catch((error: unknown) => replace(list, alertBox('attention', messageOf(error))));
+        .catch((error: unknown) => replace(list, loadFailure(error, () => void draw())));
   };
   const tables = [
     link(tablePage('anomalies', {limit: 1000}), translate('odd_all')),

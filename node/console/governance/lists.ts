@@ -1,12 +1,12 @@
 // Pages that consist of lists of records. Each list carries the buttons that create its records.
+import {SmallTable} from '../api/bounded_queries';
 import {Query, Row, Table, tablePage} from '../api/ledger';
 import {navigationOf} from '../frame/navigation';
 import {csvButton} from '../tables/table_view';
 import {Child, h, link, replace} from '../ui/dom';
-import {messageOf} from '../ui/fields';
+import {loadFailure} from '../ui/failures';
 import {card, emptyState, tabs} from '../ui/layout';
 import {navigate} from '../ui/router';
-import {alertBox} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
 import {TextKey, translate} from '../words/words';
 
@@ -17,18 +17,29 @@ import {withSelection} from './selection';
 
 type WithEmptyText<Key> = Key extends `list_${infer Name}_empty` ? Name : never;
 
-export interface List {
+interface ListLayout {
   name: WithEmptyText<TextKey>;  ///< selects the texts list_NAME and list_NAME_empty
-  table: string;
   columns: ListColumn[];
   query?: Query;
   record?: string;           ///< the kind of record in each row, as in its state key
   events?: string[];         ///< the events that the list offers; the most common one comes first
   partyColumn?: string;      ///< limits the list to the page's party, if the page has one
   isDownloadable?: boolean;  ///< offers the list's rows as a CSV file
-  /// Filters and sorts the rows in the browser. The list then loads all rows, and shows them on one page.
-  arrange?: (rows: Row[], context: Context) => Row[];
 }
+
+interface PagedList extends ListLayout {
+  table: string;
+  arrange?: undefined;
+}
+
+/// A list that loads all rows, and shows them on one page.
+interface ArrangedList extends ListLayout {
+  table: SmallTable;
+  /// Filters and sorts the rows in the browser.
+  arrange: (rows: Row[], context: Context) => Row[];
+}
+
+export type List = PagedList|ArrangedList;
 
 export interface ListTab {
   id: string;
@@ -66,11 +77,10 @@ class ListCard {
     return element;
   }
 
-  private async fetch(offset: number): Promise<Table> {
-    const {table, arrange} = this.list;
-    if (!arrange) return this.context.ledger.table(table, {...this.query, limit: rowsPerPage, offset});
-    const all = await this.context.ledger.fullTable(table, this.query);
-    return {...all, rows: arrange(all.rows, this.context)};
+  private async fetch(offset: number): Promise<Pick<Table, 'rows'|'more'>> {
+    const {list, context} = this;
+    if (!list.arrange) return context.ledger.table(list.table, {...this.query, limit: rowsPerPage, offset});
+    return {rows: list.arrange(await context.ledger.query(list.table, this.query), context), more: false};
   }
 
   private async showPage(offset: number): Promise<void> {
@@ -78,11 +88,13 @@ class ListCard {
       replace(this.body, this.content(await this.fetch(offset), offset));
     } catch (error) {
       replace(
-          this.body, isForbidden(error) ? emptyState(deniedText(this.context)) : alertBox('blocked', messageOf(error)));
+          this.body,
+          isForbidden(error) ? emptyState(deniedText(this.context)) :
+                               loadFailure(error, () => void this.showPage(offset)));
     }
   }
 
-  private content({rows, more}: Table, offset: number): Child {
+  private content({rows, more}: Pick<Table, 'rows'|'more'>, offset: number): Child {
     if (rows.length === 0) return emptyState(translate(`list_${this.list.name}_empty`));
     const isUsed = ({cell}: Column<Row>) => rows.some((row) => cell(row) !== null);
     const columns = this.list.columns.map((column) => column(this.context)).filter(isUsed);

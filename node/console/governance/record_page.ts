@@ -1,6 +1,6 @@
 // The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
 // proof, and offers the events that act on it.
-import {Ledger, Row} from '../api/ledger';
+import {Ledger, Row, unlessRefused} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {genesisOf, prove} from '../api/proofs';
 import {verifiedMark} from '../checking/verification';
@@ -119,7 +119,7 @@ function notice(ledger: Ledger, kind: string, record: Fields): HTMLElement|null 
 /// is told where to find it.
 async function uncheckedNotice(ledger: Ledger, {participant, flow, period}: Fields): Promise<Child> {
   const query = {participant: String(participant), flow: String(flow), quarter: String(period)};
-  const [total] = await unlessForbidden(ledger.query('totals', query)) ?? [];
+  const [total] = await unlessForbidden(ledger.query('totals', {...query, limit: 1})) ?? [];
   if (total?.['unchecked_entries'] === undefined)
     return alertBox(
         'attention', [translate('total_record_note'), ' ', link('/table/published', translate('table_of_published'))]);
@@ -162,7 +162,7 @@ function showAbsence(context: Context, page: HTMLElement, kind: string, id: stri
 async function showUnverified(
     context: Context, page: HTMLElement, kind: string, id: string, denied: Error): Promise<void> {
   const list = placeOfRecord(kind)?.lists.find(({record}) => record === kind);
-  const [row] = list ? await context.ledger.query(list.table, {key: id}).catch(() => []) : [];
+  const [row] = list ? await unlessRefused(context.ledger.query(list.table, {key: id}), []) : [];
   if (!list || !row) return showAbsence(context, page, kind, id, denied.message);
   const events = (await context.ledger.schema()).events.filter(({on}) => on?.startsWith(`${kind}/`));
   const actions = eventButtons(context, events.map(({name}) => name), id);

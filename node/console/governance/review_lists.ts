@@ -1,6 +1,7 @@
 // The lists of review visits and recommendations: in full for members and observers, and their published parts for
 // anybody else.
 import {Row} from '../api/ledger';
+import {optional} from '../api/optional_data';
 import {notReported} from '../charts/chart';
 import {documentLink, documentRows, preferredDocument} from '../documents/records';
 import {Child, h, link, replace} from '../ui/dom';
@@ -53,16 +54,18 @@ export const visits: List = {
 
 /// The column that links the report of each published review, once the node has responded.
 const reportColumn: ListColumn = ({ledger}) => {
-  // Every id sorts after "-", so this selects the documents that name a review. The list is usable without them.
-  const reports = documentRows(ledger, 'documents', {'review.from': '-'}).catch(() => []);
+  // A list renders some cells twice.
+  const requests = new Map<string, Promise<Child>>();
+  const reportLink = async (review: string, leader: Row[string]) => {
+    const report = preferredDocument(await documentRows(ledger, 'documents', {review}), leader);
+    return report ? documentLink(report, translate('report_open')) : h('small', {}, translate('document_none'));
+  };
   const cell = ({id, state, leader}: Row) => {
     if (state !== 'published' || !ledger.hasDocuments) return null;
     const place = h('div');
-    void reports.then((rows) => {
-      const report = preferredDocument(rows.filter(({review}) => review === id), leader);
-      replace(
-          place, report ? documentLink(report, translate('report_open')) : h('small', {}, translate('document_none')));
-    });
+    const request = requests.get(String(id)) ?? optional(reportLink(String(id), leader), null);
+    requests.set(String(id), request);
+    void request.then((found) => replace(place, found));
     return place;
   };
   return {label: labelOf('report'), cell};

@@ -20,7 +20,6 @@ import {entriesOf, textOf} from './controls';
 import {FormContext} from './form_context';
 import {consigneeCard, openIssued} from './new_certificate';
 import {nextNumber, numberAndDates, numberSection} from './number_section';
-import {sharedOrigin} from './stock';
 
 export interface ApplicationCheck {
   event: Fields;                  ///< the applied fields, with those that the node fills in
@@ -48,7 +47,7 @@ function issueFor(application: Application, fields: Fields): Fields {
 /// Returns the certificate as it was applied for. The applicant may not see the origins of all sources.
 async function issueAsApplied(context: FormContext, application: Application): Promise<Fields> {
   const {event} = application;
-  const origin = sharedOrigin(context.stock, entriesOf(event['sources']).map(({number}) => textOf(number)));
+  const origin = await context.stock.sharedOrigin(entriesOf(event['sources']).map(({number}) => textOf(number)));
   return issueFor(application, {...origin ? {origin} : {}, ...event, number: await numberFor(context, application)});
 }
 

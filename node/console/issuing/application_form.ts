@@ -2,6 +2,7 @@
 import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
 import {Application, ApplicationContent, isOwnOfficer, isOwnTrader, submitApplication, withdrawApplication} from '../api/office';
+import {optional} from '../api/optional_data';
 import {localizedNames} from '../api/participant_names';
 import {Fields, toHex} from '../proof/wire';
 import {warningsAbout} from '../signing/completion';
@@ -63,15 +64,15 @@ async function checkAnswers(
   };
   const shown = {...content, event: {...content.event, exporter_trader: ledger.key?.holder ?? ''}};
   // The office checks the application again, so the trader may submit it even if the node gives no advice now.
-  const warnings = await warningsAbout(ledger, {...shown.event, action: 'cert.issue'}, {
-                     hasConsigneeName: content.consignee.name !== ''
-                   }).catch(() => []);
+  const advice =
+      warningsAbout(ledger, {...shown.event, action: 'cert.issue'}, {hasConsigneeName: content.consignee.name !== ''});
+  const [warnings, summary] = await Promise.all([optional(advice, []), applicationSummary(context, shown, true)]);
   const place = openStep();
   replace(
       place,
       h('div', {class: 'narrow stack check-answers'},
         pageHead(translate('application_check'), {lead: translate('application_check_lead')}),
-        warnings.map((text) => alertBox('attention', text)), applicationSummary(context, shown, true),
+        warnings.map((text) => alertBox('attention', text)), summary,
         formCard(h('p', {}, translate('application_declaration')), translate('application_submit'), submit)));
   place.querySelector('h1')?.focus();
 }

@@ -62,7 +62,7 @@ function goodsTable(event: Fields): HTMLElement {
 }
 
 function sourcesTable({stock, isTrader}: FormContext, sources: Fields[], showsBalance: boolean): HTMLElement {
-  const lotOf = ({number}: Fields) => stock.find(({source}) => source === number);
+  const lotOf = ({number}: Fields) => stock.lot(textOf(number));
   const owner = (source: Fields) => isTrader ? null : h('small', {}, lotOf(source)?.ownerName);
   const left = (source: Fields) => {
     const lot = lotOf(source);
@@ -78,9 +78,12 @@ function sourcesTable({stock, isTrader}: FormContext, sources: Fields[], showsBa
 }
 
 /// Renders the cards of an application. `isOpen` adds what is left of each source, which matters until it is decided.
-export function applicationSummary(context: FormContext, content: ApplicationContent, isOpen: boolean): Child {
+/// Throws Refusal.
+export async function applicationSummary(
+    context: FormContext, content: ApplicationContent, isOpen: boolean): Promise<Child> {
   const {event, remark} = content;
   const sources = entriesOf(event['sources']);
+  await context.stock.load(sources.map(({number}) => textOf(number)));
   const parcels = h('span', {class: 'soft'}, translate('goods_parcels_count', {parcels: textOf(event['parcels'])}));
   return [
     card(translate('section_parties'), typedFacts(partyFacts(context, content))),

@@ -18,9 +18,12 @@ export const copiesMax = 5;
 const repeatedFields = ['importer', 'basis', 'origin', 'origins', 'zone', 'exporter_trader', 'importer_trader'];
 
 /// Returns a copy without weights, values, parcels, and the sources from which nothing can be drawn any more.
-export function copyOf({stock}: FormContext, {event, consignee}: Omit<ApplicationContent, 'remark'>): Fields {
-  const isDrawable = (number: string) => stock.some(({source, isFrozen}) => source === number && !isFrozen);
-  const sources = entriesOf(event['sources']).map(({number}) => textOf(number)).filter(isDrawable);
+/// Throws Refusal.
+export async function copyOf(
+    {stock}: FormContext, {event, consignee}: Omit<ApplicationContent, 'remark'>): Promise<Fields> {
+  const earlier = entriesOf(event['sources']).map(({number}) => textOf(number));
+  await stock.load(earlier);
+  const sources = earlier.filter((source) => stock.lot(source)?.isFrozen === false);
   const copy = {
     ...Object.fromEntries(repeatedFields.map((name) => [name, event[name] ?? ''])),
     hs: entriesOf(event['hs']).map(({hs}) => ({hs: textOf(hs)})),
@@ -44,8 +47,10 @@ export async function copyOfCertificate(context: FormContext, number: string): P
 }
 
 /// Returns the start of a re-export from these sources. If one trader owns them all, that trader is the exporter.
-export function reexportOf({stock}: FormContext, sources: string[]): Fields {
-  const [owner = '', ...others] = new Set(sources.map((one) => stock.find(({source}) => source === one)?.owner));
+/// Throws Refusal.
+export async function reexportOf({stock}: FormContext, sources: string[]): Promise<Fields> {
+  await stock.load(sources);
+  const [owner = '', ...others] = new Set(sources.map((one) => stock.lot(one)?.owner));
   return {
     basis: 'reexport',
     exporter_trader: others.length === 0 ? owner : '',

@@ -1,13 +1,14 @@
-// Loads what the certificate form suggests and checks against: participants, traders, recent certificates and stock.
+// Loads what the certificate form suggests and checks against: participants, traders and recent certificates.
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
-import {Ledger, Refusal, Row} from '../api/ledger';
+import {Ledger, Row, unlessRefused} from '../api/ledger';
 import {companies, isOwnOfficer, isOwnTrader} from '../api/office';
+import {optional} from '../api/optional_data';
 import {namesByCode} from '../api/participant_names';
 import {countryField} from '../formats/countries';
 import {Schema} from '../proof/wire';
 import {territoryName} from '../records/origins';
 
-import {loadStock, Lot} from './stock';
+import {Stock} from './stock';
 
 /// Suggestions and copies come from this many of the latest certificates.
 const recentMax = 50;
@@ -22,27 +23,19 @@ export interface FormContext {
   storesNames: boolean;  ///< true if this node can store the consignee's name for the user
   traders: string[];     ///< the pseudonyms of the participant's own traders
   recent: Row[];         ///< the office's or the trader's latest exports, newest first
-  stock: Lot[];
+  stock: Stock;
   fields: Set<string>;  ///< the JSON names of the fields that `cert.issue` has under the network's rules version
   schema: Schema;
 }
 
-/// Returns `fallback` if the node refuses a request that the form can do without.
-function orElse<T>(request: Promise<T>, fallback: T): Promise<T> {
-  return request.catch((error: unknown) => {
-    if (error instanceof Refusal) return fallback;
-    throw error;
-  });
-}
-
 /// Returns the pseudonyms of a participant's traders, or none if the user may not list them.
 async function tradersOf(ledger: Ledger, participant: string): Promise<string[]> {
-  return (await orElse(ledger.query('traders', {participant}), [])).map(({trader}) => String(trader));
+  return (await unlessRefused(ledger.query('traders', {participant}), [])).map(({trader}) => String(trader));
 }
 
-/// Returns true if the node belongs to the user's participant, and can read its private records.
+/// Returns true if the node belongs to the user's participant, and can read its private records. Throws Refusal.
 export async function hasOfficeRecords(ledger: Ledger): Promise<boolean> {
-  return (isOwnOfficer(ledger) || isOwnTrader(ledger)) && orElse(companies(ledger).then(() => true), false);
+  return (isOwnOfficer(ledger) || isOwnTrader(ledger)) && unlessRefused(companies(ledger).then(() => true), false);
 }
 
 /// Throws Refusal.
@@ -52,11 +45,11 @@ export async function loadFormContext(ledger: Ledger): Promise<FormContext> {
   const own = {exporter: party, [isTrader ? 'exporter_trader' : 'issuing_body']: holder};
   const [participants, recent, traders, storesNames, schema] = await Promise.all([
     ledger.query('participants'), ledger.query('parcels', {...own, order: '-issued', limit: recentMax}),
-    isTrader ? [] : tradersOf(ledger, party), hasOfficeRecords(ledger), ledger.schema()
+    isTrader ? [] : tradersOf(ledger, party), optional(hasOfficeRecords(ledger), false), ledger.schema()
   ]);
   const countries = namesByCode(participants);
   const names = await loadCompanyNames(ledger, recent);
-  const stock = await orElse(loadStock(ledger, countries, names), []);
+  const stock = new Stock(ledger, countries, names);
   const fields =
       new Set(schema.messages['CertificateIssue']?.filter((one) => ledger.supports(one)).map(({json}) => json));
   return {ledger, party, isTrader, participants, countries, names, storesNames, traders, recent, stock, fields, schema};

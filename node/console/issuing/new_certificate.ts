@@ -60,7 +60,7 @@ async function startFromDraft(ledger: Ledger, id: number): Promise<Start> {
 /// Returns the start that the address asks for with `copy` or `source`, if any. Throws Refusal.
 export async function startFromLink(context: FormContext, query: URLSearchParams): Promise<Start|undefined> {
   const [number, sources] = [query.get('copy'), query.getAll('source')];
-  if (!number) return sources.length > 0 ? {values: reexportOf(context, sources)} : undefined;
+  if (!number) return sources.length > 0 ? {values: await reexportOf(context, sources)} : undefined;
   const values = await copyOfCertificate(context, number);
   return values ? {values, note: alertBox('progress', translate('copied_from_certificate', {number}))} :
                   {values: {}, note: alertBox('attention', translate('copy_not_found', {number}))};

@@ -10,7 +10,6 @@ import {FormContext, parseCountry} from './form_context';
 import {destinationIn} from './parties_section';
 import {sourceOrigins} from './source_origins';
 import {Sources} from './sources';
-import {sharedOrigin} from './stock';
 
 /// The fields for the participant's own production. Several origins occur only if it has several territories.
 function productionFields(context: FormContext, values: Fields): Section {
@@ -70,15 +69,15 @@ export function originSection(context: FormContext, values: Fields, goodsWeight:
       hsCodes: entriesOf(typed['hs']).map(({hs}) => textOf(hs)).filter(Boolean)
     });
   };
-  const read = (answers: Answers) => {
+  const read = async (answers: Answers) => {
     switch (basis.value()) {
       case 'production':
         return {basis: 'production', ...production.read(answers)};
       case 'reexport':
         return {
           basis: 'reexport',
-          sources: sources.read(answers),
-          origin: sharedOrigin(context.stock, sources.numbers())
+          sources: await sources.read(answers),
+          origin: await context.stock.sharedOrigin(sources.numbers())
         };
       default:
         return {basis: answers.reject(basis.element, translate('basis_missing'))};

@@ -1,4 +1,5 @@
 // The certificate form's section on who sends the goods, and who receives them.
+import {unlessRefused} from '../api/ledger';
 import {isUnconnected} from '../api/unconnected';
 import {countryField, countryName} from '../formats/countries';
 import {plainCode} from '../formats/values';
@@ -91,9 +92,10 @@ function recentConsignees(context: FormContext): Map<string, Record<string, stri
 }
 
 /// Returns the codes of the node's warnings about a certificate that has only these parties. They say which company is
-/// not identified. Returns none if the node does not respond, or rejects a value; the form reports that later.
+/// not identified. Returns none if the node rejects a value, which the form reports later.
 async function partyWarnings({ledger}: FormContext, parties: object, hasConsigneeName: boolean): Promise<string[]> {
-  const [completed] = await complete(ledger, [{action: 'cert.issue', ...parties}], {hasConsigneeName}).catch(() => []);
+  const [completed] =
+      await unlessRefused(complete(ledger, [{action: 'cert.issue', ...parties}], {hasConsigneeName}), []);
   return completed?.warnings.map(({code}) => code) ?? [];
 }
 

@@ -1,14 +1,15 @@
 // Shows the origins of a re-export while the user picks its sources, with the node's concerns and warnings.
+import {unlessRefused} from '../api/ledger';
 import {concernPanel} from '../concerns/panel';
 import {Fields} from '../proof/wire';
 import {originsText, territoryName} from '../records/origins';
 import {complete} from '../signing/completion';
-import {Child, h, replace} from '../ui/dom';
+import {Child, h} from '../ui/dom';
+import {showLoaded} from '../ui/failures';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
 import {FormContext} from './form_context';
-import {sharedOrigin} from './stock';
 
 /// How long the form must stay unchanged before the node is queried.
 const typingPauseMs = 300;
@@ -24,7 +25,7 @@ export interface Outline {
 }
 
 async function describe({ledger, countries, stock}: FormContext, outline: Outline): Promise<Child> {
-  const shared = sharedOrigin(stock, outline.sources);
+  const shared = await stock.sharedOrigin(outline.sources);
   const event: Fields = {
     action: 'cert.issue',
     basis: 'reexport',
@@ -54,9 +55,9 @@ export function sourceOrigins(context: FormContext): {element: HTMLElement, upda
     const request = JSON.stringify(outline);
     if (request === latest) return;
     latest = request;
-    // Ignore errors, because the input may be incomplete. The form reports them when it is submitted.
-    const shown = outline.sources.length > 0 ? await describe(context, outline).catch(() => null) : null;
-    if (request === latest) replace(element, shown);
+    // The node may refuse the input because it is incomplete. The form reports that when it is submitted.
+    await showLoaded(
+        element, async () => outline.sources.length > 0 ? unlessRefused(describe(context, outline), null) : null);
   };
   const update = (outline: Outline) => {
     clearTimeout(timer);

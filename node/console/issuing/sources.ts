@@ -2,13 +2,14 @@
 import {plainCode} from '../formats/values';
 import {Fields, hundredths} from '../proof/wire';
 import {h, replace} from '../ui/dom';
+import {showLoaded} from '../ui/failures';
 import {field} from '../ui/fields';
 import {tag} from '../ui/status';
 import {carats, translate} from '../words/words';
 
 import {amountIn, announceInput, Answers, decimalText, entriesOf, Lines, parseWeight, sumOf, textInput} from './controls';
 import {FormContext} from './form_context';
-import {Lot} from './stock';
+import {afterTyping, Lot} from './stock';
 import {stockPicker} from './stock_picker';
 
 function sourceLine(values: Fields) {
@@ -36,6 +37,12 @@ export class Sources {
   readonly element: HTMLElement;
   private readonly lines = new Lines<SourceLine>('sources');
   private readonly balance = h('p', {id: 'source-balance', class: 'end', 'aria-live': 'polite'});
+  private readonly loadProblem = h('div');
+  private readonly loadLots = afterTyping(() => void showLoaded(this.loadProblem, async () => {
+                                            await this.context.stock.load(this.numbers());
+                                            this.showBalances();
+                                            return null;
+                                          }));
   private readonly picker: ReturnType<typeof stockPicker>;
 
   /// `goodsWeight` returns the weight that the sources must add up to, in hundredths of a carat.
@@ -46,11 +53,11 @@ export class Sources {
     this.element =
         h('fieldset', {class: 'field stack', name: 'sources'}, h('legend', {}, translate('sources_title')),
           h('small', {}, translate('sources_hint')), h('p', {class: 'error'}), this.picker.element, this.lines.element,
+          this.loadProblem,
           h('div', {class: 'row'},
             h('button', {type: 'button', class: 'link', id: 'add-source', click: addTyped},
               translate('source_add_by_number')),
             this.balance));
-    this.update();
   }
 
   numbers(): string[] {
@@ -62,8 +69,18 @@ export class Sources {
         ({controls}) => ({number: controls.number.value, carats: controls.weight_centicarats.value}));
   }
 
-  /// Shows what is left of each lot, and how much weight is still missing. Call it after any input in the form.
+  /// Loads and shows the stock. Call it when the section appears, and after any input in the form.
   update(): void {
+    this.showBalances();
+    this.picker.update();
+    if (!this.numbers().every((source) => this.context.stock.isLoaded(source)))
+      this.loadLots();
+    else
+      replace(this.loadProblem);
+  }
+
+  /// Shows what is left of each lot, and how much weight is still missing.
+  private showBalances(): void {
     for (const line of this.lines.all) {
       const lot = this.lotOf(line);
       const more = this.topUpOf(line);
@@ -75,10 +92,11 @@ export class Sources {
     const text = translate(missing > 0 ? 'sources_short' : 'sources_over', {weight: carats(Math.abs(missing))});
     const status = missing === 0 ? tag('done', translate('sources_match')) : tag('attention', text);
     replace(this.balance, this.goodsWeight() > 0n ? status : null);
-    this.picker.update();
   }
 
-  read(answers: Answers): Fields[] {
+  /// Throws Refusal if the lots cannot be loaded.
+  async read(answers: Answers): Promise<Fields[]> {
+    await this.context.stock.load(this.numbers());
     this.lines.dropEmpty(0);
     const errorsBefore = answers.errors.length;
     const sources = this.lines.all.map((line) => this.readLine(answers, line));
@@ -140,8 +158,7 @@ export class Sources {
   }
 
   private lotOf(line: SourceLine): Lot|undefined {
-    const number = sourceOf(line);
-    return this.context.stock.find(({source}) => source === number);
+    return this.context.stock.lot(sourceOf(line));
   }
 
   private drawn(): bigint {

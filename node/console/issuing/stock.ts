@@ -1,8 +1,12 @@
 // The stock that is available for re-export: what is left of each confirmed import and each lot of opening stock.
+// It grows with history, so the node searches it and adds it up.
+import {batches, forEachConcurrently} from '../api/batches';
 import {CompanyNames} from '../api/company_names';
-import {Ledger, Row} from '../api/ledger';
+import {Conditions, Ledger, Refusal, Row, unlessRefused} from '../api/ledger';
 import {hasStop} from '../concerns/concern';
 import {Assessments} from '../concerns/load';
+import {capitals, isCertificateId} from '../formats/codes';
+import {countryCodes} from '../formats/countries';
 import {certificateLink} from '../records/certificate_link';
 import {originNames, Origins, originsIn, territoryName} from '../records/origins';
 import {isOneSided} from '../records/vouching';
@@ -39,33 +43,169 @@ function lotOf(row: Row, countries: Map<string, string>, companies: CompanyNames
   };
 }
 
-/// Returns the participant's stock, oldest first. A trader gets only its own lots. Throws Refusal.
-export async function loadStock(
-    ledger: Ledger, countries: Map<string, string>, companies: CompanyNames): Promise<Lot[]> {
-  const {key} = ledger;
-  const rows = await ledger.query('stock', {participant: key?.party ?? '', order: 'since'});
-  return rows.map((row) => lotOf(row, countries, companies))
-      .filter(({owner}) => key?.kind !== 'trader' || owner === key.holder);
+/// An empty or missing value selects all lots.
+export interface StockFilter {
+  text?: string;    ///< words, each of which must occur in a lot's number, owner, partner or origins
+  owner?: string;   ///< a pseudonym
+  origin?: string;  ///< a territory's code, or "unknown"
+}
+
+export interface StockTotals {
+  lots: number;
+  leftCenticarats: number;
+  frozenCenticarats: number;
+}
+
+/// The totals of the whole stock, and the owners and origins that occur in it.
+export interface StockSummary extends StockTotals {
+  owners: string[];
+  origins: string[];
+}
+
+function totalsOf(row: Row = {}): StockTotals {
+  const [lots = 0, leftCenticarats = 0, frozenCenticarats = 0] =
+      ['lots', 'left_centicarats', 'frozen_centicarats'].map((column) => Number(row[column] ?? 0));
+  return {lots, leftCenticarats, frozenCenticarats};
+}
+
+/// The value of `origin` in the rows of `stock_totals` that cover all origins.
+const allOrigins = 'all';
+/// A word that occurs in more names than this does not narrow a search, because their codes must fit into a URL.
+const codesPerWordMax = 100;
+/// Limits for the sources in one URL.
+const sourcesPerRequestMax = 100;
+const sourceBytesPerRequestMax = 3_000;
+
+/// How long a field must stay unchanged before the node searches for its text.
+const typingPauseMs = 100;
+
+/// Returns a function that runs `work` once its calls have paused.
+export function afterTyping(work: () => void): () => void {
+  let timer: ReturnType<typeof setTimeout>|undefined;
+  return () => {
+    clearTimeout(timer);
+    timer = setTimeout(work, typingPauseMs);
+  };
 }
 
 const searchable = (text: string) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
-/// Returns the lots in which every word of `text` occurs, in any letter case and with or without accents.
-export function lotsMatching(lots: Lot[], text: string): Lot[] {
-  const words = searchable(text).split(/\s+/).filter(Boolean);
-  return words.length === 0 ? lots : lots.filter(({source, owner, ownerName, partnerName, originNames: origins}) => {
-    const all = searchable([source, owner, ownerName, partnerName, ...origins].join(' '));
-    return words.every((word) => all.includes(word));
-  });
-}
+/// The stock of the signed-in key's participant, or a trader's own lots. Asynchronous methods throw Refusal.
+export class Stock {
+  /// The sources that were loaded. Those that are not in stock have no lot.
+  private readonly known = new Map<string, Lot|undefined>();
+  private readonly own: Record<string, string>;
 
-/// Returns the origin that all of these sources share. Returns undefined if the goods are mixed, or if a source is not
-/// in `stock`. The node derives origins too, but not under older rules versions.
-export function sharedOrigin(stock: Lot[], sources: string[]): string|undefined {
-  const origins = sources.map((source) => stock.find((lot) => lot.source === source)?.origins);
-  const first = origins[0]?.codes[0];
-  const isShared = origins.every((one) => one && !one.hasUnknown && one.codes.length === 1 && one.codes[0] === first);
-  return isShared ? first : undefined;
+  constructor(
+      private readonly ledger: Ledger, readonly countries: Map<string, string>, readonly companies: CompanyNames) {
+    const {party = '', kind, holder = ''} = ledger.key ?? {};
+    this.own = {participant: party, ...kind === 'trader' ? {owner: holder} : {}};
+  }
+
+  /// Returns one page of the matching lots, oldest first. A certificate's whole number finds only that certificate.
+  async page(filter: StockFilter, limit: number, offset = 0): Promise<{lots: Lot[], more: boolean}> {
+    const source = capitals(filter.text?.trim() ?? '');
+    const load = (conditions: Conditions) => this.ledger.table('stock', {...conditions, limit, offset});
+    const exact =
+        isCertificateId(source) ? await load({...this.conditionsOf({...filter, text: ''}), source}) : undefined;
+    const {rows, more} = exact?.rows.length ? exact : await load({...this.conditionsOf(filter), order: 'since'});
+    return {lots: this.remember(rows), more};
+  }
+
+  async lotsToDownload(filter: StockFilter): Promise<Lot[]> {
+    const {rows} = await this.ledger.tableToDownload('stock', {...this.conditionsOf(filter), order: 'since'});
+    return rows.map((row) => lotOf(row, this.countries, this.companies));
+  }
+
+  /// Returns undefined at a node of release 0.4.0, which keeps no totals. The local console may relay to one.
+  async summary(): Promise<StockSummary|undefined> {
+    const requests = Promise.all([
+      this.ledger.query('stock_totals', {...this.own, sums: 'origin'}),
+      this.ledger.query('stock_totals', {...this.own, origin: allOrigins, sums: 'owner'})
+    ]);
+    const [byOrigin, byOwner] = await unlessRefused(requests, []);
+    return byOrigin && byOwner && {
+      ...totalsOf(byOrigin.find(({origin}) => origin === allOrigins)),
+      owners: byOwner.map(({owner}) => String(owner ?? '')).filter(Boolean),
+      origins: byOrigin.map(({origin}) => String(origin)).filter((origin) => origin !== allOrigins)
+    };
+  }
+
+  /// Returns undefined for a filter with a text, because the node would have to search the whole stock.
+  async totals({text, owner, origin}: StockFilter): Promise<StockTotals|undefined> {
+    if (text?.trim()) return undefined;
+    const conditions = {...owner ? {owner} : {}, ...this.own, origin: origin || allOrigins};
+    return unlessRefused(this.ledger.sums('stock_totals', conditions).then(totalsOf), undefined);
+  }
+
+  isLoaded(source: string): boolean {
+    return this.known.has(source);
+  }
+
+  /// Loads those of `sources` that were not loaded before, for lot() and sharedOrigin().
+  async load(sources: string[]): Promise<void> {
+    const wanted = [...new Set(sources)].filter((source) => source && !this.isLoaded(source));
+    const parts = batches(wanted, ({length}) => length, sourceBytesPerRequestMax, sourcesPerRequestMax);
+    // With a condition on the owner, the node would read all of that trader's lots.
+    const {owner, ...participant} = this.own;
+    const load = async (conditions: Conditions) => {
+      const {rows} = await this.ledger.table('stock', {...participant, ...conditions});
+      this.remember(rows.filter((row) => !owner || row['owner'] === owner));
+    };
+    await forEachConcurrently(parts, (part) => load({sources: part.join(',')})).catch((error: unknown) => {
+      // A node of release 0.4.0 lacks the condition `sources`.
+      if (!(error instanceof Refusal) || error.field !== 'column') throw error;
+      return forEachConcurrently(wanted, (source) => load({source}));
+    });
+    for (const source of wanted) this.known.set(source, this.lot(source));
+  }
+
+  /// Returns undefined if the source is not in stock, or was not loaded.
+  lot(source: string): Lot|undefined {
+    return this.known.get(source);
+  }
+
+  /// Returns the origin that all of these sources share. Returns undefined if the goods are mixed, or if a source is
+  /// not in stock. The node derives origins too, but not under older rules versions.
+  async sharedOrigin(sources: string[]): Promise<string|undefined> {
+    await this.load(sources);
+    const origins = sources.map((source) => this.lot(source)?.origins);
+    const first = origins[0]?.codes[0];
+    const isShared = origins.every((one) => one && !one.hasUnknown && one.codes.length === 1 && one.codes[0] === first);
+    return isShared ? first : undefined;
+  }
+
+  /// Returns the localised name of an origin in a filter or a summary.
+  originName(origin: string): string {
+    return origin === 'unknown' ? translate('origin_unknown') : territoryName(origin, this.countries);
+  }
+
+  private remember(rows: Row[]): Lot[] {
+    const lots = rows.map((row) => lotOf(row, this.countries, this.companies));
+    for (const lot of lots) this.known.set(lot.source, lot);
+    return lots;
+  }
+
+  private conditionsOf({text = '', owner, origin}: StockFilter): Conditions {
+    const words = searchable(text).split(/[\s,]+/).filter(Boolean);
+    return {
+      ...owner ? {owner} : {},
+      ...this.own,
+      ...origin ? {mined_in: origin} : {},
+      text: words.flatMap((word) => this.searchFor(word))
+    };
+  }
+
+  /// Returns the condition `text` for one word. The tables have neither the names of companies nor localised names, so
+  /// it lists their codes. It omits a word that is only part of a company's name, which must stay out of URLs.
+  private searchFor(word: string): string[] {
+    const matches = (name: string) => searchable(name).includes(word);
+    const traders = this.companies.tradersNamed(matches);
+    const territories = [...new Set([...this.countries.keys(), ...countryCodes(), 'unknown'])];
+    const codes = [...traders, ...territories.filter((code) => matches(this.originName(code)))];
+    const isPrivate = traders.length > 0 && !/[\d-]/.test(word);
+    return codes.length > codesPerWordMax ? [] : [[isPrivate ? '' : word, ...codes].join(',')];
+  }
 }
 
 /// Renders a lot's name and where it came from.

@@ -1,15 +1,16 @@
 // The list on the stock page, with its filters, totals, download and the selection of lots for a re-export.
+import {Ledger} from '../api/ledger';
 import {concernsColumn, concernSummary} from '../concerns/chips';
-import {Assessments} from '../concerns/load';
-import {saveCsv} from '../tables/table_view';
-import {h, replace} from '../ui/dom';
-import {icon} from '../ui/icons';
+import {Assessments, loadConcerns} from '../concerns/load';
+import {downloadButton, saveCsv} from '../tables/table_view';
+import {Child, h, replace} from '../ui/dom';
+import {showLoaded} from '../ui/failures';
 import {emptyState} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
 import {amount, carats, count, day, translate, translateCount, translateName} from '../words/words';
 
 import {decimalText} from './controls';
-import {caratsLeft, frozenTag, isStopped, Lot, lotName, lotsMatching} from './stock';
+import {afterTyping, caratsLeft, frozenTag, isStopped, Lot, lotName, Stock, StockFilter, StockSummary, StockTotals} from './stock';
 
 /// The list shows this many lots at first, and this many more on each request.
 const pageRows = 100;
@@ -18,14 +19,39 @@ const selectedMax = 100;
 const dayMs = 86_400_000;
 
 export interface StockView {
-  lots: Lot[];
-  assessments: Assessments;
+  ledger: Ledger;
+  stock: Stock;
   nowMs: number;  ///< the ledger's time
   showsOwner: boolean;
   formPath: string|undefined;  ///< the page that starts a re-export; undefined if the key cannot export
 }
 
+/// The pages of one filter's lots that are loaded.
+export interface Listing {
+  filter: StockFilter;
+  lots: Lot[];
+  more: boolean;
+  assessments: Assessments;
+  totals: Pick<StockTotals, 'lots'|'leftCenticarats'>|undefined;  ///< of all pages; undefined if unknown
+}
+
 const totalOf = (lots: Lot[]) => lots.reduce((sum, {leftCenticarats}) => sum + leftCenticarats, 0);
+
+/// Loads the first page of a filter's lots, or the page that follows `before`. Throws Refusal.
+export async function loadListing({ledger, stock}: StockView, filter: StockFilter, before?: Listing): Promise<Listing> {
+  const page = await stock.page(filter, pageRows, before?.lots.length);
+  const sources = page.lots.map(({source}) => source);
+  const [assessed, totals] =
+      await Promise.all([loadConcerns(ledger, sources), page.more ? stock.totals(filter) : undefined]);
+  const lots = [...before?.lots.filter(({source}) => !sources.includes(source)) ?? [], ...page.lots];
+  return {
+    filter,
+    lots,
+    more: page.more,
+    assessments: (source) => before && !sources.includes(source) ? before.assessments(source) : assessed(source),
+    totals: page.more ? totals : {lots: lots.length, leftCenticarats: totalOf(lots)}
+  };
+}
 
 function ageInDays({since}: Lot, nowMs: number): number {
   return Math.max(0, Math.floor((nowMs - Date.parse(since)) / dayMs) || 0);
@@ -39,7 +65,9 @@ function filterList(name: string, all: string, choices: [string, string][]): HTM
       sorted.map(([value, label]) => h('option', {value}, label)));
 }
 
-function download({showsOwner, nowMs, assessments}: StockView, lots: Lot[]): void {
+async function download({ledger, stock, showsOwner, nowMs}: StockView, filter: StockFilter): Promise<void> {
+  const lots = await stock.lotsToDownload(filter);
+  const assessments = await loadConcerns(ledger, lots.map(({source}) => source));
   const columns: [string, (lot: Lot) => string][] = [
     [translate('stock_lot'), (lot) => lot.source],
     [translate('stock_owner'), (lot) => lot.ownerName],
@@ -59,9 +87,9 @@ function download({showsOwner, nowMs, assessments}: StockView, lots: Lot[]): voi
 /// The lots that the user has ticked. They stay selected when a filter hides them.
 class Selection {
   readonly bar = h('div', {class: 'pad row bulk', hidden: true});
-  private readonly lots = new Set<Lot>();
+  private readonly lots = new Map<string, Lot>();
 
-  constructor(private readonly formPath: string, private readonly redrawList: () => void) {}
+  constructor(private readonly formPath: string, private readonly untickAll: () => void) {}
 
   column(assessments: Assessments): Column<Lot> {
     const label = translate('stock_select');
@@ -73,24 +101,24 @@ class Selection {
     const toggle = () => {
       box.checked &&= this.lots.size < selectedMax;
       if (box.checked)
-        this.lots.add(lot);
+        this.lots.set(lot.source, lot);
       else
-        this.lots.delete(lot);
+        this.lots.delete(lot.source);
       this.showBar();
     };
     const label = translate('stock_select_named', {number: lot.source});
-    const box: HTMLInputElement =
-        h('input',
-          {type: 'checkbox', value: lot.source, checked: this.lots.has(lot), 'aria-label': label, change: toggle});
+    const box: HTMLInputElement = h(
+        'input',
+        {type: 'checkbox', value: lot.source, checked: this.lots.has(lot.source), 'aria-label': label, change: toggle});
     return box;
   }
 
   private showBar(): void {
-    const lots = [...this.lots];
+    const lots = [...this.lots.values()];
     const clear = () => {
       this.lots.clear();
       this.showBar();
-      this.redrawList();
+      this.untickAll();
     };
     const sources = new URLSearchParams(lots.map(({source}) => ['source', source]));
     const summary = translate('stock_selected', {count: count(lots.length), weight: carats(totalOf(lots))});
@@ -103,7 +131,7 @@ class Selection {
   }
 }
 
-function lotColumns({showsOwner, nowMs, assessments}: StockView, matching: Lot[]): Column<Lot>[] {
+function lotColumns({showsOwner, nowMs}: StockView, {assessments, totals}: Listing): Column<Lot>[] {
   const owner = ({owner: trader, ownerName}: Lot) => trader ?
       [h('bdi', {}, ownerName), ownerName === trader ? null : h('small', {}, trader)] :
       h('span', {class: 'soft'}, translate('not_reported'));
@@ -112,63 +140,63 @@ function lotColumns({showsOwner, nowMs, assessments}: StockView, matching: Lot[]
     {
       label: translate('stock_lot'),
       cell: (lot) => [lotName(lot, true), lot.isFrozen ? frozenTag() : null],
-      total: translateCount('stock_lots_total', matching.length),
+      total: totals && translateCount('stock_lots_total', totals.lots),
       isUnlabelled: true
     },
     ...showsOwner ? [{label: translate('stock_owner'), cell: owner}] : [],
     {label: translate('stock_origin'), cell: (lot) => lot.originNames.join(', ')},
     {label: translate('stock_since'), cell: since},
-    {label: translate('stock_left'), cell: caratsLeft, isNumber: true, total: amount(totalOf(matching))},
+    {label: translate('stock_left'), cell: caratsLeft, isNumber: true, total: totals && amount(totals.leftCenticarats)},
     concernsColumn((lot) => assessments(lot.source)),
   ];
 }
 
-/// Renders the totals of all lots.
-export function stockTotals({lots, nowMs, assessments}: StockView): HTMLElement {
-  const stopped = totalOf(lots.filter((lot) => isStopped(lot, assessments)));
+/// Renders the totals of all lots. `first` is the first page without a filter. What is available is known only if that
+/// page has all lots, because the node assesses lots one by one.
+export function stockTotals(
+    {nowMs}: StockView, summary: StockSummary, {lots, more, assessments}: Listing): HTMLElement {
+  const isAssessed = !more && lots.every(({source}) => !assessments(source).failed);
+  const blocked = isAssessed ? totalOf(lots.filter((lot) => isStopped(lot, assessments))) : summary.frozenCenticarats;
   const oldest = lots.reduce((days, lot) => Math.max(days, ageInDays(lot, nowMs)), 0);
   const stat = (label: string, value: string) => h('div', {}, h('dt', {}, label), h('dd', {}, value));
   return h(
-      'dl', {class: 'card stats'}, stat(translate('stock_available'), carats(totalOf(lots) - stopped)),
-      stopped > 0 ? stat(translate('stock_stopped'), carats(stopped)) : null,
-      stat(translate('stock_lots'), count(lots.length)),
+      'dl', {class: 'card stats'},
+      isAssessed ? stat(translate('stock_available'), carats(totalOf(lots) - blocked)) :
+                   stat(translate('stock_total'), carats(summary.leftCenticarats)),
+      blocked > 0 ? stat(translate(isAssessed ? 'stock_stopped' : 'stock_frozen'), carats(blocked)) : null,
+      stat(translate('stock_lots'), count(summary.lots)),
       stat(translate('stock_oldest'), translateCount('stock_age', oldest)));
 }
 
-export function stockList(view: StockView): HTMLElement {
-  const {lots, showsOwner, formPath} = view;
+/// `first` is the first page without a filter.
+export function stockList(view: StockView, summary: StockSummary|undefined, first: Listing): HTMLElement {
+  const {stock, showsOwner, formPath} = view;
+  const {owners = [], origins = []} = summary ?? {};
   const label = translate('stock_filter');
   const text = h('input', {type: 'search', name: 'text', class: 'grow', 'aria-label': label, placeholder: label});
-  const owned = lots.filter(({owner: trader}) => trader !== '');
-  const owner = filterList('owner', translate('stock_all_owners'), owned.map((lot) => [lot.owner, lot.ownerName]));
-  const origins = lots.flatMap(({originNames}) => originNames);
-  const origin = filterList('origin', translate('stock_all_origins'), origins.map((name) => [name, name]));
+  const owner =
+      filterList('owner', translate('stock_all_owners'), owners.map((one) => [one, stock.companies.ofTrader(one)]));
+  const origin =
+      filterList('origin', translate('stock_all_origins'), origins.map((one) => [one, stock.originName(one)]));
+  const filter = () => ({text: text.value, owner: owner.value, origin: origin.value});
   const list = h('div');
-  let shownMax = pageRows;
+  const untick = () => list.querySelectorAll('input').forEach((box) => box.checked = false);
+  const selection = formPath ? new Selection(formPath, untick) : undefined;
 
-  const matching = () => lotsMatching(lots, text.value)
-                             .filter((lot) => owner.value === '' || lot.owner === owner.value)
-                             .filter((lot) => origin.value === '' || lot.originNames.includes(origin.value));
-  const showMore = () => {
-    shownMax += pageRows;
-    draw();
+  const show = (wanted: StockFilter, before?: Listing) =>
+      void showLoaded(list, async () => render(await loadListing(view, wanted, before)));
+  const render = (listing: Listing): Child => {
+    if (listing.lots.length === 0) return emptyState(translate('stock_no_match'));
+    const columns = [...selection ? [selection.column(listing.assessments)] : [], ...lotColumns(view, listing)];
+    const more =
+        h('button', {type: 'button', click: () => show(listing.filter, listing)}, translate('stock_show_more'));
+    return [dataTable(columns, listing.lots), listing.more ? h('p', {class: 'pad'}, more) : null];
   };
-  const draw = () => {
-    const found = matching();
-    const columns = [...selection ? [selection.column(view.assessments)] : [], ...lotColumns(view, found)];
-    const more = h('button', {type: 'button', click: showMore}, translate('stock_show_more'));
-    replace(
-        list,
-        found.length === 0 ? emptyState(translate('stock_no_match')) : dataTable(columns, found.slice(0, shownMax)),
-        found.length > shownMax ? h('p', {class: 'pad'}, more) : null);
-  };
-  const selection = formPath ? new Selection(formPath, draw) : undefined;
-  const csv =
-      h('button', {type: 'button', class: 'link end', click: () => download(view, matching())}, icon('download'),
-        translate('csv'));
-  draw();
+  replace(list, render(first));
+  const csv = h('div', {class: 'end'}, downloadButton(() => download(view, filter())));
   return h(
       'section', {id: 'stock', class: 'card'},
-      h('div', {class: 'pad row noprint', input: draw}, text, showsOwner ? owner : null, origin, csv), selection?.bar,
-      list);
+      h('div', {class: 'pad row noprint', input: afterTyping(() => show(filter()))}, text,
+        summary ? [showsOwner ? owner : null, origin] : null, csv),
+      selection?.bar, list);
 }

@@ -1,24 +1,26 @@
 // The list of stock within the certificate form, from which the user adds the sources of a re-export.
+import {responseRowsMax} from '../api/ledger';
 import {chipsIfAny} from '../concerns/chips';
 import {Assessments, loadConcerns} from '../concerns/load';
-import {h, replace} from '../ui/dom';
+import {h} from '../ui/dom';
+import {showLoaded} from '../ui/failures';
 import {emptyState} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
 import {count, day, translate} from '../words/words';
 
 import {FormContext} from './form_context';
-import {caratsLeft, frozenTag, isStopped, Lot, lotName, lotsMatching} from './stock';
+import {afterTyping, caratsLeft, frozenTag, isStopped, Lot, lotName} from './stock';
 
 /// The picker shows this many lots, oldest first. The filter finds the others.
 const shownMax = 6;
 
 /// `chosen` returns the sources that the form already has. `add` is called with the lot that the user picks. Call
-/// `update` after the sources have changed.
+/// `update` to load the list, and again after the sources have changed.
 export function stockPicker({ledger, stock, isTrader}: FormContext, chosen: () => string[], add: (lot: Lot) => void):
     {element: HTMLElement, update: () => void} {
   const label = translate('stock_filter');
   const filter = h('input', {type: 'search', name: 'stock_filter', 'aria-label': label, placeholder: label});
-  const list = h('div');
+  const list = h('div', {}, h('p', {class: 'pad soft'}, translate('loading')));
   const addButton = (lot: Lot) =>
       h('button', {
         type: 'button',
@@ -46,34 +48,30 @@ export function stockPicker({ledger, stock, isTrader}: FormContext, chosen: () =
          isUnlabelled: true
        },
   ];
-  let drawnFor = '';
-  const draw = async (wanted: string, lots: Lot[]) => {
-    // Stock can have thousands of lots, so only those on the screen are assessed.
+  const load = async () => {
+    const [text, sources] = [filter.value, chosen()];
+    const page = await stock.page({text}, Math.min(shownMax + sources.length, responseRowsMax));
+    const lots = page.lots.filter(({source}) => !sources.includes(source));
+    if (lots.length === 0) return emptyState(translate(text ? 'stock_no_match' : 'stock_none_to_add'));
     const shown = lots.slice(0, shownMax);
     const assessments = await loadConcerns(ledger, shown.map(({source}) => source));
-    if (wanted !== drawnFor) return;
-    const more = translate('stock_more_to_filter', {shown: count(shownMax), all: count(lots.length)});
-    list.inert = false;
-    replace(
-        list,
-        lots.length === 0 ? emptyState(translate(filter.value ? 'stock_no_match' : 'stock_none_to_add')) :
-                            dataTable(columns(assessments), shown),
-        lots.length > shownMax ? h('small', {class: 'pad'}, more) : null);
+    const more = h('small', {class: 'pad'}, translate('stock_more_to_filter', {shown: count(shown.length)}));
+    return [dataTable(columns(assessments), shown), page.more || lots.length > shownMax ? more : null];
   };
+  const draw = afterTyping(() => void showLoaded(list, load));
+  let drawnFor = '';
   const update = () => {
-    const sources = chosen();
     // Redrawing between the press and the release of a button would swallow its click.
-    const wanted = JSON.stringify([filter.value, sources]);
+    const wanted = JSON.stringify([filter.value, chosen()]);
     if (wanted === drawnFor) return;
     drawnFor = wanted;
     // Until the new rows arrive, a second click must not add the same lot again.
     list.inert = true;
-    void draw(wanted, lotsMatching(stock, filter.value).filter(({source}) => !sources.includes(source)));
+    draw();
   };
   filter.addEventListener('input', update);
   // Enter in the filter must not submit the certificate form.
   filter.addEventListener('keydown', (event) => event.key === 'Enter' && event.preventDefault());
-  update();
   const header = h('header', {class: 'row'}, h('h3', {}, translate('stock_available')), filter);
   return {element: h('div', {id: 'stock-picker', class: 'card'}, header, list), update};
 }

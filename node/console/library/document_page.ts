@@ -1,10 +1,10 @@
 // The page of one document: /document/PARTY-DIGEST. Its facts come from a verified proof, apart from the citations and
 // the number of copies, which the node reports.
-import {Row} from '../api/ledger';
+import {Row, unlessRefused} from '../api/ledger';
 import {genesisOf, prove} from '../api/proofs';
 import {verifiedMark} from '../checking/verification';
 import {documentBytesMax} from '../documents/files';
-import {documentRows, formatAndSize, mayAddDocuments, unlessHidden} from '../documents/records';
+import {documentRows, formatAndSize, mayAddDocuments} from '../documents/records';
 import {Availability, availabilityOf, DocumentId, idText} from '../documents/transfer';
 import {Fields, toHex} from '../proof/wire';
 import {Child, h, link, replace} from '../ui/dom';
@@ -86,7 +86,7 @@ function ownActions({ledger}: Context, title: string, record: Fields, {state}: A
 /// invalid or concerns another record.
 export async function proveDocument({ledger}: Context, id: DocumentId) {
   const key = `document/${idText(id)}`;
-  const proven = ledger.hasDocuments ? await unlessHidden(prove(ledger, key), undefined) : undefined;
+  const proven = ledger.hasDocuments ? await unlessRefused(prove(ledger, key), undefined) : undefined;
   return proven?.record && {...proven, record: proven.record};
 }
 

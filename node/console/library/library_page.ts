@@ -1,10 +1,11 @@
 // The library: the published documents by participant and year, and for a signed-in party its own documents and all
 // that it may read. /library/DIGEST shows what the ledger has on one digest.
-import {Row} from '../api/ledger';
+import {Query, Row} from '../api/ledger';
 import {fileButton} from '../documents/file_picker';
 import {documentAddress, documentRows, formatAndSize, mayAddDocuments} from '../documents/records';
 import {isDigest} from '../frame/search';
 import {Child, h, link, replace} from '../ui/dom';
+import {showLoaded} from '../ui/failures';
 import {field} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {backLink, card, emptyState, pageHead, tabs} from '../ui/layout';
@@ -16,7 +17,7 @@ import {Context, ownCitation, titleOf} from './context';
 import {openAddition} from './document_forms';
 import {checkFile, digestReport} from './file_check';
 
-/// The list of published documents draws at most this many. The filters lead to the others.
+/// The list of published documents draws at most this many of the newest. The filters lead to the others.
 const publishedRowsMax = 300;
 /// Each row of the other lists needs a request for its title.
 const rowsPerPage = 20;
@@ -35,48 +36,50 @@ function commonColumns({nameOf}: Context): Column<Row>[] {
   ];
 }
 
-/// Renders a card for each participant. `rows` must be sorted by participant.
-function participantCards(context: Context, rows: Row[]): Child {
+function byName({nameOf}: Context, one: Row[string], other: Row[string]): number {
+  return nameOf(String(one)).localeCompare(nameOf(String(other)), language);
+}
+
+/// Renders a card for each participant that has documents in `selection`.
+async function participantCards(context: Context, selection: Query): Promise<Child> {
+  const {ledger} = context;
+  const {rows, more} = await ledger.table('library', {...selection, order: '-added', limit: publishedRowsMax});
+  const further = more ? Number((await ledger.sums('library', selection))['rows']) - rows.length : 0;
+  rows.sort(
+      (one, other) =>
+          byName(context, one['participant'], other['participant']) || Number(other['year']) - Number(one['year']));
   const columns = commonColumns(context);
   columns.splice(1, 0, {label: translate('record_year'), cell: ({year}) => year});
-  const shown = rows.slice(0, publishedRowsMax);
   const cardOf = (code: Row[string]) =>
-      card(context.nameOf(String(code)), dataTable(columns, shown.filter(({participant}) => participant === code)));
+      card(context.nameOf(String(code)), dataTable(columns, rows.filter(({participant}) => participant === code)));
   return [
-    [...new Set(shown.map(({participant}) => participant))].map(cardOf),
+    [...new Set(rows.map(({participant}) => participant))].map(cardOf),
     rows.length === 0 ? h('div', {class: 'card'}, emptyState(translate('table_no_match'))) : null,
-    rows.length > shown.length ? h('p', {}, translate('library_more', {count: count(rows.length - shown.length)})) :
-                                 null
+    more ? h('p', {}, translate('library_more', {count: count(further)})) : null
   ];
 }
 
 async function publishedList(context: Context): Promise<Child> {
   const {ledger, nameOf} = context;
-  const byName = (one: Row[string], other: Row[string]) =>
-      nameOf(String(one)).localeCompare(nameOf(String(other)), language);
-  const rows = (await documentRows(ledger, 'library', {order: '-added'}))
-
-                   .sort(
-                       (one, other) => byName(one['participant'], other['participant']) ||
-                           Number(other['year']) - Number(one['year']));
-  if (rows.length === 0) return h('div', {class: 'card'}, emptyState(translate('library_empty')));
-  const valuesOf =
-      (name: string) => [...new Set(rows.map((row) => String(row[name] ?? '')).concat(parameter(name)))].filter(
-          Boolean);
+  const valuesOf = async (name: string) =>
+      (await ledger.query('library', {sums: name})).map((row) => String(row[name]));
+  const [participants, years] = await Promise.all([valuesOf('participant'), valuesOf('year')]);
+  if (participants.length === 0) return h('div', {class: 'card'}, emptyState(translate('library_empty')));
   const select = (name: string, values: string[], label: (value: string) => string) =>
       h('select', {name, change: () => draw()}, h('option', {value: ''}, translate('library_all')),
-        values.map((value) => h('option', {value, selected: value === parameter(name)}, label(value))));
-  const participant = select('participant', valuesOf('participant'), nameOf);
-  const year = select('year', valuesOf('year').sort().reverse(), String);
+        [...new Set([...values, parameter(name)])].filter(Boolean).map(
+            (value) => h('option', {value, selected: value === parameter(name)}, label(value))));
+  const participant = select('participant', participants.sort((one, other) => byName(context, one, other)), nameOf);
+  const year = select('year', years.sort().reverse(), String);
   const place = h('div', {class: 'stack published'});
-  const chosen = () => [participant, year].filter(({value}) => value).map(({name, value}) => [name, value]);
-  const cards = () => participantCards(
-      context, rows.filter((row) => chosen().every(([name = '', value]) => String(row[name]) === value)));
+  const chosen = () =>
+      Object.fromEntries([participant, year].filter(({value}) => value).map(({name, value}) => [name, value]));
+  const showCards = () => showLoaded(place, () => participantCards(context, chosen()));
   const draw = () => {
     history.replaceState(null, '', `/library?${new URLSearchParams(chosen())}`.replace(/\?$/, ''));
-    replace(place, cards());
+    void showCards();
   };
-  replace(place, cards());
+  await showCards();
   return [
     h('div', {class: 'row selection noprint'}, field(translate('record_participant'), participant),
       field(translate('record_year'), year)),

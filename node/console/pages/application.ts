@@ -133,5 +133,5 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
       page, back, pageHead(title, {status: applicationTag(application.state), lead, actions}), problem,
       stateNote(application, isTrader), check && checkNotes(context, check),
       isToDecide && !check ? alertBox('progress', translate('new_needs_exporting_office')) : null,
-      applicationSummary(context, {...application, event}, isOpen(application)));
+      await applicationSummary(context, {...application, event}, isOpen(application)));
 }

@@ -35,7 +35,7 @@ export async function showApply(ledger: Ledger, page: HTMLElement): Promise<void
   const query = new URLSearchParams(location.search);
   const copied = earlier.find(({id}) => String(id) === query.get('application'));
   const start = copied ? {
-    values: copyOf(context, copied),
+    values: await copyOf(context, copied),
     note: alertBox('progress', translate('copied_from_application', {id: copied.id}))
   } :
                          await startFromLink(context, query);

@@ -5,9 +5,9 @@ import {Ledger} from '../api/ledger';
 import {isOwnTrader} from '../api/office';
 import {localizedNames} from '../api/participant_names';
 import {loadConcerns} from '../concerns/load';
-import {applicationList, endedList, incomingList, purchaseList, receivedList, sentList, shownRows, toConfirmList} from '../trader/lists';
+import {applicationList, endedList, incomingList, purchaseList, receivedList, sentList, shownPart, toConfirmList} from '../trader/lists';
 import {showShipment} from '../trader/shipment_page';
-import {loadWork, shipmentsAs} from '../trader/shipments';
+import {loadWork} from '../trader/shipments';
 import {h, replace} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {pageHead} from '../ui/layout';
@@ -18,22 +18,18 @@ export async function showParcels(ledger: Ledger, page: HTMLElement, number: str
   if (ledger.key?.kind !== 'trader')
     return replace(page, pageHead(translate('nav_my')), alertBox('progress', translate('my_traders_only')));
   if (number) return showShipment(ledger, page, number);
-  const [work, sent, countries] =
-      await Promise.all([loadWork(ledger), shipmentsAs(ledger, 'exporter'), localizedNames(ledger)]);
-  const {toConfirm, incoming, received, ended, discrepancies} = work;
-  const shown = [
-    ...toConfirm, ...incoming, ...shownRows('received', received), ...shownRows('sent', sent),
-    ...shownRows('ended', ended)
-  ];
+  const [work, countries] = await Promise.all([loadWork(ledger, shownPart), localizedNames(ledger)]);
+  const {toConfirm, incoming, received, sent, ended, office} = work;
+  const shown = [...toConfirm, ...incoming, ...received.rows, ...sent.rows, ...ended.rows];
   const [companies, assessments] = await Promise.all(
       [loadCompanyNames(ledger, shown), loadConcerns(ledger, shown.map((row) => String(row['number'])))]);
-  const context = {ledger, companies, countries, discrepancies, assessments};
+  const context = {ledger, companies, countries, discrepancies: office?.discrepancies ?? [], assessments};
   const lead = toConfirm.length > 0 ? translateCount('my_lead', toConfirm.length) : translate('my_lead_none');
   const apply = h('a', {href: '/apply', class: 'btn'}, icon('plus'), translate('apply_title'));
   const canApply = isOwnTrader(ledger);
   replace(
       page, pageHead(translate('nav_my'), {lead, actions: canApply ? apply : null}), toConfirmList(context, toConfirm),
       purchaseList(context, work.purchases), incomingList(context, incoming),
-      canApply ? applicationList(context, work.applications) : null, receivedList(context, received),
+      office ? applicationList(context, office.applications) : null, receivedList(context, received),
       sentList(context, sent), endedList(context, ended));
 }

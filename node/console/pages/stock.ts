@@ -2,9 +2,8 @@
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
-import {loadConcerns} from '../concerns/load';
-import {loadStock} from '../issuing/stock';
-import {stockList, stockTotals} from '../issuing/stock_list';
+import {Stock} from '../issuing/stock';
+import {loadListing, stockList, stockTotals} from '../issuing/stock_list';
 import {h, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
 import {translate} from '../words/words';
@@ -12,20 +11,20 @@ import {translate} from '../words/words';
 export async function showStock(ledger: Ledger, page: HTMLElement): Promise<void> {
   const isTrader = ledger.key?.kind === 'trader';
   const [countries, companies] = await Promise.all([localizedNames(ledger), loadCompanyNames(ledger)]);
-  const lots = await loadStock(ledger, countries, companies);
   const view = {
-    lots,
-    assessments: await loadConcerns(ledger, lots.map(({source}) => source)),
+    ledger,
+    stock: new Stock(ledger, countries, companies),
     nowMs: Date.parse(ledger.status.ledger_time),
     showsOwner: !isTrader,
     formPath: isTrader        ? '/apply' :
         ledger.key?.exporting ? '/new' :
                                 undefined
   };
-  const isEmpty = view.lots.length === 0;
+  const [summary, first] = await Promise.all([view.stock.summary(), loadListing(view, {})]);
   replace(
       page, pageHead(translate(isTrader ? 'nav_my_stock' : 'nav_stock'), {
         lead: translate(isTrader ? 'stock_lead_trader' : 'stock_lead')
       }),
-      isEmpty ? h('div', {class: 'card'}, emptyState(translate('stock_empty'))) : [stockTotals(view), stockList(view)]);
+      first.lots.length === 0 ? h('div', {class: 'card'}, emptyState(translate('stock_empty'))) :
+                                [summary && stockTotals(view, summary, first), stockList(view, summary, first)]);
 }

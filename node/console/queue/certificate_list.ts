@@ -28,7 +28,7 @@ function companiesOn(ledger: Ledger, rows: Row[]): Promise<CompanyNames> {
 
 /// Downloads all pages, with all columns and the names of the companies. The file is named after the page.
 async function saveList(ledger: Ledger, list: Selection): Promise<void> {
-  const table = await ledger.fullTable('parcels', list.query);
+  const table = await ledger.tableToDownload('parcels', list.query);
   const companies = await companiesOn(ledger, table.rows);
   const names = [
     [translate('list_exporting_company'), translate('list_importing_company')],

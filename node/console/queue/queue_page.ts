@@ -12,6 +12,7 @@ import {Key} from '../keys/keys';
 import {Draft, dropDraft} from '../signing/drafts';
 import {openDraft} from '../signing/event_workflow';
 import {Child, h, link, replace} from '../ui/dom';
+import {retryButton} from '../ui/failures';
 import {icon} from '../ui/icons';
 import {pageHead, Tab, tabs} from '../ui/layout';
 import {navigate, navigationSignal, redraw} from '../ui/router';
@@ -90,6 +91,11 @@ function alertOf(title: string, details: string[], address: string, action: Text
   return alertBox('attention', h('div', {class: 'row'}, text, link(address, translate(action))));
 }
 
+function incompleteAlert(): HTMLElement {
+  const text = h('p', {class: 'grow'}, translate('queue_incomplete'));
+  return alertBox('attention', h('div', {class: 'row'}, text, retryButton(redraw)));
+}
+
 /// Renders the address of the Atom feed of the same duties. A feed reader cannot sign in, so the address is a link only
 /// on a public network.
 function feedOffer({status}: Ledger, {party}: Key, office: string|undefined): HTMLElement {
@@ -164,11 +170,11 @@ export class QueuePage {
     const assessments = await loadConcerns(ledger, certificatesIn(work, name));
     const names = {countries: this.countries, companies, assessments};
     this.list ??= this.begin(name);
-    this.list.show(tasksOf(work, name, key.party, names));
+    this.list.show(tasksOf(work, name, key.party, names), work.incomplete.has(name));
     this.draw(this.tabs, tabs(translate('queue_lists'), lists.map((one) => this.tabOf(one, work))));
     this.draw(this.alerts, [
       name === 'discrepancies' ? null : this.discrepancyAlerts(work, names),
-      work.isIncomplete ? alertBox('attention', translate('queue_incomplete')) : null
+      work.incomplete.size > 0 ? incompleteAlert() : null
     ]);
   }
 
@@ -186,7 +192,8 @@ export class QueuePage {
   private tabOf(name: ListName, work: Work): Tab {
     const {title, isUrgent = false} = layouts[name];
     const text = translate(name === 'other' && this.key.kind !== 'body' ? 'queue_tasks' : title);
-    return {address: this.addressOf(name), text, isCurrent: name === this.name, count: work[name].length, isUrgent};
+    const counted = work.incomplete.has(name) ? null : work[name].length;
+    return {address: this.addressOf(name), text, isCurrent: name === this.name, count: counted, isUrgent};
   }
 
   /// Draws the parts of the page that never change, and returns the empty list.

@@ -45,6 +45,7 @@ export class TaskList {
   readonly element: HTMLElement;
   private readonly layout: ListLayout;
   private tasks: Task[] = [];
+  private isIncomplete = false;
   private readonly selected = new Set<string>();
   private shownMax = pageRows;
   private readonly text: HTMLInputElement;
@@ -85,10 +86,13 @@ export class TaskList {
     this.element = h('div', {}, this.toolbar, this.bar, this.rows);
   }
 
-  /// Replaces the rows. A row that has left the list also leaves the selection.
-  show(tasks: Task[]): void {
-    if (this.rows.hasChildNodes() && JSON.stringify(tasks) === JSON.stringify(this.tasks)) return;
+  /// Replaces the rows. A row that has left the list also leaves the selection. `isIncomplete` is true if some rows
+  /// could not be loaded.
+  show(tasks: Task[], isIncomplete: boolean): void {
+    const isSame = isIncomplete === this.isIncomplete && JSON.stringify(tasks) === JSON.stringify(this.tasks);
+    if (isSame && this.rows.hasChildNodes()) return;
     this.tasks = tasks;
+    this.isIncomplete = isIncomplete;
     const selectable = new Set(tasks.filter((task) => this.isSelectable(task)).map(({id}) => id));
     for (const id of this.selected)
       if (!selectable.has(id)) this.selected.delete(id);
@@ -180,6 +184,7 @@ export class TaskList {
   }
 
   private whyEmpty(): HTMLElement {
+    if (this.tasks.length === 0 && this.isIncomplete) return h('p', {class: 'pad'}, translate('load_failed'));
     if (this.tasks.length === 0) return emptyState(translate(this.layout.empty), this.next);
     const clear =
         h('button', {type: 'button', class: 'link', click: () => this.clearFilters()}, translate('list_clear_filters'));

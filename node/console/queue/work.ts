@@ -1,7 +1,8 @@
 // Loads the pending work of the signed-in key, and sorts it into the lists of the work queue. Duties come from the
 // ledger. Applications, enrolments, remarks and drafts are private records of the participant's own node.
 import {forEachConcurrently} from '../api/batches';
-import {Ledger, Refusal, Row} from '../api/ledger';
+import {WorkView} from '../api/bounded_queries';
+import {Ledger, Refusal, Row, unlessRefused} from '../api/ledger';
 import {Application, applications, Invitation, invitations, isOwnOfficer, Remark, remarks} from '../api/office';
 import {isCertificateId} from '../formats/codes';
 import {Draft, sharedDrafts} from '../signing/drafts';
@@ -21,7 +22,7 @@ interface OfficeRecords {
   enrolments: Invitation[];
   remarks: Remark[];
   drafts: Draft[];
-  isIncomplete: boolean;  ///< true if the node has such records, but failed to return some
+  incomplete: Set<ListName>;  ///< the lists for which the node did not return its records
 }
 
 /// Everything that traders have reported about one certificate.
@@ -66,7 +67,7 @@ function withIdAndPage(row: Row): Row {
 /// Loads the duties of the signed-in key, earliest due first. An office gets only its own, unless `isWholeParticipant`.
 export async function loadDuties(ledger: Ledger, isWholeParticipant = false): Promise<Duties> {
   const {party = '', kind, holder = ''} = ledger.key ?? {};
-  const load = (view: string, office?: string) =>
+  const load = (view: WorkView, office?: string) =>
       ledger.query(view, {participant: party, ...office ? {office} : {}, order: 'due'})
           .then((rows) => rows.map(withIdAndPage))
           .then((rows): Duties => office ? {rows, office} : {rows});
@@ -80,23 +81,23 @@ export async function loadDuties(ledger: Ledger, isWholeParticipant = false): Pr
 }
 
 /// Loads the private records that wait for `office`, or for any office. The ledger's duties must stay usable without
-/// them, so a refused request yields an empty list.
+/// them, so a failed request only marks its list as incomplete.
 async function loadOfficeRecords(ledger: Ledger, office: string|undefined): Promise<OfficeRecords> {
-  let isIncomplete = false;
-  const orNone = <T>(request: Promise<T[]>) => request.catch((error: unknown): T[] => {
-    if (!(error instanceof Refusal)) throw error;
-    isIncomplete = true;
+  const incomplete = new Set<ListName>();
+  const orIncomplete = <T>(list: ListName, request: Promise<T[]>) => request.catch((): T[] => {
+    incomplete.add(list);
     return [];
   });
-  if (!isOwnOfficer(ledger)) return {applications: [], enrolments: [], remarks: [], drafts: [], isIncomplete};
+  if (!isOwnOfficer(ledger)) return {applications: [], enrolments: [], remarks: [], drafts: [], incomplete};
   const [applied, invited, remarked, drafts] = await Promise.all([
-    office && !ledger.key?.exporting ? [] : orNone(applications(ledger, {state: 'submitted'})),
-    orNone(invitations(ledger)), orNone(remarks(ledger)), sharedDrafts(ledger).catch(() => [])
+    office && !ledger.key?.exporting ? [] : orIncomplete('applications', applications(ledger, {state: 'submitted'})),
+    orIncomplete('enrolments', invitations(ledger)), orIncomplete('discrepancies', remarks(ledger)),
+    orIncomplete('drafts', unlessRefused(sharedDrafts(ledger), []))
   ]);
   // Any office can give a second approval, or approve a trader that the root key invited.
   const isWaiting = ({state, office: inviter, participant}: Invitation) => state === 'needs_second_approval' ||
       (state === 'submitted' && (!office || inviter === office || inviter === participant));
-  return {applications: applied, enrolments: invited.filter(isWaiting), remarks: remarked, drafts, isIncomplete};
+  return {applications: applied, enrolments: invited.filter(isWaiting), remarks: remarked, drafts, incomplete};
 }
 
 /// Returns true if a trader's remarks on a certificate are the work of the office that `duties` belong to.
@@ -147,10 +148,11 @@ export async function loadWork(ledger: Ledger, duties: Duties): Promise<Work> {
   return work;
 }
 
-/// Returns the number of tasks for the navigation. Overdue tasks count once, in their own lists. On the work queue,
-/// this needs no request.
-export async function pendingCount(ledger: Ledger): Promise<number> {
+/// Returns the number of tasks for the navigation, or undefined if a list is incomplete. Overdue tasks count once, in
+/// their own lists. On the work queue, this needs no request.
+export async function pendingCount(ledger: Ledger): Promise<number|undefined> {
   const shown = location.pathname === '/today' ? loaded.get(ledger) : undefined;
   const work = shown ?? await loadWork(ledger, await loadDuties(ledger));
+  if (work.incomplete.size > 0) return undefined;
   return listNames.reduce((all, name) => all + (name === 'overdue' ? 0 : work[name].length), 0);
 }

@@ -1,7 +1,8 @@
 // Office notes and photographs attached to a certificate or a key. They are stored on the participant's own node, and
 // not on the ledger.
-import {Ledger} from '../api/ledger';
+import {Ledger, unlessRefused} from '../api/ledger';
 import {Child, h, replace} from '../ui/dom';
+import {loadFailure} from '../ui/failures';
 import {messageOf} from '../ui/fields';
 import {card} from '../ui/layout';
 import {moment, translate} from '../words/words';
@@ -133,6 +134,11 @@ class NotesSection {
 export function notesSection(ledger: Ledger, about: string): HTMLElement|null {
   if (!isOwnNodeOffice(ledger)) return null;
   const place = new NotesSection(ledger, about);
-  void place.draw().catch(() => place.element.remove());
+  const show = (): void =>
+      void unlessRefused(place.draw(), 'refused')
+          .then(
+              (refused) => refused && place.element.remove(),
+              (error: unknown) => replace(place.element, card(translate('notes_title'), loadFailure(error, show))));
+  show();
   return place.element;
 }

@@ -159,5 +159,6 @@ export function downloadButton(save: () => Promise<void>): HTMLElement {
 
 /// Renders a button that downloads all rows of a query as CSV, using the signed-in key.
 export function csvButton(ledger: Ledger, name: string, query: Query = {}): HTMLElement {
-  return downloadButton(async () => saveCsv(`${name}.csv`, csvRows(ledger, name, await ledger.fullTable(name, query))));
+  return downloadButton(
+      async () => saveCsv(`${name}.csv`, csvRows(ledger, name, await ledger.tableToDownload(name, query))));
 }

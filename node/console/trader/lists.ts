@@ -17,7 +17,7 @@ import {openStep} from '../ui/step';
 import {Column, dataTable} from '../ui/table';
 import {carats, count, day, TextKey, translate, translateCount} from '../words/words';
 
-import {currentState, needsChanges} from './shipments';
+import {currentState, Excerpt, needsChanges, Part} from './shipments';
 
 /// What the lists need besides their rows.
 export interface ListContext {
@@ -28,22 +28,36 @@ export interface ListContext {
   assessments: Assessments;
 }
 
-/// A list of finished items shows this many rows, unless the URL's parameter `all` names it.
+/// A list of finished items shows this many rows. If the URL's parameter `all` names it, it shows pages of `pageRows`.
 const recentRowsMax = 5;
+const pageRows = 100;
 
-/// Returns the rows to show of the list with this id.
-export function shownRows<Item>(id: string, rows: Item[]): Item[] {
-  return new URLSearchParams(location.search).get('all') === id ? rows : rows.slice(0, recentRowsMax);
+/// Returns the part to show of the list with this id.
+export function shownPart(id: string): Part {
+  const query = new URLSearchParams(location.search);
+  if (query.get('all') !== id) return {offset: 0, limit: recentRowsMax};
+  return {offset: Math.max(0, Math.floor(Number(query.get('offset'))) || 0), limit: pageRows};
+}
+
+/// Renders the links to the rest of a list of `total` rows, of which the page shows `shown`.
+function furtherRows(id: string, shown: number, total: number): Child {
+  const {offset, limit} = shownPart(id);
+  if (shown === total) return null;
+  if (limit === recentRowsMax) return link(`/my?all=${id}`, translate('my_view_all', {count: count(total)}));
+  const turn = (text: TextKey, first: number) => link(`/my?all=${id}&offset=${Math.max(0, first)}`, translate(text));
+  return [
+    offset > 0 ? turn('table_earlier', offset - limit) : null,
+    offset + shown < total ? turn('table_more', offset + limit) : null
+  ];
 }
 
 /// Renders a card with the `shown` rows of a list of `total` rows, or with `empty` if there are none.
 function listCard<Item>(
     id: string, title: TextKey, columns: Column<Item>[], shown: Item[], total: number, empty?: HTMLElement): Child {
   if (total === 0 && !empty) return null;
-  const viewAll = shown.length < total ? link(`/my?all=${id}`, translate('my_view_all', {count: count(total)})) : null;
   const element = card(
       [translate(title), total > 0 ? [' ', countBadge(total)] : null], total > 0 ? dataTable(columns, shown) : empty,
-      viewAll);
+      furtherRows(id, shown.length, total));
   element.id = id;
   element.classList.add('trader-list');
   return element;
@@ -121,14 +135,14 @@ export function incomingList(context: ListContext, rows: Row[]): Child {
   return listCard('incoming', 'my_incoming', columns, rows, rows.length, emptyState(translate('my_incoming_empty')));
 }
 
-export function receivedList(context: ListContext, rows: Row[]): Child {
+export function receivedList(context: ListContext, {rows, total}: Excerpt): Child {
   const columns = [
     shipmentColumn(context, 'exporter'), weightColumn('my_weighed', 'received_centicarats'),
     {label: translate('my_confirmed_on'), cell: (row: Row) => day(row['received'])}, statusColumn(context),
     actionColumn((row: Row) => h('div', {class: 'links'}, receiptLink(row), reportLink(row, 'my_view_figures')))
   ];
   const empty = emptyState(translate('my_received_empty'));
-  return listCard('received', 'my_received', columns, shownRows('received', rows), rows.length, empty);
+  return listCard('received', 'my_received', columns, rows, total, empty);
 }
 
 function plainColumns(context: ListContext, partner: Side): Column<Row>[] {
@@ -138,18 +152,19 @@ function plainColumns(context: ListContext, partner: Side): Column<Row>[] {
   ];
 }
 
-export function sentList(context: ListContext, rows: Row[]): Child {
-  return listCard('sent', 'my_sent', plainColumns(context, 'importer'), shownRows('sent', rows), rows.length);
+export function sentList(context: ListContext, {rows, total}: Excerpt): Child {
+  return listCard('sent', 'my_sent', plainColumns(context, 'importer'), rows, total);
 }
 
-export function endedList(context: ListContext, rows: Row[]): Child {
-  return listCard('ended', 'my_ended', plainColumns(context, 'exporter'), shownRows('ended', rows), rows.length);
+export function endedList(context: ListContext, {rows, total}: Excerpt): Child {
+  return listCard('ended', 'my_ended', plainColumns(context, 'exporter'), rows, total);
 }
 
 /// Lists the open applications first, followed by the latest others.
 export function applicationList({countries}: ListContext, all: Application[]): Child {
   const isOpen = (one: Application) => one.state === 'submitted' || needsChanges(one);
-  const shown = [...all.filter(isOpen), ...shownRows('applications', all.filter((one) => !isOpen(one)))];
+  const {offset, limit} = shownPart('applications');
+  const shown = [...all.filter(isOpen), ...all.filter((one) => !isOpen(one)).slice(offset, offset + limit)];
   const destination = ({event, consignee}: Application) => {
     const country = countries.get(String(event['importer'])) ?? '';
     return translate(consignee.name ? 'my_to_company' : 'my_to', {company: consignee.name, country});

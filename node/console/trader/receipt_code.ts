@@ -5,15 +5,15 @@
 // - TOKEN entitles the holder to this one certificate's importing trader and weights, even on a members-only network.
 //   It comes last, so that a truncated code is recognized as such.
 // Receipts of earlier releases end after the envelope or the seed.
-import {Ledger, Row} from '../api/ledger';
+import {Ledger, Row, unlessRefused} from '../api/ledger';
 import {companies, isOwnOfficer, isOwnTrader, RegisteredName} from '../api/office';
+import {optional} from '../api/optional_data';
 import {fromBase64Url, ScannedCode, toBase64Url} from '../checking/qr_payload';
 import {certificateId} from '../formats/codes';
 import {companyNameDigest} from '../keys/company_digest';
 import {join, tagged} from '../proof/sha2';
 import {Fields, fromHex, toHex} from '../proof/wire';
 
-import {unlessRefused} from './shipments';
 
 const keyBytes = 32;
 const saltBytes = 16;
@@ -30,7 +30,7 @@ export interface ReceiptCode extends ScannedCode {
 /// Returns the certificate's token in hex, as node/guidance/verdicts/import_receipt.h defines it. Returns undefined if
 /// the user may not read the certificate, or if it has no receipt event.
 export async function receiptToken(ledger: Ledger, number: string): Promise<string|undefined> {
-  const history = await unlessRefused(ledger.query('certificates_history', {key: number, order: 'entry'})) ?? [];
+  const history = await unlessRefused(ledger.query('certificates_history', {key: number, order: 'entry'}), []);
   const firstReceipt = history.find(({event}) => String(event).startsWith('receipt.'));
   if (!firstReceipt) return undefined;
   const [{weight_centicarats: weight} = {} as Row] = await ledger.query('certificates', {number});
@@ -50,8 +50,8 @@ export function isImportersName({name, salt}: RegisteredName, key: Fields|undefi
 /// undefined if this node knows none.
 export async function registeredImporter(ledger: Ledger, certificate: Row): Promise<RegisteredName|undefined> {
   if (!isOwnOfficer(ledger) && !isOwnTrader(ledger)) return undefined;
-  const company =
-      (await unlessRefused(companies(ledger)))?.companies.find(({trader}) => trader === certificate['importer_trader']);
+  const company = (await optional(companies(ledger), undefined))
+                      ?.companies.find(({trader}) => trader === certificate['importer_trader']);
   const names = company?.registered_names ?? [];
   const isCurrent = ({name}: RegisteredName) => name === company?.name;
   for (const one of [...names.filter(isCurrent), ...names.filter((other) => !isCurrent(other))])

@@ -4,6 +4,7 @@ import {SavedInput} from '../account/saved_input';
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
 import {isOwnTrader, Remark, remarks} from '../api/office';
+import {optional} from '../api/optional_data';
 import {localizedNames} from '../api/participant_names';
 import {loadConcernsOf} from '../concerns/load';
 import {concernPanel} from '../concerns/panel';
@@ -18,7 +19,7 @@ import {dollars, moment, TextKey, translate} from '../words/words';
 
 import {partnerText, receiptLink, statusTags} from './lists';
 import {confirmationForm, discrepancyForm, disputeForm, restoreAndSaveInput, Shipment} from './report_forms';
-import {awaitsConfirmation, unlessRefused} from './shipments';
+import {awaitsConfirmation} from './shipments';
 
 interface ShipmentForm {
   name: string;  ///< the value of the parameter `form`
@@ -109,7 +110,7 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
   const [seals, {actions}, companies, countries, written, assessment] = await Promise.all([
     ledger.query('certificates_seals', {key: number, order: 'entry'}), actionsOn(ledger, `certificate/${number}`),
     loadCompanyNames(ledger, [row]), localizedNames(ledger),
-    isOwnTrader(ledger) ? unlessRefused(remarks(ledger, number)) : undefined, loadConcernsOf(ledger, number)
+    isOwnTrader(ledger) ? optional(remarks(ledger, number), undefined) : undefined, loadConcernsOf(ledger, number)
   ]);
   const certificate = {...row, seals: seals.map(({value}) => value).join(', ')};
   const shipment =

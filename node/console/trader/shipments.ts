@@ -1,25 +1,19 @@
 // Loads a trader's shipments, applications and purchases, counts what the trader has to do, and polls for changes.
-import {Ledger, Refusal, Row} from '../api/ledger';
+import {OpenState, openStates} from '../api/bounded_queries';
+import {Ledger, Query, responseRowsMax, Row, unlessRefused} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {Application, applications, isOwnTrader, Remark, remarks} from '../api/office';
-
-/// Returns undefined if the node refuses the request. Still throws if the node does not respond.
-export async function unlessRefused<T>(request: Promise<T>): Promise<T|undefined> {
-  try {
-    return await request;
-  } catch (error) {
-    if (error instanceof Refusal && !['UNAVAILABLE', 'OVERLOADED'].includes(error.reason)) return undefined;
-    throw error;
-  }
-}
+import {optional} from '../api/optional_data';
 
 /// The states in which the importing trader can first report what arrived.
-const deliverableStates = ['shipped', 'arrived', 'held'];
+const deliverableStates: OpenState[] = ['shipped', 'arrived', 'held'];
+/// The condition `.from` with this value selects the rows in which a time is set.
+const anyTime = '1970';
 /// The states in which the goods will never reach the importer under this certificate.
 const endedStates = ['voided', 'expired', 'replaced', 'returned', 'forfeited', 'closed_by_review'];
 
 export function awaitsConfirmation(shipment: Row): boolean {
-  return deliverableStates.includes(String(shipment['state'])) && !shipment['acknowledgement_at'];
+  return deliverableStates.some((state) => state === shipment['state']) && !shipment['acknowledgement_at'];
 }
 
 /// Returns the shipment's state. An unshipped certificate is "expired" after its expiry date, even if no office has
@@ -29,55 +23,105 @@ export function currentState({status}: Ledger, {state, expiry_date: expiry}: Row
   return isUnshipped && String(expiry) < status.ledger_time.slice(0, 10) ? 'expired' : String(state);
 }
 
-/// The trader's records at its own office. They are empty at any other node.
+/// The trader's records at its own office.
 interface OfficeRecords {
   applications: Application[];
   discrepancies: Remark[];  ///< only the open ones
 }
 
-async function officeRecords(ledger: Ledger): Promise<OfficeRecords> {
-  const found = isOwnTrader(ledger) ? await unlessRefused(Promise.all([applications(ledger), remarks(ledger)])) : null;
-  return {applications: found?.[0] ?? [], discrepancies: found?.[1] ?? []};
+/// Returns undefined at any other node than the trader's own.
+async function officeRecords(ledger: Ledger): Promise<OfficeRecords|undefined> {
+  if (!isOwnTrader(ledger)) return undefined;
+  const found = await unlessRefused(Promise.all([applications(ledger), remarks(ledger)]), undefined);
+  return found && {applications: found[0], discrepancies: found[1]};
+}
+
+/// The part of a list of finished items that the page shows.
+export interface Part {
+  offset: number;
+  limit: number;
+}
+
+/// That part's rows, and the length of the whole list.
+export interface Excerpt {
+  rows: Row[];
+  total: number;
 }
 
 /// The shipments are rows of the view `parcels`, newest first.
-export interface TraderWork extends OfficeRecords {
+export interface TraderWork {
   toConfirm: Row[];
   incoming: Row[];
-  received: Row[];
-  ended: Row[];
-  purchases: Row[];  ///< the purchase notes that await the trader's signature
+  received: Excerpt;
+  sent: Excerpt;
+  ended: Excerpt;
+  purchases: Row[];                 ///< the purchase notes that await the trader's signature
+  office: OfficeRecords|undefined;  ///< undefined if this node has no such records, or failed to return them
 }
 
-export function shipmentsAs(ledger: Ledger, side: 'exporter'|'importer'): Promise<Row[]> {
-  const {party = '', holder = ''} = ledger.key ?? {};
-  return ledger.query('parcels', {[side]: party, [`${side}_trader`]: holder, order: '-issued'});
+function shipmentsAs({key}: Ledger, side: 'exporter'|'importer'): Query {
+  return {[side]: key?.party ?? '', [`${side}_trader`]: key?.holder ?? ''};
 }
 
-export async function loadWork(ledger: Ledger): Promise<TraderWork> {
-  const {party: participant = '', holder = ''} = ledger.key ?? {};
-  const [imports, notes, records] = await Promise.all([
-    shipmentsAs(ledger, 'importer'), ledger.query('trade_notes', {participant, holder, kind: 'purchase'}),
-    officeRecords(ledger)
+const newestFirst = (one: Row, other: Row) => String(other['issued']).localeCompare(String(one['issued']));
+
+async function importsIn(ledger: Ledger, states: OpenState[]): Promise<Row[]> {
+  const load = (state: OpenState) =>
+      ledger.query('parcels', {...shipmentsAs(ledger, 'importer'), state, order: '-issued'});
+  return (await Promise.all(states.map(load))).flat().sort(newestFirst);
+}
+
+async function excerptOf(ledger: Ledger, conditions: Query, order: string, part: Part): Promise<Excerpt> {
+  const [rows, sums] =
+      await Promise.all([ledger.query('parcels', {...conditions, order, ...part}), ledger.sums('parcels', conditions)]);
+  return {rows, total: Number(sums['rows'])};
+}
+
+/// Returns the imports that are not yet received, with a part of those that never will be.
+async function unreceivedImports(ledger: Ledger, {offset, limit}: Part): Promise<{open: Row[], ended: Excerpt}> {
+  const own = shipmentsAs(ledger, 'importer');
+  const counts = new Map(
+      (await ledger.query('parcels', {...own, sums: 'state'})).map((row) => [row['state'], Number(row['rows'])]));
+  const newestIn = async (state: string) =>
+      (await ledger.firstRows('parcels', {...own, state, order: '-issued'}, offset + limit)).rows;
+  const [unfinished, ...closed] = await Promise.all([
+    importsIn(ledger, openStates.filter((state) => counts.has(state))),
+    ...endedStates.filter((state) => counts.has(state)).map(newestIn)
   ]);
-  const hasEnded = (row: Row) => endedStates.includes(currentState(ledger, row));
-  const newestFirst = (one: Row, other: Row) => String(other['received']).localeCompare(String(one['received']));
-  return {
-    ...records,
-    toConfirm: imports.filter(awaitsConfirmation),
-    incoming: imports.filter((row) => !row['received'] && !awaitsConfirmation(row) && !hasEnded(row)),
-    received: imports.filter((row) => row['received']).sort(newestFirst),
-    ended: imports.filter(hasEnded),
-    purchases: notes.filter((note) => !note['signed'])
-  };
+  const lapsed = unfinished.filter((row) => currentState(ledger, row) === 'expired');
+  const rows = [...lapsed, ...closed.flat()].sort(newestFirst).slice(offset, offset + limit);
+  const total = endedStates.reduce((sum, state) => sum + (counts.get(state) ?? 0), lapsed.length);
+  return {open: unfinished.filter((row) => currentState(ledger, row) !== 'expired'), ended: {rows, total}};
+}
+
+/// No condition selects an unset column, but such rows sort last. This therefore skips as many notes as are signed.
+async function unsignedPurchases(ledger: Ledger): Promise<Row[]> {
+  const own = {participant: ledger.key?.party ?? '', holder: ledger.key?.holder ?? '', kind: 'purchase'};
+  const {rows: offset = 0} = await ledger.sums('trade_notes', {...own, 'signed.from': anyTime});
+  const notes = await ledger.query('trade_notes', {...own, order: 'signed', offset, limit: responseRowsMax});
+  return notes.filter((note) => !note['signed']);
+}
+
+/// Loads all unfinished work, and the part of each list of finished shipments that `partOf` returns.
+export async function loadWork(ledger: Ledger, partOf: (list: 'received'|'sent'|'ended') => Part): Promise<TraderWork> {
+  const [{open, ended}, received, sent, purchases, office] = await Promise.all([
+    unreceivedImports(ledger, partOf('ended')),
+    excerptOf(ledger, {...shipmentsAs(ledger, 'importer'), 'received.from': anyTime}, '-received', partOf('received')),
+    excerptOf(ledger, shipmentsAs(ledger, 'exporter'), '-issued', partOf('sent')), unsignedPurchases(ledger),
+    optional(officeRecords(ledger), undefined)
+  ]);
+  const incoming = open.filter((row) => !row['received'] && !awaitsConfirmation(row));
+  return {toConfirm: open.filter(awaitsConfirmation), incoming, received, sent, ended, purchases, office};
 }
 
 export const needsChanges = ({state}: Application) => state === 'changes_needed';
 
 /// Returns the number of shipments to confirm, purchases to sign and applications to change.
 export async function traderTaskCount(ledger: Ledger): Promise<number> {
-  const work = await loadWork(ledger);
-  return work.toConfirm.length + work.purchases.length + work.applications.filter(needsChanges).length;
+  const [imports, purchases, office] =
+      await Promise.all([importsIn(ledger, deliverableStates), unsignedPurchases(ledger), officeRecords(ledger)]);
+  const returned = office?.applications.filter(needsChanges) ?? [];
+  return imports.filter(awaitsConfirmation).length + purchases.length + returned.length;
 }
 
 const traderPollMs = 5_000;

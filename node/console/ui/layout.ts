@@ -1,5 +1,5 @@
 // The building blocks of a page: its heading, cards, lists of facts, tabs, menus and empty states.
-import {count} from '../words/words';
+import {count, translate} from '../words/words';
 
 import {Child, h} from './dom';
 import {icon} from './icons';
@@ -38,8 +38,9 @@ export function facts(pairs: [string, Child][]): HTMLElement {
       'dl', {class: 'pad facts'}, given.map(([label, value]) => h('div', {}, h('dt', {}, label), h('dd', {}, value))));
 }
 
-/// Renders a number beside a heading, tab or link. An urgent count is red.
-export function countBadge(counted: number, isUrgent = false): HTMLElement {
+/// Renders a number beside a heading, tab or link. An urgent count is red. Null is a number that could not be loaded.
+export function countBadge(counted: number|null, isUrgent = false): HTMLElement {
+  if (counted === null) return h('span', {class: 'count', title: translate('load_failed')}, '?');
   return h('span', {class: isUrgent && counted > 0 ? 'count blocked' : 'count'}, count(counted));
 }
 
@@ -47,7 +48,7 @@ export interface Tab {
   address: string;
   text: string;
   isCurrent: boolean;
-  count?: number;
+  count?: number|null;
   isUrgent?: boolean;
 }
 

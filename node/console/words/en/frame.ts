@@ -19,5 +19,8 @@ export const frameTexts = {
   route: '{exporter} → {importer}',
   more_actions: 'More actions',
   destructive_actions: 'Use with care',
+  try_again: 'Try again',
+  load_failed: 'This could not be loaded.',
+  page_incomplete: 'Some information on this page could not be loaded.',
   not_reported: 'Not reported',
 };

@@ -133,7 +133,7 @@ export const issuingTexts = {
   stock_all_origins: 'All origins',
   stock_no_match: 'No lots match. Check the spelling or clear the filters.',
   stock_none_to_add: 'There are no lots to add.',
-  stock_more_to_filter: 'Showing the {shown} oldest lots out of {all}. Use the filter to find others.',
+  stock_more_to_filter: 'Showing the {shown} oldest lots. Use the filter to find others.',
   stock_show_more: 'Show more lots',
   stock_lot: 'Certificate or lot',
   stock_imported_from: 'From: {who}',

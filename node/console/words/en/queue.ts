@@ -36,7 +36,7 @@ export const queueTexts = {
       'A feed reader cannot sign in. On a ledger that only members can read, the feed therefore works only if the ' +
       'server’s operator has given your computer read access (setting: access.readers).',
   queue_incomplete:
-      'Some applications, enrolments or messages from traders could not be loaded. The page will try again ' +
+      'Some applications, enrolments, drafts or messages from traders could not be loaded. The page will try again ' +
       'automatically.',
   queue_new_discrepancy: 'A new discrepancy has been reported for certificate {number}.',
   queue_new_discrepancies: 'Traders have reported {count} new discrepancies.',

@@ -1,0 +1,25 @@
+// The queries whose rows a page may load in full. Ledger.query() accepts no others, so the type checker rejects a page
+// that would load a table that grows with trade. Such a page needs a limit, a search or `sums`.
+
+export type Query = Record<string, string|number>;
+
+/// The tables with a few rows for each party, office, trader or sanction, or one for each participant and year.
+export type SmallTable = 'applications'|'chair'|'contacts_offices'|'groups'|'indicators'|'issuing_keys'|'keys'|
+    'latest_totals'|'measures'|'network'|'observers'|'parameters_now'|'participants'|'presidency'|'published'|
+    'review_round'|'summary'|'tables'|'territories_holders'|'traders'|'visits';
+
+/// The views of unfinished work, from which each row disappears when its work is done.
+export type WorkView = 'today'|'work_queue';
+
+/// The states of a certificate in which somebody still has to act.
+export const openStates =
+    ['pending_coapproval', 'issued', 'shipped', 'arrived', 'held', 'refused', 'returning', 'lost', 'seized'] as const;
+export type OpenState = typeof openStates[number];
+
+/// The conditions that select the rows about one record, envelope or file.
+type Subject = 'number'|'key'|'id'|'digest'|'review'|'log_index';
+
+type WithOneOf<Name extends string> = Name extends string ? Record<Name, string|number>: never;
+
+/// A query of any table that asks for one page, for totals, for the rows about one subject, or for open certificates.
+export type BoundedQuery = Query&(WithOneOf<'limit'|'sums'|Subject>|{state: OpenState});

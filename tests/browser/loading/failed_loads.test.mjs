@@ -1,0 +1,108 @@
+// Fails each kind of request of each main page in turn. The page must then say that something is missing and offer to
+// try again, and must not call a list empty.
+import assert from 'node:assert/strict';
+import {after, before, test} from 'node:test';
+
+import {Browser} from '../support/browser.mjs';
+import {startNetwork} from '../support/network.mjs';
+import {issue, keyFile, send} from '../support/office.mjs';
+
+const node = (await startNetwork({validators: ['IN']})).nodes.IN;
+const [inStock, arriving, sent] = ['BW-0000001', 'BW-0000002', 'IN-0000001'];
+let browser;
+
+/// Runs in the page. It lists the requested endpoints in `requested`, and lets the endpoint `failing` fail.
+function interceptRequests() {
+  const fetchReally = fetch;
+  window.requested = new Set();
+  window.fetch = (path, options) => {
+    // The log stream reconnects by itself, and the status is needed before any page begins.
+    const [endpoint] = /^\/v1\/(?!log\b|status\b)(office\/)?[\w-]+/.exec(path) ?? [];
+    if (endpoint) window.requested.add(endpoint);
+    if (!endpoint || endpoint !== window.failing) return fetchReally(path, options);
+    return Promise.resolve(Response.json({reason: 'STORE_IO', message: 'the disk failed'}, {status: 500}));
+  };
+}
+
+function shown() {
+  const visible = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility());
+  return {
+    requested: [...window.requested],
+    text: document.querySelector('main').innerText,
+    emptyStates: visible('.empty').map((one) => one.innerText),
+    offersRetry: visible('.retry').length > 0,
+    taskCount: document.querySelector('.nav .count')?.innerText,
+  };
+}
+
+async function open(path, failing) {
+  await browser.run('window.failing = arguments[0]; requested.clear()', failing);
+  await browser.visit(`http://${node}/${path}`);
+  return browser.run(shown);
+}
+
+async function failEachRequest(path) {
+  const whole = await open(path);
+  assert.ok(whole.requested.length > 0 && !whole.offersRetry, whole.text);
+  for (const endpoint of whole.requested) {
+    const {text, emptyStates, offersRetry, taskCount, requested} = await open(path, endpoint);
+    const what = `/${path} without ${endpoint}:\n${text}`;
+    // The page keeps some responses, such as the schema. Others serve only the number of tasks in the navigation.
+    const isUnaffected = text === whole.text && (taskCount === '?' || !requested.includes(endpoint));
+    assert.ok(offersRetry || isUnaffected, what);
+    assert.deepEqual(emptyStates.filter((one) => !whole.emptyStates.includes(one)), [], what);
+  }
+}
+
+before(async () => {
+  for (const number of [inStock, arriving]) {
+    issue(number, 'IN');
+    send('BW', {action: 'cert.ship', number, seals: [`S-${number}`]});
+  }
+  send('IN', {action: 'receipt.confirm', number: inStock});
+  issue(sent, 'EC');
+  browser = await Browser.open();
+  await browser.beforeEachPage(`(${interceptRequests})()`);
+});
+after(() => browser?.close());
+
+/// The regular run has the pages for daily work.
+const fullRunOnly = (...paths) => process.env.KIMBERLITE_FULL ? paths : [];
+const pages = {
+  'body-IN-AUTHORITY': [
+    'today', `new?source=${inStock}`, 'stock', `certificate/${arriving}`,
+    ...fullRunOnly(
+        'certificates', 'several/receipt.confirm', 'traders', 'import', `paper/${sent}`, `custody/${inStock}`,
+        'library', 'reports', 'scheme', 'measures', 'participants', 'participant/IN', 'reviews', 'figures',
+        'indicators', 'contacts', 'table/certificates', '')
+  ],
+  'trader-IN-TRADER-01': ['my', ...fullRunOnly(`my/${arriving}`, 'stock', 'apply', 'company')],
+};
+
+for (const [key, paths] of Object.entries(pages)) {
+  test(`the pages of ${key} report each failed request`, async (context) => {
+    await browser.signIn(node, keyFile('IN', key));
+    for (const path of paths) await context.test(`/${path}`, () => failEachRequest(path));
+    await open('');
+  });
+}
+
+test('a list of the work queue that could not be loaded is neither empty nor counted', async () => {
+  await browser.signIn(node, keyFile('IN', 'body-IN-AUTHORITY'));
+  for (const [list, endpoint] of [['applications', '/v1/office/applications'], ['drafts', '/v1/office-notes']]) {
+    const {text, emptyStates, taskCount} = await open(`today?list=${list}`, endpoint);
+    assert.match(text, new RegExp(`${list} \\?[^]*This could not be loaded`, 'i'));
+    assert.deepEqual([emptyStates, taskCount], [[], '?']);
+  }
+});
+
+test('the form keeps its input while the stock fails, and loads it on request', async () => {
+  await open('new', '/v1/stock');
+  await browser.type('[name=consignee_name]', 'Sample Gems');
+  await browser.choose('basis', 'reexport');
+  await browser.find('#stock-picker .retry');
+  await browser.run('window.failing = undefined');
+  await browser.press('Try again');
+  await browser.find('#stock-picker tbody');
+  assert.equal(await browser.run('return document.querySelector("[name=consignee_name]").value'), 'Sample Gems');
+});
