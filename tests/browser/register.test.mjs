@@ -144,6 +144,28 @@ test('after a lost connection, a retry resends the same envelopes', async () => 
   await browser.see('Signed 2 certificates.');
 });
 
+test('a busy server gets few rows at a time, and the page says why it waits', async () => {
+  const rows = Array.from({length: 40}, (_, at) => row(`IN-000${7001 + at}`));
+  await drop('busy.csv', [names, ...rows].join('\n'));
+  await browser.find('.review table');
+  // A busy node reports the envelopes as pending without waiting.
+  await browser.run(`
+    const ask = window.fetch;
+    Object.assign(window, {isBusy: true, sizes: []});
+    window.fetch = async (path, question) => {
+      if (path !== '/v1/envelopes') return ask(path, question);
+      const {envelopes} = JSON.parse(question.body);
+      window.sizes.push(envelopes.length);
+      if (window.isBusy) return Response.json({envelopes: envelopes.map(() => ({outcome: 'pending'}))});
+      return ask(path, question);
+    };`);
+  await browser.press('Sign 40 certificates');
+  await browser.see('Sent 0 of 40. The network is slow.');
+  await browser.run('window.isBusy = false;');
+  await browser.see('Signed 40 certificates.');
+  assert.deepEqual(await browser.run('return [...new Set(window.sizes)];'), [32, 8]);
+});
+
 test('the user goes back from the review, changes a column, and reviews the rows again', async () => {
   await drop('mapping.csv', [`${names},Exporting trader`, `${row('IN-0000335')},IN-TRADER-01`].join('\n'));
   await browser.find('.review table');

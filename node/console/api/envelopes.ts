@@ -7,9 +7,11 @@ import {translate} from '../words/words';
 import {Ledger, Refusal, refusalFrom, RefusalJson, statusOf} from './ledger';
 
 const dayMs = 86_400_000;
-/// Maximum number of times that an envelope is sent while its outcome is "pending". On each attempt, the node waits a
-/// few seconds for the envelope to become final.
-const sendsMax = 12;
+/// Sending stops after this long without a new final envelope.
+const stallMsMax = 60_000;
+/// Minimum time between two attempts. A node waits a few seconds for a pending envelope, but a busy one responds at
+/// once.
+const attemptMsMin = 1_000;
 
 /// The outcome of a submitted envelope.
 export interface Outcome {
@@ -46,24 +48,32 @@ export async function signEnvelopes(ledger: Ledger, all: Fields[][]): Promise<Ui
   return Promise.all((await payloadsOf(ledger, all)).map((payload) => signEnvelope(key, payload)));
 }
 
-async function untilDecided(send: () => Promise<Outcome[]>): Promise<Outcome[]> {
-  try {
-    for (let sends = 0; sends < sendsMax; ++sends) {
-      const outcomes = await send();
-      if (outcomes.every(({outcome}) => outcome === 'final' || outcome === 'refused')) return outcomes;
-    }
-  } catch (error) {
-    if (!(error instanceof Refusal) || error.reason !== 'UNAVAILABLE') throw error;
+async function untilDecided(send: () => Promise<Outcome[]>, onWait?: () => void): Promise<Outcome[]> {
+  const unknown = () => new Refusal('UNAVAILABLE', '', translate('outcome_unknown'));
+  let finalMax = 0;
+  for (let progressMs = performance.now(); performance.now() - progressMs < stallMsMax;) {
+    const begunMs = performance.now();
+    const outcomes = await send().catch((error: unknown) => {
+      if (error instanceof Refusal && error.reason === 'OVERLOADED') return undefined;
+      throw error instanceof Refusal && error.reason === 'UNAVAILABLE' ? unknown() : error;
+    });
+    // A refusal counts only when nothing is pending, because the envelope may depend on one that the node has put off.
+    if (outcomes?.every(({outcome}) => outcome === 'final' || outcome === 'refused')) return outcomes;
+    const final = outcomes?.filter(({outcome}) => outcome === 'final').length ?? 0;
+    if (final > finalMax) [finalMax, progressMs] = [final, performance.now()];
+    onWait?.();
+    await new Promise((resolve) => setTimeout(resolve, begunMs + attemptMsMin - performance.now()));
   }
-  throw new Refusal('UNAVAILABLE', '', translate('outcome_unknown'));
+  throw unknown();
 }
 
 /// Sends signed envelopes until each is final or refused, and returns the outcomes in the same order. If this throws,
-/// the ledger may hold any of them: send the same bytes again, and never sign the events a second time.
-export function sendEnvelopes(ledger: Ledger, envelopes: Uint8Array[]): Promise<Outcome[]> {
+/// the ledger may hold any of them: send the same bytes again, and never sign the events a second time. Calls
+/// `onWait` each time that the node is slow or busy.
+export function sendEnvelopes(ledger: Ledger, envelopes: Uint8Array[], onWait: () => void): Promise<Outcome[]> {
   const body = JSON.stringify({envelopes: envelopes.map((signed) => btoa(String.fromCharCode(...signed)))});
   return untilDecided(
-      async () => (await ledger.request('/v1/envelopes', body) as unknown as {envelopes: Outcome[]}).envelopes);
+      async () => (await ledger.request('/v1/envelopes', body) as unknown as {envelopes: Outcome[]}).envelopes, onWait);
 }
 
 /// Like sendEnvelopes(), for one envelope.

@@ -147,7 +147,7 @@ function signingOf({ledger, kind}: Batch, all: Checked[], ready: Checked[], exit
   const omitted = new Intl.ListFormat(language).format(all.filter(({omission}) => omission).map(numberOf));
   const send: Signing['send'] = async (progress) => {
     if (await hasNewConcerns(ledger, rows.filter(({signed}) => !signed))) return exits.checkAgain();
-    await signRows(ledger, rows, (done) => progress(done, rows.length));
+    await signRows(ledger, rows, progress);
     const numbers = ready.filter(({row}) => row?.onLedger).map(numberOf);
     if (numbers.length === 0) throw new Error(rows[0]?.fault);
     const papers = kind.noun === 'arrivals' ? null : papersLink(numbers, kind.noun === 'receipts');

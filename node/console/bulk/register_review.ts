@@ -116,7 +116,7 @@ function showRows(
       const changed = h('div', {role: 'alert'}, alertBox('attention', translate('register_changed')));
       return place.isConnected ? showRows(ledger, place, register, done, changed) : undefined;
     }
-    await signRows(ledger, open, (sent) => progress(sent, open.length));
+    await signRows(ledger, open, progress);
     const recorded = open.filter(({onLedger, signed}) => onLedger && signed).length;
     if (!place.isConnected) return;
     closeStep(place);

@@ -4,7 +4,8 @@ import {forEachConcurrently} from '../api/batches';
 import {sendEnvelopes} from '../api/envelopes';
 import {Ledger, refusalMessage} from '../api/ledger';
 import {signWithoutPrices} from '../signing/encryption';
-import {translate} from '../words/words';
+import {Progress} from '../ui/progress';
+import {count, translate} from '../words/words';
 
 import {rowBatches} from './register_batches';
 import {bytesOf, dryRunRegister, openRows, Row} from './register_rows';
@@ -12,10 +13,22 @@ import {bytesOf, dryRunRegister, openRows, Row} from './register_rows';
 /// Batch limits for /v1/envelopes, whose request body may be at most 128 KiB.
 const sentBytesMax = 110 * 1024;
 const sentRowsMax = 150;
+/// Rows are sent in rounds, whose size follows the speed of the network. Rows beyond what the links between the nodes
+/// can carry would only wait in queues, where they delay other offices' events.
+const roundRowsMin = 32;
+const roundRowsMax = 512;
+const quickRoundMsMax = 2_500;
+const slowRoundMsMin = 5_000;
 /// Size of an envelope without its event: the key, signature and chain id. Base64 adds a third to the total.
 const envelopeBytes = 250;
 const eventToSign = ({event, toSign = event}: Row) => toSign;
 const sentBytesOf = (row: Row) => (bytesOf(eventToSign(row)) + envelopeBytes) * 4 / 3;
+
+/// Returns the size of the next round, after a round of `rows` whose slowest request took `tookMs`.
+function nextRoundRows(rows: number, tookMs: number): number {
+  if (tookMs > slowRoundMsMin) return Math.max(rows / 2, roundRowsMin);
+  return tookMs < quickRoundMsMax ? Math.min(rows * 2, roundRowsMax) : rows;
+}
 
 /// Records the printed certificates of the rows that need it, and dry-runs their receipts, which can then name the ids.
 async function recordFirst(ledger: Ledger, rows: Row[]): Promise<void> {
@@ -30,26 +43,39 @@ async function recordFirst(ledger: Ledger, rows: Row[]): Promise<void> {
   recorded.forEach(({row}, at) => Object.assign(row, receipts[at], {wasRecorded: true}));
 }
 
-/// Signs and submits the rows, and marks each as on the ledger or refused. Calls `onProgress` with the number of
-/// finished rows. Throws if the connection fails; a second call resends the same envelopes, so nothing is recorded
-/// twice.
-export async function signRows(ledger: Ledger, rows: Row[], onProgress: (done: number) => void): Promise<void> {
+/// Signs and submits the rows, and marks each as on the ledger or refused. Throws if the connection fails; a second
+/// call resends the same envelopes, so nothing is recorded twice.
+export async function signRows(ledger: Ledger, rows: Row[], progress: Progress): Promise<void> {
   await recordFirst(ledger, openRows(rows));
-  const open = openRows(rows);
-  let done = rows.length - open.length;
+  const unsent = openRows(rows);
+  let done = rows.length - unsent.length;
   let last = 0;
-  await forEachConcurrently(rowBatches(open, sentBytesOf, sentBytesMax, sentRowsMax), async (some) => {
+  const showProgress = (isSlow: boolean) => progress(
+      done, rows.length,
+      isSlow ? translate('sending_slow', {done: count(done), total: count(rows.length)}) : undefined);
+  const send = async (some: Row[]) => {
     const unsigned = some.filter(({signed}) => !signed);
     const envelopes = await signWithoutPrices(ledger, unsigned.map((row) => [eventToSign(row)]));
     unsigned.forEach((row, at) => row.signed = envelopes[at] as Uint8Array);
-    const outcomes = await sendEnvelopes(ledger, some.map(({signed}) => signed as Uint8Array));
+    const begunMs = performance.now();
+    const outcomes =
+        await sendEnvelopes(ledger, some.map(({signed}) => signed as Uint8Array), () => showProgress(true));
     outcomes.forEach(({outcome, log_index: logIndex = 0, refusal}, at) => {
       const row = some[at] as Row;
       row.onLedger = outcome === 'final';
       row.fault = refusalMessage(refusal);
       last = Math.max(last, logIndex);
     });
-    onProgress(done += some.length);
-  });
+    const tookMs = performance.now() - begunMs;
+    done += some.length;
+    showProgress(tookMs >= quickRoundMsMax);
+    return tookMs;
+  };
+  for (let roundRows = roundRowsMin; unsent.length > 0;) {
+    const times: number[] = [];
+    const requests = rowBatches(unsent.splice(0, roundRows), sentBytesOf, sentBytesMax, sentRowsMax);
+    await forEachConcurrently(requests, async (some) => void times.push(await send(some)));
+    roundRows = nextRoundRows(roundRows, Math.max(...times));
+  }
   await ledger.waitForTablesIfReachable(last);
 }

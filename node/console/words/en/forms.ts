@@ -33,6 +33,7 @@ export const formsTexts = {
   sign_with_space: 'You cannot sign by pressing Enter. Click the button or press the space bar instead.',
   sending: 'Signing and sending…',
   sending_progress: 'Sent {done} of {total}',
+  sending_slow: 'Sent {done} of {total}. The network is slow. Keep this page open.',
   nothing_recorded: 'Nothing was recorded',
   maybe_recorded: 'This action may already be recorded. It is safe to sign again: nothing will be recorded twice.',
 
