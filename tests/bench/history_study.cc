@@ -155,14 +155,25 @@ class History {
     wait_for_table_files(old_node());
   }
 
+  /// Leaves out the vote journal and the write-ahead logs, whose sizes do not grow with the ledger. The store empties
+  /// its log when it starts, and the tables empty theirs when they stop.
   void measure_disk() {
-    const std::uint64_t all = cluster::folder_bytes(data(old_node()));
+    network_.signal(old_node(), SIGTERM);
+    start_old_node();
+    network_.signal(old_node(), SIGTERM);
+    const std::uint64_t all = cluster::folder_bytes(data(old_node())) - file_size(network_.journal_file(old_node()));
     const std::uint64_t tables = cluster::folder_bytes(data(old_node()) / "tables");
     const std::uint64_t opened = cluster::folder_bytes(data(old_node()) / "tables" / "opened");
     print_bytes("disk: all but the tables", all - tables);
     print_bytes("disk: the tables", tables - opened);
     print_bytes("disk: the second table file", opened);
     print_bytes("disk: total", all);
+    start_old_node();
+  }
+
+  void start_old_node() {
+    network_.start(old_node());
+    require(network_.wait_ready(old_node(), kHistoryReadyMs), "a restarted node did not become ready");
   }
 
   void measure_backup() {
