@@ -22,6 +22,7 @@
 #include "cli/event/value_display.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/listed_concerns.h"
+#include "cli/nodes/parallel_calls.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/stale_warning.h"
@@ -331,13 +332,13 @@ std::optional<Result<void>> for_each_table_match(
   const auto named = query_tables(context, query);
   if (!named) return std::nullopt;
   const auto number = std::ranges::find(named->columns, "key") - named->columns.begin();
-  for (const auto& row : named->rows) {
-    const std::string key = "certificate/" + row.at(number).text;
-    TRY_ASSIGN(const auto value,
-               call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(key); }));
-    if (value.found() && !each(key, value.value())) break;
-  }
-  return Result<void>();
+  std::vector<std::string> keys;
+  for (const auto& row : named->rows) keys.push_back("certificate/" + row.at(number).text);
+  return call_for_each_key<v1::GetStateResponse>(
+      config, context.timeout_ms(), keys, [](NodeClient& node, const std::string& key) { return node.state(key); },
+      [&](const std::string& key, const v1::GetStateResponse& state) {
+        return !state.found() || each(key, state.value());
+      });
 }
 
 /// Collects the records of `list`, and adds their concerns, for which it asks a node in batches. It prints JSON lines
@@ -426,9 +427,19 @@ ExitCode list(const Context& context, const ListOptions& options) {
     }
     return options.limit == 0 || shown < options.limit;
   };
+  std::uint64_t previewed = 0;
+  const auto preview = [&](const std::string& value) {
+    v1::CertificateRecord certificate;
+    if (options.kind != kCertificateList || (options.limit != 0 && previewed == options.limit)) return;
+    if (!certificate.ParseFromString(value) || !certificate.has_declared_value()) return;
+    if (!is_wanted(options, record_to_json(certificate))) return;
+    ++previewed;
+    values->prefetch(certificate);
+  };
   const auto named = for_each_table_match(context, *config, options, handle_record);
   const auto listed =
-      named ? *named : for_each_record(*config, context.timeout_ms(), std::string(wanted.kind->prefix), handle_record);
+      named ? *named
+            : for_each_record(*config, context.timeout_ms(), std::string(wanted.kind->prefix), handle_record, preview);
   records.flush();
   if (!listed)
     return context.report(listed.error(), shown > 0 ? ExitCode::kPartlyDone : exit_code_of(listed.error().reason));

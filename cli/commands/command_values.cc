@@ -76,16 +76,22 @@ Result<std::set<std::string>> filtered_certificates(const Context& context, cons
     return fail(Reason::BAD_REQUEST, "--partner",
                 "this is not a participant's code. Give two capital letters, such as IN.");
   std::set<std::string> ids;
+  const auto passes_filters = [&](const std::string& bytes, v1::CertificateRecord& record) {
+    return record.ParseFromString(bytes) && record.issue_day() >= first && record.issue_day() <= last &&
+           (arguments.partner.empty() || record.exporter() == arguments.partner ||
+            record.importer() == arguments.partner);
+  };
+  const auto preview = [&](const std::string& bytes) {
+    if (v1::CertificateRecord record; passes_filters(bytes, record)) reader.prefetch_seeds(record);
+  };
   const auto visit = [&](const std::string&, const std::string& bytes) {
     v1::CertificateRecord record;
-    if (!record.ParseFromString(bytes) || record.issue_day() < first || record.issue_day() > last) return true;
-    if (!arguments.partner.empty() && record.exporter() != arguments.partner && record.importer() != arguments.partner)
-      return true;
+    if (!passes_filters(bytes, record)) return true;
     for (const v1::ConfidentialValue* value : values_of(record))
       if (reader.access_to(record, *value) != ValueAccess::kConfidential) ids.insert(record.number());
     return ids.size() <= kValueExportEntriesMax;
   };
-  TRY(for_each_record(config, context.timeout_ms(), ledger::key_of<v1::CertificateRecord>(), visit));
+  TRY(for_each_record(config, context.timeout_ms(), ledger::key_of<v1::CertificateRecord>(), visit, preview));
   return ids;
 }
 
@@ -165,11 +171,16 @@ Result<CollectedValues> collect_values(const Context& context, const ValueExport
     return fail(Reason::NOT_FOUND, "values export",
                 "no certificate whose values you can read matches the options. Check them, and --read-as.");
   CollectedValues collected;
-  for (const std::string& id : ids) {
-    TRY_ASSIGN(auto proven,
-               fetch_proven_record(config, genesis, context.timeout_ms(), ledger::key_of<v1::CertificateRecord>(id)));
-    TRY(collect_certificate(id, std::move(proven), reader, collected));
-  }
+  const std::string prefix = ledger::key_of<v1::CertificateRecord>();
+  std::vector<std::string> keys;
+  for (const std::string& id : ids) keys.push_back(ledger::key_of<v1::CertificateRecord>(id));
+  Result<void> added;
+  TRY(fetch_proven_records(
+      config, genesis, context.timeout_ms(), keys, [&](const std::string& key, ProvenRecord proven) {
+        added = collect_certificate(key.substr(prefix.size()), std::move(proven), reader, collected);
+        return added.has_value();
+      }));
+  TRY(added);
   if (collected.proofs.empty())
     return fail(Reason::BAD_REQUEST, "values export",
                 "none of your viewing keys opens these values. Restore the missing keys from a backup, or ask your "

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
+#include <functional>
 #include <string_view>
+#include <vector>
 
 #include "cli/documents/document_transfer.h"
 #include "cli/terminal/progress.h"
@@ -14,17 +16,76 @@ namespace {
 /// The text output lists at most this many documents for each problem. The JSON output lists all.
 constexpr std::size_t kListedDocumentsMax = 20;
 
-/// Verifies one file, and repeats an interrupted transfer once.
-Result<void> verify_node_copy(const Context& context, const NodeAddress& node, const v1::DocumentRecord& record) {
+/// The number of documents whose requests are announced together.
+constexpr std::size_t kDocumentsPerBatch = 128;
+
+/// Verifies one file, and repeats an interrupted transfer once. `was_on_node` is what the node reported beforehand.
+Result<void> verify_node_copy(DocumentReader& reader, const v1::DocumentRecord& record, bool was_on_node) {
   const auto discard = [](std::string_view) {};
-  const auto before = query_copies(context, node, document_id_of(record));
-  auto verified = read_document(context, node, record, discard);
-  if (!verified && verified.error().reason == Reason::UNAVAILABLE)
-    verified = read_document(context, node, record, discard);
+  auto verified = reader.read(record, discard);
+  if (!verified && verified.error().reason == Reason::UNAVAILABLE) verified = reader.read(record, discard);
   // A node that finds a file damaged while reading it ends the transfer, and from then on reports the file as missing.
-  if (!verified && verified.error().reason == Reason::DOCUMENT_MISSING && before && before->is_on_node)
+  if (!verified && verified.error().reason == Reason::DOCUMENT_MISSING && was_on_node)
     verified.error().reason = Reason::WRONG_DIGEST;
   return verified;
+}
+
+/// Returns the result of verify_node_copy() for each record. Fails with UNAVAILABLE as soon as the node does.
+Result<std::vector<Result<void>>> verify_node_copies(DocumentReader& reader,
+                                                     std::span<const v1::DocumentRecord* const> records,
+                                                     const std::function<void()>& on_verified) {
+  for (const v1::DocumentRecord* record : records) reader.prefetch_copies(document_id_of(*record));
+  std::vector<bool> was_on_node;
+  for (const v1::DocumentRecord* record : records) {
+    const auto copies = reader.copies(document_id_of(*record));
+    if (!copies && copies.error().reason == Reason::UNAVAILABLE) return std::unexpected(copies.error());
+    was_on_node.push_back(copies && copies->is_on_node);
+  }
+  std::vector<Result<void>> results(records.size());
+  // Public files use other connections than the rest. They take turns, so that they do not compete for a thin link.
+  for (const bool is_public : {true, false}) {
+    std::vector<std::size_t> turn;
+    for (std::size_t at = 0; at < records.size(); ++at)
+      if ((records[at]->audience() == v1::DOCUMENT_AUDIENCE_PUBLIC) == is_public) turn.push_back(at);
+    for (const std::size_t at : turn) reader.prefetch(*records[at]);
+    for (const std::size_t at : turn) {
+      results[at] = verify_node_copy(reader, *records[at], was_on_node[at]);
+      if (!results[at] && results[at].error().reason == Reason::UNAVAILABLE)
+        return std::unexpected(results[at].error());
+      on_verified();
+    }
+  }
+  return results;
+}
+
+/// Adds one document's result to the audit. Fails with that result if it says nothing about the document.
+Result<void> tally_document(const v1::DocumentRecord& record, const Result<void>& verified, DocumentAudit& audit) {
+  if (verified) {
+    ++audit.verified;
+    audit.verified_bytes += record.bytes();
+    return {};
+  }
+  const std::string id = document_id_of(record).text();
+  switch (verified.error().reason) {
+    case Reason::WRONG_DIGEST:
+      audit.damaged.push_back(id);
+      break;
+    case Reason::DOCUMENT_MISSING:
+      audit.missing.push_back(id);
+      break;
+    case Reason::DOCUMENT_REFUSED:
+      audit.refused.push_back(id);
+      break;
+    case Reason::DOCUMENT_WITHDRAWN:  // The withdrawal came after the audited checkpoint.
+      ++audit.withdrawn;
+      break;
+    case Reason::NOT_FOUND:
+      (record.audience() == v1::DOCUMENT_AUDIENCE_PUBLIC ? audit.missing : audit.unreadable).push_back(id);
+      break;
+    default:
+      return std::unexpected(verified.error());
+  }
+  return {};
 }
 
 void print_document_ids(std::ostream& out, std::string_view heading, std::span<const std::string> ids) {
@@ -42,39 +103,16 @@ Result<DocumentAudit> audit_documents(const Context& context, const NodeAddress&
   DocumentAudit audit;
   audit.node = node.http;
   Progress progress(context.err, "documents", records.size(), Progress::stderr_is_terminal() && !records.empty());
-  std::uint64_t done = 0;
-  for (const v1::DocumentRecord& record : records) {
-    progress.update(++done);
-    if (record.withdrawn_ms() != 0) {
-      ++audit.withdrawn;
-      continue;
-    }
-    const auto verified = verify_node_copy(context, node, record);
-    if (verified) {
-      ++audit.verified;
-      audit.verified_bytes += record.bytes();
-      continue;
-    }
-    const std::string id = document_id_of(record).text();
-    switch (verified.error().reason) {
-      case Reason::WRONG_DIGEST:
-        audit.damaged.push_back(id);
-        break;
-      case Reason::DOCUMENT_MISSING:
-        audit.missing.push_back(id);
-        break;
-      case Reason::DOCUMENT_REFUSED:
-        audit.refused.push_back(id);
-        break;
-      case Reason::DOCUMENT_WITHDRAWN:  // The withdrawal came after the audited checkpoint.
-        ++audit.withdrawn;
-        break;
-      case Reason::NOT_FOUND:
-        (record.audience() == v1::DOCUMENT_AUDIENCE_PUBLIC ? audit.missing : audit.unreadable).push_back(id);
-        break;
-      default:
-        return std::unexpected(verified.error());
-    }
+  std::vector<const v1::DocumentRecord*> current;
+  for (const v1::DocumentRecord& record : records)
+    if (record.withdrawn_ms() == 0) current.push_back(&record);
+  audit.withdrawn = records.size() - current.size();
+  std::uint64_t done = audit.withdrawn;
+  DocumentReader reader(context, node);
+  for (std::size_t first = 0; first < current.size(); first += kDocumentsPerBatch) {
+    const auto batch = std::span(current).subspan(first, std::min(kDocumentsPerBatch, current.size() - first));
+    TRY_ASSIGN(const auto results, verify_node_copies(reader, batch, [&] { progress.update(++done); }));
+    for (std::size_t at = 0; at < batch.size(); ++at) TRY(tally_document(*batch[at], results[at], audit));
   }
   return audit;
 }

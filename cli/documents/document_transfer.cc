@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "cli/nodes/failover.h"
-#include "cli/nodes/http_get.h"
 #include "cli/nodes/http_put.h"
 #include "cli/terminal/progress.h"
 #include "proto/base/printable.h"
@@ -19,6 +18,9 @@ namespace {
 
 /// Smaller files are transferred without a progress bar.
 constexpr std::uint64_t kProgressBarBytesMin = 1'000'000;
+/// A quarter of the files that a node sends at a time, so that other users behind the same address still get theirs.
+constexpr std::size_t kParallelDownloadsMax = 8;
+constexpr std::uint64_t kPrefetchedFileBytesMax = 4UL * 1024 * 1024;
 
 std::string path_of_document(const DocumentId& id) {
   return std::string(kDocumentPathPrefix) + id.text();
@@ -94,20 +96,42 @@ Result<NodeAddress> upload_document(const Context& context, std::span<const Node
 }
 
 std::optional<DocumentCopies> query_copies(const Context& context, const NodeAddress& node, const DocumentId& id) {
-  const auto head =
-      HttpGet(node.http, context.timeout_ms(), node.access_key, node.tls).head(path_of_document(id), kCopiesHeader);
-  DocumentCopies copies;
-  if (!head || !absl::SimpleAtoi(head->value, &copies.count)) return std::nullopt;
-  copies.is_on_node = head->status == 200;
+  const auto copies = DocumentReader(context, node).copies(id);
+  return copies ? std::optional(*copies) : std::nullopt;
+}
+
+DocumentReader::DocumentReader(const Context& context, const NodeAddress& node)
+    : address_(node.http),
+      anonymous_(node.http, context.timeout_ms(), nullptr, node.tls),
+      with_key_(node.http, context.timeout_ms(), node.access_key, node.tls) {
+  anonymous_.limit_prefetching(kParallelDownloadsMax);
+  with_key_.limit_prefetching(kParallelDownloadsMax);
+}
+
+// A public file needs no key, so the user is not asked for a passphrase.
+HttpGet& DocumentReader::client_for(const v1::DocumentRecord& record) {
+  return record.audience() == v1::DOCUMENT_AUDIENCE_PUBLIC && record.withdrawn_ms() == 0 ? anonymous_ : with_key_;
+}
+
+void DocumentReader::prefetch_copies(const DocumentId& id) {
+  with_key_.prefetch_head(path_of_document(id));
+}
+
+void DocumentReader::prefetch(const v1::DocumentRecord& record) {
+  if (record.bytes() <= kPrefetchedFileBytesMax) client_for(record).prefetch(path_of_document(document_id_of(record)));
+}
+
+Result<DocumentCopies> DocumentReader::copies(const DocumentId& id) {
+  TRY_ASSIGN(const auto head, with_key_.head(path_of_document(id), kCopiesHeader));
+  DocumentCopies copies{.is_on_node = head.status == 200};
+  if (!absl::SimpleAtoi(head.value, &copies.count))
+    return fail(Reason::NOT_FOUND, id.text(), "the node does not show this document to your key");
   return copies;
 }
 
-Result<void> read_document(const Context& context, const NodeAddress& node, const v1::DocumentRecord& record,
-                           const std::function<void(std::string_view piece)>& use) {
+Result<void> DocumentReader::read(const v1::DocumentRecord& record,
+                                  const std::function<void(std::string_view piece)>& use) {
   const DocumentId id = document_id_of(record);
-  // A public file needs no key, so the user is not asked for a passphrase.
-  const bool needs_key = record.audience() != v1::DOCUMENT_AUDIENCE_PUBLIC || record.withdrawn_ms() != 0;
-  HttpGet http(node.http, context.timeout_ms(), needs_key ? node.access_key : nullptr, node.tls);
   Sha256 hash;
   std::uint64_t bytes = 0;
   const auto on_piece = [&](std::string_view piece) {
@@ -115,10 +139,10 @@ Result<void> read_document(const Context& context, const NodeAddress& node, cons
     bytes += piece.size();
     use(piece);
   };
-  TRY(http.read(path_of_document(id), on_piece, kDocumentBytesMax));
+  TRY(client_for(record).read(path_of_document(id), on_piece, kDocumentBytesMax));
   if (bytes == record.bytes() && hash.finish() == id.digest) return {};
   return fail(Reason::WRONG_DIGEST, id.text(),
-              "the node " + node.http +
+              "the node " + address_ +
                   " sent a file that differs from the digest or size on the ledger, so it was discarded. Inform the "
                   "node's operator.");
 }
@@ -134,7 +158,7 @@ Result<DocumentFile> download_document(const Context& context, std::span<const N
     Progress progress(context.err, "bytes", record.bytes(), shows_progress_bar(record.bytes()));
     Result<void> written;
     std::uint64_t bytes = 0;
-    const auto read = read_document(context, node, record, [&](std::string_view piece) {
+    const auto read = DocumentReader(context, node).read(record, [&](std::string_view piece) {
       if (written) written = file->append(piece);
       bytes += piece.size();
       progress.update(std::min<std::uint64_t>(bytes, record.bytes()));

@@ -1,16 +1,18 @@
 // Uploads and downloads the files of documents, over the nodes' HTTP ports. Memory use does not depend on a file's
-// size. Thread-safe.
+// size. The functions are thread-safe.
 #pragma once
 
 #include <cstdint>
 #include <functional>
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
 #include "cli/documents/document_file.h"
 #include "cli/home/home.h"
+#include "cli/nodes/http_get.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/documents.pb.h"
 #include "proto/base/error.h"
@@ -38,13 +40,33 @@ struct DocumentCopies {
 /// Returns nullopt if the node does not respond, or does not show the document to its access key.
 std::optional<DocumentCopies> query_copies(const Context& context, const NodeAddress& node, const DocumentId& id);
 
-/// Passes one node's copy of the file to `use` in pieces, and verifies it at the end. Fails with WRONG_DIGEST if the
-/// copy differs from the record, with the node's refusal, or with UNAVAILABLE.
-Result<void> read_document(const Context& context, const NodeAddress& node, const v1::DocumentRecord& record,
-                           const std::function<void(std::string_view piece)>& use);
+/// Reads documents from one node, and reuses its connections. Not thread-safe.
+class DocumentReader {
+ public:
+  DocumentReader(const Context& context, const NodeAddress& node);
+
+  /// Fails with UNAVAILABLE if the node does not respond, with NOT_FOUND if it does not show the document to its access
+  /// key, or with the key's error.
+  Result<DocumentCopies> copies(const DocumentId& id);
+  /// Passes the node's copy of the file to `use` in pieces, and verifies it at the end. Fails with WRONG_DIGEST if the
+  /// copy differs from the record, with the node's refusal, or with UNAVAILABLE.
+  Result<void> read(const v1::DocumentRecord& record, const std::function<void(std::string_view piece)>& use);
+  /// Announces a later call of copies(), so that many requests can be in flight.
+  void prefetch_copies(const DocumentId& id);
+  /// Announces a later call of read(). Only small files are prefetched, because they are held in memory.
+  void prefetch(const v1::DocumentRecord& record);
+
+ private:
+  HttpGet& client_for(const v1::DocumentRecord& record);
+
+  std::string address_;
+  HttpGet anonymous_;
+  HttpGet with_key_;
+};
 
 /// Returns a verified temporary copy of the file from the first node that has one, and warns about nodes that sent a
-/// wrong file. If all nodes fail, returns the most informative error of read_document(). Also fails with STORE_IO.
+/// wrong file. If all nodes fail, returns the most informative error of DocumentReader::read(). Also fails with
+/// STORE_IO.
 Result<DocumentFile> download_document(const Context& context, std::span<const NodeAddress> nodes,
                                        const v1::DocumentRecord& record);
 

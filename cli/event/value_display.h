@@ -32,6 +32,8 @@ class ValueDisplay {
   static Result<ValueDisplay> create(const GlobalOptions& options, const ClientConfig& config,
                                      const GenesisDocument* genesis = nullptr);
 
+  /// Announces a later call of reveal(), as ValueReader::prefetch_seeds() does.
+  void prefetch(const v1::CertificateRecord& certificate) { reader_.prefetch_seeds(certificate); }
   /// Writes the opened dollars into a certificate. The other functions require that this was done.
   void reveal(google::protobuf::Message& record);
   /// Returns the record's fields for a list of labels and values, with a sentence for each unknown amount.

@@ -4,11 +4,20 @@
 #include <utility>
 
 #include "cli/nodes/any_node.h"
+#include "cli/nodes/parallel_calls.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/messages/strict.h"
 #include "proto/state/state_proof.h"
 
 namespace kimberlite::cli {
+namespace {
+
+Result<ProvenRecord> prove_at_node(NodeClient& node, const GenesisDocument& genesis, const std::string& key) {
+  TRY_ASSIGN(const auto proof, node.prove(key));
+  return verify_fetched_proof(serialize_canonical(proof), genesis, key, node.address().grpc);
+}
+
+}  // namespace
 
 Result<ProvenRecord> verify_fetched_proof(std::string bytes, const GenesisDocument& genesis, const std::string& key,
                                           const std::string& address) {
@@ -30,10 +39,14 @@ Result<ProvenRecord> verify_fetched_proof(std::string bytes, const GenesisDocume
 
 Result<ProvenRecord> fetch_proven_record(const ClientConfig& config, const GenesisDocument& genesis,
                                          std::int64_t timeout_ms, const std::string& key) {
-  return call_any_node(config, timeout_ms, [&](NodeClient& node) -> Result<ProvenRecord> {
-    TRY_ASSIGN(const auto proof, node.prove(key));
-    return verify_fetched_proof(serialize_canonical(proof), genesis, key, node.address().grpc);
-  });
+  return call_any_node(config, timeout_ms, [&](NodeClient& node) { return prove_at_node(node, genesis, key); });
+}
+
+Result<void> fetch_proven_records(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms,
+                                  std::span<const std::string> keys,
+                                  const std::function<bool(const std::string& key, ProvenRecord record)>& visit) {
+  const auto prove = [&](NodeClient& node, const std::string& key) { return prove_at_node(node, genesis, key); };
+  return call_for_each_key<ProvenRecord>(config, timeout_ms, keys, prove, visit);
 }
 
 bool is_before_first_block(const ClientConfig& config, std::int64_t timeout_ms) {

@@ -4,7 +4,9 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
+#include <span>
 #include <string>
 
 #include "cli/home/home.h"
@@ -33,6 +35,12 @@ Result<ProvenRecord> verify_fetched_proof(std::string bytes, const GenesisDocume
 /// verify_fetched_proof().
 Result<ProvenRecord> fetch_proven_record(const ClientConfig& config, const GenesisDocument& genesis,
                                          std::int64_t timeout_ms, const std::string& key);
+
+/// Like fetch_proven_record() for each key, with many requests in flight. Passes the records to `visit` in order, until
+/// it returns false.
+Result<void> fetch_proven_records(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms,
+                                  std::span<const std::string> keys,
+                                  const std::function<bool(const std::string& key, ProvenRecord record)>& visit);
 
 /// Returns true if some node responds, and all that do report that the network has no final block. No proof exists
 /// then, and the genesis document is the current state.

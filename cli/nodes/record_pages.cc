@@ -12,12 +12,15 @@ constexpr std::uint32_t kPageSize = 500;
 }  // namespace
 
 Result<void> for_each_record(const ClientConfig& config, std::int64_t timeout_ms, const std::string& prefix,
-                             const std::function<bool(const std::string& key, const std::string& value)>& visit) {
+                             const std::function<bool(const std::string& key, const std::string& value)>& visit,
+                             const std::function<void(const std::string& value)>& preview) {
   std::string page_token;
   // After a failover, the next node continues with the same page.
   return call_any_node(config, timeout_ms, [&](NodeClient& node) -> Result<void> {
     do {
       TRY_ASSIGN(const auto page, node.list(prefix, page_token, kPageSize));
+      for (const auto& item : page.items())
+        if (preview) preview(item.value());
       for (const auto& item : page.items())
         if (!visit(item.key(), item.value())) return {};
       page_token = page.next_page_token();

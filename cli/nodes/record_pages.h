@@ -12,8 +12,10 @@ namespace kimberlite::cli {
 struct ClientConfig;
 
 /// Calls `visit` for every record under `prefix` in key order, until it returns false. Fails with the errors of the
-/// nodes.
+/// nodes. `preview` may be empty. It sees all values of a page before `visit` sees the first, so that it can prefetch
+/// what `visit` will need.
 Result<void> for_each_record(const ClientConfig& config, std::int64_t timeout_ms, const std::string& prefix,
-                             const std::function<bool(const std::string& key, const std::string& value)>& visit);
+                             const std::function<bool(const std::string& key, const std::string& value)>& visit,
+                             const std::function<void(const std::string& value)>& preview = {});
 
 }  // namespace kimberlite::cli

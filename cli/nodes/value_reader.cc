@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
+#include <chrono>
 #include <set>
 #include <sstream>
 #include <tuple>
@@ -35,6 +36,10 @@ std::filesystem::path key_for_opening(const std::filesystem::path& folder) {
       candidates.emplace(stored->needs_unlocking(), is_trader, file.path());
   }
   return candidates.empty() ? std::filesystem::path() : std::get<std::filesystem::path>(*candidates.begin());
+}
+
+std::string opening_path(const std::string& number) {
+  return "/v1/opening/" + number;
 }
 
 /// Returns true if --read-as names a trader, who may not use its government's viewing keys.
@@ -182,7 +187,7 @@ ValueAccess ValueReader::seek(const std::string& party, const std::string& numbe
   if (config_.nodes.empty() || !is_certificate_id(number)) return ValueAccess::kConfidential;
   if (!source.node) return ValueAccess::kNodeUnavailable;
   const auto body = call_unless_silent(source.address, {NodePort::kHttp, options_.timeout_s * 1000},
-                                       [&] { return source.node->get("/v1/opening/" + number); });
+                                       [&] { return source.node->get(opening_path(number)); });
   if (!body && body.error().reason != Reason::UNAVAILABLE) return ValueAccess::kConfidential;
   if (!body) {
     source.node.reset();
@@ -213,6 +218,21 @@ void ValueReader::fetch_seeds(const v1::CertificateRecord& certificate) {
     for (const v1::ConfidentialValue* value : boxed) finding_of(value->commitment()).failure = failure;
   }
   for (const v1::ConfidentialValue* value : wanted) finding_of(value->commitment()).sought_in = reader_changes_;
+}
+
+void ValueReader::prefetch_seeds(const v1::CertificateRecord& certificate) {
+  if (!is_confidential_ || !certificate.has_declared_value() || !is_certificate_id(certificate.number())) return;
+  if (open_locally(certificate.declared_value())) return;
+  for (const std::string& side : {certificate.exporter(), certificate.importer()}) {
+    const std::string party = reader_for(side);
+    if (party.empty()) continue;
+    const Source& source = source_of(party);
+    const RequestKind kind{NodePort::kHttp, options_.timeout_s * 1000};
+    if (source.node && !(source.keyring && source.keyring->open(certificate.declared_value())) &&
+        !failover_list().silence_of(source.address, kind, std::chrono::steady_clock::now()))
+      source.node->prefetch(opening_path(certificate.number()));
+    return;  // The first side's node normally has all seeds.
+  }
 }
 
 void ValueReader::seek_by_number(const v1::ConfidentialValue& value) {

@@ -62,6 +62,8 @@ class ValueReader {
 
   /// Looks for the seeds of all values of the certificate. A node that fails to respond is not asked again.
   void fetch_seeds(const v1::CertificateRecord& certificate);
+  /// Announces a later call of fetch_seeds(), so that the requests for many certificates can be in flight together.
+  void prefetch_seeds(const v1::CertificateRecord& certificate);
   /// Calls fetch_seeds() and reveal_prices().
   void reveal(v1::CertificateRecord& certificate);
   /// Returns a view of `state` with revealed certificates. REQUIRES: this object and `state` outlive the view.
