@@ -3,10 +3,14 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <sys/socket.h>
 
 #include <algorithm>
 #include <atomic>
 #include <ctime>
+#include <filesystem>
 #include <memory>
 #include <thread>
 #include <vector>
@@ -400,6 +404,25 @@ TEST_F(HttpServerTest, EvictsUnreadResponsesForOtherClients) {
   EXPECT_EQ(alone->read_to_end(), kHttpResponseBytesMax / 4);
   const auto whole = [](const auto& client) { return client->read_to_end() == kHttpResponseBytesMax / 4; };
   EXPECT_EQ(std::ranges::count_if(slow, whole), 2) << "one response was cut off";
+}
+
+// The fault itself takes a minute to show, so the test inspects the server's end of the connection.
+TEST_F(HttpServerTest, ASlowDownloadDoesNotLookIdle) {
+  HttpClient client(server_->port());
+  ASSERT_TRUE(alive(client));
+  std::vector<int> unsent_limits;
+  for (const auto& entry : std::filesystem::directory_iterator("/proc/self/fd")) {
+    const int socket = std::stoi(entry.path().filename());
+    sockaddr_in address{};
+    socklen_t size = sizeof address;
+    if (::getpeername(socket, reinterpret_cast<sockaddr*>(&address), &size) != 0 || address.sin_family != AF_INET)
+      continue;
+    ::getsockname(socket, reinterpret_cast<sockaddr*>(&address), &size);
+    if (ntohs(address.sin_port) != server_->port()) continue;
+    size = sizeof(int);
+    ::getsockopt(socket, IPPROTO_TCP, TCP_NOTSENT_LOWAT, &unsent_limits.emplace_back(), &size);
+  }
+  EXPECT_THAT(unsent_limits, testing::ElementsAre(testing::AllOf(testing::Gt(0), testing::Le(128 * 1024))));
 }
 
 TEST_F(HttpServerTest, RejectsResponseLargerThanTheByteLimit) {

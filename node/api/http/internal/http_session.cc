@@ -1,5 +1,9 @@
 #include "node/api/http/internal/http_session.h"
 
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <sys/socket.h>
+
 #include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/string.hpp>
@@ -87,6 +91,16 @@ void reset_on_close(boost::asio::ip::tcp::socket& socket, bool on) {
   socket.set_option(boost::asio::socket_base::linger(on, 0), ignored);
 }
 
+/// Prepares a socket for slow and distant clients. With Nagle's algorithm, the end of a response could wait for a round
+/// trip. Without a limit on unsent bytes, the kernel accepts more only after a megabyte or so has left, so a slow
+/// download would look idle.
+void tune_for_responses(boost::asio::ip::tcp::socket& socket) {
+  constexpr int kUnsentBytesMax = 64 * 1024;
+  error_code ignored;
+  socket.set_option(boost::asio::ip::tcp::no_delay(true), ignored);
+  ::setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &kUnsentBytesMax, sizeof kUnsentBytesMax);
+}
+
 bool is_read_only(http::verb method) {
   return method == http::verb::get || method == http::verb::head;
 }
@@ -131,6 +145,7 @@ void HttpSession::run() {
     });
   });
   if (!slot_) return;
+  tune_for_responses(stream_.tcp().socket());
   if (!stream_.is_encrypted()) return read_request();
   stream_.tcp().expires_after(kIdleTimeout);
   stream_.async_handshake([self = shared_from_this()](const error_code& error) {
