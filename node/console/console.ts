@@ -179,6 +179,7 @@ async function start(): Promise<void> {
       append(page, problem);
     else
       replace(page, title, problem);
+    if (shownLedger && !signal.aborted) void showDuties(shownLedger, signal);
     if (!(error instanceof Refusal) || error.reason !== 'UNAVAILABLE') return;
     await pause(retryDelayMs, signal);
     if (!signal.aborted) redraw();

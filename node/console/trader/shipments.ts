@@ -129,8 +129,9 @@ const traderPollMs = 5_000;
 /// Calls `changed` whenever the ledger or the trader's records at its office have changed, until `signal` aborts. It
 /// polls, because the office's records are not on the log, and a trader cannot read a members-only log.
 export async function pollForTrader(ledger: Ledger, signal: AbortSignal, changed: () => Promise<void>): Promise<void> {
-  const version = async () => JSON.stringify([ledger.status.log_size, await officeRecords(ledger)]);
-  let shown = await version().catch(() => '');
+  const version = async () =>
+      JSON.stringify([ledger.status.log_size, await officeRecords(ledger).catch(() => 'failed')]);
+  let shown = await version();
   const poll = async () => {
     if (ledger.wasBehind) shown = '';
     await ledger.catchUp();

@@ -11,7 +11,9 @@ export function retryButton(retry: () => void): HTMLElement {
 }
 
 function failureBox(title: string, error: unknown, retry: () => void): HTMLElement {
-  const text = h('p', {class: 'grow'}, h('b', {}, title), ' ', messageOf(error));
+  // A second line has the node's own words, which are in English.
+  const [why] = messageOf(error).split('\n');
+  const text = h('p', {class: 'grow'}, h('b', {}, title), ' ', why);
   const box = alertBox('attention', h('div', {class: 'row'}, text, retryButton(retry)));
   box.setAttribute('role', 'alert');
   return box;
@@ -41,7 +43,8 @@ export async function showLoaded(place: HTMLElement, load: () => Promise<Child>)
 export function showIncomplete(error: unknown): void {
   if (document.getElementById('incomplete')) return;
   // The notice is outside <main>, because pages replace all of its content when they have loaded.
-  const notice = h('div', {id: 'incomplete', class: 'wrap'}, failureBox(translate('page_incomplete'), error, redraw));
+  const notice =
+      h('div', {id: 'incomplete', class: 'wrap noprint'}, failureBox(translate('page_incomplete'), error, redraw));
   document.querySelector('main')?.before(notice);
 }
 
