@@ -72,6 +72,22 @@ TEST_F(EpochTest, TheOldKeyBecomesAFollowerAndReportsWhy) {
   EXPECT_TRUE(network_.wait_equal(height("AE"))) << "the node with the old key still follows";
 }
 
+// As a validator, the node with the greatest key opens no connection. Its peers have no address for a replaced key.
+TEST_F(EpochTest, ANodeThatMissedItsReplacementConnectsAndReportsIt) {
+  const auto& validators = network_.genesis().validators.all();
+  const std::string offline = std::ranges::max_element(validators, {}, &Validator::key)->participant;
+  const std::string online = std::ranges::min_element(validators, {}, &Validator::key)->participant;
+  issue(online);
+  network_.stop(offline);
+  const auto registration = network_.register_node(offline, SecretKey::generate().public_key());
+  ASSERT_EQ(network_.submit(online, registration).outcome, Outcome::kFinal);
+  issue(online);
+  network_.start(offline);
+  ASSERT_TRUE(network_.wait_equal(height(online)));
+  const std::string role = network_.node(offline).status().core.role;
+  EXPECT_TRUE(role.starts_with("KEY_REVOKED")) << role;
+}
+
 TEST_F(EpochTest, ANodeCatchesUpAcrossSeveralEpochs) {
   issue("AE");
   ASSERT_TRUE(network_.wait_equal(1));

@@ -53,5 +53,28 @@ TEST(SnapshotStart, ANodeJoinsAndItsVoteCounts) {
   EXPECT_TRUE(make_store_from_snapshot(network.configuration("IN"), node_software()));
 }
 
+// AE is the only peer that the genesis document still describes, and it takes no snapshots.
+TEST(SnapshotStart, ANodeFindsTheNewKeysOfThePeersThatHaveASnapshot) {
+  TestNetwork network(kFour);
+  for (const auto& code : kFour) network.configuration(code).snapshot_every_blocks = code == "AE" ? 0 : kBlocksApart;
+  network.start_all();
+  for (const std::string code : {"BW", "EC", "IN"}) {
+    const auto key = SecretKey::generate();
+    ASSERT_EQ(network.submit("AE", network.register_node(code, key.public_key())).outcome, Outcome::kFinal);
+    network.stop(code);
+    network.set_node_key(code, key);
+    if (code != "IN") network.start(code);
+  }
+  std::filesystem::remove_all(network.configuration("IN").data_dir);
+  for (std::uint64_t number = 1; number <= kBlocksApart; ++number)
+    ASSERT_EQ(network.submit("AE", network.issue("BW", "EC", number)).outcome, Outcome::kFinal);
+
+  const auto made = make_store_from_snapshot(network.configuration("IN"), node_software());
+  ASSERT_TRUE(made) << made.error().to_string();
+  network.start("IN");
+  EXPECT_TRUE(network.wait_equal(network.node("AE").snapshot()->tip().height.value));
+  EXPECT_TRUE(network.wait_votes("IN"));
+}
+
 }  // namespace
 }  // namespace kimberlite::runtime
