@@ -276,8 +276,9 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
   if (options.libsodium_only) frequent_signers().set_libsodium_only(true);
   const auto genesis = open_genesis(context, options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  const auto source = open_source(context, options);
+  auto source = open_source(context, options);
   if (!source) return context.report(source.error());
+  const std::string source_name = (*source)->name();
   const auto document_node = options.documents ? node_for_documents(context, *genesis) : NodeAddress();
   if (!document_node) return context.report(document_node.error());
   std::unique_ptr<TableFile> tables;
@@ -300,6 +301,7 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
   const auto report = audit_log(**source, *genesis, on_progress, tables.get(), options.keep,
                                 options.documents ? document_collector(listed) : nullptr);
   progress->finish();
+  source->reset();  // Closes its connections, which the node limits.
   const Result<void> written = tables ? tables->finish() : Result<void>();
   if (!report) return context.report(report.error());
   if (!written) return context.report(written.error());
@@ -307,13 +309,13 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
     context.err << "warning: the whole log was audited, because the audit could not resume from "
                 << printable(options.keep) << ": " << printable(report->resume_file_error) << '\n';
   if (context.options.json && (!options.documents || report->finding_count > 0))
-    print_json(context, *genesis, *report, (*source)->name(), progress->seconds(), {});
+    print_json(context, *genesis, *report, source_name, progress->seconds(), {});
   if (report->finding_count > 0) {
     print_findings(context, *report);
     return ExitCode::kVerificationFailed;
   }
   if (!context.options.json) {
-    print_text(context, *genesis, *report, (*source)->name(), *progress);
+    print_text(context, *genesis, *report, source_name, *progress);
     if (tables) context.out << "Wrote the verified ledger to the SQLite database " << options.sqlite << ".\n";
     if (tables && has_confidential_values(*genesis))
       context.out
@@ -325,8 +327,7 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
   const double seconds = progress->seconds();
   const auto documents = audit_documents(context, *document_node, listed);
   if (context.options.json)
-    print_json(context, *genesis, *report, (*source)->name(), seconds,
-               documents ? std::optional(*documents) : std::nullopt);
+    print_json(context, *genesis, *report, source_name, seconds, documents ? std::optional(*documents) : std::nullopt);
   else if (documents)
     documents->print(context.out);
   return documents ? documents->exit_code() : context.report(documents.error());

@@ -317,10 +317,11 @@ Result<void> check_participant(const Context& context, const ClientConfig& confi
 
 /// Calls `each` for the certificates that match the filters. Finds them with a table query and fetches them one by one,
 /// which is much faster than scanning all certificates. Returns nullopt if the caller must scan instead, because there
-/// is no filter, --limit is absent or too large, or the query failed.
+/// is no filter, --limit is absent or too large, or the query failed. `preview` is as in for_each_record().
 std::optional<Result<void>> for_each_table_match(
     const Context& context, const ClientConfig& config, const ListOptions& options,
-    const std::function<bool(const std::string&, const std::string&)>& each) {
+    const std::function<bool(const std::string&, const std::string&)>& each,
+    const std::function<void(const std::string&)>& preview) {
   tables::Query query{.table = std::string(kCertificateList), .order = "key", .limit = options.limit};
   for (const auto& [column, value] :
        {std::pair("state", &options.state), {"exporter", &options.exporter}, {"importer", &options.importer}})
@@ -334,11 +335,17 @@ std::optional<Result<void>> for_each_table_match(
   const auto number = std::ranges::find(named->columns, "key") - named->columns.begin();
   std::vector<std::string> keys;
   for (const auto& row : named->rows) keys.push_back("certificate/" + row.at(number).text);
-  return call_for_each_key<v1::GetStateResponse>(
+  std::vector<std::pair<std::string, std::string>> records;
+  const Result<void> fetched = call_for_each_key<v1::GetStateResponse>(
       config, context.timeout_ms(), keys, [](NodeClient& node, const std::string& key) { return node.state(key); },
       [&](const std::string& key, const v1::GetStateResponse& state) {
-        return !state.found() || each(key, state.value());
+        if (state.found()) records.emplace_back(key, state.value());
+        return true;
       });
+  for (const auto& [key, value] : records) preview(value);
+  for (const auto& [key, value] : records)
+    if (!each(key, value)) break;
+  return fetched;
 }
 
 /// Collects the records of `list`, and adds their concerns, for which it asks a node in batches. It prints JSON lines
@@ -436,7 +443,7 @@ ExitCode list(const Context& context, const ListOptions& options) {
     ++previewed;
     values->prefetch(certificate);
   };
-  const auto named = for_each_table_match(context, *config, options, handle_record);
+  const auto named = for_each_table_match(context, *config, options, handle_record, preview);
   const auto listed =
       named ? *named
             : for_each_record(*config, context.timeout_ms(), std::string(wanted.kind->prefix), handle_record, preview);

@@ -68,8 +68,11 @@ void HttpPrefetcher::start_requests() {
     if (!expected.is_awaited && bytes_ + (running_ + 1) * typical_bytes_ > kPrefetchedBytesMax) break;
     start(expected);
   }
-  // Some spare connections stay open, because the window often shrinks and grows again.
-  client_.keep_connections(std::min(2 * window_, accepted_window_));
+  const bool has_started_all =
+      std::ranges::all_of(expected_, [](const Expected& one) { return one.is_running || one.response; });
+  // Some spare connections stay open, because the window often shrinks and grows again. A server that has refused a
+  // request gets them back as soon as they have no work.
+  client_.keep_connections(halvings_ > 0 && has_started_all ? 1 : std::min(2 * window_, accepted_window_));
 }
 
 void HttpPrefetcher::start(Expected& expected) {

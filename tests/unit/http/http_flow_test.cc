@@ -52,6 +52,7 @@ class ScriptedServer {
 
   [[nodiscard]] std::string address() const { return "127.0.0.1:" + std::to_string(endpoint_.port()); }
   [[nodiscard]] int connections() const { return connections_; }
+  [[nodiscard]] int open() const { return open_; }
 
   /// Waits until `condition` holds or the server stops.
   void wait_for(const std::function<bool()>& condition) const {
@@ -106,11 +107,15 @@ void echo_target(ServerSocket& socket, const std::string& target) {
   send_bytes(socket, response_head(target.size()) + target);
 }
 
-void expect_all_echoed(const ScriptedServer& server, int count) {
+/// Also expects that the client finally holds at most `connections_max` connections.
+void expect_all_echoed(const ScriptedServer& server, int count, int connections_max = kPrefetchWindowMax) {
   HttpGet http(server.address(), kAmpleTimeoutMs);
   for (int number = 0; number < count; ++number) http.prefetch("/" + std::to_string(number));
   for (int number = 0; number < count; ++number)
     ASSERT_EQ(http.get("/" + std::to_string(number)), "/" + std::to_string(number));
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kAmpleTimeoutMs);
+  server.wait_for([&] { return server.open() <= connections_max || std::chrono::steady_clock::now() > deadline; });
+  EXPECT_LE(server.open(), connections_max);
 }
 
 TEST(HttpPrefetch, KeepsManyRequestsInFlightOverReusedConnections) {
@@ -126,8 +131,8 @@ TEST(HttpPrefetch, KeepsManyRequestsInFlightOverReusedConnections) {
   EXPECT_LE(server.connections(), static_cast<int>(kPrefetchWindowMax));
 }
 
-TEST(HttpPrefetch, ManagesWithTheConnectionsThatTheServerAccepts) {
-  expect_all_echoed(ScriptedServer(echo_target, 3), 200);
+TEST(HttpPrefetch, ManagesWithFewConnectionsAndLeavesSomeToOthers) {
+  expect_all_echoed(ScriptedServer(echo_target, 3), 200, 2);
 }
 
 TEST(HttpPrefetch, RepeatsRequestsThatABusyServerRefused) {
