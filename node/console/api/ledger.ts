@@ -252,25 +252,6 @@ export class Ledger {
   get wasBehind(): boolean {
     return this.heightMin < this.status.final_height;
   }
-  /// Waits until the tables include everything that is on the ledger now.
-  async catchUp(): Promise<void> {
-    await this.refresh();
-    await this.waitForTables(this.status.log_size - 1);
-  }
-
-  /// Waits until the tables include the log entry at `logIndex`. Gives up silently after about five seconds.
-  async waitForTables(logIndex: number): Promise<void> {
-    for (let tries = 1; tries < triesMax; ++tries) {
-      if (Number((await this.query('tables'))[0]?.['log_size']) > logIndex) return;
-      await new Promise((resolve) => setTimeout(resolve, pauseMs));
-    }
-  }
-
-  /// Like waitForTables(), but ignores failed requests. Otherwise an event that is already final could look as if it
-  /// had failed.
-  async waitForTablesIfReachable(logIndex: number): Promise<void> {
-    await this.waitForTables(logIndex).catch(() => undefined);
-  }
 }
 
 /// GETs `path` and returns the response with its body unread, for streaming. Throws Refusal.
@@ -358,7 +339,9 @@ export function refusalOf(status: number, content: Json|undefined, headers: Head
   const message = forbidden ? translate('Authorization' in headers ? 'members_other' : 'members_only') :
       error['message']      ? translateRefusal(reason, String(error['message'])) :
                               translate('no_answer');
-  const isFailure = !error['reason'] || status >= 500 || ['OVERLOADED', 'PASS_REFUSED'].includes(reason);
+  // A response without a reason comes from a proxy, except when the node denies access to the log's tiles.
+  const isFailure =
+      status >= 500 || (!error['reason'] && status !== 403) || ['OVERLOADED', 'PASS_REFUSED'].includes(reason);
   return new Refusal(reason, String(error['field'] ?? ''), message, isFailure);
 }
 

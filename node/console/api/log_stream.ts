@@ -1,6 +1,7 @@
 // Follows the ledger's log as server-sent events, so that pages can update live. After a disconnect the stream resumes
 // from the last entry received, so no change is missed.
 import {Ledger, openStream, Refusal} from './ledger';
+import {catchUp} from './table_lag';
 
 /// Bounds of the exponential backoff between reconnection attempts.
 const pauseMsMin = 1_000;
@@ -137,7 +138,7 @@ export async function followLog(
   const draw = async () => {
     drawByMs = undefined;
     try {
-      await ledger.catchUp();
+      await catchUp(ledger);
       if (!signal.aborted) await changed();
     } catch (error) {
       // Retry the redraw if the node did not respond, because there may be no later log entry to trigger one.

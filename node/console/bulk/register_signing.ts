@@ -3,6 +3,7 @@
 import {forEachConcurrently} from '../api/batches';
 import {sendEnvelopes} from '../api/envelopes';
 import {Ledger, refusalMessage} from '../api/ledger';
+import {waitForTablesIfReachable} from '../api/table_lag';
 import {signWithoutPrices} from '../signing/encryption';
 import {Progress} from '../ui/progress';
 import {count, translate} from '../words/words';
@@ -77,5 +78,5 @@ export async function signRows(ledger: Ledger, rows: Row[], progress: Progress):
     await forEachConcurrently(requests, async (some) => void times.push(await send(some)));
     roundRows = nextRoundRows(roundRows, Math.max(...times));
   }
-  await ledger.waitForTablesIfReachable(last);
+  await waitForTablesIfReachable(ledger, last);
 }

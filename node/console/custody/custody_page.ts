@@ -1,6 +1,7 @@
 // The page of a chain of custody. It shows the node's tables at once, and then checks them against the evidence file.
 import {Ledger, Refusal} from '../api/ledger';
 import {namesByCode} from '../api/participant_names';
+import {catchUp} from '../api/table_lag';
 import {idsOf} from '../checking/border_check';
 import {verifiedMark} from '../checking/verification';
 import {loadConcerns} from '../concerns/load';
@@ -126,7 +127,7 @@ class CustodyPage {
   /// The tables lag behind the ledger, and the ledger may have changed since the page was drawn, so a first difference
   /// is no reason to warn.
   private async tablesCatchUpWith({chain, omitsReexports}: VerifiedEvidence): Promise<boolean> {
-    await this.ledger.catchUp();
+    await catchUp(this.ledger);
     return isSameChain(await loadChain(this.ledger, this.id), chain, omitsReexports);
   }
 

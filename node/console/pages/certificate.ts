@@ -1,6 +1,7 @@
 // The page of one certificate: its progress, weights, details, origin and history, and the actions open to the user.
 import {isConfidential} from '../api/confidentiality';
 import {Ledger, Refusal, Row} from '../api/ledger';
+import {catchUp} from '../api/table_lag';
 import {certificateActions} from '../certificate/actions';
 import {concernsCard} from '../certificate/concerns_card';
 import {Contents, loadContents} from '../certificate/contents';
@@ -101,6 +102,6 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
   // The node updates its query tables asynchronously, so they may lack a newly issued certificate. Retry once after
   // they have caught up.
   let reason = await draw().then(() => '', reasonOf);
-  if (reason === 'NOT_FOUND') reason = await ledger.catchUp().then(draw).then(() => '', reasonOf);
+  if (reason === 'NOT_FOUND') reason = await catchUp(ledger).then(draw).then(() => '', reasonOf);
   if (reason) await showPublicCheck(ledger, page, number);
 }

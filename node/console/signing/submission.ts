@@ -4,6 +4,7 @@
 import {SavedInput} from '../account/saved_input';
 import {sendEnvelope} from '../api/envelopes';
 import {Ledger, refusalFrom} from '../api/ledger';
+import {waitForTablesIfReachable} from '../api/table_lag';
 import {Fields, fromHex, toHex} from '../proof/wire';
 
 import {signWithoutPrices} from './encryption';
@@ -35,7 +36,7 @@ export class Submission {
     if (!outcome || outcome.refusal?.reason === 'ENVELOPE_EXPIRED')
       outcome = await this.sendAndRemember((await signWithoutPrices(this.ledger, [this.events]))[0] as Uint8Array);
     if (outcome.refusal) throw refusalFrom(outcome.refusal);
-    await this.ledger.waitForTablesIfReachable(outcome.log_index ?? 0);
+    await waitForTablesIfReachable(this.ledger, outcome.log_index ?? 0);
   }
 
   private async sendAndRemember(envelope: Uint8Array) {

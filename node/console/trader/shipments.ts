@@ -4,6 +4,7 @@ import {Ledger, Query, responseRowsMax, Row, unlessRefused} from '../api/ledger'
 import {pause} from '../api/log_stream';
 import {Application, applications, isOwnTrader, Remark, remarks} from '../api/office';
 import {optional} from '../api/optional_data';
+import {catchUp} from '../api/table_lag';
 
 /// The states in which the importing trader can first report what arrived.
 const deliverableStates: OpenState[] = ['shipped', 'arrived', 'held'];
@@ -134,7 +135,7 @@ export async function pollForTrader(ledger: Ledger, signal: AbortSignal, changed
   let shown = await version();
   const poll = async () => {
     if (ledger.wasBehind) shown = '';
-    await ledger.catchUp();
+    await catchUp(ledger);
     const current = await version();
     if (current === shown || signal.aborted) return;
     await changed();

@@ -11,6 +11,7 @@ import {execFileSync} from 'node:child_process';
 import {Browser} from '../support/browser.mjs';
 import {startNetwork} from '../support/network.mjs';
 import {issue, keyFile, rowsAt} from '../support/office.mjs';
+import {until} from '../support/wait.mjs';
 
 const sizes = [100, 100_000];
 const links = [
@@ -44,8 +45,9 @@ async function openOffice(browser, lots) {
   await network.stop('SIGTERM');
   execFileSync('python3', ['-c', addImports, network.fileOf('BW', 'data/tables/ledger.sqlite'), String(lots)]);
   await network.start();
-  const [{rows}] = await rowsAt(network.nodes.BW, 'stock?participant=BW&sums=');
-  if (rows !== lots) throw new Error(`the stock has ${rows} lots instead of ${lots}`);
+  const countLots = async () =>
+      (await rowsAt(network.nodes.BW, 'stock_totals?participant=BW&origin=all&sums='))[0].lots;
+  await until(`the stock has ${lots} lots`, async () => await countLots() === lots);
   await browser.openWindow('window');
   await browser.command('Network.enable');
   await browser.signIn(network.nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
@@ -53,12 +55,12 @@ async function openOffice(browser, lots) {
 }
 
 /// Runs in the page. It opens `path`, or enters `value` into the control `input`, and returns the milliseconds until
-/// the page has a new element that matches `until`.
-function measure({path, input, value, until}) {
-  const [begun, before] = [performance.now(), document.querySelector(until)];
+/// the page has a new element that matches `shows`.
+function measure({path, input, value, shows}) {
+  const [begun, before] = [performance.now(), document.querySelector(shows)];
   return new Promise((resolve) => {
     const observer = new MutationObserver(() => {
-      if ([null, before].includes(document.querySelector(until))) return;
+      if ([null, before].includes(document.querySelector(shows))) return;
       observer.disconnect();
       resolve(performance.now() - begun);
     });
@@ -73,14 +75,14 @@ function measure({path, input, value, until}) {
 }
 
 function stepsFor(lots) {
-  const search = (value) => ({input: '[name=stock_filter]', value, until: '#stock-picker tbody'});
+  const search = (value) => ({input: '[name=stock_filter]', value, shows: '#stock-picker tbody'});
   return {
-    'the form': {path: '/new', until: 'form.certificate'},
-    'its list of lots': {input: '[name=basis][value=reexport]', until: '#stock-picker tbody'},
+    'the form': {path: '/new', shows: 'form.certificate'},
+    'its list of lots': {input: '[name=basis][value=reexport]', shows: '#stock-picker tbody'},
     'a search for an origin': search('Namibia'),
     'a search for a whole number': search(`AE-${firstNumber + lots}`),
     'a search for digits that only the newest lot has': search(String(firstNumber + lots)),
-    'the page Stock': {path: '/stock', until: '#stock tbody'},
+    'the page Stock': {path: '/stock', shows: '#stock tbody'},
   };
 }
 
