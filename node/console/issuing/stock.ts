@@ -89,11 +89,17 @@ export function afterTyping(work: () => void): () => void {
 }
 
 const searchable = (text: string) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+const wordsOf = (text: string) => searchable(text).split(/[\s,]+/).filter(Boolean);
+
+/// Returns true for the response of a node of release 0.4.0 to the conditions `sources` and `text`, which it lacks. The
+/// local console may relay to such a node.
+const lacksCondition = (error: unknown) => error instanceof Refusal && error.field === 'column';
 
 /// The stock of the signed-in key's participant, or a trader's own lots. Asynchronous methods throw Refusal.
 export class Stock {
   /// The sources that were loaded. Those that are not in stock have no lot.
   private readonly known = new Map<string, Lot|undefined>();
+  private wholeStock: Lot[]|undefined;  ///< only for searchInBrowser()
   private readonly own: Record<string, string>;
 
   constructor(
@@ -108,16 +114,27 @@ export class Stock {
     const load = (conditions: Conditions) => this.ledger.table('stock', {...conditions, limit, offset});
     const exact =
         isCertificateId(source) ? await load({...this.conditionsOf({...filter, text: ''}), source}) : undefined;
-    const {rows, more} = exact?.rows.length ? exact : await load({...this.conditionsOf(filter), order: 'since'});
-    return {lots: this.remember(rows), more};
+    try {
+      const {rows, more} = exact?.rows.length ? exact : await load({...this.conditionsOf(filter), order: 'since'});
+      return {lots: this.remember(rows), more};
+    } catch (error) {
+      if (!lacksCondition(error)) throw error;
+      const found = await this.searchInBrowser(filter);
+      return {lots: found.slice(offset, offset + limit), more: found.length > offset + limit};
+    }
   }
 
   async lotsToDownload(filter: StockFilter): Promise<Lot[]> {
-    const {rows} = await this.ledger.tableToDownload('stock', {...this.conditionsOf(filter), order: 'since'});
-    return rows.map((row) => lotOf(row, this.countries, this.companies));
+    try {
+      return this.remember(
+          (await this.ledger.tableToDownload('stock', {...this.conditionsOf(filter), order: 'since'})).rows);
+    } catch (error) {
+      if (!lacksCondition(error) || !filter.text) throw error;
+      return this.searchInBrowser(filter);
+    }
   }
 
-  /// Returns undefined at a node of release 0.4.0, which keeps no totals. The local console may relay to one.
+  /// Returns undefined at a node of release 0.4.0, which keeps no totals.
   async summary(): Promise<StockSummary|undefined> {
     const requests = Promise.all([
       this.ledger.query('stock_totals', {...this.own, sums: 'origin'}),
@@ -153,8 +170,7 @@ export class Stock {
       this.remember(rows.filter((row) => !owner || row['owner'] === owner));
     };
     await forEachConcurrently(parts, (part) => load({sources: part.join(',')})).catch((error: unknown) => {
-      // A node of release 0.4.0 lacks the condition `sources`.
-      if (!(error instanceof Refusal) || error.field !== 'column') throw error;
+      if (!lacksCondition(error)) throw error;
       return forEachConcurrently(wanted, (source) => load({source}));
     });
     for (const source of wanted) this.known.set(source, this.lot(source));
@@ -180,6 +196,15 @@ export class Stock {
     return origin === 'unknown' ? translate('origin_unknown') : territoryName(origin, this.countries);
   }
 
+  /// Searches for the text at a node that cannot, which takes its whole stock.
+  private async searchInBrowser({text = ''}: StockFilter): Promise<Lot[]> {
+    this.wholeStock ??= await this.lotsToDownload({});
+    return this.wholeStock.filter(({source, owner, ownerName, partnerName, originNames: origins}) => {
+      const all = searchable([source, owner, ownerName, partnerName, ...origins].join(' '));
+      return wordsOf(text).every((word) => all.includes(word));
+    });
+  }
+
   private remember(rows: Row[]): Lot[] {
     const lots = rows.map((row) => lotOf(row, this.countries, this.companies));
     for (const lot of lots) this.known.set(lot.source, lot);
@@ -187,12 +212,11 @@ export class Stock {
   }
 
   private conditionsOf({text = '', owner, origin}: StockFilter): Conditions {
-    const words = searchable(text).split(/[\s,]+/).filter(Boolean);
     return {
       ...owner ? {owner} : {},
       ...this.own,
       ...origin ? {mined_in: origin} : {},
-      text: words.flatMap((word) => this.searchFor(word))
+      text: wordsOf(text).flatMap((word) => this.searchFor(word))
     };
   }
 
