@@ -265,7 +265,7 @@ void Replica::Impl::retry() {
   if (!retry_at_ || now_ < *retry_at_) return;
   retry_at_ = later(now_, retry_ms());
   ++retries_;
-  // A connection loses no proposal. If one is late, the link is slow, and a copy would add to the delay.
+  // A late proposal usually means a slow link, and a copy would add to the delay.
   send_votes(std::nullopt, OwnProposal::kVoteOnly);
   for (ValidatorIndex validator = 0; validator < peers_.size(); ++validator)
     if (validator != config_.self && peers_[validator].reached_view < view_) send_position(validator);

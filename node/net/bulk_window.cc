@@ -4,18 +4,20 @@
 
 namespace kimberlite::net {
 
-std::size_t BulkWindow::window_at(TimeMs now) const {
-  const bool is_stale = unconfirmed_ < kReceiptBytesMin && now.value - last_sent_at_.value > kWindowLifeMs;
-  return is_stale ? kWindowBytesFirst : window_;
+bool BulkWindow::is_stale(TimeMs now) const {
+  return unconfirmed_ < kReceiptBytesMin && now.value - last_sent_at_.value > kWindowLifeMs;
 }
 
-std::size_t BulkWindow::room(Priority priority, TimeMs now) const {
-  const std::size_t window = std::max(window_at(now), priority == Priority::kCatchUp ? kCatchUpWindowBytesMin : 0);
+std::size_t BulkWindow::room(std::size_t window_min, TimeMs now) const {
+  const std::size_t window = std::max(is_stale(now) ? kWindowBytesFirst : window_, window_min);
   return window - std::min(window, unconfirmed_);
 }
 
 void BulkWindow::sent(std::size_t bytes, TimeMs now) {
-  window_ = window_at(now);
+  if (is_stale(now)) {
+    window_ = kWindowBytesFirst;
+    shortest_ms_.reset();
+  }
   last_sent_at_ = now;
   unconfirmed_ += bytes;
   pieces_.push_back({bytes, now, 2 * unconfirmed_ > window_});

@@ -17,7 +17,7 @@
 namespace kimberlite::net {
 
 /// The window halves in each round trip with a longer queueing delay. Below half of this delay, it doubles.
-inline constexpr std::int64_t kQueueingDelayMaxMs = 250;
+inline constexpr std::int64_t kQueueingDelayMaxMs = 200;
 /// A receiver sends a receipt once this many bytes are unconfirmed. Most single events therefore need none.
 inline constexpr std::size_t kReceiptBytesMin = 512;
 /// The smallest window. With 45 peers on 1 Mbit/s, all windows together then drain in 0.4 s.
@@ -27,14 +27,15 @@ static_assert(kWindowBytesMin >= 2 * kReceiptBytesMin, "bytes that need no recei
 /// link keep its queue long.
 inline constexpr std::size_t kCatchUpWindowBytesMin = 8 * 1024;
 /// The window of a new connection, and of one that has sent no bulk data for kWindowLifeMs.
-inline constexpr std::size_t kWindowBytesFirst = 4 * 1024;
+/// Such a connection also measures its shortest round trip again, because its route may have changed.
+inline constexpr std::size_t kWindowBytesFirst = 2 * 1024;
 inline constexpr std::int64_t kWindowLifeMs = 10'000;
 inline constexpr std::size_t kWindowBytesMax = kFrameBytesMax;
 
 class BulkWindow {
  public:
-  /// Returns how many more bytes of this priority may be sent now.
-  [[nodiscard]] std::size_t room(Priority priority, TimeMs now) const;
+  /// Returns how many more bytes may be sent now, if the window is taken to be at least `window_min` bytes.
+  [[nodiscard]] std::size_t room(std::size_t window_min, TimeMs now) const;
   /// Records a piece with this many bytes of payload.
   void sent(std::size_t bytes, TimeMs now);
   /// Records the peer's receipts. Fails with MALFORMED if they confirm more than was sent.
@@ -46,7 +47,7 @@ class BulkWindow {
     TimeMs sent_at;
     bool fills_window{};  // a window that is mostly unused says nothing about the link, and does not grow
   };
-  [[nodiscard]] std::size_t window_at(TimeMs now) const;
+  [[nodiscard]] bool is_stale(TimeMs now) const;
 
   std::size_t window_{kWindowBytesFirst};
   std::size_t unconfirmed_{};

@@ -90,16 +90,20 @@ void SendQueue::append_receipt(std::string& out) {
   receipt_bytes_ -= confirmed;
 }
 
-bool SendQueue::append_piece(Priority priority, std::string& out, std::size_t bytes_max, TimeMs now) {
+bool SendQueue::append_piece(std::string& out, std::size_t bytes_max, TimeMs now) {
+  const bool has_envelopes = bytes(Priority::kEnvelope) > 0;
+  const bool is_catch_up = bytes(Priority::kCatchUp) > 0 && (!has_envelopes || last_piece_ == Priority::kEnvelope);
+  const Priority priority = is_catch_up ? Priority::kCatchUp : Priority::kEnvelope;
   Lane& lane = lanes_[index(priority)];
   const std::size_t left = lane.start();
-  const std::size_t room = window_.room(priority, now);
+  const std::size_t room = window_.room(has_envelopes ? kWindowBytesMin : kCatchUpWindowBytesMin, now);
   // Wait for more room instead of spending a packet on a few bytes.
   if (room < std::min(left, kReceiptBytesMin)) return false;
   const std::size_t count = std::min({left, room, bytes_max});
   append_header(out, count, piece_kind(priority, count == left));
   lane.write(out, count);
   window_.sent(count, now);
+  last_piece_ = priority;
   return true;
 }
 
@@ -117,7 +121,7 @@ void SendQueue::fill(std::string& out, std::size_t out_bytes_max, TimeMs now) {
     if (lane == lanes_.end()) return;
     const auto priority = static_cast<Priority>(lane - lanes_.begin());
     if (protocol_ == Protocol::kPaced && priority >= Priority::kEnvelope) {
-      if (!append_piece(priority, out, space, now)) return;
+      if (!append_piece(out, space, now)) return;
     } else {
       append_header(out, lane->start(), Segment::kFrame);
       unfinished_ = priority;

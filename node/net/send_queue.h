@@ -2,8 +2,9 @@
 // proposal or envelope queue drops its oldest frame. A catch-up frame that does not fit is refused instead, so that a
 // log range in transit has no gaps.
 //
-// With Protocol::kPaced, bulk frames leave in pieces, as fast as BulkWindow allows, and other frames overtake them. Any
-// other frame is completed once it has been started. Not thread-safe: PeerLink guards it with its lock.
+// With Protocol::kPaced, bulk frames leave in pieces, as fast as BulkWindow allows, and other frames overtake them. The
+// two bulk queues take turns. Any other frame is completed once it has been started. Not thread-safe: PeerLink guards
+// it with its lock.
 #pragma once
 
 #include <array>
@@ -67,11 +68,12 @@ class SendQueue {
   static constexpr std::size_t index(Priority priority) { return static_cast<std::size_t>(priority); }
   void append_receipt(std::string& out);
   /// Returns false if the window has no room for a piece.
-  bool append_piece(Priority priority, std::string& out, std::size_t bytes_max, TimeMs now);
+  bool append_piece(std::string& out, std::size_t bytes_max, TimeMs now);
 
   Protocol protocol_{Protocol::kWholeFrames};
   std::array<Lane, kPriorities> lanes_;
   std::optional<Priority> unfinished_;  // the lane whose frame is being written whole, which nothing may interrupt
+  Priority last_piece_{Priority::kCatchUp};
   BulkWindow window_;
   std::size_t receipt_bytes_{};  // received from the peer, and not confirmed yet
 };

@@ -85,6 +85,11 @@ void Pool::release(const Digest& id) {
   if (it != by_id_.end()) update(*it->second, [](Entry& entry) { entry.held = false; });
 }
 
+bool Pool::is_own(const Digest& id) const {
+  const auto it = by_id_.find(id);
+  return it != by_id_.end() && it->second->is_own;
+}
+
 bool Pool::is_held(const Digest& id) const {
   const auto it = by_id_.find(id);
   return it != by_id_.end() && it->second->held && !it->second->decided;

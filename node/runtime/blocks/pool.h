@@ -79,6 +79,8 @@ class Pool {
   void hold(const Digest& id);
   /// Ends hold(). Does nothing if the envelope is not held.
   void release(const Digest& id);
+  /// Returns true if the envelope is in the pool, and hold() has been called for it.
+  [[nodiscard]] bool is_own(const Digest& id) const;
   /// Returns true if the envelope is pending and held.
   [[nodiscard]] bool is_held(const Digest& id) const;
   /// Returns the pending envelopes of this node's clients that are no longer held, in arrival order.

@@ -25,6 +25,7 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
   if (auto refusal = parts_.too_early(*envelope)) return refused(unavailable_if_stale().value_or(*refusal));
   // An envelope that is already in the pool still needs a dry run if it has had none, or if its last execution failed.
   Pool& pool = parts_.pool;
+  const bool is_new = !pool.find(id) || pool.is_blocked(id);  // peers may have dropped one that failed for a while
   if (!pool.find(id) || (pool.needs_dry_run(id) && !parts_.execution.undecided_has(id))) {
     if (auto refusal = parts_.execution.dry_run(*envelope, wall_now_ms()).refusal) {
       if (auto unavailable = unavailable_if_stale()) return refused(*std::move(unavailable));
@@ -35,16 +36,15 @@ void ClientIntake::submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallb
                            now);  // Clients may still be waiting from an earlier submission of the same envelope.
       return refused(*std::move(refusal));
     }
-    // What a peer has gossiped is on its way to everyone, unless it failed for a while and may have been dropped.
-    const bool needs_gossip = !pool.find(id) || pool.is_blocked(id);
     if (pool.add(envelope, now) == Pool::Added::kFull)
       return refused({Reason::OVERLOADED, 0, "pool", "the node's pool of pending envelopes is full"});
     pool.mark_valid(id);
-    if (needs_gossip)
-      parts_.gossip.add(std::move(envelope));
-    else
-      parts_.more_work();
+    if (!is_new) parts_.more_work();
   }
+  if (is_new && !pool.is_blocked(id))
+    parts_.gossip.add(std::move(envelope));
+  else
+    parts_.gossip.add_known(std::move(envelope));
   submitted_.try_emplace(id, NodeClock::now());
   submissions_.wait(id, deadline, std::move(callback));
   arm_submission_timer();

@@ -45,6 +45,7 @@ Core::Core(Parts parts)
                .pool = pool_,
                .context = parts_.context,
                .delta_ms = parts_.delta_ms,
+               .votes = [this] { return self().has_value(); },
                .released = [this] { on_more_work(); }}),
       offers_({.connections = connections_,
                .context = parts_.context,

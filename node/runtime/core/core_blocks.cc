@@ -35,7 +35,7 @@ void Core::request_range(std::size_t peer, LogIndex first, std::uint64_t count, 
   message.mutable_log_range_request()->set_first_index(first.value);
   message.mutable_log_range_request()->set_target_size(target.value);
   message.mutable_log_range_request()->set_count(count);
-  connections_.send(peer, net::Priority::kCatchUp, message);
+  connections_.send(peer, net::Priority::kProposal, message);
 }
 
 // Drops the proposals, fetches and bodies that the last commit made obsolete.

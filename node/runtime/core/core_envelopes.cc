@@ -21,7 +21,7 @@ void Core::on_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
   std::uint64_t work_bytes = 0;
   for (const auto& envelope : frame.envelopes) {
     const Digest& id = envelope->id();
-    pool_.release(id);  // a client gave it to the peer too, so this node need not gossip it
+    gossip_.seen_at_peer(id);
     if (pool_.find(id) || execution_.final_location(id)) continue;
     if (needs_future_rules(*envelope)) continue;
     const bool needed = wanted != nullptr && wanted->missing.contains(id);
@@ -38,7 +38,7 @@ void Core::on_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
 }
 
 void Core::on_offer(std::size_t peer, EnvelopeOfferFrame offer) {
-  for (const Digest& id : offer.ids) pool_.release(id);
+  for (const Digest& id : offer.ids) gossip_.seen_at_peer(id);
   offers_.add(peer, std::move(offer.ids));
   on_more_work();
 }

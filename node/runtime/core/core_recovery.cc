@@ -73,6 +73,8 @@ void Core::halt() {
   catch_up_->stop();
   proposals_.stop();
   body_fetch_.stop();
+  gossip_.stop();
+  offers_.stop();
   eligibility_.stop();
   intake_.drain();
   announce_voting_status();

@@ -25,13 +25,15 @@ void EnvelopeOffers::request_next() {
     if (!message.has_envelope_request()) continue;
     parts_.connections.send(offers_.front().peer, net::Priority::kProposal, message);
     awaits_response_ = true;
-    timer_.expires_after(std::chrono::milliseconds(parts_.wait_ms));
+    timer_.expires_after(std::chrono::milliseconds(parts_.wait_ms << doublings_));
+    doublings_ = std::min(doublings_ + 1, kOfferWaitDoublingsMax);
     timer_.async_wait([this](const boost::system::error_code& error) {
       if (error) return;
       awaits_response_ = false;
       request_next();
     });
   }
+  if (!awaits_response_) doublings_ = 0;
 }
 
 void EnvelopeOffers::stop() {

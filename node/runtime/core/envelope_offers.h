@@ -17,13 +17,16 @@
 
 namespace kimberlite::runtime {
 
+/// Limit on the doublings of the wait, which is also the most that a false offer can cost.
+inline constexpr std::size_t kOfferWaitDoublingsMax = 3;
+
 class EnvelopeOffers {
  public:
   /// Dependencies. Every referenced object must outlive this one.
   struct Parts {
     const PeerConnections& connections;
     boost::asio::io_context& context;
-    std::int64_t wait_ms{};  ///< the time for a response, which is also all that a false offer can cost
+    std::int64_t wait_ms{};  ///< the time for the first response; it doubles while further offers are needed
     std::function<bool(const Digest& id)> is_known;
   };
   explicit EnvelopeOffers(Parts parts) : parts_(std::move(parts)), timer_(parts_.context) {}
@@ -43,6 +46,7 @@ class EnvelopeOffers {
   std::deque<Offer> offers_;  // at most one per peer
   Timer timer_;
   bool awaits_response_{};
+  std::size_t doublings_{};
 };
 
 }  // namespace kimberlite::runtime

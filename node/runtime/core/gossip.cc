@@ -19,6 +19,19 @@ constexpr std::size_t kQueuedEnvelopesMax = 4 * kBlockEnvelopesMax;
 
 }  // namespace
 
+void Gossip::Peer::add(EnvelopePtr envelope) {
+  if (!queued.contains(envelope->id()) && waiting_ids.insert(envelope->id()).second)
+    waiting.push_back(std::move(envelope));
+}
+
+void Gossip::add_known(EnvelopePtr envelope) {
+  if (!parts_.votes() && !parts_.pool.is_own(envelope->id())) add(std::move(envelope));
+}
+
+void Gossip::seen_at_peer(const Digest& id) {
+  if (!held_.empty() && parts_.votes()) parts_.pool.release(id);
+}
+
 void Gossip::add(EnvelopePtr envelope) {
   parts_.pool.hold(envelope->id());
   auto& queue = held_[envelope->key()];
@@ -33,11 +46,8 @@ bool Gossip::is_backlogged(const PublicKey& signer) const {
 }
 
 void Gossip::connected(std::size_t peer, net::Protocol protocol) {
-  Peer& state = peers_.insert_or_assign(peer, Peer{protocol, {}, {}, {}}).first->second;
-  for (auto& envelope : parts_.pool.released()) {
-    state.on_the_way.insert(envelope->id());
-    state.waiting.push_back(std::move(envelope));
-  }
+  Peer& state = peers_.insert_or_assign(peer, Peer{protocol}).first->second;
+  for (auto& envelope : parts_.pool.released()) state.add(std::move(envelope));
   offer(peer);
   if (!state.waiting.empty()) schedule(last_run_at_ + kGossipInterval);
 }
@@ -50,7 +60,7 @@ void Gossip::offer(std::size_t peer) {
   std::size_t bytes = 0;
   for (const auto& envelope : parts_.pool.unblocked(kOfferedIdsMax)) {
     if (bytes >= kOfferBytesMax) break;
-    if (found->second.on_the_way.contains(envelope->id())) continue;
+    if (found->second.queued.contains(envelope->id()) || found->second.waiting_ids.contains(envelope->id())) continue;
     ids.push_back(envelope->id());
     bytes += envelope->signed_bytes().size();
   }
@@ -73,8 +83,8 @@ void Gossip::respond(std::size_t peer, const std::vector<Digest>& ids) {
   std::size_t bytes = 0;
   for (const Digest& id : ids) {
     auto envelope = parts_.pool.find(id);
-    if (!envelope || !state.on_the_way.insert(id).second) continue;
-    state.queued.push_back(id);
+    if (!envelope || !state.queued.insert(id).second) continue;
+    state.waiting_ids.erase(id);
     bytes += envelope->signed_bytes().size();
     envelopes.push_back(std::move(envelope));
     if (bytes > kBlockBytesMax) break;
@@ -109,8 +119,7 @@ void Gossip::run() {
   const SteadyTime now = last_run_at_ = NodeClock::now();
   const std::chrono::milliseconds delta(parts_.delta_ms);
   for (auto& [index, peer] : peers_) feed(index, peer);
-  if (!held_.empty() && (quorum_has_drained() || now - last_batch_at_ >= kGossipPauseDeltasMax * delta))
-    release_batch(now);
+  if (!held_.empty() && is_batch_due(now)) release_batch(now);
   if (held_.empty() && std::ranges::all_of(peers_, [](const auto& peer) { return peer.second.waiting.empty(); }))
     return;
   const auto wait = std::min<NodeClock::duration>((now - last_batch_at_) / kLinkChecksPerBatch, delta / 4);
@@ -121,18 +130,33 @@ bool Gossip::has_backlog(std::size_t peer) const {
   return parts_.connections.network().backlog(peer, net::Priority::kEnvelope) > 0;
 }
 
-// Without a connected quorum, waits for all connected validators.
-bool Gossip::quorum_has_drained() const {
+bool Gossip::has_drained(std::size_t index, const Peer& peer) const {
+  return peer.waiting.empty() && !has_backlog(index);
+}
+
+// Connections share a link unevenly, and a validator that falls behind cannot use its turn as leader. After a quorum,
+// the other validators therefore get as much time again, unless they were too slow for the previous batch too.
+bool Gossip::is_batch_due(SteadyTime now) {
   std::size_t drained = parts_.membership.own_index() ? 1 : 0;
-  bool all_have_drained = true;
+  std::size_t slow = 0;
+  std::size_t awaited = 0;
   for (const auto& [index, peer] : peers_) {
     if (!parts_.membership.validator_of(index)) continue;
-    if (peer.waiting.empty() && !has_backlog(index))
+    if (has_drained(index, peer))
       ++drained;
     else
-      all_have_drained = false;
+      ++(peer.is_slow ? slow : awaited);
   }
-  return all_have_drained || drained >= parts_.membership.validators().quorum_size();
+  const std::size_t quorum = parts_.membership.validators().quorum_size();
+  if (drained + slow + awaited < quorum) {
+    batch_bytes_ = kGossipBatchBytesMin;
+    last_batch_was_full_ = false;
+    return parts_.pool.unblocked(kPendingWithoutQuorumMax).size() < kPendingWithoutQuorumMax;
+  }
+  if (drained < quorum)
+    return now - last_batch_at_ >= kGossipPauseDeltasMax * std::chrono::milliseconds(parts_.delta_ms);
+  if (!quorum_drained_at_) quorum_drained_at_ = now;
+  return awaited == 0 || !last_batch_was_full_ || now - *quorum_drained_at_ >= *quorum_drained_at_ - last_batch_at_;
 }
 
 // The size at most doubles, because the first bytes of a batch leave at once, however slow the link is.
@@ -140,9 +164,10 @@ void Gossip::adapt_batch_size(SteadyTime now) {
   const std::int64_t took_ms = std::chrono::duration_cast<std::chrono::milliseconds>(now - last_batch_at_).count();
   if (took_ms >= kGossipPauseDeltasMax * parts_.delta_ms) batch_bytes_ = kGossipBatchBytesMin;
   if (!last_batch_was_full_) return;
-  const std::size_t in_delta = batch_bytes_ * static_cast<std::size_t>(parts_.delta_ms) /
-                               static_cast<std::size_t>(std::max<std::int64_t>(took_ms, 1));
-  batch_bytes_ = std::clamp(in_delta, kGossipBatchBytesMin, std::min(2 * batch_bytes_, kGossipBatchBytesMax));
+  const std::size_t in_time = batch_bytes_ *
+                              static_cast<std::size_t>(parts_.delta_ms * kGossipBatchDeltaPercent / 100) /
+                              static_cast<std::size_t>(std::max<std::int64_t>(took_ms, 1));
+  batch_bytes_ = std::clamp(in_time, kGossipBatchBytesMin, std::min(2 * batch_bytes_, kGossipBatchBytesMax));
 }
 
 // Takes one envelope from each signer in turn. Skips those that are no longer held: they were rejected or finalized, or
@@ -172,18 +197,17 @@ void Gossip::release_batch(SteadyTime now) {
   const std::vector<EnvelopePtr> batch = take_batch();
   last_batch_at_ = now;
   last_batch_was_full_ = !held_.empty();
+  quorum_drained_at_.reset();
   for (auto& [index, peer] : peers_) {
-    for (const auto& envelope : batch)
-      if (peer.on_the_way.insert(envelope->id()).second) peer.waiting.push_back(envelope);
+    peer.is_slow = !has_drained(index, peer);
+    for (const auto& envelope : batch) peer.add(envelope);
     feed(index, peer);
   }
   parts_.released();
 }
 
 void Gossip::forget_sent(std::size_t index, Peer& peer) const {
-  if (peer.queued.empty() || has_backlog(index)) return;
-  for (const Digest& id : peer.queued) peer.on_the_way.erase(id);
-  peer.queued.clear();
+  if (!peer.queued.empty() && !has_backlog(index)) peer.queued.clear();
 }
 
 // Moves the next envelopes to the peer's send queue if that is empty. A slow peer never gets those that became final in
@@ -191,14 +215,16 @@ void Gossip::forget_sent(std::size_t index, Peer& peer) const {
 void Gossip::feed(std::size_t index, Peer& peer) const {
   forget_sent(index, peer);
   std::erase_if(peer.waiting, [&](const EnvelopePtr& envelope) {
-    return !parts_.pool.is_pending(envelope->id()) && peer.on_the_way.erase(envelope->id()) > 0;
+    if (!parts_.pool.is_pending(envelope->id())) peer.waiting_ids.erase(envelope->id());
+    return !peer.waiting_ids.contains(envelope->id());
   });
   if (peer.waiting.empty() || has_backlog(index)) return;
   std::vector<EnvelopePtr> envelopes;
   // Take up to two batches, so that a peer that has fallen behind can gain on the others.
   for (std::size_t bytes = 0; bytes < 2 * batch_bytes_ && !peer.waiting.empty(); peer.waiting.pop_front()) {
     bytes += peer.waiting.front()->signed_bytes().size();
-    peer.queued.push_back(peer.waiting.front()->id());
+    peer.waiting_ids.erase(peer.waiting.front()->id());
+    peer.queued.insert(peer.waiting.front()->id());
     envelopes.push_back(std::move(peer.waiting.front()));
   }
   parts_.connections.send_envelopes(index, envelopes);

@@ -44,7 +44,9 @@ void BodyFetch::request_body(const Digest& block) {
   if (fetch.body) return;
   const auto peer = choose_peer(fetch.voters, fetch.refused, fetch.attempts);
   if (!peer) return;
-  fetch.timeouts_left = std::min(++fetch.attempts, kFetchTimeoutsPerPeerMax);
+  ++fetch.attempts;
+  fetch.timeouts_granted = std::clamp<std::size_t>(2 * fetch.timeouts_granted, 1, kFetchTimeoutsPerPeerMax);
+  fetch.timeouts_left = fetch.timeouts_granted;
   fetch.requested.insert(*peer);
   send_request(*peer, block);
 }
@@ -146,6 +148,7 @@ void BodyFetch::refuse(const Digest& digest, std::size_t peer, const Error& why)
              {"reason", describe_peer_error(why)}});
   Fetch& fetch = fetches_.at(digest);
   fetch.body.reset();
+  fetch.timeouts_granted = 0;  // the link is not at fault
   if (last_peer_ == peer) last_peer_.reset();
   if (why.field == "events_root" || why.field == "count")
     // The envelopes do not match the record, which cannot happen to an honest peer that executed the block.

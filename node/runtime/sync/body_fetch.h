@@ -24,10 +24,10 @@
 
 namespace kimberlite::runtime {
 
-/// Timeout after which a block is requested from the next peer. Each further peer gets one more timeout to respond, up
+/// Timeout after which a block is requested from the next peer. Each further peer gets twice as long to respond, up
 /// to kFetchTimeoutsPerPeerMax, because the responses of all peers share a link that may be thin.
 inline constexpr std::int64_t kFetchTimeoutMs = 500;
-inline constexpr std::size_t kFetchTimeoutsPerPeerMax = 4;
+inline constexpr std::size_t kFetchTimeoutsPerPeerMax = 8;
 /// If consensus does not request a block again, its fetch is abandoned after (kFetchRoundsMin + the number of connected
 /// peers) timeouts.
 inline constexpr std::size_t kFetchRoundsMin = 8;
@@ -68,6 +68,7 @@ class BodyFetch {
   struct Fetch {
     std::vector<consensus::ValidatorIndex> voters;
     std::size_t attempts{};
+    std::size_t timeouts_granted{};   // to the last attempt
     std::size_t timeouts_left{};      // until the next attempt
     std::size_t rounds{};             // timeouts since consensus last requested the block
     std::set<std::size_t> requested;  // peers with an outstanding request; bodies from others are ignored

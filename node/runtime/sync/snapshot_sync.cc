@@ -246,7 +246,11 @@ void SnapshotSync::expire_link_request() {
   if (!link_request_) return restart_link_download();  // no offering peer was connected at the last attempt
   const bool gone = !is_connected(link_request_->peer);
   // Cap the timeout: links come from one peer at a time, so that peer could inflate the timeout by responding slowly.
-  if (!gone && now() - link_request_->at < std::min(links_pacer_.timeout(), ms(kBackoffTimeoutMaxMs))) return;
+  // If several peers have failed, this node's link is probably too thin for the cap.
+  constexpr std::size_t kAttemptsPerIncrease = 4;
+  constexpr auto kFactorMax = static_cast<std::size_t>(kResponseTimeoutMaxMs / kBackoffTimeoutMaxMs);
+  const auto factor = static_cast<std::int64_t>(std::min(1 + link_attempts_ / kAttemptsPerIncrease, kFactorMax));
+  if (!gone && now() - link_request_->at < factor * std::min(links_pacer_.timeout(), ms(kBackoffTimeoutMaxMs))) return;
   if (!gone) links_pacer_.on_timeout(link_request_->at);
   restart_link_download();
 }

@@ -130,10 +130,10 @@ class FloodRun {
 
 bool check_thin_links(std::uint64_t first_seed) {
   std::vector<Scenario> scenarios{
-      {"one node", Flood::kAtOneNode, 10, 300, 0, 160},
-      {"one distant node", Flood::kAtOneNode, 4, 300, 150, 170},
-      {"a slow peer", Flood::kAtOneNode, 7, 200, 20, 170, true},
-      {"an impatient client", Flood::kImpatient, 7, 400, 20, 200},
+      {"one node", Flood::kAtOneNode, 10, 300, 0, 150},
+      {"one distant node", Flood::kAtOneNode, 10, 300, 100, 175},
+      {"a slow peer", Flood::kAtOneNode, 7, 200, 20, 150, true},
+      {"an impatient client", Flood::kImpatient, 7, 400, 20, 175},
       {"all nodes", Flood::kSpread, 7, 700, 20, 60},
   };
   if (test::is_full_run()) {

@@ -87,13 +87,16 @@ class ModelledPath {
 };
 
 TEST(Pacing, BulkDataFillsALinkWithoutDelayingVotes) {
-  constexpr std::int64_t kDurationMs = 30'000;
+  constexpr std::int64_t kWindowGrowthMs = 5'000;
+  constexpr std::int64_t kDurationMs = 20'000;
   for (const Priority bulk : {Priority::kEnvelope, Priority::kCatchUp}) {
     for (const auto& [bytes_per_ms, distance_ms] : {std::pair(25, 0), {25, 100}, {125, 300}, {1'000, 100}}) {
       SCOPED_TRACE(std::to_string(bytes_per_ms) + " kB/s, " + std::to_string(distance_ms) + " ms");
-      const auto figures = ModelledPath(Protocol::kPaced, bytes_per_ms, distance_ms).run(bulk, kDurationMs);
+      ModelledPath path(Protocol::kPaced, bytes_per_ms, distance_ms);
+      EXPECT_LT(path.run(bulk, kWindowGrowthMs).vote_ms_max - distance_ms, 900);
+      const auto figures = path.run(bulk, kDurationMs);
       EXPECT_LT(figures.vote_ms_max - distance_ms, 900);
-      EXPECT_GT(figures.bulk_bytes, static_cast<std::size_t>(bytes_per_ms * kDurationMs * 85 / 100));
+      EXPECT_GT(figures.bulk_bytes, static_cast<std::size_t>(bytes_per_ms * kDurationMs * 90 / 100));
     }
   }
 }
@@ -110,6 +113,18 @@ TEST(Pacing, TheWindowFollowsALinkThatBecomesThin) {
   const auto figures = path.run(Priority::kEnvelope, 5'000);
   EXPECT_GT(figures.vote_ms_max, 0);
   EXPECT_LT(figures.vote_ms_max, 900);
+}
+
+TEST(Pacing, EnvelopesDoNotStarveCatchUpData) {
+  SendQueue queue;
+  queue.reset(Protocol::kPaced);
+  for (const Priority bulk : {Priority::kEnvelope, Priority::kCatchUp})
+    queue.push(bulk, std::make_shared<const std::string>(kBulkFrameBytes, '.'));
+  std::string out;
+  queue.fill(out, kReceiptBytesMin, TimeMs{});
+  queue.fill(out, 2 * kReceiptBytesMin, TimeMs{});
+  EXPECT_LT(queue.bytes(Priority::kEnvelope), kBulkFrameBytes);
+  EXPECT_LT(queue.bytes(Priority::kCatchUp), kBulkFrameBytes);
 }
 
 TEST(Pacing, AReceiptForMoreThanWasSentIsRefused) {

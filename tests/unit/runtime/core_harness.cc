@@ -81,10 +81,15 @@ std::optional<ledger::Refusal> CoreHarness::submit(const EnvelopePtr& envelope) 
   return *refusal;
 }
 
+void CoreHarness::disconnect(ValidatorIndex peer) {
+  core().peer_disconnected(*process_->network().index_of(keys_[peer].public_key()),
+                           {Reason::UNAVAILABLE, "", "closed"});
+}
+
 void CoreHarness::reconnect(ValidatorIndex peer, net::Protocol protocol) {
-  const std::size_t index = *process_->network().index_of(keys_[peer].public_key());
-  core().peer_disconnected(index, {Reason::UNAVAILABLE, "", "closed"});
-  core().peer_connected(index, {.software = "test", .protocol = protocol});
+  disconnect(peer);
+  core().peer_connected(*process_->network().index_of(keys_[peer].public_key()),
+                        {.software = "test", .protocol = protocol});
   settle();
 }
 

@@ -65,6 +65,7 @@ class CoreHarness {
   void send_from(consensus::ValidatorIndex peer, const v1::PeerMessage& message);
   /// Submits a client's envelope, and runs the node until it is idle. Returns the rejection, if there is one at once.
   std::optional<ledger::Refusal> submit(const EnvelopePtr& envelope);
+  void disconnect(consensus::ValidatorIndex peer);
   /// Replaces the connection to a peer.
   void reconnect(consensus::ValidatorIndex peer, net::Protocol protocol);
   /// Sets whether the send queue for a peer seems to have envelopes left.

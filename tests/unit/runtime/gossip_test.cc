@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "tests/unit/runtime/core_harness.h"
-#include "tests/world/must.h"
 
 namespace kimberlite::runtime {
 namespace {
@@ -94,7 +93,7 @@ TEST_F(GossipTest, OnlyASignerWithALongBacklogIsRefused) {
   const EnvelopePtr waiting = next_of("BW");
   ASSERT_FALSE(node_.submit(waiting));
   node_.advance(kBacklogWaitMaxMs);
-  const ledger::Refusal refusal = test::must(node_.submit(next_of("BW")));
+  const ledger::Refusal refusal = node_.submit(next_of("BW")).value_or(ledger::Refusal{});
   EXPECT_EQ(refusal.reason, Reason::OVERLOADED);
   EXPECT_EQ(refusal.field, "links");
   EXPECT_FALSE(node_.submit(waiting)) << "an envelope that was admitted stays pending";
@@ -124,6 +123,31 @@ TEST_F(GossipTest, ARequestGetsNothingThatIsStillQueued) {
   node_.set_congested(bystander_, false);
   node_.send_from(bystander_, request);
   EXPECT_EQ(received_by(bystander_).size(), 2U) << "the peer may have dropped it";
+}
+
+TEST_F(GossipTest, ARequestMovesAWaitingEnvelopeAhead) {
+  node_.set_congested(bystander_, true);
+  import(1);
+  const Digest id = received_by(third_).at(0);
+  v1::PeerMessage request;
+  request.mutable_envelope_request()->add_ids(std::string(id.view()));
+  node_.send_from(bystander_, request);
+  EXPECT_EQ(received_by(bystander_), std::vector{id});
+  node_.set_congested(bystander_, false);
+  node_.advance(kDeltaMs / 2);
+  EXPECT_EQ(received_by(bystander_), std::vector{id});
+}
+
+TEST_F(GossipTest, AnOutageDoesNotReleaseTheBacklog) {
+  node_.disconnect(leader_);
+  node_.disconnect(bystander_);
+  import(100);
+  node_.advance(kDeltaMs / 2);
+  EXPECT_GE(received_by(third_).size(), kPendingWithoutQuorumMax);
+  EXPECT_LT(received_by(third_).size(), 50U);
+  node_.reconnect(bystander_, net::Protocol::kPaced);
+  node_.advance(kDeltaMs / 2);
+  EXPECT_EQ(received_by(third_).size(), 100U);
 }
 
 TEST_F(GossipTest, ALateLeaderIsOfferedIds) {
