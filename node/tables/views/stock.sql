@@ -70,10 +70,11 @@ END;
 CREATE TRIGGER stock_holder_with AFTER INSERT ON participants BEGIN
   INSERT INTO stock_holder VALUES (NEW.key);
 END;
+-- A merged participant that is admitted again takes its carats back from its successor.
 CREATE TRIGGER stock_holder_after AFTER UPDATE ON participants
 WHEN (OLD.successor, OLD.admitted, OLD.connected) IS NOT (NEW.successor, NEW.admitted, NEW.connected)
 BEGIN
-  INSERT INTO stock_holder VALUES (NEW.key);
+  INSERT INTO stock_holder SELECT NEW.key UNION ALL SELECT OLD.successor WHERE OLD.successor IS NOT NULL;
 END;
 
 -- A lot counts in full for each of its origins, and for the origin 'all'. Weights are capped as in `sums`.

@@ -89,6 +89,15 @@ TEST_F(StockTest, TotalsFollowDrawsAndMergers) {
   EXPECT_THAT(totals("participant=AE"), IsEmpty());
 }
 
+TEST_F(StockTest, AMergedParticipantThatReturnsTakesItsLotsBack) {
+  run("UPDATE participants SET successor = 'BW' WHERE key = 'AE';"
+      "UPDATE participants SET successor = 'IN' WHERE key = 'BW'");
+  EXPECT_THAT(sources("source=BW-0000003"), ElementsAre("BW-0000003"));
+  run("UPDATE participants SET successor = NULL WHERE key = 'AE'");
+  EXPECT_THAT(sources("source=BW-0000003"), IsEmpty());
+  EXPECT_THAT(totals("origin=all&sums=participant"), ElementsAre("AE 1 1 4 0", "IN 3 3 1230 30"));
+}
+
 TEST_F(StockTest, ATraderGetsTheTotalsOfItsOwnLots) {
   EXPECT_THAT(totals("origin=all", {.scope = access::AccessScope::kOwnParcels, .participant = "IN", .trader = "T-1"}),
               ElementsAre("IN all T-1 1 200 0"));
