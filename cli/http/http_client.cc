@@ -12,6 +12,7 @@
 #include <array>
 #include <chrono>
 #include <cstdlib>
+#include <filesystem>
 #include <limits>
 #include <system_error>
 
@@ -36,6 +37,7 @@ constexpr long kNeverMs = std::numeric_limits<int>::max();
 constexpr std::chrono::milliseconds kSocketWaitMax{1'000};
 constexpr std::string_view kHeaderLineEnd = "\r\n";
 constexpr long kProxyLoginRequired = 407;
+constexpr const char* kNoPath = nullptr;
 
 using CurlHeaderList = std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)>;
 
@@ -60,6 +62,11 @@ bool has_ambiguous_length(const HttpHeaders& headers) {
   return std::ranges::count_if(headers, [](const auto& header) {
            return has_name(header, "Content-Length") || has_name(header, "Transfer-Encoding");
          }) > 1;
+}
+
+std::string variable_or(const char* name, const std::string& fallback) {
+  const char* value = std::getenv(name);
+  return value != nullptr && *value != '\0' ? value : fallback;
 }
 
 bool is_tls_error(CURLcode code) {
@@ -168,13 +175,31 @@ class HttpClient::Transfer {
 
   // libcurl verifies the certificate and its host name by default.
   void set_trust() {
-    const bool trusts_system = client_.tls_ == kSystemTrust;
-    const char* file = trusts_system ? std::getenv("SSL_CERT_FILE") : client_.tls_.c_str();
-    if (file != nullptr && *file != '\0') set(CURLOPT_CAINFO, file);
-    // By default, libcurl would trust the system's folder of CAs in addition to a named file.
-    set(CURLOPT_CAPATH, trusts_system ? std::getenv("SSL_CERT_DIR") : nullptr);
+    if (client_.tls_ == kSystemTrust) {
+      trust_system();
+    } else if (!client_.tls_.empty()) {
+      set(CURLOPT_CAINFO, client_.tls_.c_str());
+      set(CURLOPT_CAPATH, kNoPath);  // Otherwise libcurl would also trust the system's folder of CAs.
+    }
     set(CURLOPT_SSL_OPTIONS, long{CURLSSLOPT_NO_PARTIALCHAIN});
     set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
+  }
+
+  // As in OpenSSL, SSL_CERT_FILE replaces only the system's bundle of CAs, and SSL_CERT_DIR only its folder.
+  void trust_system() {
+    const char* bundle = nullptr;
+    curl_easy_getinfo(easy_.get(), CURLINFO_CAINFO, &bundle);
+    const std::string system_file = bundle != nullptr ? bundle : "";
+    const std::string file = variable_or("SSL_CERT_FILE", system_file);
+    const std::string folder = variable_or("SSL_CERT_DIR", "");
+    std::error_code ignored;
+    const bool has_file = std::filesystem::exists(file, ignored);
+    set(CURLOPT_CAINFO, has_file ? file.c_str() : kNoPath);
+    // The system's folder repeats its bundle, and with a folder libcurl parses the bundle again for each connection.
+    if (!folder.empty())
+      set(CURLOPT_CAPATH, folder.c_str());
+    else if (has_file && file == system_file)
+      set(CURLOPT_CAPATH, kNoPath);
   }
 
   void set_request() {
