@@ -16,6 +16,7 @@
 #include "proto/base/printable.h"
 #include "proto/base/reason.h"
 #include "proto/base/release.h"
+#include "proto/messages/document.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
@@ -29,11 +30,12 @@ constexpr unsigned kHttpTooManyRequests = 429;
 constexpr unsigned kHttpServerErrorMin = 500;
 constexpr std::size_t kErrorExcerptBytesMax = 200;
 
-/// A node also uses the status 503 for errors that are not about its load, such as a missing document.
+/// A node also uses the status 503 for errors that are not about its load, such as a missing document. A response
+/// to HEAD has no body that names the reason, but a node that counts a document's copies has served the request.
 bool signals_overload(const HttpResponse& response) {
   if (response.status != kHttpTooManyRequests && response.status < kHttpServerErrorMin) return false;
   const auto refusal = parse_error_body(response.body);
-  return !refusal || refusal->reason == Reason::OVERLOADED;
+  return refusal ? refusal->reason == Reason::OVERLOADED : response.header(kCopiesHeader).empty();
 }
 
 Error error_of_status(const HttpResponse& response, std::string url) {

@@ -146,6 +146,18 @@ TEST(HttpPrefetch, RepeatsRequestsThatABusyServerRefused) {
   }
 }
 
+TEST(HttpPrefetch, DoesNotTakeAMissingDocumentForABusyServer) {
+  std::atomic<int> received = 0;
+  const ScriptedServer server([&](ServerSocket& socket, const std::string&) {
+    ++received;
+    send_bytes(socket, "HTTP/1.1 503 Status\r\nContent-Length: 90\r\nKimberlite-Copies: 2\r\n\r\n");
+  });
+  HttpGet http(server.address(), kAmpleTimeoutMs);
+  http.prefetch_head("/missing");
+  EXPECT_EQ(test::must(http.head("/missing", "Kimberlite-Copies"))->value, "2");
+  EXPECT_EQ(received, 1);
+}
+
 TEST(HttpPrefetch, ReportsALastingFailure) {
   const ScriptedServer server(
       [](ServerSocket& socket, const std::string&) { send_bytes(socket, response_head(0, 503)); });
