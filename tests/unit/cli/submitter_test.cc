@@ -157,9 +157,10 @@ class PatientSubmitter : public testing::Test {
   void TearDown() override { failover_list().reset(nullptr); }
 
   /// Submits envelopes through `own`, with the node IN as the alternative. Returns which nodes finalized them.
-  CountsByNode submit(const ScriptedNode& own, int envelopes, std::int64_t timeout_ms) {
+  CountsByNode submit(const ScriptedNode& own, int envelopes, std::int64_t timeout_ms,
+                      std::int64_t deadline_ms = kNeverMs) {
     const ClientConfig config{"BW", {own.address(), other_.address()}, {}, {}};
-    Submitter submitter(config, timeout_ms, kNeverMs, notices_);
+    Submitter submitter(config, timeout_ms, deadline_ms, notices_);
     for (int number = 0; number < envelopes; ++number) {
       v1::SignedEnvelope envelope;
       envelope.set_payload(std::to_string(number));
@@ -185,6 +186,22 @@ TEST_F(PatientSubmitter, SendsFewAndStaysWithANodeThatIsSlowOrBusy) {
     EXPECT_EQ(submit(own, 200, kNeverMs), (CountsByNode{{"BW", 200}}));
     EXPECT_LE(own.received_before_final(), kSubmitWindowStart);
   }
+}
+
+TEST_F(PatientSubmitter, OutlivesItsDeadlineWhileEnvelopesBecomeFinal) {
+  using Clock = std::chrono::steady_clock;
+  constexpr std::chrono::milliseconds kDeadline = 3s;
+  // At most 40 envelopes become final before the node speeds up, which is after the deadline of the others.
+  Clock::time_point speeds_up;
+  Clock::time_point next_final;
+  const ScriptedNode own("BW", [&](int submission) {
+    const auto now = Clock::now();
+    if (submission == 0) speeds_up = now + kDeadline + 1s;
+    if (now < std::min(next_final, speeds_up)) return Reply::kPending;
+    next_final = now + 100ms;
+    return Reply::kFinal;
+  });
+  EXPECT_EQ(submit(own, 60, kNeverMs, kDeadline.count()), (CountsByNode{{"BW", 60}}));
 }
 
 TEST_F(PatientSubmitter, LeavesANodeThatFollowsTheLedgerButWithholdsEnvelopes) {
