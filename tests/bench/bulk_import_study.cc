@@ -182,10 +182,11 @@ class BulkImport {
       (node == 0 ? own_bytes : other_bytes) +=
           static_cast<double>(traffic.payload_bytes - before.at(node).payload_bytes);
     const double minimum = minimum_seconds(static_cast<double>(growth.row_bytes) / rows);
+    const std::string ratio = ending.exit_code == 0 ? ReportText::format("%.2f", ending.seconds / minimum) : "failed";
     const std::string result = ending.exit_code < 0 ? "stopped" : "exit code " + std::to_string(ending.exit_code);
-    text.line("| %s | %s | %zu | %.0f | %.0f | %.2f | %zu | %.1f | %.0f | %.0f | %zu | %zu | %.1f | %.1f |",
-              daemon_.name, result.c_str(), growth.rows, ending.seconds, minimum, ending.seconds / minimum,
-              growth.blocks, growth.longest_pause_seconds, own_bytes / rows,
+    text.line("| %s | %s | %zu | %.0f | %.0f | %s | %zu | %.1f | %.0f | %.0f | %zu | %zu | %.1f | %.1f |", daemon_.name,
+              result.c_str(), growth.rows, ending.seconds, minimum, ratio.c_str(), growth.blocks,
+              growth.longest_pause_seconds, own_bytes / rows,
               other_bytes / rows / static_cast<double>(study_.nodes - 1), other_seconds_.size(), others_not_final_,
               median(other_seconds_), percentile(other_seconds_, 1));
   }
