@@ -37,6 +37,7 @@ void FileFetcher::forget(const DocumentId& id) {
   wanted_.erase(wanted);
   for (auto& [peer, source] : sources_) source.offers.erase(id);
   if (download_ && download_->id == id) download_.reset();
+  if (interrupted_ && interrupted_->id == id) interrupted_.reset();
 }
 
 void FileFetcher::schedule_query(const DocumentId& id, Wanted& wanted, TimeMs due) {
@@ -67,19 +68,22 @@ void FileFetcher::on_holding(std::size_t peer, const DocumentId& id, bool has_fi
 void FileFetcher::on_busy(std::size_t peer, const DocumentId& id, TimeMs now) {
   if (!is_downloading(peer, id)) return;
   sources_[peer].paused_until = TimeMs{now.value + kPeerPauseMs};
-  download_.reset();
+  interrupt_download();
 }
 
 void FileFetcher::on_piece(std::size_t peer, const DocumentId& id, const v1::DocumentMessage::Piece& piece,
                            TimeMs now) {
+  if (!is_downloading(peer, id)) return;
+  if (piece.offset() == 0 && std::exchange(download_->awaits_repeated_piece, false)) download_->waiting_since = now;
   // A piece at another offset is a late response to a cancelled download.
-  if (!is_downloading(peer, id) || piece.offset() != download_->file->written()) return;
+  if (piece.offset() != download_->file->written()) return;
   if (piece.offset() >= download_->requested) return;
   FileWriter& file = *download_->file;
   if (piece.data().size() != piece_bytes_at(file.written(), file.bytes()))
     return fail_download("a piece had the wrong length", now);
   if (const auto written = file.append(piece.data()); !written) return pause_for_disk(written.error(), now);
   download_->waiting_since = now;
+  download_->contributors.insert(peer);
   if (file.written() == file.bytes()) finish_download(now);
 }
 
@@ -87,8 +91,11 @@ void FileFetcher::finish_download(TimeMs now) {
   const DocumentId id = download_->id;
   Result<void> stored = download_->file->finish();
   if (stored) stored = parts_.files.add_incoming(id, *download_->file);
-  if (!stored && stored.error().reason == Reason::WRONG_DIGEST)
-    return fail_download("the file had the wrong digest", now);
+  if (!stored && stored.error().reason == Reason::WRONG_DIGEST) {
+    if (download_->contributors.size() == 1) return fail_download("the file had the wrong digest", now);
+    wanted_.at(id).needs_one_source = true;
+    return download_.reset();
+  }
   if (!stored) return pause_for_disk(stored.error(), now);
   sources_[download_->peer].failures = 0;
   disk_problem_.clear();
@@ -96,13 +103,23 @@ void FileFetcher::finish_download(TimeMs now) {
   parts_.fetched(id);
 }
 
-void FileFetcher::fail_download(std::string_view why, TimeMs now) {
+void FileFetcher::blame_source(std::string_view why, TimeMs now) {
   log_event(Level::kWarn, "document_fetch_failed",
             {{"document", download_->id.text()}, {"peer", parts_.channel.name_of(download_->peer)}, {"why", why}});
   Source& source = sources_[download_->peer];
   source.paused_until = TimeMs{now.value + (kPeerPauseMs << source.failures)};
   source.failures = std::min(source.failures + 1, kPeerPauseDoublingsMax);
   source.offers.erase(download_->id);
+}
+
+void FileFetcher::fail_download(std::string_view why, TimeMs now) {
+  blame_source(why, now);
+  download_.reset();
+}
+
+void FileFetcher::interrupt_download() {
+  if (download_->file->written() > (interrupted_ ? interrupted_->file->written() : 0))
+    interrupted_ = std::move(download_);
   download_.reset();
 }
 
@@ -120,14 +137,23 @@ void FileFetcher::connected(TimeMs now) {
 
 void FileFetcher::disconnected(std::size_t peer) {
   if (const auto source = sources_.find(peer); source != sources_.end()) source->second.offers.clear();
-  if (download_ && download_->peer == peer) download_.reset();
+  if (download_ && download_->peer == peer) interrupt_download();
 }
 
 void FileFetcher::tick(TimeMs now) {
   send_queries(now);
-  if (download_ && download_->requested > download_->file->written() &&
-      now.value - download_->waiting_since.value >= kPieceTimeoutMs)
-    fail_download("the peer stopped sending", now);
+  if (download_ && download_->requested > download_->file->written()) {
+    const std::int64_t timeout_ms =
+        std::min(kPieceTimeoutMs * (1 + sources_.at(download_->peer).failures), kPieceMsMax);
+    if (now.value - download_->waiting_since.value >= timeout_ms) {
+      blame_source("the peer stopped sending", now);
+      // The peer may only be slow. Learn soon whether it still has the file.
+      Wanted& wanted = wanted_.at(download_->id);
+      wanted.query_pause_ms = kQueryPauseFirstMs;
+      schedule_query(download_->id, wanted, now);
+      interrupt_download();
+    }
+  }
   if (!download_ && now >= disk_paused_until_) begin_download(now);
   if (download_) send_requests(now);
 }
@@ -159,6 +185,9 @@ void FileFetcher::begin_download(TimeMs now) {
   }
   if (best.empty()) return;
   const std::size_t peer = best[random_() % best.size()];
+  if (interrupted_ && sources_.at(peer).offers.contains(interrupted_->id)) {
+    if (interrupted_->peer == peer || !wanted_.at(interrupted_->id).needs_one_source) return resume_download(peer, now);
+  }
   // The smallest file goes first, so that a report does not wait behind several large files.
   const DocumentId id =
       std::ranges::min(sources_.at(peer).offers, {}, [this](const DocumentId& one) { return wanted_.at(one).bytes; });
@@ -167,15 +196,29 @@ void FileFetcher::begin_download(TimeMs now) {
   download_ = Download{id, peer, *std::move(file), 0, now};
 }
 
+// Only a request for the first piece gets a slot at the sender, so that piece is sent again.
+void FileFetcher::resume_download(std::size_t peer, TimeMs now) {
+  download_ = std::exchange(interrupted_, std::nullopt);
+  download_->peer = peer;
+  download_->requested = download_->file->written();
+  download_->waiting_since = now;
+  download_->awaits_repeated_piece = true;
+  request_piece(0);
+}
+
+void FileFetcher::request_piece(std::uint64_t offset) {
+  v1::DocumentMessage message;
+  message.mutable_request()->set_offset(offset);
+  parts_.channel.send(download_->peer, download_->id, std::move(message));
+}
+
 void FileFetcher::send_requests(TimeMs now) {
   Download& download = *download_;
-  const std::uint64_t end =
-      std::min(download.file->bytes(), download.file->written() + kPiecesInFlightMax * kPieceBytes);
+  const std::size_t pieces = kPiecesInFlightMax - (download.awaits_repeated_piece ? 1 : 0);
+  const std::uint64_t end = std::min(download.file->bytes(), download.file->written() + pieces * kPieceBytes);
   while (download.requested < end && rate_.take(piece_bytes_at(download.requested, end), now)) {
     if (download.requested == download.file->written()) download.waiting_since = now;
-    v1::DocumentMessage message;
-    message.mutable_request()->set_offset(download.requested);
-    parts_.channel.send(download.peer, download.id, std::move(message));
+    request_piece(download.requested);
     download.requested += piece_bytes_at(download.requested, end);
   }
 }

@@ -1,6 +1,6 @@
 // Fetches the files that this node lacks. It asks all peers which of them has a file, and then downloads one file at a
 // time from one of those peers. A peer that sends wrong bytes or stalls is not disconnected, because its disk may be at
-// fault, but other peers are preferred to it. Not thread-safe.
+// fault, but other peers are preferred to it. An interrupted download continues where it stopped. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -27,7 +27,8 @@ inline constexpr std::uint64_t kQueriesPerSecond = 10;
 /// The pause before a query is repeated doubles from the first value to the second.
 inline constexpr std::int64_t kQueryPauseFirstMs = 2'000;
 inline constexpr std::int64_t kQueryPauseMaxMs = 3'600'000;
-/// A download fails if a requested piece takes longer than this.
+/// A download fails if a requested piece takes longer than this. Each failure of that peer in a row adds as much again,
+/// up to kPieceMsMax, because its link may be thin.
 inline constexpr std::int64_t kPieceTimeoutMs = 20'000;
 /// A busy peer is not asked again for this long. After a failed download, the pause doubles with each failure in a row.
 inline constexpr std::int64_t kPeerPauseMs = 2'000;
@@ -67,6 +68,7 @@ class FileFetcher {
     std::uint64_t bytes{};
     TimeMs query_due;
     std::int64_t query_pause_ms = kQueryPauseFirstMs;
+    bool needs_one_source{};  // pieces from several peers had the wrong digest, so nobody could be blamed
   };
   struct Source {
     int failures{};  // failed downloads since the last successful one
@@ -79,13 +81,19 @@ class FileFetcher {
     std::unique_ptr<FileWriter> file;
     std::uint64_t requested{};  // the bytes requested so far
     TimeMs waiting_since;
+    std::set<std::size_t> contributors = {};  // the peers whose pieces are in `file`
+    bool awaits_repeated_piece{};
   };
 
   void schedule_query(const DocumentId& id, Wanted& wanted, TimeMs due);
   void send_queries(TimeMs now);
   void begin_download(TimeMs now);
+  void resume_download(std::size_t peer, TimeMs now);
+  void interrupt_download();
+  void request_piece(std::uint64_t offset);
   void send_requests(TimeMs now);
   void finish_download(TimeMs now);
+  void blame_source(std::string_view why, TimeMs now);
   void fail_download(std::string_view why, TimeMs now);
   void pause_for_disk(const Error& why, TimeMs now);
   [[nodiscard]] bool is_downloading(std::size_t peer, const DocumentId& id) const;
@@ -98,6 +106,7 @@ class FileFetcher {
       queries_;                            // one entry for each wanted file, in the order in which they are due
   std::map<std::size_t, Source> sources_;  // by peer
   std::optional<Download> download_;
+  std::optional<Download> interrupted_;  // the one that had come furthest
   std::string disk_problem_;
   TimeMs disk_paused_until_;
   std::minstd_rand random_{std::random_device()()};

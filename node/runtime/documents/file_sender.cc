@@ -14,11 +14,15 @@ void FileSender::on_request(std::size_t peer, const DocumentId& id, std::uint64_
     // file, does not extend that time, so that a slow or Byzantine peer cannot keep a slot from the others.
     const auto expected_ms = static_cast<std::int64_t>(file->bytes() * kReceiversMax * 1'000 / parts_.bytes_per_second);
     TimeMs protected_until{now.value + kReceiverIdleMs + 2 * expected_ms};
+    const std::size_t pieces_sent = transfer == transfers_.end() ? 0 : transfer->second.pieces_sent;
+    const TimeMs last_progress = transfer == transfers_.end() ? now : transfer->second.last_progress;
     if (transfer != transfers_.end())
       protected_until = std::min(protected_until, transfer->second.protected_until);
     else if (offset != 0 || !free_slot(now))
       return send_busy(peer, id);
-    transfer = transfers_.insert_or_assign(peer, Transfer{id, std::move(file), now, protected_until}).first;
+    transfer =
+        transfers_.insert_or_assign(peer, Transfer{id, std::move(file), last_progress, protected_until, pieces_sent})
+            .first;
   }
   std::deque<std::uint64_t>& offsets = transfer->second.offsets;
   if (offset < transfer->second.file->bytes() && offsets.size() < kPiecesInFlightMax) offsets.push_back(offset);
@@ -27,8 +31,9 @@ void FileSender::on_request(std::size_t peer, const DocumentId& id, std::uint64_
 // Returns true if a slot is free, after evicting an overdue transfer if necessary.
 bool FileSender::free_slot(TimeMs now) {
   if (transfers_.size() < kReceiversMax) return true;
-  const auto overdue =
-      std::ranges::find_if(transfers_, [now](const auto& one) { return one.second.protected_until <= now; });
+  const auto overdue = std::ranges::find_if(transfers_, [now](const auto& one) {
+    return one.second.protected_until <= now && one.second.pieces_sent >= kPiecesPerTurnMin;
+  });
   if (overdue == transfers_.end()) return false;
   send_busy(overdue->first, overdue->second.id);
   transfers_.erase(overdue);
@@ -46,8 +51,13 @@ void FileSender::cancel(const DocumentId& id) {
 }
 
 void FileSender::tick(TimeMs now) {
-  std::erase_if(transfers_,
-                [now](const auto& one) { return now.value - one.second.last_progress.value >= kReceiverIdleMs; });
+  for (auto& [peer, transfer] : transfers_)
+    if (!parts_.channel.is_idle(peer)) transfer.link_busy_at = now;
+  std::erase_if(transfers_, [now](const auto& one) {
+    const Transfer& transfer = one.second;
+    return now.value - std::max(transfer.last_progress, transfer.link_busy_at).value >= kReceiverIdleMs ||
+           now.value - transfer.last_progress.value >= kPieceMsMax;
+  });
   for (std::size_t sent = 0; sent < kReceiversMax * kPiecesInFlightMax; ++sent) {
     // The peer that has waited longest goes first, so that the peers share the rate equally.
     auto next = transfers_.end();
@@ -67,6 +77,7 @@ bool FileSender::send_piece(std::size_t peer, Transfer& transfer, TimeMs now) {
   const std::uint64_t offset = transfer.offsets.front();
   transfer.offsets.pop_front();
   transfer.last_progress = now;
+  ++transfer.pieces_sent;
   const std::size_t size = piece_bytes_at(offset, transfer.file->bytes());
   std::optional<std::string> data = transfer.file->read(offset, size);
   if (!data) {

@@ -20,8 +20,12 @@ namespace kimberlite::runtime::documents {
 inline constexpr std::size_t kReceiversMax = 2;
 /// The number of pieces that a peer may request before it has received the first of them.
 inline constexpr std::size_t kPiecesInFlightMax = 4;
-/// A peer loses its slot if it has received no piece for this long.
+/// A peer loses its slot if it gets no piece for this long while its link is free.
 inline constexpr std::int64_t kReceiverIdleMs = 10'000;
+/// The longest time that a link may be busy before the next piece. A piece takes this long at 1 kB/s.
+inline constexpr std::int64_t kPieceMsMax = 64'000;
+/// A peer keeps its slot for at least this many pieces, so that each turn makes progress however thin the link is.
+inline constexpr std::size_t kPiecesPerTurnMin = 8;
 
 class FileSender {
  public:
@@ -51,6 +55,8 @@ class FileSender {
     std::unique_ptr<FileReader> file;
     TimeMs last_progress;
     TimeMs protected_until;  // after this time, another peer's request takes the slot
+    std::size_t pieces_sent{};
+    TimeMs link_busy_at = {};  // the last time that data was waiting for the peer's link
     std::deque<std::uint64_t> offsets = {};
   };
 

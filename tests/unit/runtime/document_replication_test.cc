@@ -5,6 +5,7 @@
 #include <deque>
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -72,10 +73,22 @@ class DocumentReplication : public testing::Test {
       EXPECT_EQ(priority, net::Priority::kCatchUp);
       auto [id, message] = decode_document_frame(*frame).value();
       sent_bytes += message.piece().data().size();
-      fixture.packets_.push_back({index, peer, id, message});
+      if (fixture.link_bytes_per_step_ == 0) return fixture.packets_.push_back({index, peer, id, message});
+      queues[peer].emplace_back(frame->size(), Packet{index, peer, id, message});
+    }
+    /// Sends one step's bytes over a link that all peers share.
+    void drain_queues() {
+      for (auto& [peer, queue] : queues) {
+        auto& [bytes, packet] = queue.front();
+        bytes -= std::min(bytes, fixture.link_bytes_per_step_ / queues.size());
+        if (bytes > 0) continue;
+        fixture.packets_.push_back(std::move(packet));
+        queue.pop_front();
+      }
+      std::erase_if(queues, [](const auto& queue) { return queue.second.empty(); });
     }
     std::vector<net::PeerState> states() const override { return fixture.peers_; }
-    std::size_t backlog(std::size_t, net::Priority) const override { return queued_bytes; }
+    std::size_t backlog(std::size_t peer, net::Priority) const override { return queued_bytes + queues.count(peer); }
     std::vector<std::optional<std::size_t>> set_peers(const std::vector<net::PeerAddress>&) override { std::abort(); }
     void punish(std::size_t, const Error&) override { std::abort(); }
     std::uint16_t port() const override { std::abort(); }
@@ -88,6 +101,7 @@ class DocumentReplication : public testing::Test {
     Replicator replicator{*this, files, copies, kSimulatedRate};
     std::uint64_t sent_bytes{};
     std::size_t queued_bytes{};
+    std::map<std::size_t, std::deque<std::pair<std::size_t, Packet>>> queues;  // by peer, with the unsent bytes
   };
 
   /// Connects `count` nodes. All use BW's node key, unless a test has filled in `peers_`.
@@ -127,6 +141,7 @@ class DocumentReplication : public testing::Test {
     for (const TimeMs end{now_.value + seconds * 1'000}; now_ < end && !done();) {
       now_.value += kSimulatedStepMs;
       for (const auto& node : nodes_) node->replicator.advance(state_, now_);
+      for (const auto& node : nodes_) node->drain_queues();
       for (Packet& packet : std::exchange(packets_, {}))
         if (tamper_(packet)) nodes_[packet.to]->replicator.receive(packet.from, packet.id, packet.message);
       for (const auto& node : nodes_) node->replicator.tick();
@@ -150,6 +165,7 @@ class DocumentReplication : public testing::Test {
   std::vector<net::PeerState> peers_;
   std::vector<std::unique_ptr<Replica>> nodes_;
   std::deque<Packet> packets_;
+  std::size_t link_bytes_per_step_{};  // 0 for links without a limit
   /// May change a packet, and returns false to drop it.
   std::function<bool(Packet&)> tamper_ = [](Packet&) { return true; };
   const std::string megabyte_ = std::string(1'024'000, 'x');  // four seconds at kSimulatedRate
@@ -168,6 +184,32 @@ TEST_F(DocumentReplication, KeepsToTheRateLimit) {
   add(megabyte_);
   EXPECT_FALSE(run_until(7, [&] { return holders_of() > 1; })) << "two peers share 256 kB/s";
   EXPECT_TRUE(run_until(3, [&] { return holders_of() == 3; }));
+}
+
+TEST_F(DocumentReplication, ReachesEveryNodeOnLinksFarBelowTheRateLimit) {
+  link_bytes_per_step_ = 12'500 * kSimulatedStepMs / 1'000;
+  connect_nodes(5);
+  add(megabyte_);
+  // The first node alone would need 4 x 82 = 328 seconds.
+  EXPECT_TRUE(run_until(450, [&] { return holders_of() == 5; })) << holders_of();
+}
+
+TEST_F(DocumentReplication, APeerThatSpoilsAResumedDownloadDoesNotStopIt) {
+  connect_nodes(3);
+  add(megabyte_, {0, 1});
+  std::size_t spoiled = 0;
+  tamper_ = [&](Packet& packet) {
+    if (packet.from == 1) return spoiled > 0;
+    if (packet.from != 0 || !packet.message.has_piece()) return true;
+    if (packet.message.piece().offset() > 0)
+      packet.message.mutable_busy();
+    else if (++spoiled == 1)
+      nodes_[2]->replicator.connected(1);
+    if (packet.message.has_piece()) (*packet.message.mutable_piece()->mutable_data())[0] ^= 1;
+    return true;
+  };
+  EXPECT_TRUE(node_gets_file(2, 60));
+  EXPECT_GT(spoiled, 0U);
 }
 
 TEST_F(DocumentReplication, FetchesSmallFilesFirst) {
