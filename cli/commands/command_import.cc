@@ -18,6 +18,7 @@
 #include "cli/import/dry_run_ledger.h"
 #include "cli/import/earlier_versions.h"
 #include "cli/import/import_check.h"
+#include "cli/import/import_progress.h"
 #include "cli/import/importer.h"
 #include "cli/import/line_completion.h"
 #include "cli/import/register_layouts.h"
@@ -28,7 +29,6 @@
 #include "cli/nodes/value_reader.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
-#include "cli/terminal/progress.h"
 #include "cli/terminal/table.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/rules_version/rules_version.h"
@@ -299,9 +299,10 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
   print_documents_notice(context, file);
   Importer importer(genesis, wallet, backend, make_usual_figures_lookup(config), journal, ledger_time,
                     std::move(options));
-  Progress progress(context.err, "lines", selected_lines(file, arguments.options), Progress::stderr_is_terminal());
-  ImportReport report = importer.run(file, [&](std::uint64_t done) { progress.update(done); });
-  progress.finish();
+  ImportReport report = [&] {
+    ImportProgress progress(context, selected_lines(file, arguments.options), arguments.check_only);
+    return importer.run(file, [&](std::uint64_t done) { progress.update(done); });
+  }();
   if (report.confidential && report.confidential->hidden_texts > 0 && !arguments.check_only)
     context.err << "The texts of reviews stay off the ledger until their report is published. They are saved in "
                 << imported_reviews_folder(context.options.home).string()

@@ -322,18 +322,23 @@ class HttpClient::Transfer {
     return uploaded_bytes_ > 0 ? "the upload was interrupted" : "no response";
   }
 
+  [[nodiscard]] std::string proxy_advice(long status) const {
+    if (status != kProxyLoginRequired)
+      return "Check that the node is running and that the proxy allows CONNECT to this port, or list the node in "
+             "no_proxy.";
+    if (client_.proxy_ && !client_.proxy_->authorization.empty())
+      return "It did not accept the user name and password in https_proxy or http_proxy. Check them, and ask the "
+             "proxy's administrator whether it allows Basic authentication.";
+    return "Put your user name and password into https_proxy, as in http://USER:PASSWORD@HOST:PORT.";
+  }
+
   [[nodiscard]] std::string explain(CURLcode code) const {
     const std::string details = printable(details_.front() != '\0' ? details_.data() : curl_easy_strerror(code));
     if (is_tls_error(code))
       return "cannot establish a TLS connection: " + details +
              ". Check that this port uses TLS, and that --tls or client.toml names the CA of the node's certificate.";
     if (const long status = info(CURLINFO_HTTP_CONNECTCODE); status != 0 && status / 100 != 2)
-      return absl::StrCat(failed_step(), ": the proxy responded with HTTP status ", status,
-                          status == kProxyLoginRequired
-                              ? ". Put your user name and password into the variable, as in "
-                                "http://USER:PASSWORD@HOST:PORT."
-                              : ". Check that the node is running and that the proxy allows CONNECT to this port, or "
-                                "list the node in no_proxy.");
+      return absl::StrCat(failed_step(), ": the proxy responded with HTTP status ", status, ". ", proxy_advice(status));
     const auto system_error = static_cast<int>(code == CURLE_COULDNT_CONNECT ? info(CURLINFO_OS_ERRNO) : 0);
     return failed_step() + ": " + (system_error != 0 ? std::generic_category().message(system_error) : details);
   }

@@ -1,6 +1,7 @@
 #include "cli/import/dry_run_ledger.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "kimberlite/v1/genesis.pb.h"
@@ -15,8 +16,8 @@ namespace kimberlite::cli {
 namespace {
 
 /// A trader may not read its government's write quota, so its dry run assumes that the quota is unused.
-Result<std::optional<std::string>> fetch_for_dry_run(NodeClient& node, const std::string& key) {
-  auto value = node.value(key);
+Result<std::optional<std::string>> fetch_for_dry_run(RecordReadAhead& records, const std::string& key) {
+  auto value = records.fetch(key);
   const bool is_quota = key.starts_with(ledger::key_of<v1::BalanceRecord>());
   if (is_quota && !value && value.error().reason == Reason::NOT_A_PARTICIPANT) return std::nullopt;
   return value;
@@ -25,11 +26,12 @@ Result<std::optional<std::string>> fetch_for_dry_run(NodeClient& node, const std
 }  // namespace
 
 DryRunLedger::DryRunLedger(NodeClient& node, const GenesisDocument& genesis, const v1::GetStatusResponse& status)
-    : state_([&node](const std::string& key) { return fetch_for_dry_run(node, key); },
-             [&node](const std::string& prefix) {
-               auto records = node.values(prefix);
-               return records ? std::optional(*std::move(records)) : std::nullopt;
-             }),
+    : read_ahead_([&node](std::span<const std::string> keys) { return read_record_batch(node, keys); },
+                  [&node](const std::string& prefix) {
+                    auto records = list_in_batches(node, prefix);
+                    return records ? std::optional(*std::move(records)) : std::nullopt;
+                  }),
+      state_([this](const std::string& key) { return fetch_for_dry_run(read_ahead_, key); }),
       chain_id_(genesis.chain_id),
       genesis_time_(genesis.genesis->genesis_time_ms()),
       node_name_(node.address().name),

@@ -8,7 +8,9 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/import/record_read_ahead.h"
 #include "cli/nodes/client.h"
+#include "cli/nodes/record_batch.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/submitter.h"
 #include "kimberlite/v1/service.pb.h"
@@ -30,11 +32,13 @@ class DryRunLedger : public LedgerBackend {
   /// UNAVAILABLE.
   std::vector<SubmitResult> wait_for_results() override;
   Result<std::optional<std::string>> record(const std::string& key, std::string_view party) override;
+  void set_upcoming(const UpcomingIds& upcoming) override { read_ahead_.set_upcoming(upcoming); }
   [[nodiscard]] Result<void> check_records_current() const override { return records_current_; }
 
  private:
   Result<Verdict> apply_rules(const SignedBytes& envelope);
 
+  RecordReadAhead read_ahead_;
   RemoteState state_;
   Digest chain_id_;
   TimeMs genesis_time_;

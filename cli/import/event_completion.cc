@@ -1,5 +1,6 @@
 #include "cli/import/event_completion.h"
 
+#include <span>
 #include <utility>
 
 #include "cli/home/signing.h"
@@ -12,7 +13,6 @@
 #include "node/guidance/rows/usual_in_file.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/rules_version/rules_version.h"
-#include "node/ledger/state_key.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
@@ -22,7 +22,6 @@ namespace kimberlite::cli {
 namespace {
 
 constexpr std::string_view kCertificates = "certificate/";
-constexpr std::string_view kRecordings = "recordings/";
 
 bool can_have_prices(const v1::Event& event) {
   const EventKind* kind = event_kind_named(event_name(event));
@@ -31,11 +30,34 @@ bool can_have_prices(const v1::Event& event) {
 
 }  // namespace
 
-EventCompletion::EventCompletion(LedgerBackend& backend, UsualFiguresLookup usual_of)
+EventCompletion::EventCompletion(LedgerBackend& backend, UsualFiguresLookup usual_of, SteadyClock now)
     : backend_(backend),
-      state_([this, &backend](const std::string& key) { return backend.record(key, party_); },
-             [this, &backend](const std::string& prefix) { return backend.records(prefix, party_); }),
+      now_(std::move(now)),
+      read_ahead_(
+          [this, &backend](std::span<const std::string> keys) {
+            const auto started = now_();
+            auto batch = backend.record_batch(keys, party_);
+            note_fetched(started);
+            return batch;
+          },
+          [this, &backend](const std::string& prefix) {
+            const auto started = now_();
+            auto records = backend.records(prefix, party_);
+            note_fetched(started);
+            return records;
+          }),
+      state_([this](const std::string& key) { return read_ahead_.fetch(key); }),
       usual_of_(std::move(usual_of)) {}
+
+void EventCompletion::note_fetched(std::chrono::steady_clock::time_point started) {
+  fetch_time_ += now_() - started;
+  if (on_fetched_) on_fetched_();
+}
+
+bool EventCompletion::is_cache_expired() const {
+  const auto age = now_() - invalidated_at_;
+  return age - fetch_time_ > kRecordCacheLifetime || age > kRecordCacheAgeMax;
+}
 
 Result<v1::Event> EventCompletion::complete(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
                                             const boost::json::object& typed, std::optional<std::int32_t> written) {
@@ -119,20 +141,22 @@ Result<std::optional<std::string>> EventCompletion::stored_record(const std::str
 
 void EventCompletion::note_accepted(const v1::Event& event) {
   const auto records = records_concerned(event);
-  if (records.empty()) state_.invalidate({});
-  for (const std::string& record : records) {
-    // The printed number is a prefix of the ids of all its records, whose flags the event may have changed.
-    const std::string_view number = printed_number_of(record);
-    state_.invalidate(std::string(kCertificates).append(number));
-    state_.invalidate(std::string(kRecordings).append(number));
-    state_.invalidate(ledger::key_of<v1::IncidentRecord>(number));
-    state_.invalidate(ledger::key_of<v1::LotRecord>(number));
-  }
+  if (records.empty()) invalidate_all();
+  // The printed number is a prefix of the ids of all its records, whose flags the event may have changed.
+  for (const std::string& record : records)
+    for (const std::string_view prefix : kNumberedKeyPrefixes)
+      invalidate(std::string(prefix).append(printed_number_of(record)));
+}
+
+void EventCompletion::invalidate(std::string_view prefix) {
+  state_.invalidate(prefix);
+  read_ahead_.invalidate(prefix);
 }
 
 void EventCompletion::invalidate_all() {
-  invalidated_at_ = std::chrono::steady_clock::now();
-  state_.invalidate({});
+  invalidated_at_ = now_();
+  fetch_time_ = {};
+  invalidate({});
 }
 
 }  // namespace kimberlite::cli

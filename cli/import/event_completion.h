@@ -5,6 +5,7 @@
 #include <boost/json.hpp>
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -14,6 +15,8 @@
 #include <vector>
 
 #include "cli/home/wallet.h"
+#include "cli/import/record_read_ahead.h"
+#include "cli/nodes/record_batch.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/submitter.h"
 #include "cli/nodes/usual_figures.h"
@@ -25,13 +28,18 @@
 
 namespace kimberlite::cli {
 
-/// How long fetched records are cached.
+/// How long fetched records are cached. The time spent on fetching counts only towards the second limit. Otherwise a
+/// slow link would make the first records of an event expire before the last ones arrive.
 inline constexpr std::chrono::seconds kRecordCacheLifetime{5};
+inline constexpr std::chrono::seconds kRecordCacheAgeMax{60};
+
+using SteadyClock = std::function<std::chrono::steady_clock::time_point()>;
 
 class EventCompletion {
  public:
   /// REQUIRES: `backend` outlives this object.
-  EventCompletion(LedgerBackend& backend, UsualFiguresLookup usual_of);
+  EventCompletion(LedgerBackend& backend, UsualFiguresLookup usual_of,
+                  SteadyClock now = std::chrono::steady_clock::now);
   EventCompletion(const EventCompletion&) = delete;
   EventCompletion& operator=(const EventCompletion&) = delete;
 
@@ -42,6 +50,10 @@ class EventCompletion {
   void reveal_with(ValueOpener open) { open_ = std::move(open); }
   /// Sets the reader for whom advise() assesses certificates. The default reads no traders' messages.
   void set_audience(guidance::Audience audience) { audience_ = std::move(audience); }
+  /// Sets the lines whose records are read ahead. `upcoming` may be empty.
+  void set_upcoming(UpcomingIds upcoming) { read_ahead_.set_upcoming(std::move(upcoming)); }
+  /// Sets a function that is called after each request for records. It must not use this object.
+  void on_fetched(std::function<void()> callback) { on_fetched_ = std::move(callback); }
   /// Sets the medians of an import file by signing party. advise() uses them for an exporter that has no history.
   void set_usual_in_file(std::map<std::string, guidance::Usual> usual) { usual_in_file_ = std::move(usual); }
 
@@ -74,7 +86,7 @@ class EventCompletion {
   /// Drops the cached records that an accepted event may have changed.
   void note_accepted(const v1::Event& event);
   /// Drops the cached records whose keys start with `prefix`.
-  void invalidate(std::string_view prefix) { state_.invalidate(prefix); }
+  void invalidate(std::string_view prefix);
   /// Drops all cached records, because other clients may have changed them.
   void invalidate_all();
   /// Returns the result of the callback `use(const StateReader&)`, which reads through the node of `party`. Fails with
@@ -88,17 +100,23 @@ class EventCompletion {
   /// Opening a value may take a request to a node, so callers that need no price pass `reveals` as false.
   template <typename Read>
   auto read(const std::string& party, const Read& read, bool reveals = true) {
-    if (std::chrono::steady_clock::now() - invalidated_at_ > kRecordCacheLifetime) invalidate_all();
+    if (is_cache_expired()) invalidate_all();
     party_ = party;
     if (!open_ || !reveals) return state_.read(read);
     return state_.read([&](const StateReader& state) { return read(RevealedState(state, open_)); });
   }
   Result<v1::CertificateRecord> find_certificate(const std::string& party, const std::string& number, bool reveals);
+  [[nodiscard]] bool is_cache_expired() const;
+  void note_fetched(std::chrono::steady_clock::time_point started);
 
   const LedgerBackend& backend_;
   std::string party_;                                          ///< the party whose node serves the current read
   std::chrono::steady_clock::time_point invalidated_at_ = {};  ///< when the cache was last cleared
+  std::chrono::steady_clock::duration fetch_time_ = {};        ///< the time spent on fetching since then
+  SteadyClock now_;
+  std::function<void()> on_fetched_;
   bool is_offline_ = false;
+  RecordReadAhead read_ahead_;
   RemoteState state_;
   ValueOpener open_;  ///< empty on a network with plaintext values
   guidance::Audience audience_;

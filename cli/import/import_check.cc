@@ -49,6 +49,7 @@ json::object ImportCheck::to_json() const {
                                 {"stops", json::value_from(fault.advice.stops)}});
   }
   json::object result{{"can_be_sent", can_be_sent},
+                      {"on_ledger", on_ledger},
                       {"left_out", left_out},
                       {"other_times", time_mismatches},
                       {"faults", std::move(list)}};
@@ -58,7 +59,11 @@ json::object ImportCheck::to_json() const {
 }
 
 void ImportCheck::print(std::ostream& out) const {
-  out << format_count(can_be_sent) << (can_be_sent == 1 ? " row" : " rows") << " can be sent\n";
+  const std::uint64_t to_send = can_be_sent - on_ledger;
+  out << format_count(to_send) << (to_send == 1 ? " row" : " rows") << " can be sent\n";
+  if (on_ledger > 0)
+    out << format_count(on_ledger) << (on_ledger == 1 ? " row is" : " rows are")
+        << " already on the ledger, and will be skipped\n";
   if (left_out > 0) {
     out << format_count(left_out)
         << " will be skipped, because the event is unknown to this release or the signing key is not in the home "
@@ -78,6 +83,7 @@ void ImportCheck::print(std::ostream& out) const {
 
 ImportCheck summarize_dry_run(ImportReport report) {
   ImportCheck check{.can_be_sent = report.lines - report.left_out - report.differing.size(),
+                    .on_ledger = report.accepted_before,
                     .left_out = report.left_out,
                     .time_mismatches = report.time_mismatches,
                     .faults = std::move(report.differing),

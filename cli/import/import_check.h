@@ -16,7 +16,8 @@
 namespace kimberlite::cli {
 
 struct ImportCheck {
-  std::uint64_t can_be_sent = 0;
+  std::uint64_t can_be_sent = 0;      ///< lines without a fault
+  std::uint64_t on_ledger = 0;        ///< those of them that the ledger already has
   std::uint64_t left_out = 0;         ///< skipped lines; see ImportReport::left_out
   std::uint64_t time_mismatches = 0;  ///< see ImportReport::time_mismatches
   std::vector<LineResult> faults;

@@ -170,6 +170,8 @@ void ImportReport::add(LineResult result) {
     ++confidential->unchecked_prices;
   resumed += result.resumed ? 1 : 0;
   on_ledger += result.on_ledger ? 1 : 0;
+  const bool is_known = result.outcome == LineOutcome::kAccepted && (result.resumed || result.on_ledger);
+  accepted_before += (is_known || result.outcome == LineOutcome::kInGenesis) && !result.differs ? 1 : 0;
   ++lines;
   switch (result.outcome) {
     case LineOutcome::kAccepted:

@@ -81,6 +81,7 @@ struct ImportReport {
   std::uint64_t in_genesis{};
   std::uint64_t resumed{};           ///< lines whose verdict comes from an earlier run
   std::uint64_t on_ledger{};         ///< accepted lines that another client had already submitted
+  std::uint64_t accepted_before{};   ///< lines that needed no sending, for any of these three reasons, and did not fail
   std::uint64_t acknowledgements{};  ///< accepted receipt.acknowledge events that the import itself added
   std::uint64_t recorded{};          ///< accepted cert.record events that the import added for a register's rows
   std::uint64_t held{};              ///< rows that were not confirmed, because their recorded certificate is on hold

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <iterator>
 #include <thread>
 #include <utility>
 
@@ -75,7 +76,7 @@ Importer::Importer(const GenesisDocument& genesis, Wallet& wallet, LedgerBackend
     : genesis_(genesis),
       wallet_(wallet),
       backend_(backend),
-      completion_(backend, std::move(usual_of)),
+      completion_(backend, std::move(usual_of), options.now),
       journal_(journal),
       choice_(wallet, genesis),
       ledger_time_(ledger_time),
@@ -105,6 +106,8 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
   completion_.set_usual_in_file(usual_by_party(file, options_.default_actor));
   report_.has_expectations = file.has_expectations;
   progress_ = progress;
+  completion_.on_fetched([this] { progress_(ended_); });
+  set_upcoming([this](const std::string& id) { return order_.records_from(id, kUpcomingIdsMax); });
   start_ = std::chrono::steady_clock::now();
   const auto stop_at_error = [this](const Result<void>& result) {
     if (!result && !stopped_by_) stopped_by_ = result.error();
@@ -122,12 +125,18 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
   } while (!in_flight_.empty() || (!stopped_by_ && (order_.size() > 0 || next < file.lines.size())));
   if (!stopped_by_) stop_at_error(submit_follow_ups());
   report_refused_lines();
+  set_upcoming({});
   report_.finished = !stopped_by_;
   std::ranges::sort(report_.differing, {}, &LineResult::line);
   std::ranges::sort(report_.advice.lines, {}, &LineResult::line);
   report_.failovers = backend_.failovers();
   report_.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start_).count();
   return std::move(report_);
+}
+
+void Importer::set_upcoming(const UpcomingIds& upcoming) {
+  completion_.set_upcoming(upcoming);
+  backend_.set_upcoming(upcoming);
 }
 
 void Importer::look_ahead(const ImportFile& file, LineOrder::Line& next) {
@@ -179,7 +188,9 @@ void Importer::report_line(const registers::ImportLine& line, LineResult result)
 
 Result<void> Importer::start_ready_lines(ImportFile& file) {
   const std::size_t in_flight_max = options_.pace > 0 ? 1 : kInFlightMax;
+  const auto send_at = options_.now() + kSigningTimeMax;
   for (auto next = order_.next(); next && in_flight_.size() < in_flight_max; next = order_.next()) {
+    if (!unsent_.empty() && options_.now() > send_at) return {};
     TRY(submit_follow_ups());
     registers::ImportLine& line = file.lines[*next];
     if (moves_clock(line) && !in_flight_.empty()) return {};  // In-flight lines must finish before the clock moves.
@@ -484,7 +495,9 @@ void Importer::finish_line(ActiveLine& active) {
 void Importer::report_refused_lines() {
   completion_.invalidate_all();
   bool nodes_respond = !stopped_by_;
-  for (auto& [line, result] : refused_) {
+  for (std::size_t index = 0; index < refused_.size(); ++index) {
+    auto& [line, result] = refused_[index];
+    set_upcoming([this, index](const std::string&) { return refused_records_from(index); });
     // A line that repeats an accepted line of the same file is a mistake, so it stays refused.
     if (nodes_respond && !accepted_.contains(result.duplicate_key())) {
       const auto known = completion_.is_on_ledger(result.party, *line->event);
@@ -498,6 +511,13 @@ void Importer::report_refused_lines() {
     }
     report_line(*line, std::move(result));
   }
+}
+
+std::vector<std::string> Importer::refused_records_from(std::size_t first) const {
+  std::vector<std::string> records;
+  for (std::size_t index = first; index < std::min(refused_.size(), first + kUpcomingIdsMax); ++index)
+    std::ranges::move(records_concerned(*refused_[index].first->event), std::back_inserter(records));
+  return records;
 }
 
 bool Importer::moves_clock(const registers::ImportLine& line) const {

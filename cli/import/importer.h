@@ -37,6 +37,8 @@ namespace kimberlite::cli {
 
 /// Maximum number of unfinished lines that are considered for scheduling.
 inline constexpr std::size_t kLinesAheadMax = 4'096;
+/// How long the importer prepares further lines before it sends those that it has signed.
+inline constexpr std::chrono::seconds kSigningTimeMax{5};
 
 struct ImportOptions {
   std::string default_actor;     ///< the party for lines without an actor
@@ -54,6 +56,7 @@ struct ImportOptions {
   /// Optional. Called if an event that the import added on its own is refused, or has no signing key.
   std::function<void(const PartyEvent&, const std::string& cause)> on_failed_follow_up = {};
   std::optional<ConfidentialOptions> confidential = {};  ///< required on a network with confidential values
+  SteadyClock now = std::chrono::steady_clock::now;      ///< measures the age of cached records and of unsent envelopes
 };
 
 class Importer {
@@ -62,8 +65,9 @@ class Importer {
   Importer(const GenesisDocument& genesis, Wallet& wallet, LedgerBackend& backend, UsualFiguresLookup usual_of,
            ImportJournal& journal, TimeMs ledger_time, ImportOptions options);
 
-  /// Imports the file, and calls `progress` with the number of finished lines. If an error ends the import early,
-  /// stopped_by() returns it. Frees the events of finished lines in `file`, because a file may have a million lines.
+  /// Imports the file, and calls `progress` with the number of finished lines, after each line and each request for
+  /// records. If an error ends the import early, stopped_by() returns it. Frees the events of finished lines in `file`,
+  /// because a file may have a million lines.
   ImportReport run(ImportFile& file, const std::function<void(std::uint64_t)>& progress);
   [[nodiscard]] const std::optional<Error>& stopped_by() const { return stopped_by_; }
 
@@ -137,6 +141,9 @@ class Importer {
   /// Reports the lines that were refused unexpectedly. A line whose event is already on the ledger counts as accepted.
   /// This runs at the end of the import, when the lookups can be batched.
   void report_refused_lines();
+  /// Returns the record ids of up to kUpcomingIdsMax refused lines, from index `first` on.
+  [[nodiscard]] std::vector<std::string> refused_records_from(std::size_t first) const;
+  void set_upcoming(const UpcomingIds& upcoming);
 
   [[nodiscard]] static bool is_signed_by_trader(const v1::Event& event);
   Result<Signer> signer_of(const v1::Event& event, const std::string& party);

@@ -92,6 +92,17 @@ void LineOrder::end(Line line) {
     if (is_first(follower)) ready_.insert(follower);
 }
 
+std::vector<std::string> LineOrder::records_from(const std::string& record, std::size_t count) const {
+  std::vector<std::string> records;
+  const auto queue = by_record_.find(record);
+  if (queue == by_record_.end()) return records;
+  // A line that runs alone makes the import fetch all records again.
+  for (auto line = lines_.find(queue->second.front());
+       line != lines_.end() && !line->second.empty() && records.size() < count; ++line)
+    records.insert(records.end(), line->second.begin(), line->second.end());
+  return records;
+}
+
 bool LineOrder::is_first(Line line) const {
   return std::ranges::all_of(lines_.at(line),
                              [&](const std::string& record) { return by_record_.at(record).front() == line; });

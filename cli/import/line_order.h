@@ -36,6 +36,9 @@ class LineOrder {
   void begin(Line line);
   /// Marks the line as finished, which may unblock later lines. REQUIRES: begin() was called for it.
   void end(Line line);
+  /// Returns about `count` record ids of the unfinished lines, in file order, from the first line that names `record`.
+  /// Returns none if no such line names it.
+  [[nodiscard]] std::vector<std::string> records_from(const std::string& record, std::size_t count) const;
   /// Returns the number of lines that were added and have not finished.
   [[nodiscard]] std::size_t size() const { return lines_.size(); }
 

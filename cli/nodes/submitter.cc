@@ -332,8 +332,12 @@ Result<std::optional<std::string>> Submitter::record(const std::string& key, std
   return read(party, [&](NodeClient& node) { return node.value(key); });
 }
 
+Result<RecordBatch> Submitter::record_batch(std::span<const std::string> keys, std::string_view party) {
+  return read(party, [&](NodeClient& node) { return read_record_batch(node, keys); });
+}
+
 std::optional<StateChanges> Submitter::records(const std::string& prefix, std::string_view party) {
-  auto records = read(party, [&](NodeClient& node) { return node.values(prefix); });
+  auto records = read(party, [&](NodeClient& node) { return list_in_batches(node, prefix); });
   return records ? std::optional(*std::move(records)) : std::nullopt;
 }
 

@@ -19,6 +19,7 @@
 #include <optional>
 #include <ostream>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -27,6 +28,7 @@
 #include "cli/home/home.h"
 #include "cli/home/signing.h"
 #include "cli/nodes/client.h"
+#include "cli/nodes/record_batch.h"
 #include "cli/nodes/submit_window.h"
 #include "proto/base/error.h"
 #include "proto/state/state_reader.h"
@@ -80,6 +82,14 @@ class LedgerBackend {
   /// Returns the record for `key`, or nullopt if there is none. Prefers the node of `party`. The record reflects all
   /// envelopes accepted through this object.
   virtual Result<std::optional<std::string>> record(const std::string& key, std::string_view party) = 0;
+  /// Like record() for several keys. Fails if the first key cannot be read, and may omit any other. REQUIRES: `keys`
+  /// has between 1 and kRecordBatchMax entries.
+  virtual Result<RecordBatch> record_batch(std::span<const std::string> keys, std::string_view party) {
+    TRY_ASSIGN(auto value, record(keys.front(), party));
+    return RecordBatch{{keys.front(), std::move(value)}};
+  }
+  /// Tells a backend that reads records for its own use which ones to read ahead. An empty function stops that.
+  virtual void set_upcoming(const UpcomingIds& /*upcoming*/) {}
   /// Returns all records whose keys start with `prefix`, or nullopt if the caller must read them individually.
   virtual std::optional<StateChanges> records(const std::string& /*prefix*/, std::string_view /*party*/) {
     return std::nullopt;
@@ -101,6 +111,7 @@ class Submitter : public LedgerBackend {
   /// `submit_timeout_ms` and no other one has become final in that time.
   std::vector<SubmitResult> wait_for_results() override;
   Result<std::optional<std::string>> record(const std::string& key, std::string_view party) override;
+  Result<RecordBatch> record_batch(std::span<const std::string> keys, std::string_view party) override;
   std::optional<StateChanges> records(const std::string& prefix, std::string_view party) override;
   [[nodiscard]] Result<void> check_records_current() const override { return records_current_; }
   [[nodiscard]] std::uint64_t failovers() const override { return failovers_; }

@@ -4,8 +4,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <chrono>
 #include <limits>
 #include <map>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -49,12 +51,27 @@ class WatchedBackend : public MemoryBackend {
   }
   std::vector<SubmitResult> wait_for_results() override { return std::exchange(pending_, {}); }
   Result<std::optional<std::string>> record(const std::string& key, std::string_view /*party*/) override {
+    ++requests;
     return lies.contains(key) ? lies.at(key) : get(key);
+  }
+  Result<RecordBatch> record_batch(std::span<const std::string> keys, std::string_view /*party*/) override {
+    ++requests;
+    RecordBatch batch;
+    for (const std::string& key : keys) batch.emplace(key, lies.contains(key) ? lies.at(key) : get(key));
+    return batch;
+  }
+  std::optional<StateChanges> records(const std::string& prefix, std::string_view /*party*/) override {
+    ++requests;
+    StateChanges found;
+    for (const auto& [key, value] : state)
+      if (key.starts_with(prefix)) found.emplace(key, value);
+    return found;
   }
   [[nodiscard]] std::size_t distinct_envelopes() const { return verdicts_.size(); }
 
   std::vector<std::string> received;
   StateChanges lies;
+  int requests = 0;  ///< round trips for records
   int verdicts_left = std::numeric_limits<int>::max();
 
  private:
@@ -92,7 +109,14 @@ class ConfidentialImports : public ::testing::Test {
     const PartyOpener open = [this](const std::string& party, const v1::ConfidentialValue& value) {
       return can_open_ ? test::keyring_of({party}, genesis_.chain_id).open(value) : std::nullopt;
     };
-    options.confidential = {{open, open}, [this](const std::string& key) { return ledger_.get(key); }, folder_.path()};
+    options.confidential = {{open, open},
+                            [this](const std::string& key) {
+                              ++ledger_.requests;
+                              return ledger_.get(key);
+                            },
+                            folder_.path()};
+    // Each request takes a second, as on a distant link.
+    options.now = [this] { return std::chrono::steady_clock::time_point(std::chrono::seconds(ledger_.requests)); };
     Importer importer(
         genesis_, wallet_, ledger_, [](const std::string&) { return std::nullopt; }, journal, ledger_.now, options);
     report_ = importer.run(file, [](std::uint64_t) {});
@@ -370,6 +394,36 @@ TEST_F(ConfidentialImports, SendsReviewTextsOnlyFromPublicationOn) {
   EXPECT_EQ(review.signatures(0).dissent(), "secret dissent");
   ASSERT_EQ(review.comments_size(), 2);
   EXPECT_EQ(review.comments(1).text(), "secret comment");
+}
+
+TEST_F(ConfidentialImports, TenTimesTheRowsTakeFewMoreRequests) {
+  int next_number = 1'000'000;
+  for (const int spacing : {1, 1'000}) {
+    const auto requests_for = [&](int certificates) {
+      std::string text;
+      for (int index = 0; index < certificates; ++index, next_number += spacing)
+        text += absl::StrReplaceAll(issue(amounts("100.00")) + step("BW", "cert.ship"),
+                                    {{"BW-0000001", absl::StrCat("BW-", next_number)}});
+      const int before = ledger_.requests;
+      EXPECT_EQ(run_import(text), absl::StrCat(2 * certificates, " accepted, 0 known"));
+      return ledger_.requests - before;
+    };
+    const int few = requests_for(10);
+    EXPECT_LE(few, 30) << spacing;
+    EXPECT_LE(requests_for(100), few + 20) << spacing;
+  }
+}
+
+TEST_F(ConfidentialImports, AReportOnANumberThatWasReadAheadConcernsItsRow) {
+  std::string text;
+  for (int number = 1'000'000; number < 1'000'040; ++number)
+    text += absl::StrReplaceAll(issue(amounts("100.00")), {{"BW-0000001", absl::StrCat("BW-", number)}});
+  ASSERT_EQ(run_import(row("IN", "incident.report", R"("number":"BW-1000030","kind":"FORGED_CERTIFICATE")")),
+            "1 accepted, 0 known");
+  run_import(text);
+  ASSERT_EQ(report_.advice.lines.size(), 1U);
+  EXPECT_EQ(report_.advice.lines.front().subject, "BW-1000030");
+  EXPECT_THAT(report_.advice.lines.front().advice.concerns.list, Not(::testing::IsEmpty()));
 }
 
 }  // namespace
