@@ -15,6 +15,7 @@
 #include "storage/internal/log_batch.h"
 #include "storage/internal/private_folder.h"
 #include "storage/internal/records.h"
+#include "storage/read_only_store.h"
 
 namespace kimberlite::storage {
 namespace {
@@ -239,6 +240,10 @@ Result<std::unique_ptr<StoreImport>> StoreImport::open(const StoreOptions& optio
 bool store_exists(const fs::path& directory) {
   std::error_code error;
   return fs::exists(directory, error) && !fs::is_empty(directory, error);
+}
+
+bool is_importing(const fs::path& directory) {
+  return is_in_use(import_directory(directory));
 }
 
 bool drop_import(const fs::path& directory) {

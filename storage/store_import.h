@@ -54,6 +54,8 @@ class StoreImport {
 
 /// Returns whether `directory` contains a store, even a damaged one.
 bool store_exists(const std::filesystem::path& directory);
+/// Returns whether another process is importing the store for `directory`. REQUIRES: this process is not.
+bool is_importing(const std::filesystem::path& directory);
 /// Removes an unfinished import that is no longer needed, because the store in `directory` was created in another way.
 /// Returns whether there was an import to remove. REQUIRES: the caller has the store open, so no import is running.
 bool drop_import(const std::filesystem::path& directory);

@@ -144,7 +144,8 @@ Result<void> wait_final_everywhere(const Context& context, const ClientConfig& c
     TRY_ASSIGN(const auto status,
                call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
     if (height == 0) height = status.final_height();
-    late.clear();
+    // A node that is catching up lists no validators.
+    late = status.validators().empty() && !status.progressing() ? " " + status.participant() : "";
     for (const auto& validator : status.validators())
       if (!validator.away() && validator.final_height() < height) late += " " + validator.participant();
     if (late.empty()) return {};

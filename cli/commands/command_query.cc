@@ -144,7 +144,7 @@ Error missing_record_error(const Context& context, const ClientConfig& config, c
   if (verdict == v1::PAPER_VERDICT_CANNOT_TELL)
     return {Reason::UNAVAILABLE, key,
             explanation +
-                " The certificate may have been issued since then. Try again later, or choose another node with "
+                " The certificate may be newer than its data. Try again later, or choose another node with "
                 "--node."};
   const bool is_unconnected = verdict == v1::PAPER_VERDICT_NOT_CONNECTED;
   const std::string issuer = assessment ? describe_issuer_contact(*assessment) : "";

@@ -126,7 +126,7 @@ void print_reported_participants(std::ostream& out, const std::vector<NodeStatus
 
 /// Prints whether a newer rules version can be activated, or which validators must upgrade first.
 void print_rules(std::ostream& out, const v1::GetStatusResponse& status) {
-  if (status.rules_known() <= status.rules()) return;
+  if (status.rules_known() <= status.rules() || status.validator_rules().empty()) return;
   std::string behind;
   for (const auto& validator : status.validator_rules())
     if (validator.rules() < status.rules_known()) behind += " " + validator.participant();
@@ -137,9 +137,17 @@ void print_rules(std::ostream& out, const v1::GetStatusResponse& status) {
     out << "Before it can be activated, these nodes must be upgraded:" << printable(behind) << ".\n";
 }
 
-/// Prints all validators as one node sees them. The validators cannot be queried directly, because most nodes accept
-/// status requests only from their own office.
-void print_validators(std::ostream& out, const v1::GetStatusResponse& status) {
+/// Prints all validators as the first node that reports them sees them. The validators cannot be queried directly,
+/// because most nodes accept status requests only from their own office.
+void print_validators(std::ostream& out, const std::vector<NodeStatusResponse>& responses) {
+  const auto reporter = std::ranges::find_if(
+      responses, [](const auto& response) { return response.status && !response.status->validators().empty(); });
+  if (reporter == responses.end()) {
+    out << "\nThe status of the validators is unknown, because a node reports it only after it has caught up. Wait, or "
+           "ask another node with --node.\n";
+    return;
+  }
+  const v1::GetStatusResponse& status = *reporter->status;
   Table table({"validator", ">height", "software", ">supported rules", "status"});
   for (const auto& one : status.validators()) {
     const bool is_behind = one.final_height() < status.final_height();
@@ -209,7 +217,7 @@ void print_status_table(const Context& context, const std::vector<NodeStatusResp
       return response.status ? response.status->rules_known() : 0;
     });
     print_rules(context.out, *newest->status);
-    print_validators(context.out, *first->status);
+    print_validators(context.out, responses);
     context.out << '\n';
   }
   for (const auto& response : responses)
@@ -277,8 +285,8 @@ ExitCode show_status(const Context& context) {
 void add_status_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("status", "Show the status of each node, and any problem that stops its progress");
   command->footer(
-      "The exit code is 3 if no node responds, 5 if only some nodes respond, and 8 if all nodes respond but the "
-      "network cannot finalize blocks.");
+      "The exit code is 3 if no node responds, 5 if only some nodes respond, and 8 if all nodes respond but none "
+      "can finalize blocks, because the network is stalled or the nodes are still catching up.");
   command->callback([&context] { context.action = [&context] { return show_status(context); }; });
 }
 

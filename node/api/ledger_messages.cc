@@ -95,7 +95,9 @@ v1::GetStatusResponse status_response(const runtime::Node& node, const runtime::
   response.set_checkpoint_size(status.checkpoint.size.value);
   response.set_checkpoint_signatures(static_cast<std::uint32_t>(status.checkpoint.signatures));
   response.set_progressing(status.core.progressing);
-  response.set_why(printable(status.core.role.empty() ? status.core.why : status.core.role));
+  // A node that cannot judge the validators yet cannot judge its own key either.
+  const bool has_role = !status.core.role.empty() && !status.core.by_validator.empty();
+  response.set_why(printable(has_role ? status.core.role : status.core.why));
   response.set_evidence(status.core.evidence);
   response.set_synced_writes(status.synced_writes);
   response.set_peer_bytes_sent(status.peer_totals.bytes_sent);

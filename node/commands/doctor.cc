@@ -35,6 +35,7 @@
 #include "proto/base/printable.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/text/message_json.h"
+#include "storage/store_import.h"
 
 namespace kimberlite {
 namespace {
@@ -121,6 +122,12 @@ std::string clock_warning() {
 }
 
 void examine_node(const runtime::Configuration& configuration, std::string response, Report& report) {
+  if (response.empty() && storage::is_importing(configuration.data_dir / "store"))
+    return report.problem(
+        "node",
+        "the node is running, but responds only after it has downloaded a snapshot from its peers. `journalctl -u "
+        "kimberlited` shows the progress. If it shows that no peer offers a snapshot, set sync.from = \"genesis\" and "
+        "restart the node.");
   if (response.empty())
     return report.problem("node", "the node does not respond at " + configuration.listen_http +
                                       ". Check whether it is running with `systemctl status kimberlited`.");

@@ -23,6 +23,7 @@ export interface NetworkHealth {
   canLoseOne: boolean;  ///< true if the network would continue with one more validator offline
 }
 
+/// The list is empty while the node is behind, because the blocks that it lacks may have changed the validators.
 export function validatorsOf({validators, peers, away}: Status): Validator[] {
   return validators.map(({participant, software, rules, final_height: height, why}) => {
     const peer = peers.find((one) => one.participant === participant);

@@ -25,7 +25,8 @@ export function verdictOf(row: Row, known: Known): Verdict {
     name: String(row['headline'] ?? row['verdict']),
     colour: row['colour'] as VerdictWords['colour'],
     title: String(row['title']),
-    text: String(row['text_words']),
+    // Before the first block, the ledger has no date, and the node's text is not one of the schema's.
+    text: row['verdict'] === 'cannot_tell' && !row['day'] ? translate('no_updates_yet') : String(row['text_words']),
     order: String(row['order_words']),
     who: officeOf(row, known),
     day: day(row['day']),

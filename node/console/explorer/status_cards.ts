@@ -3,7 +3,7 @@ import {Status} from '../api/ledger';
 import {healthOf, Validator, validatorsOf} from '../api/network_health';
 import {healthSentence} from '../records/health_summary';
 import {Child, h, link} from '../ui/dom';
-import {card, facts} from '../ui/layout';
+import {card, emptyState, facts} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
 import {count, language, moment, TextKey, translate, translateCount} from '../words/words';
@@ -16,6 +16,7 @@ const lagBlocksMin = 16;
 
 export function healthAlert(status: Status): HTMLElement {
   const health = healthOf(status);
+  if (health.all === 0) return alertBox('attention', translate('behind', {why: status.why}));
   const counts = {online: count(health.online), all: count(health.all)};
   const headline = h('strong', {}, translate(`network_${health.state}`, counts));
   if (health.state === 'healthy') return alertBox('done', headline);
@@ -70,7 +71,8 @@ export function validatorsCard(context: Context): HTMLElement {
     {label: translate('validator_lag'), cell: lag, isNumber: true},
     {label: translate('node_software'), cell: version},
   ];
-  return card(translate('network_validators_title'), [explanation('network_lead'), dataTable(columns, validators)]);
+  const table = validators.length > 0 ? dataTable(columns, validators) : emptyState(translate('not_reported'));
+  return card(translate('network_validators_title'), [explanation('network_lead'), table]);
 }
 
 export function nodeCard(context: Context): HTMLElement {

@@ -66,6 +66,8 @@ function totals(rows: Row[]|Refusal, participants: HTMLElement): Child {
 function networkCard(status: Status, nameOf: NameOf): HTMLElement {
   const health = healthOf(status);
   const validators = validatorsOf(status);
+  if (validators.length === 0)
+    return card(translate('front_network'), emptyState(translate('behind', {why: status.why})), healthTag(health));
   const names = (text: TextKey, some: typeof validators) =>
       translate(text, {names: some.map(({participant}) => nameOf(participant)).join(' · ')});
   const offline = validators.filter(({isOnline}) => !isOnline);

@@ -106,6 +106,8 @@ CertificateAssessment assess_found(const StateReader& state, TimeMs block_time, 
   const TimeMs now = ledger::ledger_time(state, block_time);
   CertificateAssessment inconclusive = make_assessment(v1::PAPER_VERDICT_CANNOT_TELL);
   inconclusive.at = now;
+  // Before the first block, the ledger has no date.
+  if (now.value == 0) inconclusive.text = "This node has received no updates yet.";
   if (!found) {
     CertificateAssessment result =
         printed.is_state_current ? assess_unknown_number(state, now, printed.number) : inconclusive;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
-#include <functional>
+#include <set>
 #include <utility>
 
 #include "node/ledger/rules_version/rules_version.h"
@@ -97,13 +97,17 @@ ValidatorStatus Core::status_of(consensus::ValidatorIndex validator, std::int64_
 
 // Returns true if f + 1 validators, and so at least one honest one, reported a height above this node's when they
 // connected. Heights reported later are ignored, because under load every node is briefly behind some other.
+// A validator may report with a key that the local log does not contain yet. A key that is still in an earlier epoch
+// does not count, because a disaster recovery may have abandoned its blocks.
 bool Core::is_behind() const {
-  std::vector<Height> reported;
-  for (consensus::ValidatorIndex validator = 0; validator < membership_.validators().size(); ++validator)
-    if (const PeerInfo* note = peer_info_of(validator)) reported.push_back(note->reported_height);
-  std::ranges::sort(reported, std::greater());
-  const std::size_t enough = membership_.validators().weak_quorum_size();
-  return reported.size() >= enough && reported[enough - 1] > execution_.final_state().tip().height;
+  std::set<std::string> ahead;
+  for (const auto& [peer, note] : peer_info_)
+    if (note.reported_height > execution_.final_state().tip().height &&
+        (membership_.validator_of(peer) || epochs_.peer_epoch(peer) >= membership_.epoch()))
+      ahead.insert(membership_.name_of(peer));
+  const auto is_ahead = [&ahead](const Validator& validator) { return ahead.contains(validator.participant); };
+  const ValidatorSet& validators = membership_.validators();
+  return std::cmp_greater_equal(std::ranges::count_if(validators.all(), is_ahead), validators.weak_quorum_size());
 }
 
 // Returns a warning if none of the validators that should connect to this node has done so, and an empty string
@@ -140,8 +144,6 @@ CoreStatus Core::status() const {
   out.pool_bytes = pool_.bytes();
   out.submissions_waiting = intake_.waiting();
   out.evidence = evidence_.pairs();
-  for (const auto leader : out.replica.skipped)
-    out.skipped_leaders.push_back(membership_.validators()[leader].participant);
   out.undecided_blocks = execution_.undecided();
   out.undecided_bytes = bodies_.bytes();
   out.catching_up = catch_up_->active() || is_behind();
@@ -163,6 +165,13 @@ CoreStatus Core::status() const {
   if (std::abs(out.clock_ahead_ms) > net::kClockOffsetMaxMs)
     out.warnings.push_back("this node's clock is " + format_clock_skew(out.clock_ahead_ms) +
                            "; synchronize it with NTP");
+  // The blocks that this node lacks may have replaced the validators or their keys, so it reports nothing about them.
+  if (is_behind() && !is_halted()) {
+    out.why = stall_reason(reach, membership_.validators(), out.replica);
+    return out;
+  }
+  for (const auto leader : out.replica.skipped)
+    out.skipped_leaders.push_back(membership_.validators()[leader].participant);
   if (auto inbound_warning = inbound_connection_warning(); !inbound_warning.empty())
     out.warnings.push_back(std::move(inbound_warning));
   for (consensus::ValidatorIndex validator = 0; validator < out.validators; ++validator) {

@@ -165,9 +165,13 @@ std::string Metrics::text(const MetricsSnapshot& now) {
     impl_->heights->Add(labels).Set(static_cast<double>(one.final_height));
     impl_->clocks->Add(labels).Set(one.clock_ahead_s);
   }
-  // The last values of a retired validator would keep an alert firing.
-  for (const std::string& participant : retired)
-    for (auto* family : {impl_->heights, impl_->clocks}) family->Remove(&family->Add({{"participant", participant}}));
+  // The last values of a retired validator would keep an alert firing. A node that is behind lists no validators, and
+  // must not claim that they can vote.
+  for (const std::string& participant : retired) {
+    impl_->offline.erase(participant);
+    for (auto* family : {impl_->heights, impl_->clocks, impl_->offline_family})
+      family->Remove(&family->Add({{"participant", participant}}));
+  }
   const ProcessUsage usage = read_process_usage();
   impl_->cpu->Increment(usage.cpu_seconds - impl_->cpu->Value());
   impl_->memory->Set(static_cast<double>(usage.resident_bytes));

@@ -194,6 +194,15 @@ test('an officer sees the price, and the outcome of an envelope that is not on t
   await browser.see('US$88,000.00');
 });
 
+test('a server that is catching up does not judge the validators', async () => {
+  alter({'/v1/status': {progressing: false, why: 'catching up', validators: []}});
+  for (const path of ['/explorer', '/']) {
+    await open(path, 'This server is not up to date: catching up');
+    await browser.see(path === '/' ? 'Not up to date' : 'Not reported');
+    assert.doesNotMatch(await textOf('main'), /0 of 0|Offline|working normally/);
+  }
+});
+
 test('evidence comes first, simulated times are labelled, and a halted server is not healthy', async () => {
   const evidence = [{participant: 'IN', kind: 'votes', epoch: 1, view: 7}];
   alter({

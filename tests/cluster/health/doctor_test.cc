@@ -44,6 +44,17 @@ TEST(Doctor, ReadsTheStoreOfAStoppedNodeWithoutChangingIt) {
   EXPECT_EQ(modification_times(network.node_folder("BW")), before);
 }
 
+TEST(Doctor, TellsANodeThatWaitsForASnapshotFromAStoppedOne) {
+  DaemonNetwork network({});
+  write(network.configuration("BW"), read(network.configuration("BW")) + "\n[sync]\nfrom = \"snapshot\"\n");
+  network.start("BW");
+  ASSERT_TRUE(
+      wait_until(kWaitTimeoutMs, [&] { return read(network.log_file("BW")).contains("snapshot_sync_started"); }));
+  EXPECT_THAT(doctor_report(network), HasSubstr("no peer offers a snapshot, set sync.from = \"genesis\""));
+  network.signal("BW", SIGKILL);
+  EXPECT_THAT(doctor_report(network), HasSubstr("the node does not respond"));
+}
+
 TEST(Doctor, NamesTheOwnerOfAnotherParticipantsKey) {
   DaemonNetwork network({});
   create_store(network);

@@ -55,7 +55,7 @@ TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
     return output;
   };
   const std::string shown = run_query({"show", "BW-0000001"});
-  EXPECT_THAT(shown, HasSubstr("The certificate may have been issued since then."));
+  EXPECT_THAT(shown, HasSubstr("has received no updates yet. The certificate may be newer than its data."));
   EXPECT_THAT(shown, Not(testing::AnyOf(HasSubstr("never issued"), HasSubstr("has no such record"))));
   const std::string today = run_query({"today", "EC"});
   EXPECT_THAT(today, HasSubstr("No rows were found, but this node's data may be out of date."));

@@ -93,6 +93,19 @@ void CoreHarness::reconnect(ValidatorIndex peer, net::Protocol protocol) {
   settle();
 }
 
+void CoreHarness::reconnect_with_new_key(ValidatorIndex peer, Height height, Epoch epoch) {
+  disconnect(peer);
+  keys_[peer] = SecretKey::generate();
+  new_keys_.insert_or_assign(validators()[peer].participant, keys_[peer].public_key());
+  core().configure_peers({}, new_keys_);
+  core().peer_connected(*process_->network().index_of(keys_[peer].public_key()),
+                        {.software = "test", .final_height = height.value});
+  v1::PeerMessage request;
+  request.mutable_certificate_request()->set_epoch(epoch.value);
+  request.mutable_certificate_request()->set_from_view(1);
+  send_from(peer, request);
+}
+
 void CoreHarness::advance(std::int64_t ms) {
   constexpr std::int64_t kStepMs = 10;
   for (std::int64_t passed = 0; passed < ms; passed += kStepMs) {

@@ -7,8 +7,10 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -68,6 +70,9 @@ class CoreHarness {
   void disconnect(consensus::ValidatorIndex peer);
   /// Replaces the connection to a peer.
   void reconnect(consensus::ValidatorIndex peer, net::Protocol protocol);
+  /// Replaces the connection to a peer with one from a new key of its participant, which reports `height` and sends a
+  /// message of `epoch`.
+  void reconnect_with_new_key(consensus::ValidatorIndex peer, Height height, Epoch epoch);
   /// Sets whether the send queue for a peer seems to have envelopes left.
   void set_congested(consensus::ValidatorIndex peer, bool is_congested) { is_congested_.at(peer) = is_congested; }
   void advance(std::int64_t ms);
@@ -105,6 +110,7 @@ class CoreHarness {
   consensus::LeaderOrder order_;
   consensus::ValidatorIndex self_;
   std::vector<SecretKey> keys_;
+  std::map<std::string, PublicKey> new_keys_;
   std::unique_ptr<storage::Store> store_;
   std::deque<whole_node::Task> tasks_;
   std::vector<std::pair<consensus::ValidatorIndex, v1::PeerMessage>> sent_;

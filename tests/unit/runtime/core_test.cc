@@ -249,6 +249,21 @@ TEST(Core, BoundsTheDiskUsageOfUndecidedBlocks) {
   EXPECT_EQ(harness.core().status().replica.final_height, Height{1});
 }
 
+TEST(OfflineValidators, AreNotReportedByANodeThatIsBehindTheirNewKeys) {
+  CoreHarness harness;
+  harness.reconnect_with_new_key(harness.bystander(), Height{9}, Epoch{3});
+  EXPECT_FALSE(harness.core().status().catching_up) << "one validator may lie";
+  EXPECT_EQ(harness.core().status().offline.size(), 1U);
+
+  harness.reconnect_with_new_key(harness.leader(View{1}), Height{9}, Epoch{3});
+  const CoreStatus status = harness.core().status();
+  EXPECT_EQ(status.why, "catching up with the other nodes");
+  EXPECT_FALSE(status.progressing);
+  EXPECT_TRUE(status.offline.empty());
+  EXPECT_TRUE(status.by_validator.empty());
+  EXPECT_TRUE(status.skipped_leaders.empty());
+}
+
 // The delay gives peers the time to send back votes that a rolled-back journal lacks.
 TEST(OfflineValidators, OneThatNeverConnectedIsSkippedOnceAQuorumHasBeenConnectedForDelta) {
   CoreHarness harness(kUndecidedBytesMax, false);

@@ -26,7 +26,8 @@ TEST(Metrics, KeepsTheOfflineGaugeAfterAValidatorReturns) {
 
 TEST(Metrics, DropsTheGaugesOfARetiredValidator) {
   Metrics metrics;
-  EXPECT_TRUE(metrics.text({.validators = {{"BW", 7, 0}, {"IN", 7, 30}}}).contains("{participant=\"IN\"}"));
+  EXPECT_TRUE(
+      metrics.text({.offline = {"IN"}, .validators = {{"BW", 7, 0}, {"IN", 7, 30}}}).contains("{participant=\"IN\"}"));
   const std::string later = metrics.text({.validators = {{"BW", 8, 0}}});
   EXPECT_FALSE(later.contains("{participant=\"IN\"}"));
   EXPECT_TRUE(later.contains("kimberlite_validator_clock_ahead_seconds{participant=\"BW\"}"));

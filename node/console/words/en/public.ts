@@ -13,6 +13,7 @@ export const publicEnglish = {
   nav_audit: 'Audit',
   replay: 'This ledger is for practice only. Its simulated date is {day}.',
   behind: 'This server is not up to date: {why}',
+  no_updates_yet: 'This server has received no updates yet.',
   language: 'Language',
   loading: 'Loading…',
   failed: 'The request failed: {why}',
