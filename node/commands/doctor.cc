@@ -27,6 +27,7 @@
 #include "node/office/store.h"
 #include "node/runtime/daemon/client_certificate.h"
 #include "node/runtime/daemon/disk_space.h"
+#include "node/runtime/daemon/snapshot_start.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/daemon/viewing_key_check.h"
 #include "node/runtime/mail/sendmail.h"
@@ -35,7 +36,6 @@
 #include "proto/base/printable.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/text/message_json.h"
-#include "storage/store_import.h"
 
 namespace kimberlite {
 namespace {
@@ -122,7 +122,7 @@ std::string clock_warning() {
 }
 
 void examine_node(const runtime::Configuration& configuration, std::string response, Report& report) {
-  if (response.empty() && storage::is_importing(configuration.data_dir / "store"))
+  if (response.empty() && runtime::is_downloading_snapshot(configuration))
     return report.problem(
         "node",
         "the node is running, but responds only after it has downloaded a snapshot from its peers. `journalctl -u "

@@ -175,4 +175,8 @@ Result<void> make_store_from_snapshot(const Configuration& configuration, const 
   return SnapshotBootstrap(std::move(identity), configuration, software, *import).run();
 }
 
+bool is_downloading_snapshot(const Configuration& configuration) {
+  return storage::is_importing(configuration.data_dir / "store");
+}
+
 }  // namespace kimberlite::runtime

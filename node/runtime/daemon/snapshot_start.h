@@ -13,4 +13,7 @@ namespace kimberlite::runtime {
 /// import. Fails with the errors of Node::start.
 Result<void> make_store_from_snapshot(const Configuration& configuration, const std::string& software);
 
+/// Returns true if another process is in make_store_from_snapshot() for this configuration. REQUIRES: this one is not.
+bool is_downloading_snapshot(const Configuration& configuration);
+
 }  // namespace kimberlite::runtime
