@@ -52,7 +52,7 @@ import {showVerify} from './pages/verify';
 import {pendingCount} from './queue/work';
 import {pollForTrader, traderTaskCount} from './trader/shipments';
 import {append, h, replace} from './ui/dom';
-import {clearIncomplete, retryButton, showIncomplete} from './ui/failures';
+import {clearIncomplete, onPageRetry, retryButton, updatePage} from './ui/failures';
 import {followLinks, navigationSignal, redraw, startRouter} from './ui/router';
 import {clearNotice} from './ui/step';
 import {loadRemedies, TextKey, translate, useEnglish} from './words/words';
@@ -112,6 +112,21 @@ const retryDelayMs = 5_000;
 /// The ledger of the page that is shown, with its signed-in key.
 let shownLedger: Ledger|undefined;
 
+/// True once the user has entered something that a redraw would discard. A step's input ends with the step, and a page
+/// restores the input within `data-restored` by itself.
+let hasInput = false;
+
+function noteInput({target}: Event): void {
+  hasInput ||= target instanceof Element && !!target.closest('main') && !target.closest('.step,[data-restored]');
+}
+
+/// Returns false, and does nothing, if the page has input.
+function redrawWithoutLoss(): boolean {
+  if (hasInput || document.querySelector('main .step')) return false;
+  redraw();
+  return true;
+}
+
 function pageOf(path: string): {here: string, subject: string} {
   if (path.startsWith('/%23')) return {here: '', subject: ''};
   const [here = '', ...rest] = path.split('/').slice(1);
@@ -128,7 +143,9 @@ async function showDuties(ledger: Ledger, signal: AbortSignal): Promise<void> {
 async function start(): Promise<void> {
   const signal = navigationSignal();
   shownLedger = undefined;
+  hasInput = false;
   clearIncomplete();
+  onPageRetry(redrawWithoutLoss);
   const page = await beginPage('public', 'concerns', 'evidence', 'console', 'schema');
   const {here, subject} = pageOf(location.pathname);
   const chosen = pages[here];
@@ -148,18 +165,19 @@ async function start(): Promise<void> {
       await chosen?.show(ledger, page, subject);
       void showDuties(ledger, signal);
     };
-    const update = () => {
-      clearIncomplete();
-      return draw().catch((error: unknown) => {
-        if (!signal.aborted) showIncomplete(error);
-        throw error;
-      });
-    };
     // Skip the redraw while a step, form or menu is open, so that the user's input is not lost.
-    const again = async () => page.querySelector('.step,form:not([role=search]),.menu[open]') ? undefined : update();
+    const isInUse = () => page.querySelector('.step,form:not([role=search]),.menu[open]') !== null;
+    const again = async () => isInUse() ? undefined : updatePage(draw);
+    // An update of a live page keeps its filters and ticked rows. If it fails, the notice stays.
+    const retryLive = () => {
+      if (isInUse()) return redrawWithoutLoss();
+      void updatePage(draw).catch(() => undefined);
+      return true;
+    };
     const isTrader = key?.kind === 'trader';
     if (isTrader) void pollForTrader(ledger, signal, chosen?.live ? again : () => showDuties(ledger, signal));
     await draw();
+    if (chosen?.live && !signal.aborted) onPageRetry(retryLive);
     if (!chosen?.live || isTrader) return;
     // Anonymous users of a members-only network never expect to read the log, so they get no notice.
     const ended = (wasFollowing: boolean) => {
@@ -198,6 +216,7 @@ function showUnhandled(event: PromiseRejectionEvent): void {
 }
 
 addEventListener('unhandledrejection', showUnhandled);
+for (const entering of ['input', 'drop']) addEventListener(entering, noteInput, true);
 onFileDrop(
     window, (file) => shownLedger && void checkDroppedFile(shownLedger, file),
     () => shownLedger?.hasDocuments ?? false);

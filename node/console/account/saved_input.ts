@@ -7,6 +7,8 @@ import {Fields, fromHex, toHex} from '../proof/wire';
 
 const keptDaysMax = 30;
 const prefix = 'kimberlite-typed ';
+/// The saved field that holds the link which prefilled the form.
+const linkField = 'opened_from';
 
 interface Draft {
   time: string;
@@ -54,13 +56,16 @@ export class SavedInput {
   /// The queue of writes. They run in order, so that the latest one wins.
   private written = Promise.resolve();
 
-  private constructor(private readonly storageKey: string, private readonly cipher: CryptoKey|undefined) {}
+  private constructor(
+      private readonly storageKey: string, private readonly cipher: CryptoKey|undefined,
+      private readonly link: string) {}
 
   /// Opens the saved input of one form. The parameter `about` is the event's certificate number, or empty if there is
-  /// none.
-  static async open({status, key}: Ledger, event: string, about: string): Promise<SavedInput> {
+  /// none. `link` is the query of the address that prefilled the form. Such a form loads only the input that was saved
+  /// with the same link, and a form without a link loads any.
+  static async open({status, key}: Ledger, event: string, about: string, link = ''): Promise<SavedInput> {
     const storageKey = prefix + [status.chain_id, key?.publicKey, event, about].join(' ');
-    return new SavedInput(storageKey, key && await cipherOf(key));
+    return new SavedInput(storageKey, key && await cipherOf(key), link);
   }
 
   async load(): Promise<Draft|undefined> {
@@ -68,10 +73,13 @@ export class SavedInput {
     if (!stored || !this.cipher || 'fields' in stored) return undefined;
     const box = {nonce: fromHex(stored.nonce), content: fromHex(stored.content).buffer};
     const text = await decrypt(box, this.cipher);
-    return text && {time: stored.time, fields: JSON.parse(new TextDecoder().decode(text)) as Fields};
+    if (!text) return undefined;
+    const {[linkField]: link, ...fields} = JSON.parse(new TextDecoder().decode(text)) as Fields;
+    return this.link && link !== this.link ? undefined : {time: stored.time, fields};
   }
-  save(fields: Fields): void {
-    const {cipher} = this;
+  save(typed: Fields): void {
+    const {cipher, link} = this;
+    const fields = link ? {...typed, [linkField]: link} : typed;
     if (cipher) this.enqueue(() => store(this.storageKey, {time: new Date().toISOString(), fields}, cipher));
   }
   forget(): void {

@@ -76,7 +76,7 @@ function countryNotice(context: FormContext, field: Field, typed: string): strin
     const {code, signsFor} = countryField(field.name, typed, names);
     const who = participantName(code, names.get(code) ?? countryName(code));
     if (field.name === 'importer' && isUnconnected(context.participants.find((row) => row['code'] === code)))
-      return translate('importer_unconnected', {who});
+      return translate('importer_unconnected', {who, field: translate('field_importer_trader')});
     if (signsFor) return translate('country_signs', {who, country: participantName(signsFor, countryName(signsFor))});
     return who === typed ? '' : who;
   } catch {

@@ -77,13 +77,13 @@ async function checkAnswers(
   place.querySelector('h1')?.focus();
 }
 
-/// Shows the form in `place`, below `note`. Without `values`, it first offers any saved input. `earlier` is the
-/// application that the form revises.
+/// Shows the form in `place`, below `note`. It first offers any saved input. `values` come from the page's address.
+/// `earlier` is the application that the form revises.
 export async function showApplicationForm(
     context: FormContext, place: HTMLElement,
     {values, note, earlier}: {values?: Fields, note?: Child, earlier?: Application}): Promise<void> {
-  const saved =
-      await SavedInput.open(context.ledger, 'application', earlier ? `${earlier.id}.${earlier.revision}` : '');
+  const saved = await SavedInput.open(
+      context.ledger, 'application', earlier ? `${earlier.id}.${earlier.revision}` : '', values ? location.search : '');
   const open = (restored: Fields) => {
     const requestId = textOf(restored['request_id']) || toHex(crypto.getRandomValues(new Uint8Array(requestIdBytes)));
     replace(place, note, certificateForm(context, {
@@ -96,10 +96,7 @@ export async function showApplicationForm(
               submit: (content) => checkAnswers(context, content, {saved, requestId, earlier})
             }));
   };
-  if (values)
-    open({});
-  else
-    await withSavedInput(saved, place, open);
+  await withSavedInput(saved, place, open);
 }
 
 /// Opens the step in which the trader revises an application. `reason` repeats what the office asked for.

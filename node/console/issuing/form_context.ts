@@ -20,7 +20,7 @@ export interface FormContext {
   participants: Row[];
   countries: Map<string, string>;  ///< localized names by participant code
   names: CompanyNames;
-  storesNames: boolean;  ///< true if this node can store the consignee's name for the user
+  storesNames: boolean;  ///< false if this node is known not to store the consignee's name for the user
   traders: string[];     ///< the pseudonyms of the participant's own traders
   recent: Row[];         ///< the office's or the trader's latest exports, newest first
   stock: Stock;
@@ -45,7 +45,7 @@ export async function loadFormContext(ledger: Ledger): Promise<FormContext> {
   const own = {exporter: party, [isTrader ? 'exporter_trader' : 'issuing_body']: holder};
   const [participants, recent, traders, storesNames, schema] = await Promise.all([
     ledger.query('participants'), ledger.query('parcels', {...own, order: '-issued', limit: recentMax}),
-    isTrader ? [] : tradersOf(ledger, party), optional(hasOfficeRecords(ledger), false), ledger.schema()
+    isTrader ? [] : tradersOf(ledger, party), optional(hasOfficeRecords(ledger), true), ledger.schema()
   ]);
   const countries = namesByCode(participants);
   const names = await loadCompanyNames(ledger, recent);

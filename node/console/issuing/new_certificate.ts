@@ -71,10 +71,11 @@ export async function startFromLink(context: FormContext, query: URLSearchParams
 export async function showCertificateForm(
     context: FormContext, place: HTMLElement, query: URLSearchParams): Promise<void> {
   const {ledger} = context;
-  const [defaults, saved, start] = await Promise.all([
-    numberAndDates(context), SavedInput.open(ledger, 'cert.issue', ''),
+  const [defaults, start] = await Promise.all([
+    numberAndDates(context),
     query.has('draft') ? startFromDraft(ledger, Number(query.get('draft'))) : startFromLink(context, query)
   ]);
+  const saved = await SavedInput.open(ledger, 'cert.issue', '', start ? String(query) : '');
   const {values = {}, note, draftId} = start ?? {};
   const isDraft = draftId !== undefined;
   const submit = ({event: typed, consignee}: ApplicationContent) => {
@@ -104,5 +105,5 @@ export async function showCertificateForm(
     replace(place, note, form);
     if (query.has('copy')) form.querySelector<HTMLElement>('[name="hs_lines[0].weight_centicarats"]')?.focus();
   };
-  await afterPriceWarning(ledger, place, () => start ? open({}) : withSavedInput(saved, place, open));
+  await afterPriceWarning(ledger, place, () => isDraft ? open({}) : withSavedInput(saved, place, open));
 }

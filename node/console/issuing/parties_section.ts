@@ -49,7 +49,8 @@ function destinationNotice(context: FormContext, text: string): string {
   const code = destinationIn(context, text);
   if (!code) return '';
   const who = countries.get(code) ?? code;
-  if (isUnconnected(participants.find((row) => row['code'] === code))) return translate('importer_unconnected', {who});
+  if (isUnconnected(participants.find((row) => row['code'] === code)))
+    return translate('importer_unconnected', {who, field: translate('consignee_trader_id')});
   const signsFor = text.trim() === who ? undefined : countryField('importer', text.trim(), countries).signsFor;
   return signsFor ? translate('country_signs', {who, country: participantName(signsFor, countryName(signsFor))}) : '';
 }

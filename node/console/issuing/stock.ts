@@ -48,6 +48,7 @@ export interface StockFilter {
   text?: string;    ///< words, each of which must occur in a lot's number, owner, partner or origins
   owner?: string;   ///< a pseudonym
   origin?: string;  ///< a territory's code, or "unknown"
+  omitsFrozen?: boolean;
 }
 
 export interface StockTotals {
@@ -196,6 +197,13 @@ export class Stock {
     return origin === 'unknown' ? translate('origin_unknown') : territoryName(origin, this.countries);
   }
 
+  /// Renders a note that names the words of `text` that a search ignores, or null if there are none.
+  ignoredWordsNote(text = ''): Child {
+    const words = this.wholeStock ? [] : wordsOf(text).filter((word) => this.searchFor(word).length === 0);
+    const note = translate('stock_words_ignored', {words: words.join(' ')});
+    return words.length > 0 ? h('p', {class: 'pad warn', role: 'status'}, note) : null;
+  }
+
   /// Searches for the text at a node that cannot, which takes its whole stock.
   private async searchInBrowser({text = ''}: StockFilter): Promise<Lot[]> {
     this.wholeStock ??= await this.lotsToDownload({});
@@ -211,11 +219,12 @@ export class Stock {
     return lots;
   }
 
-  private conditionsOf({text = '', owner, origin}: StockFilter): Conditions {
+  private conditionsOf({text = '', owner, origin, omitsFrozen}: StockFilter): Conditions {
     return {
       ...owner ? {owner} : {},
       ...this.own,
       ...origin ? {mined_in: origin} : {},
+      ...omitsFrozen ? {frozen: 0} : {},
       text: wordsOf(text).flatMap((word) => this.searchFor(word))
     };
   }

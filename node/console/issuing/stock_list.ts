@@ -35,6 +35,25 @@ export interface Listing {
   totals: Pick<StockTotals, 'lots'|'leftCenticarats'>|undefined;  ///< of all pages; undefined if unknown
 }
 
+/// What the user has entered on the page.
+export interface StockInput {
+  filter: StockFilter;
+  selected: string[];
+}
+
+/// The input of the latest visit, for a redraw and for the browser's Back button. It may name companies, so the
+/// browser's history gets only the visit's id.
+let kept: {visit: number, publicKey: string|undefined, input: StockInput}|undefined;
+
+/// Returns the input of this entry in the browser's history. The page updates the returned object.
+export function keptInput({key}: Ledger): StockInput {
+  const {visit} = (history.state ?? {}) as {visit?: number};
+  if (kept && kept.visit === visit && kept.publicKey === key?.publicKey) return kept.input;
+  kept = {visit: Math.random(), publicKey: key?.publicKey, input: {filter: {}, selected: []}};
+  history.replaceState({visit: kept.visit}, '');
+  return kept.input;
+}
+
 const totalOf = (lots: Lot[]) => lots.reduce((sum, {leftCenticarats}) => sum + leftCenticarats, 0);
 
 /// Loads the first page of a filter's lots, or the page that follows `before`. Throws Refusal.
@@ -89,9 +108,17 @@ class Selection {
   readonly bar = h('div', {class: 'pad row bulk', hidden: true});
   private readonly lots = new Map<string, Lot>();
 
-  constructor(private readonly formPath: string, private readonly untickAll: () => void) {}
+  /// The lots of `input.selected` must be loaded.
+  constructor(
+      stock: Stock, private readonly input: StockInput, private readonly formPath: string,
+      private readonly untickAll: () => void) {
+    for (const lot of input.selected.flatMap((source) => stock.lot(source) ?? [])) this.lots.set(lot.source, lot);
+  }
 
-  column(assessments: Assessments): Column<Lot> {
+  /// Also deselects the lots that have got a stop, because they have no box to untick.
+  column({lots, assessments}: Listing): Column<Lot> {
+    for (const lot of lots.filter((one) => isStopped(one, assessments))) this.lots.delete(lot.source);
+    this.showBar();
     const label = translate('stock_select');
     const cell = (lot: Lot) => isStopped(lot, assessments) ? null : this.checkbox(lot);
     return {label, header: h('span', {class: 'sr'}, label), cell, isUnlabelled: true};
@@ -122,6 +149,7 @@ class Selection {
     };
     const sources = new URLSearchParams(lots.map(({source}) => ['source', source]));
     const summary = translate('stock_selected', {count: count(lots.length), weight: carats(totalOf(lots))});
+    this.input.selected = [...this.lots.keys()];
     this.bar.hidden = lots.length === 0;
     replace(
         this.bar, h('b', {role: 'status'}, summary),
@@ -168,8 +196,9 @@ export function stockTotals(
       stat(translate('stock_oldest'), translateCount('stock_age', oldest)));
 }
 
-/// `first` is the first page without a filter.
-export function stockList(view: StockView, summary: StockSummary|undefined, first: Listing): HTMLElement {
+/// `first` is the first page of `input.filter`. The lots of `input.selected` must be loaded.
+export function stockList(
+    view: StockView, summary: StockSummary|undefined, first: Listing, input: StockInput): HTMLElement {
   const {stock, showsOwner, formPath} = view;
   const {owners = [], origins = []} = summary ?? {};
   const label = translate('stock_filter');
@@ -178,25 +207,42 @@ export function stockList(view: StockView, summary: StockSummary|undefined, firs
       filterList('owner', translate('stock_all_owners'), owners.map((one) => [one, stock.companies.ofTrader(one)]));
   const origin =
       filterList('origin', translate('stock_all_origins'), origins.map((one) => [one, stock.originName(one)]));
-  const filter = () => ({text: text.value, owner: owner.value, origin: origin.value});
+  [text.value, owner.value, origin.value] =
+      [input.filter.text ?? '', input.filter.owner ?? '', input.filter.origin ?? ''];
   const list = h('div');
   const untick = () => list.querySelectorAll('input').forEach((box) => box.checked = false);
-  const selection = formPath ? new Selection(formPath, untick) : undefined;
+  const selection = formPath ? new Selection(stock, input, formPath, untick) : undefined;
 
-  const show = (wanted: StockFilter, before?: Listing) =>
-      void showLoaded(list, async () => render(await loadListing(view, wanted, before)));
+  const search = afterTyping(() => void showLoaded(list, async () => render(await loadListing(view, input.filter))));
+  const changeFilter = () => {
+    input.filter = {text: text.value, owner: owner.value, origin: origin.value};
+    search();
+  };
+  // The button has a place of its own, so that a failure leaves the loaded rows alone.
+  const moreButton = (listing: Listing) => {
+    const load = async () => {
+      const longer = await loadListing(view, listing.filter, listing);
+      if (place.isConnected) replace(list, render(longer));
+      return null;
+    };
+    const button =
+        h('button', {type: 'button', click: () => void showLoaded(place, load)}, translate('stock_show_more'));
+    const place: HTMLElement = h('div', {class: 'pad'}, button);
+    return place;
+  };
   const render = (listing: Listing): Child => {
     if (listing.lots.length === 0) return emptyState(translate('stock_no_match'));
-    const columns = [...selection ? [selection.column(listing.assessments)] : [], ...lotColumns(view, listing)];
-    const more =
-        h('button', {type: 'button', click: () => show(listing.filter, listing)}, translate('stock_show_more'));
-    return [dataTable(columns, listing.lots), listing.more ? h('p', {class: 'pad'}, more) : null];
+    const columns = [...selection ? [selection.column(listing)] : [], ...lotColumns(view, listing)];
+    return [
+      stock.ignoredWordsNote(listing.filter.text), dataTable(columns, listing.lots),
+      listing.more ? moreButton(listing) : null
+    ];
   };
   replace(list, render(first));
-  const csv = h('div', {class: 'end'}, downloadButton(() => download(view, filter())));
+  const csv = h('div', {class: 'end'}, downloadButton(() => download(view, input.filter)));
   return h(
-      'section', {id: 'stock', class: 'card'},
-      h('div', {class: 'pad row noprint', input: afterTyping(() => show(filter()))}, text,
+      'section', {id: 'stock', class: 'card', 'data-restored': true},
+      h('div', {class: 'pad row noprint', input: changeFilter}, text,
         summary ? [showsOwner ? owner : null, origin] : null, csv),
       selection?.bar, list);
 }

@@ -50,13 +50,18 @@ export function stockPicker({ledger, stock, isTrader}: FormContext, chosen: () =
   ];
   const load = async () => {
     const [text, sources] = [filter.value, chosen()];
-    const page = await stock.page({text}, Math.min(shownMax + sources.length, responseRowsMax));
+    // A search also finds frozen lots, so that the user learns why a lot cannot be added.
+    const page =
+        await stock.page({text, omitsFrozen: text.trim() === ''}, Math.min(shownMax + sources.length, responseRowsMax));
     const lots = page.lots.filter(({source}) => !sources.includes(source));
     if (lots.length === 0) return emptyState(translate(text ? 'stock_no_match' : 'stock_none_to_add'));
     const shown = lots.slice(0, shownMax);
     const assessments = await loadConcerns(ledger, shown.map(({source}) => source));
     const more = h('small', {class: 'pad'}, translate('stock_more_to_filter', {shown: count(shown.length)}));
-    return [dataTable(columns(assessments), shown), page.more || lots.length > shownMax ? more : null];
+    return [
+      stock.ignoredWordsNote(text), dataTable(columns(assessments), shown),
+      page.more || lots.length > shownMax ? more : null
+    ];
   };
   const draw = afterTyping(() => void showLoaded(list, load));
   let drawnFor = '';

@@ -1,11 +1,11 @@
-// A trader's start page: shipments to confirm, incoming, received and sent, applications, and purchases to sign.
-// /my/NUMBER shows one shipment.
+// A trader's start page: shipments with a stop, to confirm, incoming, received and sent, applications, and
+// purchases to sign. /my/NUMBER shows one shipment.
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {isOwnTrader} from '../api/office';
 import {localizedNames} from '../api/participant_names';
 import {loadConcerns} from '../concerns/load';
-import {applicationList, endedList, incomingList, purchaseList, receivedList, sentList, shownPart, toConfirmList} from '../trader/lists';
+import {applicationList, endedList, incomingList, purchaseList, receivedList, sentList, shownPart, stoppedList, toConfirmList} from '../trader/lists';
 import {showShipment} from '../trader/shipment_page';
 import {loadWork} from '../trader/shipments';
 import {h, replace} from '../ui/dom';
@@ -19,8 +19,8 @@ export async function showParcels(ledger: Ledger, page: HTMLElement, number: str
     return replace(page, pageHead(translate('nav_my')), alertBox('progress', translate('my_traders_only')));
   if (number) return showShipment(ledger, page, number);
   const [work, countries] = await Promise.all([loadWork(ledger, shownPart), localizedNames(ledger)]);
-  const {toConfirm, incoming, received, sent, ended, office} = work;
-  const shown = [...toConfirm, ...incoming, ...received.rows, ...sent.rows, ...ended.rows];
+  const {toConfirm, incoming, received, sent, ended, toAssess, office} = work;
+  const shown = [...toConfirm, ...incoming, ...received.rows, ...sent.rows, ...ended.rows, ...toAssess];
   const [companies, assessments] = await Promise.all(
       [loadCompanyNames(ledger, shown), loadConcerns(ledger, shown.map((row) => String(row['number'])))]);
   const context = {ledger, companies, countries, discrepancies: office?.discrepancies ?? [], assessments};
@@ -28,8 +28,8 @@ export async function showParcels(ledger: Ledger, page: HTMLElement, number: str
   const apply = h('a', {href: '/apply', class: 'btn'}, icon('plus'), translate('apply_title'));
   const canApply = isOwnTrader(ledger);
   replace(
-      page, pageHead(translate('nav_my'), {lead, actions: canApply ? apply : null}), toConfirmList(context, toConfirm),
-      purchaseList(context, work.purchases), incomingList(context, incoming),
+      page, pageHead(translate('nav_my'), {lead, actions: canApply ? apply : null}), stoppedList(context, toAssess),
+      toConfirmList(context, toConfirm), purchaseList(context, work.purchases), incomingList(context, incoming),
       office ? applicationList(context, office.applications) : null, receivedList(context, received),
       sentList(context, sent), endedList(context, ended));
 }

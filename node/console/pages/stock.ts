@@ -3,13 +3,14 @@ import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {Stock} from '../issuing/stock';
-import {loadListing, stockList, stockTotals} from '../issuing/stock_list';
+import {keptInput, loadListing, stockList, stockTotals} from '../issuing/stock_list';
 import {h, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
 import {translate} from '../words/words';
 
 export async function showStock(ledger: Ledger, page: HTMLElement): Promise<void> {
   const isTrader = ledger.key?.kind === 'trader';
+  const input = keptInput(ledger);
   const [countries, companies] = await Promise.all([localizedNames(ledger), loadCompanyNames(ledger)]);
   const view = {
     ledger,
@@ -20,11 +21,16 @@ export async function showStock(ledger: Ledger, page: HTMLElement): Promise<void
         ledger.key?.exporting ? '/new' :
                                 undefined
   };
-  const [summary, first] = await Promise.all([view.stock.summary(), loadListing(view, {})]);
+  const isFiltered = Object.values(input.filter).some(Boolean);
+  const [summary, first, filtered] = await Promise.all([
+    view.stock.summary(), loadListing(view, {}), isFiltered ? loadListing(view, input.filter) : undefined,
+    view.stock.load(input.selected)
+  ]);
   replace(
       page, pageHead(translate(isTrader ? 'nav_my_stock' : 'nav_stock'), {
         lead: translate(isTrader ? 'stock_lead_trader' : 'stock_lead')
       }),
-      first.lots.length === 0 ? h('div', {class: 'card'}, emptyState(translate('stock_empty'))) :
-                                [summary && stockTotals(view, summary, first), stockList(view, summary, first)]);
+      first.lots.length === 0 ?
+          h('div', {class: 'card'}, emptyState(translate('stock_empty'))) :
+          [summary && stockTotals(view, summary, first), stockList(view, summary, filtered ?? first, input)]);
 }

@@ -12,7 +12,7 @@ import {Key} from '../keys/keys';
 import {Draft, dropDraft} from '../signing/drafts';
 import {openDraft} from '../signing/event_workflow';
 import {Child, h, link, replace} from '../ui/dom';
-import {retryButton} from '../ui/failures';
+import {isIncomplete, retryButton, updatePage} from '../ui/failures';
 import {icon} from '../ui/icons';
 import {pageHead, Tab, tabs} from '../ui/layout';
 import {navigate, navigationSignal, redraw} from '../ui/router';
@@ -91,9 +91,9 @@ function alertOf(title: string, details: string[], address: string, action: Text
   return alertBox('attention', h('div', {class: 'row'}, text, link(address, translate(action))));
 }
 
-function incompleteAlert(): HTMLElement {
+function incompleteAlert(retry: () => void): HTMLElement {
   const text = h('p', {class: 'grow'}, translate('queue_incomplete'));
-  return alertBox('attention', h('div', {class: 'row'}, text, retryButton(redraw)));
+  return alertBox('attention', h('div', {class: 'row'}, text, retryButton(retry)));
 }
 
 /// Renders the address of the Atom feed of the same duties. A feed reader cannot sign in, so the address is a link only
@@ -113,6 +113,7 @@ export class QueuePage {
   private readonly chosen = new URLSearchParams(location.search);
   private readonly isWholeParticipant = this.chosen.get('scope') === 'all';
   private name = listNames.find((name) => name === this.chosen.get('list'));
+  private readonly signal = navigationSignal();
   private list: TaskList|undefined;
   private readonly alerts = h('div', {class: 'stack', 'aria-live': 'polite'});
   private readonly tabs = h('div');
@@ -130,7 +131,6 @@ export class QueuePage {
   /// Loads and shows everything. The first call also starts to poll the private records. Throws Refusal.
   async update(): Promise<void> {
     const isFirst = !this.list;
-    const signal = navigationSignal();
     await this.inTurn(async () => {
       const [duties, participants, recent] = await Promise.all([
         loadDuties(this.ledger, this.isWholeParticipant), this.ledger.query('participants'),
@@ -142,7 +142,7 @@ export class QueuePage {
       this.draw(this.recent, recent);
       await this.showWork();
     });
-    if (isFirst && isOwnOfficer(this.ledger)) void this.poll(signal);
+    if (isFirst && isOwnOfficer(this.ledger)) void this.poll();
   }
 
   private inTurn(update: () => Promise<void>): Promise<void> {
@@ -151,15 +151,29 @@ export class QueuePage {
     return done;
   }
 
-  private async poll(signal: AbortSignal): Promise<void> {
+  private async poll(): Promise<void> {
+    const {signal} = this;
     const update = async () => {
       await this.showWork();
-      const pending = await pendingCount(this.ledger);
-      if (!signal.aborted) showPendingCount(pending);
+      await this.showCount();
     };
     // After a failure, the page keeps its rows until the next attempt.
     for (await pause(pollIntervalMs, signal); !signal.aborted; await pause(pollIntervalMs, signal))
-      await this.inTurn(update).catch(() => undefined);
+      await (isIncomplete() ? this.retry() : this.inTurn(update).catch(() => undefined));
+  }
+
+  /// Loads everything again, and keeps the filter and the ticked rows. The notice above the page reports a failure.
+  private retry(): Promise<void> {
+    const update = async () => {
+      await this.update();
+      await this.showCount();
+    };
+    return updatePage(update).catch(() => undefined);
+  }
+
+  private async showCount(): Promise<void> {
+    const pending = await pendingCount(this.ledger);
+    if (!this.signal.aborted) showPendingCount(pending);
   }
 
   private async showWork(): Promise<void> {
@@ -174,7 +188,7 @@ export class QueuePage {
     this.draw(this.tabs, tabs(translate('queue_lists'), lists.map((one) => this.tabOf(one, work))));
     this.draw(this.alerts, [
       name === 'discrepancies' ? null : this.discrepancyAlerts(work, names),
-      work.incomplete.size > 0 ? incompleteAlert() : null
+      work.incomplete.size > 0 ? incompleteAlert(() => void this.retry()) : null
     ]);
   }
 

@@ -72,8 +72,10 @@ export function partnerText(
   return translate(side === 'exporter' ? 'my_from_company' : 'my_to_company', {company, country});
 }
 
-function shipmentColumn(context: ListContext, partner: Side): Column<Row> {
-  const cell = (row: Row) => [certificateLink(row['number']), h('small', {}, partnerText(context, row, partner))];
+/// Without `partner`, each row names the side that is not the trader's.
+function shipmentColumn(context: ListContext, partner?: Side): Column<Row> {
+  const sideOf = (row: Row) => partner ?? (row['importer'] === context.ledger.key?.party ? 'exporter' : 'importer');
+  const cell = (row: Row) => [certificateLink(row['number']), h('small', {}, partnerText(context, row, sideOf(row)))];
   return {label: translate('my_shipment'), cell, isUnlabelled: true};
 }
 
@@ -145,11 +147,17 @@ export function receivedList(context: ListContext, {rows, total}: Excerpt): Chil
   return listCard('received', 'my_received', columns, rows, total, empty);
 }
 
-function plainColumns(context: ListContext, partner: Side): Column<Row>[] {
+function plainColumns(context: ListContext, partner?: Side): Column<Row>[] {
   return [
     shipmentColumn(context, partner), weightColumn('my_declared', 'weight_centicarats'),
     {label: translate('my_issued_on'), cell: (row) => day(row['issued'])}, statusColumn(context), actionColumn(() => '')
   ];
+}
+
+/// Lists those of `rows` for which the node reports a stop.
+export function stoppedList(context: ListContext, rows: Row[]): Child {
+  const stopped = rows.filter((row) => hasStop(context.assessments(String(row['number']))));
+  return listCard('stopped', 'my_stopped', plainColumns(context), stopped, stopped.length);
 }
 
 export function sentList(context: ListContext, {rows, total}: Excerpt): Child {

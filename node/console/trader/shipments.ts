@@ -5,6 +5,7 @@ import {pause} from '../api/log_stream';
 import {Application, applications, isOwnTrader, Remark, remarks} from '../api/office';
 import {optional} from '../api/optional_data';
 import {catchUp} from '../api/table_lag';
+import {isIncomplete} from '../ui/failures';
 
 /// The states in which the importing trader can first report what arrived.
 const deliverableStates: OpenState[] = ['shipped', 'arrived', 'held'];
@@ -56,6 +57,7 @@ export interface TraderWork {
   received: Excerpt;
   sent: Excerpt;
   ended: Excerpt;
+  toAssess: Row[];                  ///< the shipments that can have a stop, whichever part of its list is shown
   purchases: Row[];                 ///< the purchase notes that await the trader's signature
   office: OfficeRecords|undefined;  ///< undefined if this node has no such records, or failed to return them
 }
@@ -95,6 +97,27 @@ async function unreceivedImports(ledger: Ledger, {offset, limit}: Part): Promise
   return {open: unfinished.filter((row) => currentState(ledger, row) !== 'expired'), ended: {rows, total}};
 }
 
+/// The conditions that select the certificates that were contested, reported as a duplicate, or presented twice.
+const troubleMarks: Query[] = [{'contest_at.from': anyTime}, {'second_papers.from': 1}, {presented_twice: 1}];
+
+/// Returns the shipments with such a mark. They are rows of `certificates`, because `parcels` lacks these columns.
+async function markedShipments(ledger: Ledger): Promise<Row[]> {
+  const sides = [shipmentsAs(ledger, 'importer'), shipmentsAs(ledger, 'exporter')];
+  const load = (mark: Query) => Promise.all(
+      sides.map((side) => ledger.query('certificates', {...side, ...mark, order: '-issued', limit: responseRowsMax})));
+  const rows: Row[] = [];
+  // One mark at a time, because the node runs only a few queries at once.
+  for (const mark of troubleMarks) rows.push(...(await load(mark)).flat());
+  return rows;
+}
+
+async function openExports(ledger: Ledger): Promise<Row[]> {
+  const own = shipmentsAs(ledger, 'exporter');
+  const states = (await ledger.query('parcels', {...own, sums: 'state'})).map(({state}) => state);
+  const load = (state: OpenState) => ledger.query('parcels', {...own, state, order: '-issued', limit: responseRowsMax});
+  return (await Promise.all(openStates.filter((state) => states.includes(state)).map(load))).flat();
+}
+
 /// No condition selects an unset column, but such rows sort last. This therefore skips as many notes as are signed.
 async function unsignedPurchases(ledger: Ledger): Promise<Row[]> {
   const own = {participant: ledger.key?.party ?? '', holder: ledger.key?.holder ?? '', kind: 'purchase'};
@@ -105,14 +128,17 @@ async function unsignedPurchases(ledger: Ledger): Promise<Row[]> {
 
 /// Loads all unfinished work, and the part of each list of finished shipments that `partOf` returns.
 export async function loadWork(ledger: Ledger, partOf: (list: 'received'|'sent'|'ended') => Part): Promise<TraderWork> {
-  const [{open, ended}, received, sent, purchases, office] = await Promise.all([
+  const [{open, ended}, received, sent, marked, exports, purchases, office] = await Promise.all([
     unreceivedImports(ledger, partOf('ended')),
     excerptOf(ledger, {...shipmentsAs(ledger, 'importer'), 'received.from': anyTime}, '-received', partOf('received')),
-    excerptOf(ledger, shipmentsAs(ledger, 'exporter'), '-issued', partOf('sent')), unsignedPurchases(ledger),
-    optional(officeRecords(ledger), undefined)
+    excerptOf(ledger, shipmentsAs(ledger, 'exporter'), '-issued', partOf('sent')), markedShipments(ledger),
+    openExports(ledger), unsignedPurchases(ledger), optional(officeRecords(ledger), undefined)
   ]);
   const incoming = open.filter((row) => !row['received'] && !awaitsConfirmation(row));
-  return {toConfirm: open.filter(awaitsConfirmation), incoming, received, sent, ended, purchases, office};
+  const byNumber = new Map([...marked, ...exports, ...open].map((row) => [row['number'], row]));
+  const toAssess =
+      [...byNumber.values()].filter((row) => !endedStates.includes(currentState(ledger, row))).sort(newestFirst);
+  return {toConfirm: open.filter(awaitsConfirmation), incoming, received, sent, ended, toAssess, purchases, office};
 }
 
 export const needsChanges = ({state}: Application) => state === 'changes_needed';
@@ -134,7 +160,7 @@ export async function pollForTrader(ledger: Ledger, signal: AbortSignal, changed
       JSON.stringify([ledger.status.log_size, await officeRecords(ledger).catch(() => 'failed')]);
   let shown = await version();
   const poll = async () => {
-    if (ledger.wasBehind) shown = '';
+    if (ledger.wasBehind || isIncomplete()) shown = '';
     await catchUp(ledger);
     const current = await version();
     if (current === shown || signal.aborted) return;

@@ -3,7 +3,7 @@ import {translate} from '../words/words';
 
 import {Child, h, replace} from './dom';
 import {messageOf} from './fields';
-import {redraw} from './router';
+import {navigationSignal} from './router';
 import {alertBox} from './status';
 
 export function retryButton(retry: () => void): HTMLElement {
@@ -24,30 +24,83 @@ export function loadFailure(error: unknown, retry: () => void): HTMLElement {
   return failureBox(translate('load_failed'), error, retry);
 }
 
+/// A part of the page that showLoaded() fills.
+interface Part {
+  place: HTMLElement;
+  load: () => Promise<Child>;
+}
+
+/// The places that are loading.
+const loading = new Set<HTMLElement>();
 /// The latest call of showLoaded() for each place.
-const latestCalls = new WeakMap<HTMLElement, object>();
+const latestParts = new WeakMap<HTMLElement, Part>();
 
 /// Fills `place` with the result of `load`, or with its failure. A later call for the same place takes precedence, even
-/// if its response arrives first. The place takes no input meanwhile, because its content is outdated. Never throws.
+/// if its response arrives first. Meanwhile the place says that it is loading and takes no input, because its content
+/// is outdated. Never throws.
 export async function showLoaded(place: HTMLElement, load: () => Promise<Child>): Promise<void> {
-  const call = {};
-  latestCalls.set(place, call);
+  const part = {place, load};
+  latestParts.set(place, part);
+  loading.add(place);
   place.inert = true;
+  place.dataset['loading'] = translate('loading');
   const content = await load().catch((error: unknown) => loadFailure(error, () => void showLoaded(place, load)));
-  if (latestCalls.get(place) !== call) return;
+  if (latestParts.get(place) !== part) return;
+  loading.delete(place);
   place.inert = false;
+  delete place.dataset['loading'];
   replace(place, content);
 }
 
-/// Says above the page that parts of it are missing or outdated, until clearIncomplete().
+/// What the notice above the page is about: the places that were loading when a request failed, and whether a request
+/// failed while none was.
+const missing = {
+  places: new Set<HTMLElement>(),
+  isOutsideParts: false,
+  failures: 0
+};
+let reloadPage: () => boolean = () => false;
+
+/// Sets how the notice's button loads the whole page again. `reload` returns false if that would discard input.
+export function onPageRetry(reload: () => boolean): void {
+  reloadPage = reload;
+}
+
+async function retryMissing(): Promise<void> {
+  if (reloadPage()) return;
+  const parts = [...missing.places].flatMap((place) => place.isConnected && latestParts.get(place) || []);
+  if (!missing.isOutsideParts) clearIncomplete();
+  const text = document.querySelector('#incomplete p');
+  if (text) replace(text, h('b', {}, translate('page_incomplete')), ' ', translate('retry_would_discard'));
+  await Promise.all(parts.map(({place, load}) => showLoaded(place, load)));
+}
+
+export const isIncomplete = () => document.getElementById('incomplete') !== null;
+
+/// Says above the page that parts of it are missing or outdated, until they were loaded or clearIncomplete() is called.
 export function showIncomplete(error: unknown): void {
-  if (document.getElementById('incomplete')) return;
+  ++missing.failures;
+  missing.isOutsideParts ||= loading.size === 0;
+  for (const place of loading) missing.places.add(place);
+  if (isIncomplete()) return;
+  const box = failureBox(translate('page_incomplete'), error, () => void retryMissing());
   // The notice is outside <main>, because pages replace all of its content when they have loaded.
-  const notice =
-      h('div', {id: 'incomplete', class: 'wrap noprint'}, failureBox(translate('page_incomplete'), error, redraw));
-  document.querySelector('main')?.before(notice);
+  document.querySelector('main')?.before(h('div', {id: 'incomplete', class: 'wrap noprint'}, box));
 }
 
 export function clearIncomplete(): void {
+  missing.places.clear();
+  missing.isOutsideParts = false;
   document.getElementById('incomplete')?.remove();
+}
+
+/// Runs `update`, which loads all of the page's data again. Shows the notice if it throws, and removes the notice if no
+/// request failed. Passes errors on.
+export async function updatePage(update: () => Promise<void>): Promise<void> {
+  const [signal, failuresBefore] = [navigationSignal(), missing.failures];
+  await update().catch((error: unknown) => {
+    if (!signal.aborted) showIncomplete(error);
+    throw error;
+  });
+  if (!signal.aborted && missing.failures === failuresBefore) clearIncomplete();
 }

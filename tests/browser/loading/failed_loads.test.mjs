@@ -106,3 +106,72 @@ test('the form keeps its input while the stock fails, and loads it on request', 
   await browser.find('#stock-picker tbody');
   assert.equal(await browser.run('return document.querySelector("[name=consignee_name]").value'), 'Sample Gems');
 });
+
+const valueOf = (name) => browser.run('return document.querySelector(arguments[0]).value', `main [name="${name}"]`);
+const hasNotice = () => browser.run('return document.getElementById("incomplete") !== null');
+async function recoverAndRetry() {
+  await browser.run('window.failing = undefined');
+  await browser.click('#incomplete .retry');
+}
+
+test('the notice reloads what a form lacks, and keeps its input, as does a reload of the page', async () => {
+  await open(`new?source=${inStock}`, '/v1/concerns');
+  await browser.type('[name=consignee_name]', 'Kept Gems');
+  await recoverAndRetry();
+  assert.deepEqual([await valueOf('consignee_name'), await hasNotice()], ['Kept Gems', false]);
+  await browser.reload();
+  await browser.press('Resume');
+  assert.deepEqual([await valueOf('consignee_name'), await valueOf('sources[0].number')], ['Kept Gems', inStock]);
+});
+
+test('the form asks for the consignee although the companies could not be loaded', async () => {
+  await browser.run('localStorage.clear()');
+  await open('new', '/v1/office/companies');
+  await browser.type('[name=consignee_name]', 'Sample Gems');
+  await recoverAndRetry();
+  await browser.see('would discard your input');
+  assert.equal(await valueOf('consignee_name'), 'Sample Gems');
+});
+
+test('the notice leaves an open step alone, and loads the page once the step is closed', async () => {
+  await open(`certificate/${arriving}`, '/v1/office/companies');
+  await browser.act('receipt.hold');
+  await browser.type('.step [name=cause]', 'The seal is torn');
+  await recoverAndRetry();
+  assert.equal(await valueOf('cause'), 'The seal is torn');
+  await browser.press('Back');
+  await recoverAndRetry();
+  assert.ok(!await hasNotice());
+});
+
+test('the page Stock keeps its search and selection when it is loaded again', async () => {
+  await open('stock', '/v1/concerns');
+  await browser.type('#stock [name=text]', 'botswana');
+  await browser.click(`#stock [value="${inStock}"]`);
+  await recoverAndRetry();
+  assert.deepEqual([await valueOf('text'), await hasNotice()], ['botswana', false]);
+  await browser.see('1 selected');
+  await browser.click('#stock tbody a');
+  await browser.back();
+  assert.equal(await valueOf('text'), 'botswana');
+});
+
+test('the notice disappears when the work queue has recovered by itself', async () => {
+  await open('today', '/v1/concerns');
+  assert.ok(await hasNotice());
+  await browser.run('window.failing = undefined; dispatchEvent(new Event("online"))');
+  await browser.waitFor('the notice to disappear', 'return !document.getElementById("incomplete")');
+});
+
+test('a trader sees a stop on a shipment that is not among the latest', async () => {
+  for (const number of [2, 3, 4, 5, 6].map((last) => `IN-000000${last}`)) issue(number, 'EC');
+  send('IN', {action: 'cert.ship', number: sent, seals: ['S-1']});
+  send('EC', {action: 'receipt.confirm', number: sent});
+  for (const number of [sent, inStock]) send('AE', {action: 'cert.second_paper', number, found: 'at the airport'});
+  await browser.signIn(node, keyFile('IN', 'trader-IN-TRADER-01'));
+  await open('my');
+  const numbersIn = (list) => browser.run(
+      'return [...document.querySelectorAll(arguments[0])].map((one) => one.textContent)', `${list} tbody a`);
+  assert.deepEqual((await numbersIn('#stopped')).sort(), [inStock, sent]);
+  assert.ok(!(await numbersIn('#sent')).includes(sent));
+});

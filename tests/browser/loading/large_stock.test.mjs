@@ -67,3 +67,27 @@ test('the page Stock has the totals of all lots, and shows them page by page', a
   await browser.see('2 selected · 20.00 ct');
   assert.equal((await browser.savedBy('Download CSV')).trim().split('\r\n').length, 1 + 115);
 });
+
+test('the page Stock shows that it is searching, names ignored words, and keeps its rows after a failure', async () => {
+  const companies = Array.from({length: 101}, (_, at) => ({trader: `BW-T-${at}`, name: `Gems ${at}`, address: ''}));
+  proxy.change = (path) => path.startsWith('/v1/office/companies') ? JSON.stringify({companies}) : undefined;
+  await browser.visit(`${proxy.address}/stock`);
+  await browser.find('#stock tbody');
+  const held = new Promise((resolve) => proxy.intercept = (path, sent, content, response) => {
+    if (path.startsWith('/v1/stock?')) resolve(() => response.end(content));
+    return path.startsWith('/v1/stock?');
+  });
+  await browser.type('#stock [name=text]', 'gems');
+  const respond = await held;
+  await browser.find('#stock [data-loading="Loading…"] tbody');
+  proxy.intercept = () => false;
+  respond();
+  await browser.see('The search ignores “gems”');
+  proxy.gatewayStatus = 500;
+  await browser.press('Show more lots');
+  await browser.see('This could not be loaded');
+  assert.equal((await textsOf('#stock tbody tr')).length, 100);
+  proxy.gatewayStatus = 0;
+  await browser.press('Try again');
+  assert.equal((await textsOf('#stock tbody tr')).length, 200);
+});

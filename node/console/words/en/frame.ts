@@ -21,6 +21,7 @@ export const frameTexts = {
   destructive_actions: 'Use with care',
   try_again: 'Try again',
   load_failed: 'This could not be loaded.',
+  retry_would_discard: 'Loading it now would discard your input. Finish your work on this page first.',
   page_incomplete: 'Some information on this page could not be loaded.',
   not_reported: 'Not reported',
 };

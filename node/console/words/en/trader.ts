@@ -4,6 +4,7 @@ export const traderTexts = {
   my_lead: '{count} shipments need your confirmation',
   my_lead_one: '1 shipment needs your confirmation',
   my_lead_none: 'No shipment needs your confirmation',
+  my_stopped: 'Shipments with an open stop',
   my_to_confirm: 'Awaiting your confirmation',
   my_incoming: 'Incoming',
   my_incoming_empty: 'No other shipments are expected. A shipment appears here when its certificate is issued.',
