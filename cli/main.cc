@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cli/http/web_proxy.h"
+#include "cli/nodes/call_error.h"
 #include "cli/run.h"
 #include "cli/terminal/exit_code.h"
 #include "node/registers/process/reader_process.h"
@@ -16,6 +17,7 @@ int main(int argc, char** argv) {
   if (const auto status = kimberlite::registers::run_as_reader(argc, argv)) return *status;
   kimberlite::disable_core_dumps();
   kimberlite::cli::disable_grpc_proxy_exceptions();
+  kimberlite::cli::silence_grpc_log();
   // Debian's Abseil, which gRPC uses, would otherwise look for deadlocks at every lock.
   absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
   const std::vector<std::string> arguments(argv + 1, argv + argc);

@@ -14,6 +14,7 @@
 #include "cli/commands/commands.h"
 #include "cli/home/passphrase.h"
 #include "cli/home/token_key.h"
+#include "cli/nodes/connection.h"
 #include "cli/nodes/failover.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
@@ -182,6 +183,7 @@ ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::
   set_passphrase_source(context.options.passphrase_file);
   failover_list().reset(&err);
   const absl::Cleanup detach_stream = [] { failover_list().reset(nullptr); };
+  const NodeConnection::Sharing connections;
   try {
     return context.action ? context.action() : ExitCode::kUsage;
   } catch (const TokenFailure& failure) {

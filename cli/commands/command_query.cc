@@ -72,7 +72,7 @@ std::vector<std::string> fetch_certificate_notes(const Context& context, const C
                                                  const std::string& key, const std::string& value) {
   v1::CertificateRecord certificate;
   if (!key.starts_with(kCertificateKey) || !certificate.ParseFromString(value)) return {};
-  const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  const auto status = recent_status_of_any_node(config, context.timeout_ms());
   if (!status) return {};
   const TimeMs now{status->ledger_time_ms()};
   const auto parameters = current_parameters(context, config, now);
@@ -87,7 +87,7 @@ std::vector<std::string> fetch_certificate_notes(const Context& context, const C
 std::optional<guidance::CertificateAssessment> fetch_certificate_verdict(const Context& context,
                                                                          const ClientConfig& config,
                                                                          const std::string& number) {
-  const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  const auto status = recent_status_of_any_node(config, context.timeout_ms());
   if (!status) return std::nullopt;
   const auto assessment = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& records) {
     return guidance::assess_printed_certificate(records, TimeMs{status->block_time_ms()},
@@ -104,7 +104,7 @@ std::optional<guidance::Concerns> fetch_lot_concerns(const Context& context, con
                                                      const std::string& key) {
   if (!key.starts_with(kLotKey)) return std::nullopt;
   guidance::Concerns unknown{.missing = {guidance::Facts::kRestrictions}};
-  const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  const auto status = recent_status_of_any_node(config, context.timeout_ms());
   if (!status) return unknown;
   return state_of_any_node(config, context.timeout_ms())
       .read([&](const StateReader& state) {
@@ -207,7 +207,10 @@ ExitCode show(const Context& context, const std::string& typed) {
   auto key = state_key_of(typed);
   if (!key) return context.report(key.error(), ExitCode::kUsage);
   const auto fetch = [&] {
-    return call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.state(*key); });
+    return call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) -> Result<v1::GetStateResponse> {
+      if (key->starts_with(kCertificateKey)) TRY(prefetch_certificate(node, key->substr(kCertificateKey.size())));
+      return node.state(*key);
+    });
   };
   auto value = fetch();
   if (!value) return context.report(value.error());
@@ -398,8 +401,8 @@ ExitCode list(const Context& context, const ListOptions& options) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
   const RecordList& wanted = list_named(options.kind);
-  if (options.kind != kCertificateList &&
-      !(options.state.empty() && options.exporter.empty() && options.importer.empty())) {
+  const bool has_filter = !(options.state.empty() && options.exporter.empty() && options.importer.empty());
+  if (options.kind != kCertificateList && has_filter) {
     return context.report(
         Error{Reason::BAD_REQUEST, options.kind,
               "--state, --exporter and --importer apply only to certificates. Remove these options."});
@@ -444,9 +447,9 @@ ExitCode list(const Context& context, const ListOptions& options) {
     values->prefetch(certificate);
   };
   const auto named = for_each_table_match(context, *config, options, handle_record, preview);
-  const auto listed =
-      named ? *named
-            : for_each_record(*config, context.timeout_ms(), std::string(wanted.kind->prefix), handle_record, preview);
+  const auto listed = named ? *named
+                            : for_each_record(*config, context.timeout_ms(), std::string(wanted.kind->prefix),
+                                              handle_record, preview, has_filter ? 0 : options.limit);
   records.flush();
   if (!listed)
     return context.report(listed.error(), shown > 0 ? ExitCode::kPartlyDone : exit_code_of(listed.error().reason));

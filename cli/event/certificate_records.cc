@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <ranges>
+#include <set>
 #include <utility>
 
 #include "cli/nodes/any_node.h"
@@ -13,6 +14,34 @@
 #include "proto/base/formats.h"
 
 namespace kimberlite::cli {
+namespace {
+
+std::set<std::string> keys_of_route(const std::string& exporter, const std::string& importer) {
+  return {"participant/" + exporter, "participant/" + importer,  "measures-on/" + exporter,
+          "measures-on/" + importer, "closed-areas/" + exporter, "ban/" + importer + "-" + exporter};
+}
+
+}  // namespace
+
+Result<void> prefetch_certificate(NodeClient& node, const std::string& number) {
+  const std::string key = ledger::key_of<v1::CertificateRecord>(number);
+  const std::string printed(printed_number_of(number));
+  TRY(node.prefetch({key, "recordings/" + printed, "incident/" + printed, "network",
+                     ledger::prefix_key(number.substr(0, number.find('-')))}));
+  const auto value = node.value(key);
+  v1::CertificateRecord certificate;
+  if (!value || !*value || !certificate.ParseFromString(**value)) return {};
+  std::set<std::string> keys = keys_of_route(certificate.exporter(), certificate.importer());
+  keys.insert("contacts/" + certificate.exporter());
+  return node.prefetch(keys);
+}
+
+Result<void> prefetch_draft(NodeClient& node, const std::string& number, const std::string& exporter,
+                            const std::string& importer) {
+  std::set<std::string> keys = keys_of_route(exporter, importer);
+  keys.insert({"incident/" + number, "network"});
+  return node.prefetch(keys);
+}
 
 std::vector<v1::CertificateRecord> certificates_named(const StateReader& state, const std::string& number) {
   const ledger::Transaction reader(state);

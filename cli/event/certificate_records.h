@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cli/home/home.h"
+#include "cli/nodes/client.h"
 #include "cli/nodes/remote_state.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/error.h"
@@ -19,6 +20,13 @@ std::vector<v1::CertificateRecord> certificates_named(const StateReader& state, 
 
 /// Returns a reader that fetches each record from the first node that responds. REQUIRES: `config` outlives it.
 RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms);
+
+/// Prefetches the records that an assessment of the certificate with this number or id usually reads, in two round
+/// trips. The assessment fetches any other record itself. Fails as NodeClient::prefetch() does.
+Result<void> prefetch_certificate(NodeClient& node, const std::string& number);
+/// Like prefetch_certificate(), for a certificate that is about to be issued.
+Result<void> prefetch_draft(NodeClient& node, const std::string& number, const std::string& exporter,
+                            const std::string& importer);
 
 /// Returns the record that a reader means by the name for which certificates_named() returned `records`: the issued
 /// certificate, the only record, or the only one that is not voided. Otherwise returns null.

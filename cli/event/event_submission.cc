@@ -168,6 +168,10 @@ Result<std::string> EventSubmission::choose_party(const EventVerb& verb, EventAr
     return party;
   }
   TRY(fetch_ledger_time(arguments.rules));
+  // The reads that follow report a failure.
+  if (status_)
+    (void)call_any_node(config_, context_.timeout_ms(),
+                        [&](NodeClient& node) { return prefetch_certificate(node, arguments.first); });
   if (status_ && !has_feature(rules_version_, RulesFeature::kUnconnectedParticipants))
     return party_for(verb, arguments);
   const auto signer = certificate_signer(*verb.event, arguments.first, arguments.party);
@@ -190,7 +194,7 @@ Result<std::string> EventSubmission::choose_party(const EventVerb& verb, EventAr
 }
 
 Result<void> EventSubmission::fetch_ledger_time(std::uint32_t stated_rules) {
-  const auto status = call_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  const auto status = recent_status_of_any_node(config_, context_.timeout_ms());
   // With --save, an event may be signed offline. In that case the local clock substitutes for the ledger's time.
   const bool offline = !status && !save_.empty() && genesis_.genesis->clock() != v1::CLOCK_REPLAY;
   if (!status && !offline) return std::unexpected(status.error());
@@ -230,6 +234,10 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
                           : choice_.choose(party, event, event_name(event) == "node.ready" ? key_file_ : holder,
                                            rules_assumed_ ? kNewestRulesVersion : rules_version_, !acts_for_.empty());
   if (!signer) return std::unexpected(explain_missing_key(party, signer.error()));
+  if (status_ && event.has_certificate_issue())
+    (void)call_any_node(config_, context_.timeout_ms(), [&](NodeClient& node) {
+      return prefetch_draft(node, event_certificate_number(event), party, event.certificate_issue().importer());
+    });
   TRY(prepare_confidential_event(party, event));
   const AttachNetwork network{ledger_time_, rules_assumed_ ? std::nullopt : std::optional(rules_version_), !status_};
   TRY_ASSIGN(auto events, attachments_.prepare(*signer, network, event));

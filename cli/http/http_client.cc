@@ -17,6 +17,7 @@
 #include <system_error>
 
 #include "cli/home/home.h"
+#include "cli/http/connection_advice.h"
 #include "proto/base/assert.h"
 #include "proto/base/printable.h"
 #include "proto/base/release.h"
@@ -334,11 +335,12 @@ class HttpClient::Transfer {
 
   [[nodiscard]] std::string explain(CURLcode code) const {
     const std::string details = printable(details_.front() != '\0' ? details_.data() : curl_easy_strerror(code));
-    if (is_tls_error(code))
-      return "cannot establish a TLS connection: " + details +
-             ". Check that this port uses TLS, and that --tls or client.toml names the CA of the node's certificate.";
+    if (is_tls_error(code)) return "cannot establish a TLS connection: " + details + ". " + kTlsAdvice;
     if (const long status = info(CURLINFO_HTTP_CONNECTCODE); status != 0 && status / 100 != 2)
       return absl::StrCat(failed_step(), ": the proxy responded with HTTP status ", status, ". ", proxy_advice(status));
+    const bool was_closed = code == CURLE_GOT_NOTHING || (code == CURLE_RECV_ERROR && head_bytes_ == 0);
+    if (was_closed && client_.tls_.empty() && uploaded_bytes_ == 0)
+      return absl::StrCat(failed_step(), ": ", details, ". ", kMissingTlsAdvice);
     const auto system_error = static_cast<int>(code == CURLE_COULDNT_CONNECT ? info(CURLINFO_OS_ERRNO) : 0);
     return failed_step() + ": " + (system_error != 0 ? std::generic_category().message(system_error) : details);
   }

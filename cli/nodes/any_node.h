@@ -26,7 +26,7 @@ inline bool is_too_old(const Result<v1::GetStatusResponse>& status) {
 /// UNAVAILABLE, or as NodeClient::check_network does.
 inline Result<bool> is_node_ready(NodeClient& node, const ClientConfig& config) {
   if (!checks_status_first(config)) return true;
-  const auto status = node.checked_status(config.chain_id);
+  const auto status = node.recent_status(config.chain_id);
   if (status) return status->progressing();
   if (config.chain_id || is_too_old(status) || status.error().reason == Reason::UNAVAILABLE)
     return std::unexpected(status.error());
@@ -54,6 +54,11 @@ auto call_any_node(const ClientConfig& config, std::int64_t timeout_ms, const Ca
   const auto is_ready = [&](const NodeAddress& address) { return is_node_ready(client_of(address), config); };
   return try_nodes<typename Response::value_type>(
       config.default_first(), {.kind = {NodePort::kGrpc, timeout_ms}, .call = call_node, .is_ready = is_ready});
+}
+
+/// Returns the status of the node that call_any_node() chooses. It may be as old as ready_status_lifetime().
+inline Result<v1::GetStatusResponse> recent_status_of_any_node(const ClientConfig& config, std::int64_t timeout_ms) {
+  return call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.recent_status(config.chain_id); });
 }
 
 }  // namespace kimberlite::cli

@@ -1,10 +1,13 @@
 #include "cli/nodes/call_error.h"
 
+#include <grpc/support/log.h>
 #include <grpcpp/support/status.h>
 
+#include <cstdlib>
 #include <optional>
 #include <string_view>
 
+#include "cli/http/connection_advice.h"
 #include "cli/http/web_proxy.h"
 #include "kimberlite/v1/service.pb.h"
 
@@ -44,9 +47,27 @@ Reason reason_of(const grpc::Status& status) {
   }
 }
 
+/// Returns the message for a failure that has no details. Only gRPC's text shows that TLS was the cause.
+std::string explain_call_failure(const grpc::Status& status, bool uses_tls) {
+  if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED)
+    return std::string("the node did not respond in time. ") + kTimeoutAdvice;
+  std::string text = status.error_message();
+  if (status.error_code() != grpc::StatusCode::UNAVAILABLE) return text;
+  const std::string tls_failure = "cannot establish a TLS connection: ";
+  for (const std::string_view cause : {"Ssl handshake failed", "Peer name "})
+    if (const std::size_t start = text.find(cause); start != std::string::npos)
+      return tls_failure + text.substr(start) + ". " + kTlsAdvice;
+  if (uses_tls && text.starts_with("empty address list"))
+    return tls_failure + "the CA file is unreadable or has no certificate. " + kTlsAdvice;
+  const bool was_closed = text.contains("Socket closed") || text.contains("Connection reset by peer");
+  if (!uses_tls && was_closed && text.starts_with("failed to connect"))
+    return std::string("the server closed the connection without a response. ") + kMissingTlsAdvice;
+  return text;
+}
+
 }  // namespace
 
-Error error_of_call(const grpc::Status& status, const std::string& address) {
+Error error_of_call(const grpc::Status& status, const std::string& address, bool uses_tls) {
   if (const auto refusal = refusal_in(status.error_details())) {
     if (const auto reason = reason_from_name(refusal->reason()))
       return {*reason, refusal->field().empty() ? address : refusal->field(), refusal->message()};
@@ -54,7 +75,11 @@ Error error_of_call(const grpc::Status& status, const std::string& address) {
   // gRPC's own message does not mention the proxy.
   if (std::string why = proxy_failure(address); !why.empty() && status.error_code() == grpc::StatusCode::UNAVAILABLE)
     return {Reason::UNAVAILABLE, address, std::move(why)};
-  return {reason_of(status), address, status.error_message()};
+  return {reason_of(status), address, explain_call_failure(status, uses_tls)};
+}
+
+void silence_grpc_log() {
+  if (std::getenv("GRPC_VERBOSITY") == nullptr) gpr_set_log_function([](gpr_log_func_args* /*line*/) {});
 }
 
 }  // namespace kimberlite::cli

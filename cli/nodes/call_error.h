@@ -1,4 +1,4 @@
-// Converts the status of a failed gRPC call to an Error. Thread-safe: pure.
+// Converts the status of a failed gRPC call to an Error. Thread-safe.
 #pragma once
 
 #include <string>
@@ -16,7 +16,12 @@ namespace kimberlite::cli {
 /// A node puts its error in the status details, encoded as service.proto specifies. A status without details comes
 /// from a proxy or from gRPC itself, and its reason is derived from the status code.
 ///
-/// If the node names no field, `Error::field` is set to `address`.
-Error error_of_call(const grpc::Status& status, const std::string& address);
+/// If the node names no field, `Error::field` is set to `address`. `uses_tls` selects the advice for a failed
+/// connection.
+Error error_of_call(const grpc::Status& status, const std::string& address, bool uses_tls = false);
+
+/// Keeps gRPC from printing its own version of such errors, unless GRPC_VERBOSITY is set. Call it before any thread
+/// starts.
+void silence_grpc_log();
 
 }  // namespace kimberlite::cli

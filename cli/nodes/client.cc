@@ -4,15 +4,14 @@
 
 #include <chrono>
 #include <future>
-#include <mutex>
+#include <map>
 #include <string>
 #include <type_traits>
 #include <utility>
 
 #include "cli/home/access_key.h"
-#include "cli/home/files.h"
-#include "cli/http/web_proxy.h"
 #include "cli/nodes/call_error.h"
+#include "cli/nodes/connection.h"
 #include "kimberlite/v1/service.grpc.pb.h"
 #include "proto/base/encoding.h"
 #include "proto/base/release.h"
@@ -23,78 +22,76 @@ namespace kimberlite::cli {
 
 namespace {
 
-constexpr int kReconnectMinMs = 50;
-constexpr int kReconnectMaxMs = 500;
-/// Timeout of one connection attempt. Despite its name, GRPC_ARG_MIN_RECONNECT_BACKOFF_MS sets this value.
-constexpr int kConnectTimeoutMs = 5'000;
-/// Keepalive interval, which lets an idle stream detect a dead connection. Nodes treat more than one ping a minute as
-/// abuse.
-constexpr int kPingIntervalMs = 90'000;
-constexpr int kPingTimeoutMs = 20'000;
+/// A response that has begun to arrive within the timeout may take this many timeouts in all. gRPC does not report the
+/// progress of a message, and a large one takes long on a thin link.
+constexpr std::int64_t kArrivalTimeoutsMax = 6;
+
+Result<void> outcome_of(const grpc::Status& status, NodeConnection& connection, const NodeAddress& address) {
+  Result<void> outcome;
+  if (!status.ok()) outcome = std::unexpected(error_of_call(status, address.grpc, !address.tls.empty()));
+  connection.note_outcome(outcome ? nullptr : &outcome.error());
+  return outcome;
+}
 
 void set_deadline(grpc::ClientContext& context, std::int64_t timeout_ms) {
   context.set_deadline(std::chrono::system_clock::now() + std::chrono::milliseconds(timeout_ms));
 }
 
-/// Returns the channel credentials for a NodeAddress::tls value. If the CA file is unreadable, no server is trusted.
-std::shared_ptr<grpc::ChannelCredentials> credentials_of(const std::string& tls) {
-  if (tls.empty()) return grpc::InsecureChannelCredentials();
-  constexpr const char* kOfThisMachine = "/etc/ssl/certs/ca-certificates.crt";
-  const auto trusted = read_file(tls == kSystemTrust ? kOfThisMachine : tls);
-  return grpc::SslCredentials(
-      {.pem_root_certs = trusted.value_or("none"), .pem_private_key = "", .pem_cert_chain = ""});
-}
-
-std::shared_ptr<grpc::Channel> connect(const NodeAddress& address) {
-  grpc::ChannelArguments arguments;
-  arguments.SetMaxReceiveMessageSize(kResponseBytesMax);
-  arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, kReconnectMinMs);
-  arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, kConnectTimeoutMs);
-  arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, kReconnectMaxMs);
-  const auto server = parse_http_authority(address.grpc);
-  const auto proxy = server && !server->port.empty() ? proxy_for(*server) : std::nullopt;
-  arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, proxy ? 1 : 0);
-  if (proxy) arguments.SetString(GRPC_ARG_HTTP_PROXY, "http://" + proxy->server.to_string());
-  // gRPC cannot read a password that contains "@" from the proxy's URL.
-  if (proxy && !proxy->authorization.empty())
-    arguments.SetString("grpc.http_connect_headers", "Proxy-Authorization:" + proxy->authorization);
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kPingIntervalMs);
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kPingTimeoutMs);
-  arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);  // 0 means unlimited.
-  return grpc::CreateCustomChannel(address.grpc, credentials_of(address.tls), arguments);
+/// Waits for the end of a call that was started on `queue`. Cancels the call if the response has not begun to arrive
+/// after `timeout_ms`.
+template <typename Response>
+grpc::Status finish_call(grpc::ClientAsyncResponseReader<Response>& call, grpc::ClientContext& context,
+                         grpc::CompletionQueue& queue, std::int64_t timeout_ms, Response& response) {
+  void* tag = nullptr;
+  bool is_ok = false;
+  call.ReadInitialMetadata(&call);
+  const auto deadline = std::chrono::system_clock::now() + std::chrono::milliseconds(timeout_ms);
+  const bool is_silent = queue.AsyncNext(&tag, &is_ok, deadline) == grpc::CompletionQueue::TIMEOUT;
+  if (is_silent) {
+    context.TryCancel();
+    queue.Next(&tag, &is_ok);
+  }
+  grpc::Status status;
+  call.Finish(&response, &status, &call);
+  queue.Next(&tag, &is_ok);
+  queue.Shutdown();
+  queue.Next(&tag, &is_ok);  // A queue must report its shutdown before it is destroyed.
+  return is_silent && !status.ok() ? grpc::Status(grpc::StatusCode::DEADLINE_EXCEEDED, "") : status;
 }
 
 }  // namespace
 
 struct NodeClient::Stubs {
-  explicit Stubs(std::shared_ptr<grpc::Channel> connected)
-      : channel(std::move(connected)), ledger(v1::Ledger::NewStub(channel)), node(v1::Node::NewStub(channel)) {}
+  explicit Stubs(std::shared_ptr<NodeConnection> shared)
+      : connection(std::move(shared)),
+        ledger(v1::Ledger::NewStub(connection->channel())),
+        node(v1::Node::NewStub(connection->channel())) {}
 
-  std::shared_ptr<grpc::Channel> channel;
+  std::shared_ptr<NodeConnection> connection;
   std::unique_ptr<v1::Ledger::Stub> ledger;
   std::unique_ptr<v1::Node::Stub> node;
-  std::once_flag name_requested;
-  std::string participant;        ///< the participant code that the node reports; empty if unknown
-  std::int64_t clock_ahead_ms{};  ///< how far the node's clock is ahead of this machine's
 
-  /// Attaches an access token to the call. Fails if the key cannot sign.
+  Result<v1::GetStatusResponse> status(std::int64_t timeout_ms, const NodeAddress& address) {
+    const auto requested = NodeConnection::Clock::now();
+    auto response = call<v1::GetStatusResponse>(*node, &v1::Node::Stub::AsyncGetStatus, v1::GetStatusRequest(),
+                                                timeout_ms, address);
+    if (response) connection->note_status(*response, requested);
+    return response;
+  }
+
+  /// Attaches an access token to the call. Fails if the key cannot sign, or if the node does not say who it is.
   Result<void> attach_access_token(grpc::ClientContext& context, const NodeAddress& address, std::int64_t timeout_ms) {
     if (!address.access_key) return {};
-    std::call_once(name_requested, [&] {
-      grpc::ClientContext first;
-      set_deadline(first, timeout_ms);
-      v1::GetStatusResponse status;
-      if (!node->GetStatus(&first, {}, &status).ok()) return;
-      participant = status.participant();
-      if (status.clock() == v1::CLOCK_WALL) clock_ahead_ms = node_clock_ahead_ms(TimeMs{status.ledger_time_ms()});
-    });
-    if (participant.empty()) return {};
-    TRY_ASSIGN(const auto authorization, address.access_key->authorization(participant, clock_ahead_ms));
+    if (!connection->identity()) TRY(status(timeout_ms, address));
+    const NodeConnection::Identity identity = connection->identity().value_or(NodeConnection::Identity());
+    if (identity.participant.empty()) return {};
+    TRY_ASSIGN(const auto authorization,
+               address.access_key->authorization(identity.participant, identity.clock_ahead_ms));
     context.AddMetadata("authorization", authorization);
     return {};
   }
 
-  /// Makes one synchronous call. `method` is a pointer to the stub's member function.
+  /// Makes one synchronous call. `method` is a pointer to the stub's asynchronous member function.
   template <typename Response, typename Stub, typename Request, typename Method>
   Result<Response> call(Stub& stub, Method method, const Request& request, std::int64_t timeout_ms,
                         const NodeAddress& address) {
@@ -105,10 +102,11 @@ struct NodeClient::Stubs {
     }
     grpc::ClientContext context;
     if constexpr (std::is_same_v<Stub, v1::Ledger::Stub>) TRY(attach_access_token(context, address, timeout_ms));
-    set_deadline(context, timeout_ms);
+    set_deadline(context, timeout_ms * kArrivalTimeoutsMax);
+    grpc::CompletionQueue queue;
     Response response;
-    const grpc::Status status = (stub.*method)(&context, request, &response);
-    if (!status.ok()) return std::unexpected(error_of_call(status, address.grpc));
+    const auto started = (stub.*method)(&context, request, &queue);
+    TRY(outcome_of(finish_call(*started, context, queue, timeout_ms, response), *connection, address));
     return response;
   }
 };
@@ -118,7 +116,7 @@ namespace {
 /// Starts an asynchronous call without an access token, by calling start(context, request, response, done).
 template <typename Response, typename Request, typename Start>
 void begin_call(const std::shared_ptr<grpc::Channel>& channel, Request request, std::int64_t timeout_ms,
-                const std::string& address, const Start& start, std::function<void(Result<Response>)> completion) {
+                const NodeAddress& address, const Start& start, std::function<void(Result<Response>)> completion) {
   // gRPC shares one completion queue among all callback calls. It frees that queue when the last channel is destroyed,
   // even if its threads still use the queue. Avoid that race by leaking one channel per instantiation of this template.
   static const auto* const kPinnedChannel = new std::shared_ptr<grpc::Channel>(channel);
@@ -135,7 +133,7 @@ void begin_call(const std::shared_ptr<grpc::Channel>& channel, Request request, 
   start(&call->context, &call->request, &call->response,
         [call, address, on_response = std::move(completion)](const grpc::Status& status) {
           on_response(status.ok() ? Result<Response>(std::move(call->response))
-                                  : std::unexpected(error_of_call(status, address)));
+                                  : std::unexpected(error_of_call(status, address.grpc, !address.tls.empty())));
         });
 }
 
@@ -147,7 +145,7 @@ Result<v1::GetStatusResponse> unless_too_old(Result<v1::GetStatusResponse> statu
 }  // namespace
 
 NodeClient::NodeClient(const NodeAddress& address, std::int64_t timeout_ms)
-    : address_(address), timeout_ms_(timeout_ms), stubs_(std::make_unique<Stubs>(connect(address))) {}
+    : address_(address), timeout_ms_(timeout_ms), stubs_(std::make_unique<Stubs>(NodeConnection::to(address))) {}
 
 NodeClient::~NodeClient() = default;
 
@@ -173,21 +171,37 @@ void NodeClient::submit(const std::string& signed_bytes, std::int64_t timeout_ms
   const auto start = [this](auto* context, const auto* sent_request, auto* response, auto done) {
     stubs_->ledger->async()->Submit(context, sent_request, response, std::move(done));
   };
-  begin_call(stubs_->channel, std::move(request), timeout_ms, address_.grpc, start, std::move(completion));
+  stubs_->connection->forget_all_records();
+  begin_call(stubs_->connection->channel(), std::move(request), timeout_ms, address_, start, std::move(completion));
 }
 
 Result<v1::GetEnvelopeResponse> NodeClient::envelope(const Digest& id) {
   v1::GetEnvelopeRequest request;
   request.set_envelope_id(std::string(id.view()));
-  return stubs_->call<v1::GetEnvelopeResponse>(*stubs_->ledger, &v1::Ledger::Stub::GetEnvelope, request, timeout_ms_,
-                                               address_);
+  return stubs_->call<v1::GetEnvelopeResponse>(*stubs_->ledger, &v1::Ledger::Stub::AsyncGetEnvelope, request,
+                                               timeout_ms_, address_);
 }
 
 Result<v1::GetStateResponse> NodeClient::state(const std::string& key) {
+  if (auto kept = stubs_->connection->kept_record(address_.access_key, key)) return *std::move(kept);
   v1::GetStateRequest request;
   request.set_key(key);
-  return stubs_->call<v1::GetStateResponse>(*stubs_->ledger, &v1::Ledger::Stub::GetState, request, timeout_ms_,
+  return stubs_->call<v1::GetStateResponse>(*stubs_->ledger, &v1::Ledger::Stub::AsyncGetState, request, timeout_ms_,
                                             address_);
+}
+
+Result<void> NodeClient::prefetch(const std::set<std::string>& keys) {
+  std::map<std::string, std::future<Result<v1::GetStateResponse>>> calls;
+  for (const std::string& key : keys)
+    if (!stubs_->connection->kept_record(address_.access_key, key))
+      calls.emplace(key, std::async(std::launch::async, [this, &key] { return state(key); }));
+  for (auto& [key, call] : calls) {
+    auto response = call.get();
+    if (!response && response.error().reason == Reason::UNAVAILABLE) return std::unexpected(response.error());
+    if (response || response.error().reason == Reason::NOT_A_PARTICIPANT)
+      stubs_->connection->keep_record(address_.access_key, key, std::move(response));
+  }
+  return {};
 }
 
 Result<std::optional<std::string>> NodeClient::value(const std::string& key) {
@@ -216,7 +230,7 @@ Result<v1::ListStateResponse> NodeClient::list(const std::string& prefix, const 
   request.set_prefix(prefix);
   request.set_page_token(page_token);
   request.set_page_size(page_size);
-  return stubs_->call<v1::ListStateResponse>(*stubs_->ledger, &v1::Ledger::Stub::ListState, request, timeout_ms_,
+  return stubs_->call<v1::ListStateResponse>(*stubs_->ledger, &v1::Ledger::Stub::AsyncListState, request, timeout_ms_,
                                              address_);
 }
 
@@ -224,15 +238,19 @@ Result<v1::StateProof> NodeClient::prove(const std::string& key, bool with_relat
   v1::ProveRequest request;
   request.set_key(key);
   request.set_with_related(with_related);
-  TRY_ASSIGN(auto response, stubs_->call<v1::ProveResponse>(*stubs_->ledger, &v1::Ledger::Stub::Prove, request,
+  TRY_ASSIGN(auto response, stubs_->call<v1::ProveResponse>(*stubs_->ledger, &v1::Ledger::Stub::AsyncProve, request,
                                                             timeout_ms_, address_));
   return std::move(*response.mutable_proof());
 }
 
 Result<v1::GetStatusResponse> NodeClient::status() {
-  return unless_too_old(stubs_->call<v1::GetStatusResponse>(*stubs_->node, &v1::Node::Stub::GetStatus,
-                                                            v1::GetStatusRequest(), timeout_ms_, address_),
-                        address_.grpc);
+  return unless_too_old(stubs_->status(timeout_ms_, address_), address_.grpc);
+}
+
+Result<v1::GetStatusResponse> NodeClient::recent_status(const std::optional<Digest>& chain_id) {
+  auto recent = stubs_->connection->recent_status();
+  if (!recent || (chain_id && recent->chain_id() != chain_id->view())) return checked_status(chain_id);
+  return unless_too_old(*std::move(recent), address_.grpc);
 }
 
 void NodeClient::status(std::function<void(Result<v1::GetStatusResponse>)> completion) {
@@ -242,7 +260,7 @@ void NodeClient::status(std::function<void(Result<v1::GetStatusResponse>)> compl
   auto check = [address = address_.grpc, done = std::move(completion)](Result<v1::GetStatusResponse> response) {
     done(unless_too_old(std::move(response), address));
   };
-  begin_call<v1::GetStatusResponse>(stubs_->channel, v1::GetStatusRequest(), timeout_ms_, address_.grpc, start,
+  begin_call<v1::GetStatusResponse>(stubs_->connection->channel(), v1::GetStatusRequest(), timeout_ms_, address_, start,
                                     std::move(check));
 }
 
@@ -272,8 +290,8 @@ Result<std::vector<v1::EvidencePair>> NodeClient::evidence() {
   std::vector<v1::EvidencePair> pairs;
   v1::GetEvidenceRequest request;
   do {
-    TRY_ASSIGN(auto page, stubs_->call<v1::GetEvidenceResponse>(*stubs_->node, &v1::Node::Stub::GetEvidence, request,
-                                                                timeout_ms_, address_));
+    TRY_ASSIGN(auto page, stubs_->call<v1::GetEvidenceResponse>(*stubs_->node, &v1::Node::Stub::AsyncGetEvidence,
+                                                                request, timeout_ms_, address_));
     std::ranges::move(*page.mutable_pairs(), std::back_inserter(pairs));
     request.set_page_token(page.next_page_token());
   } while (request.page_token() != 0);
@@ -281,18 +299,18 @@ Result<std::vector<v1::EvidencePair>> NodeClient::evidence() {
 }
 
 Result<std::vector<v1::RecoveryConflict>> NodeClient::recovery_conflicts() {
-  TRY_ASSIGN(const auto page, stubs_->call<v1::GetEvidenceResponse>(*stubs_->node, &v1::Node::Stub::GetEvidence,
+  TRY_ASSIGN(const auto page, stubs_->call<v1::GetEvidenceResponse>(*stubs_->node, &v1::Node::Stub::AsyncGetEvidence,
                                                                     v1::GetEvidenceRequest(), timeout_ms_, address_));
   return std::vector(page.recovery_conflicts().begin(), page.recovery_conflicts().end());
 }
 
 Result<v1::EpochChain> NodeClient::epochs() {
-  return stubs_->call<v1::EpochChain>(*stubs_->node, &v1::Node::Stub::GetEpochs, v1::GetEpochsRequest(), timeout_ms_,
-                                      address_);
+  return stubs_->call<v1::EpochChain>(*stubs_->node, &v1::Node::Stub::AsyncGetEpochs, v1::GetEpochsRequest(),
+                                      timeout_ms_, address_);
 }
 
 Result<std::string> NodeClient::genesis() {
-  TRY_ASSIGN(auto response, stubs_->call<v1::GetGenesisResponse>(*stubs_->node, &v1::Node::Stub::GetGenesis,
+  TRY_ASSIGN(auto response, stubs_->call<v1::GetGenesisResponse>(*stubs_->node, &v1::Node::Stub::AsyncGetGenesis,
                                                                  v1::GetGenesisRequest(), timeout_ms_, address_));
   return std::move(*response.mutable_document());
 }
@@ -313,9 +331,7 @@ Result<void> NodeClient::watch(std::uint64_t from_index, const std::function<boo
       return {};
     }
   }
-  if (const grpc::Status status = stream->Finish(); !status.ok())
-    return std::unexpected(error_of_call(status, address_.grpc));
-  return {};
+  return outcome_of(stream->Finish(), *stubs_->connection, address_);
 }
 
 }  // namespace kimberlite::cli

@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <stop_token>
 #include <string>
 #include <string_view>
@@ -22,7 +23,8 @@ inline constexpr int kResponseBytesMax = 64 * 1024 * 1024;
 
 class NodeClient {
  public:
-  /// Connects on first use. `timeout_ms` is the deadline for each call.
+  /// Uses NodeConnection::to(). `timeout_ms` limits the wait for the start of each response. A synchronous call whose
+  /// response has begun to arrive may take six times as long.
   NodeClient(const NodeAddress& address, std::int64_t timeout_ms);
   ~NodeClient();
   NodeClient(const NodeClient&) = delete;
@@ -39,6 +41,9 @@ class NodeClient {
               std::function<void(Result<v1::SubmitResponse>)> completion);
   Result<v1::GetEnvelopeResponse> envelope(const Digest& id);
   Result<v1::GetStateResponse> state(const std::string& key);
+  /// Fetches a few records at once. For some seconds, or until an envelope is submitted, state() and value() of the
+  /// connection's clients then return them without a request. Fails only with UNAVAILABLE.
+  Result<void> prefetch(const std::set<std::string>& keys);
   /// Returns the serialized record for `key`, or nullopt if the ledger has none.
   Result<std::optional<std::string>> value(const std::string& key);
   /// Returns all serialized records whose keys start with `prefix`.
@@ -55,6 +60,8 @@ class NodeClient {
   Result<void> check_network(const std::optional<Digest>& chain_id);
   /// Returns the node's status. Fails with WRONG_NETWORK if `chain_id` is set and the node serves another network.
   Result<v1::GetStatusResponse> checked_status(const std::optional<Digest>& chain_id);
+  /// Like checked_status(), but makes no request if the node has just reported on this connection that it is ready.
+  Result<v1::GetStatusResponse> recent_status(const std::optional<Digest>& chain_id);
   /// Returns all evidence of equivocation that the node stores, unverified.
   Result<std::vector<v1::EvidencePair>> evidence();
   /// Returns the node's records of disaster recoveries that conflict with a final block. They are not verified.

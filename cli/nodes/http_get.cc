@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "cli/home/access_key.h"
+#include "cli/http/connection_advice.h"
 #include "cli/http/http_client.h"
 #include "cli/http/http_prefetch.h"
 #include "node/tables/query_result.h"
@@ -36,6 +37,13 @@ bool signals_overload(const HttpResponse& response) {
   if (response.status != kHttpTooManyRequests && response.status < kHttpServerErrorMin) return false;
   const auto refusal = parse_error_body(response.body);
   return refusal ? refusal->reason == Reason::OVERLOADED : response.header(kCopiesHeader).empty();
+}
+
+/// REQUIRES: the request failed.
+Error failure_with_advice(const HttpResponse& response) {
+  Error failure = response.failure.value_or(Error());
+  if (response.timed_out) failure.message.append(". ").append(kTimeoutAdvice);
+  return failure;
 }
 
 Error error_of_status(const HttpResponse& response, std::string url) {
@@ -93,7 +101,7 @@ Result<void> HttpGet::fetch_status() {
   const std::string target = "/v1/status";
   HttpResponse response = client_->send({.target = target, .headers = {{"Accept-Encoding", "gzip, identity"}}});
   if (response.failure && (response.status == 0 || response.timed_out))
-    return std::unexpected(*std::move(response.failure));
+    return std::unexpected(failure_with_advice(response));
   node_.emplace();
   const std::string body = body_of(std::move(response), target).value_or("{}");
   release_check_ = check_release_in_status(body, authority_);
@@ -173,13 +181,13 @@ Result<void> HttpGet::read(const std::string& target, const ChunkHandler& on_chu
 }
 
 Result<HttpGet::Head> HttpGet::head(const std::string& target, std::string_view header) {
-  TRY_ASSIGN(HttpResponse response, fetch("HEAD", target));
-  if (response.failure) return std::unexpected(*std::move(response.failure));
+  TRY_ASSIGN(const HttpResponse response, fetch("HEAD", target));
+  if (response.failure) return std::unexpected(failure_with_advice(response));
   return Head{response.status, response.header(header)};
 }
 
 Result<std::string> HttpGet::body_of(HttpResponse response, const std::string& target) {
-  if (response.failure) return std::unexpected(*std::move(response.failure));
+  if (response.failure) return std::unexpected(failure_with_advice(response));
   stale_reason_ = response.header(tables::kStaleHeader);
   // libcurl's own decompression accepts a truncated stream, which an audit would report as a damaged log. Some servers
   // compress responses even if the client did not request it, which C2SP tlog-tiles allows.

@@ -13,12 +13,14 @@ constexpr std::uint32_t kPageSize = 500;
 
 Result<void> for_each_record(const ClientConfig& config, std::int64_t timeout_ms, const std::string& prefix,
                              const std::function<bool(const std::string& key, const std::string& value)>& visit,
-                             const std::function<void(const std::string& value)>& preview) {
+                             const std::function<void(const std::string& value)>& preview, std::uint64_t expected) {
   std::string page_token;
   // After a failover, the next node continues with the same page.
   return call_any_node(config, timeout_ms, [&](NodeClient& node) -> Result<void> {
     do {
-      TRY_ASSIGN(const auto page, node.list(prefix, page_token, kPageSize));
+      const bool is_short = page_token.empty() && expected != 0 && expected < kPageSize;
+      TRY_ASSIGN(const auto page,
+                 node.list(prefix, page_token, is_short ? static_cast<std::uint32_t>(expected) : kPageSize));
       for (const auto& item : page.items())
         if (preview) preview(item.value());
       for (const auto& item : page.items())

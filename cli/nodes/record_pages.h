@@ -13,9 +13,10 @@ struct ClientConfig;
 
 /// Calls `visit` for every record under `prefix` in key order, until it returns false. Fails with the errors of the
 /// nodes. `preview` may be empty. It sees all values of a page before `visit` sees the first, so that it can prefetch
-/// what `visit` will need.
+/// what `visit` will need. `expected` is the number of records after which `visit` will probably stop, or 0.
 Result<void> for_each_record(const ClientConfig& config, std::int64_t timeout_ms, const std::string& prefix,
                              const std::function<bool(const std::string& key, const std::string& value)>& visit,
-                             const std::function<void(const std::string& value)>& preview = {});
+                             const std::function<void(const std::string& value)>& preview = {},
+                             std::uint64_t expected = 0);
 
 }  // namespace kimberlite::cli

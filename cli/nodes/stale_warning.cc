@@ -14,7 +14,7 @@ void warn_if_stale(const Context& context, std::string_view why) {
 }
 
 std::string node_stale_reason(const Context& context, const ClientConfig& config) {
-  const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
+  const auto status = recent_status_of_any_node(config, context.timeout_ms());
   return status && !status->progressing() ? status->why() : std::string();
 }
 

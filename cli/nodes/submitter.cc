@@ -6,6 +6,7 @@
 #include <iterator>
 #include <utility>
 
+#include "cli/nodes/connection.h"
 #include "cli/nodes/failover.h"
 #include "proto/base/printable.h"
 #include "proto/base/stale_node.h"
@@ -98,7 +99,7 @@ void Submitter::handle_status(Node& node, const Result<v1::GetStatusResponse>& s
     node.last_response = std::max(node.last_response, call.ended);
     node.height = std::max<std::uint64_t>(node.height, status->final_height());
     node.ready = check_ready(*status);
-    node.status_expires = now + kStatusLifetime;
+    node.status_expires = now + (node.ready ? ready_status_lifetime(call.ended - call.started) : kStatusLifetime);
   }
   const auto unusable = [&](const HeightWaiter& each) { return each.must_be_ready && !node.ready; };
   const auto behind = [&](const HeightWaiter& each) {

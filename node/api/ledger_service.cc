@@ -133,6 +133,8 @@ grpc::ServerUnaryReactor* LedgerService::ListState(grpc::CallbackServerContext* 
   auto items = snapshot->list(request->prefix(), request->page_token(), size + 1);
   const auto page = next_page(items, size);
   if (page.size() < items.size()) response->set_next_page_token(page.back().key);
+  // With a level, gRPC chooses among the encodings that the client accepts, which may be none.
+  context->set_compression_level(GRPC_COMPRESS_LEVEL_LOW);
   for (auto& item : page) {
     auto shown = redacted_record(*reader, item.key, std::move(item.value));
     if (!shown || !*shown) continue;

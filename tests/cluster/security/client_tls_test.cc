@@ -1,12 +1,15 @@
 // Tests TLS on the gRPC and HTTP ports with an operator's certificate, including its renewal.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
+#include <array>
 #include <chrono>
 #include <filesystem>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "cli/nodes/http_get.h"
 #include "tests/cluster/harness/cluster_test.h"
@@ -14,6 +17,8 @@
 
 namespace kimberlite::cluster {
 namespace {
+
+using ::testing::HasSubstr;
 
 template <auto Free>
 struct Release {
@@ -31,6 +36,11 @@ void make_certificate(const std::filesystem::path& certificate_file, const std::
   X509_set_version(certificate.get(), 2);
   X509_gmtime_adj(X509_getm_notBefore(certificate.get()), -kDay);
   X509_gmtime_adj(X509_getm_notAfter(certificate.get()), kDay);
+  // RFC 5280 requires the issuer to have a name, and libcurl enforces that.
+  X509_NAME* name = X509_get_subject_name(certificate.get());
+  constexpr std::array<unsigned char, 4> kName{'n', 'o', 'd', 'e'};
+  X509_NAME_add_entry_by_NID(name, NID_commonName, MBSTRING_ASC, kName.data(), kName.size(), -1, 0);
+  X509_set_issuer_name(certificate.get(), name);
   X509_set_pubkey(certificate.get(), key.get());
   const std::unique_ptr<X509_EXTENSION, Release<X509_EXTENSION_free>> address(
       X509V3_EXT_conf_nid(nullptr, nullptr, NID_subject_alt_name, "IP:127.0.0.1"));
@@ -57,7 +67,7 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
     return cli::HttpGet(address.http, kHttpMs, nullptr, trusted).get("/livez").has_value();
   };
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return responds(address.tls); }));
-  EXPECT_FALSE(cli::HttpGet(address.http, kHttpMs).get("/livez")) << "an unencrypted request must fail";
+  EXPECT_THAT(test::error_of(cli::HttpGet(address.http, kHttpMs).get("/livez")).message, HasSubstr("--tls"));
   // The certificate expires tomorrow, so the node must warn.
   constexpr const char* kEnds = "the node's TLS certificate expires on ";
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
@@ -70,7 +80,12 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
   EXPECT_FALSE(responds(folder / "other.pem")) << "a certificate that the client does not trust";
   const auto status = test::must(cli::NodeClient(address, kWaitTimeoutMs).status());
   EXPECT_EQ(status->participant(), "BW");
-  EXPECT_FALSE(cli::NodeClient(network.address("BW"), kHttpMs).status()) << "an unencrypted request must fail";
+  for (const std::string& trusted : std::vector<std::string>{"", folder / "other.pem", folder / "tls.key"}) {
+    cli::NodeAddress mistaken = address;
+    mistaken.tls = trusted;
+    EXPECT_THAT(test::error_of(cli::NodeClient(mistaken, kWaitTimeoutMs).status()).message, HasSubstr("--tls"))
+        << trusted;
+  }
 
   write(folder / "tls.pem", "damaged");
   EXPECT_FALSE(responds(folder / "tls.pem"));
