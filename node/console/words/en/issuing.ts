@@ -131,7 +131,7 @@ export const issuingTexts = {
   stock_filter: 'Filter by number or name',
   stock_all_owners: 'All owners',
   stock_all_origins: 'All origins',
-  stock_words_ignored: 'The search ignores “{words}”, which occurs in too many names. Type more letters.',
+  stock_words_ignored: 'The search ignores “{words}”, which occurs in too many names. Use a rarer word.',
   stock_no_match: 'No lots match. Check the spelling or clear the filters.',
   stock_none_to_add: 'There are no lots to add.',
   stock_more_to_filter: 'Showing the {shown} oldest lots. Use the filter to find others.',
