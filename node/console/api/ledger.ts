@@ -185,10 +185,6 @@ export class Ledger {
     }
     return {...all, rows: all.rows.slice(0, count), more: last.more || all.rows.length > count};
   }
-  /// Returns all rows of any table. Call it only for a file that the user has asked for.
-  tableToDownload(table: string, query: Conditions = {}): Promise<Table> {
-    return this.firstRows(table, query, Infinity);
-  }
   /// Returns a table's rows: one page if `query` has a limit, and otherwise all rows.
   query(table: SmallTable|WorkView, query?: Query): Promise<Row[]>;
   query(table: string, query: BoundedQuery): Promise<Row[]>;
@@ -198,15 +194,6 @@ export class Ledger {
   /// Returns the number of matching rows and the totals of their amounts.
   async sums(table: string, query: Query = {}): Promise<Row> {
     return (await this.query(table, {...query, sums: ''}))[0] ?? {};
-  }
-
-  /// GETs `path` and returns the raw response body. Throws Refusal.
-  async bytes(path: string): Promise<Uint8Array> {
-    return this.authorized(path, async (headers) => {
-      const {ok, status, body} = await fetchWhole(path, {headers}, defaultTimeoutMs);
-      if (!ok) throw refusalOf(status, jsonIn(body), headers);
-      return body;
-    });
   }
 
   /// Returns an envelope's outcome, which is "final" if the ledger accepted it. Returns "" if the node responds with
@@ -252,6 +239,22 @@ export class Ledger {
   get wasBehind(): boolean {
     return this.heightMin < this.status.final_height;
   }
+}
+
+// The next functions are not methods, so that the public page's bundle can leave them out.
+
+/// Returns all rows of any table. Call it only for a file that the user has asked for.
+export function tableToDownload(ledger: Ledger, table: string, query: Conditions = {}): Promise<Table> {
+  return ledger.firstRows(table, query, Infinity);
+}
+
+/// GETs `path` and returns the raw response body. Throws Refusal.
+export async function fetchBytes(ledger: Ledger, path: string): Promise<Uint8Array> {
+  return ledger.authorized(path, async (headers) => {
+    const {ok, status, body} = await fetchWhole(path, {headers}, defaultTimeoutMs);
+    if (!ok) throw refusalOf(status, jsonIn(body), headers);
+    return body;
+  });
 }
 
 /// GETs `path` and returns the response with its body unread, for streaming. Throws Refusal.

@@ -3,13 +3,13 @@ import {decodeRecord} from '../proof/decode';
 import {checkProof, Genesis, ProofError, Proven, readGenesis} from '../proof/proof';
 import {Fields} from '../proof/wire';
 
-import {Ledger} from './ledger';
+import {fetchBytes, Ledger} from './ledger';
 
 let known: Promise<Genesis>|undefined;
 
 /// Fetches and parses the genesis document. The result is cached unless the request fails.
 export function genesisOf(ledger: Ledger): Promise<Genesis> {
-  known ??= ledger.bytes('/genesis').then(readGenesis).catch((error: unknown) => {
+  known ??= fetchBytes(ledger, '/genesis').then(readGenesis).catch((error: unknown) => {
     known = undefined;
     throw error;
   });
@@ -19,7 +19,7 @@ export function genesisOf(ledger: Ledger): Promise<Genesis> {
 /// Fetches and verifies the proof of a state key. `record` is undefined if the proof shows that the key is absent.
 export async function prove(ledger: Ledger, key: string): Promise<Proven&{record: Fields | undefined}> {
   const genesis = await genesisOf(ledger);
-  const proven = checkProof(await ledger.bytes(`/v1/proof/${key}`), genesis);
+  const proven = checkProof(await fetchBytes(ledger, `/v1/proof/${key}`), genesis);
   // A node could otherwise respond with the valid proof of another record.
   if (proven.key !== key) throw new ProofError('map', `the proof is for ${proven.key}, not for ${key}`);
   return {...proven, record: proven.value && decodeRecord(await ledger.schema(), key, proven.value)};

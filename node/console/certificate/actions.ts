@@ -1,5 +1,5 @@
 // The actions on a certificate's page: the events that the user may sign, and printing, copying and the proof.
-import {Ledger, Row} from '../api/ledger';
+import {fetchBytes, Ledger, Row} from '../api/ledger';
 import {actionButtons, Actions} from '../signing/actions';
 import {Child, h, link} from '../ui/dom';
 import {saveFile} from '../ui/save_file';
@@ -11,7 +11,7 @@ import {Contents} from './contents';
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
 /// A re-export's proof has no related records, because they would give its suppliers and their prices to the receiver.
 async function saveProof(ledger: Ledger, {number, basis}: Row): Promise<void> {
-  const proof = await ledger.bytes(`/v1/proof/certificate/${number}?related=${basis === 'reexport' ? 0 : 1}`);
+  const proof = await fetchBytes(ledger, `/v1/proof/certificate/${number}?related=${basis === 'reexport' ? 0 : 1}`);
   saveFile(`${number}.kimberlite-proof`, [proof], 'application/octet-stream');
 }
 

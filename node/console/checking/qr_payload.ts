@@ -3,7 +3,7 @@
 //
 // The fragment is NUMBER, NUMBER.ENVELOPE or NUMBER.ENVELOPE.SEED. The envelope and the seed are in base64url without
 // padding, and the seed opens the envelope's confidential value.
-import {Ledger, unlessRefused} from '../api/ledger';
+import {fetchBytes, Ledger, unlessRefused} from '../api/ledger';
 import {envelopeTag} from '../keys/keys';
 import {fieldsOf, shapeOf} from '../proof/decode';
 import {verifySignature} from '../proof/ed25519';
@@ -39,7 +39,8 @@ async function entry(ledger: Ledger, index: number): Promise<Uint8Array> {
   const place = index % bundleEntries;
   const groups = String(Math.floor(index / bundleEntries)).replace(/\B(?=(\d{3})+$)/g, ',').split(',');
   const path = groups.map((group, at) => `${at < groups.length - 1 ? 'x' : ''}${group.padStart(3, '0')}`).join('/');
-  const bundle = await ledger.bytes(`/tile/entries/${path}${place === bundleEntries - 1 ? '' : `.p/${place + 1}`}`);
+  const bundle =
+      await fetchBytes(ledger, `/tile/entries/${path}${place === bundleEntries - 1 ? '' : `.p/${place + 1}`}`);
   let at = 0;
   const size = () => (bundle[at] ?? 0) * 256 + (bundle[at + 1] ?? 0);
   for (let skipped = 0; skipped < place; ++skipped) at += 2 + size();

@@ -1,5 +1,5 @@
 // Downloads a certificate's evidence file from the node.
-import {Ledger} from '../api/ledger';
+import {fetchBytes, Ledger} from '../api/ledger';
 import {VerifiedEvidence, verifyEvidence} from '../proof/evidence';
 import {saveFile} from '../ui/save_file';
 import {translate} from '../words/words';
@@ -8,7 +8,7 @@ import {translate} from '../words/words';
 /// Error if the file does not verify, or is of another network or certificate.
 export async function fetchEvidence(
     ledger: Ledger, id: string): Promise<{file: Uint8Array, verified: VerifiedEvidence}> {
-  const file = await ledger.bytes(`/v1/custody/${encodeURIComponent(id)}?related=1`);
+  const file = await fetchBytes(ledger, `/v1/custody/${encodeURIComponent(id)}?related=1`);
   const verified = await verifyEvidence(file).catch((error: unknown) => {
     throw new Error(translate('evidence_server_invalid', {why: (error as Error).message}));
   });

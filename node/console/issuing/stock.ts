@@ -2,7 +2,7 @@
 // It grows with history, so the node searches it and adds it up.
 import {batches, forEachConcurrently} from '../api/batches';
 import {CompanyNames} from '../api/company_names';
-import {Conditions, Ledger, Refusal, Row, unlessRefused} from '../api/ledger';
+import {Conditions, Ledger, Refusal, Row, tableToDownload, unlessRefused} from '../api/ledger';
 import {hasStop} from '../concerns/concern';
 import {Assessments} from '../concerns/load';
 import {capitals, isCertificateId} from '../formats/codes';
@@ -128,7 +128,7 @@ export class Stock {
   async lotsToDownload(filter: StockFilter): Promise<Lot[]> {
     try {
       return this.remember(
-          (await this.ledger.tableToDownload('stock', {...this.conditionsOf(filter), order: 'since'})).rows);
+          (await tableToDownload(this.ledger, 'stock', {...this.conditionsOf(filter), order: 'since'})).rows);
     } catch (error) {
       if (!lacksCondition(error) || !filter.text) throw error;
       return this.searchInBrowser(filter);

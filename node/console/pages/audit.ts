@@ -1,6 +1,6 @@
 // Explains how anybody can check the ledger without trusting the node that serves this page.
 import {isLocalConsole} from '../account/local_console';
-import {Ledger} from '../api/ledger';
+import {fetchBytes, Ledger} from '../api/ledger';
 import {readGenesis} from '../proof/proof';
 import {toHex} from '../proof/wire';
 import {Child, h, link, replace} from '../ui/dom';
@@ -74,7 +74,7 @@ function membersCard({status}: Ledger): HTMLElement {
 }
 
 export async function showAudit(ledger: Ledger, page: HTMLElement): Promise<void> {
-  const genesis = await ledger.bytes('/genesis');
+  const genesis = await fetchBytes(ledger, '/genesis');
   const fingerprint = toHex(readGenesis(genesis).chainId);
   const readers = ledger.status.log_readers;
   replace(

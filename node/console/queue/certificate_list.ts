@@ -1,7 +1,7 @@
 // The list of certificates, with its search, filters, totals and CSV file.
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
-import {Ledger, Row} from '../api/ledger';
+import {Ledger, Row, tableToDownload} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {concernsColumn} from '../concerns/chips';
 import {loadConcerns} from '../concerns/load';
@@ -28,7 +28,7 @@ function companiesOn(ledger: Ledger, rows: Row[]): Promise<CompanyNames> {
 
 /// Downloads all pages, with all columns and the names of the companies. The file is named after the page.
 async function saveList(ledger: Ledger, list: Selection): Promise<void> {
-  const table = await ledger.tableToDownload('parcels', list.query);
+  const table = await tableToDownload(ledger, 'parcels', list.query);
   const companies = await companiesOn(ledger, table.rows);
   const names = [
     [translate('list_exporting_company'), translate('list_importing_company')],

@@ -2,7 +2,7 @@
 // price. The page takes only the encrypted value from its response, and opens that value again with the returned seed.
 import {isConfidential} from '../api/confidentiality';
 import {signEnvelopes} from '../api/envelopes';
-import {Ledger, Refusal, refusalFrom} from '../api/ledger';
+import {fetchBytes, Ledger, Refusal, refusalFrom} from '../api/ledger';
 import {prove} from '../api/proofs';
 import {carriesValue, hasPrice, isUnset, kindOf, valueField, withoutPrices} from '../proof/prices';
 import {OpenedValue, openValue} from '../proof/value';
@@ -78,7 +78,7 @@ export class EncryptionCheck {
     if (ledger.status.final_height > 0)
       return Number((await prove(ledger, `viewing-key/${code}`)).record?.['serial'] ?? 0);
     // No proof exists before the first block. The only viewing keys are then those of the genesis document.
-    const {participants = []} = JSON.parse(new TextDecoder().decode(await ledger.bytes('/genesis'))) as Fields;
+    const {participants = []} = JSON.parse(new TextDecoder().decode(await fetchBytes(ledger, '/genesis'))) as Fields;
     const founder = (participants as Fields[]).find((one) => one['code'] === code);
     return founder?.['viewing_key'] ?? founder?.['viewingKey'] ? 1 : 0;
   }

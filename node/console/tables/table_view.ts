@@ -1,6 +1,6 @@
 // Renders table query results as HTML and CSV, with readable column headings and units.
 import {isConfidential} from '../api/confidentiality';
-import {Ledger, Query, Row, Table} from '../api/ledger';
+import {Ledger, Query, Row, Table, tableToDownload} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
 import {certificateLink} from '../records/certificate_link';
@@ -160,5 +160,5 @@ export function downloadButton(save: () => Promise<void>): HTMLElement {
 /// Renders a button that downloads all rows of a query as CSV, using the signed-in key.
 export function csvButton(ledger: Ledger, name: string, query: Query = {}): HTMLElement {
   return downloadButton(
-      async () => saveCsv(`${name}.csv`, csvRows(ledger, name, await ledger.tableToDownload(name, query))));
+      async () => saveCsv(`${name}.csv`, csvRows(ledger, name, await tableToDownload(ledger, name, query))));
 }
