@@ -62,9 +62,11 @@ std::vector<NodeAddress> Submitter::nodes_for(std::string_view party) const {
   const auto preferred = std::ranges::find(nodes, config_.node_for(party).name, &NodeAddress::name);
   std::rotate(nodes.begin(), preferred, std::next(preferred));
   const auto now = Clock::now();
-  std::ranges::stable_partition(nodes,
-                                [&](const NodeAddress& node) { return nodes_.at(node.name).avoid_until <= now; });
-  return nodes;
+  std::vector<NodeAddress> ordered;
+  for (const bool is_avoided : {false, true})
+    for (const NodeAddress& node : nodes)
+      if ((nodes_.at(node.name).avoid_until > now) == is_avoided) ordered.push_back(node);
+  return ordered;
 }
 
 void Submitter::run_after(std::chrono::milliseconds delay, std::function<void()> continuation) {
