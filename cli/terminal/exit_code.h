@@ -46,8 +46,8 @@ inline constexpr std::array kExitCodes{
     ExitCodeRow{ExitCode::kNotFound, "not-found",
                 "The ledger has no record with that number, key, id or digest, or the document is withdrawn."},
     ExitCodeRow{ExitCode::kStalled, "stands-still",
-                "All nodes respond, but the network cannot finalize blocks. Run `kimberlite status` to see which "
-                "validators it is waiting for."},
+                "All nodes respond, but they are catching up, or the network cannot finalize blocks. Run "
+                "`kimberlite status` to see what they are waiting for."},
 };
 
 /// Returns the exit code for a failure with this reason.
