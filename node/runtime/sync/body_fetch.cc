@@ -90,8 +90,10 @@ void BodyFetch::arm_timer() {
     const std::size_t rounds_max = kFetchRoundsMin + parts_.connections.peers().size();
     for (auto& [digest, fetch] : fetches_) ++fetch.rounds;
     std::erase_if(fetches_, [rounds_max](const auto& item) { return item.second.rounds > rounds_max; });
-    for (auto& [digest, fetch] : fetches_)
-      if (fetch.timeouts_left == 0 || --fetch.timeouts_left == 0) request_body(digest);
+    for (auto& [digest, fetch] : fetches_) {
+      if (fetch.timeouts_left > 0) --fetch.timeouts_left;
+      if (fetch.timeouts_left == 0) request_body(digest);
+    }
     arm_timer();
   });
 }
