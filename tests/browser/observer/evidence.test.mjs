@@ -6,6 +6,7 @@ import {createHash} from 'node:crypto';
 import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
+import {setImmediate} from 'node:timers/promises';
 
 import {Browser} from '../support/browser.mjs';
 import {startNetwork} from '../support/network.mjs';
@@ -76,6 +77,8 @@ function trade() {
 }
 
 async function download(path) {
+  // Verifying can occupy the event loop for longer than the node keeps an idle connection. Let fetch see it close.
+  for (let turn = 0; turn < 2; ++turn) await setImmediate();
   const response = await fetch(`http://${node}${path}`);
   const body = Buffer.from(await response.arrayBuffer());
   assert.ok(response.ok, `${path}: ${body}`);
