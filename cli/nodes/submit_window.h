@@ -31,7 +31,7 @@ class SubmitWindow {
   /// Adds one to the window if the envelope was quick, which doubles it with each round trip. Halves it if the envelope
   /// was slow.
   void on_final(Time sent, Time now);
-  /// Halves the window, because the envelope was slow or a node had no room for it.
+  /// Halves the window, because the envelope was slow or a node was too busy to admit it.
   void on_congestion(Time sent, Time now);
   /// Shrinks the window to its minimum, because an envelope had no verdict within a whole timeout.
   void on_timeout(Time now);

@@ -8,7 +8,7 @@ bool BulkWindow::is_stale(TimeMs now) const {
   return unconfirmed_ < kReceiptBytesMin && now.value - last_sent_at_.value > kWindowLifeMs;
 }
 
-std::size_t BulkWindow::room(std::size_t window_min, TimeMs now) const {
+std::size_t BulkWindow::free_bytes(std::size_t window_min, TimeMs now) const {
   const std::size_t window = std::max(is_stale(now) ? kWindowBytesFirst : window_, window_min);
   return window - std::min(window, unconfirmed_);
 }

@@ -22,7 +22,7 @@ inline constexpr std::int64_t kQueueingDelayMaxMs = 200;
 inline constexpr std::size_t kReceiptBytesMin = 512;
 /// The smallest window. With 45 peers on 1 Mbit/s, all windows together then drain in 0.4 s.
 inline constexpr std::size_t kWindowBytesMin = 1024;
-static_assert(kWindowBytesMin >= 2 * kReceiptBytesMin, "bytes that need no receipt yet leave room for a piece");
+static_assert(kWindowBytesMin >= 2 * kReceiptBytesMin, "bytes that need no receipt yet cannot block the next piece");
 /// The smallest window for catch-up data. It goes to few peers at a time, and must arrive even if other users of the
 /// link keep its queue long.
 inline constexpr std::size_t kCatchUpWindowBytesMin = 8 * 1024;
@@ -35,7 +35,7 @@ inline constexpr std::size_t kWindowBytesMax = kFrameBytesMax;
 class BulkWindow {
  public:
   /// Returns how many more bytes may be sent now, if the window is taken to be at least `window_min` bytes.
-  [[nodiscard]] std::size_t room(std::size_t window_min, TimeMs now) const;
+  [[nodiscard]] std::size_t free_bytes(std::size_t window_min, TimeMs now) const;
   /// Records a piece with this many bytes of payload.
   void sent(std::size_t bytes, TimeMs now);
   /// Records the peer's receipts. Fails with MALFORMED if they confirm more than was sent.

@@ -96,10 +96,10 @@ bool SendQueue::append_piece(std::string& out, std::size_t bytes_max, TimeMs now
   const Priority priority = is_catch_up ? Priority::kCatchUp : Priority::kEnvelope;
   Lane& lane = lanes_[index(priority)];
   const std::size_t left = lane.start();
-  const std::size_t room = window_.room(has_envelopes ? kWindowBytesMin : kCatchUpWindowBytesMin, now);
-  // Wait for more room instead of spending a packet on a few bytes.
-  if (room < std::min(left, kReceiptBytesMin)) return false;
-  const std::size_t count = std::min({left, room, bytes_max});
+  const std::size_t free_bytes = window_.free_bytes(has_envelopes ? kWindowBytesMin : kCatchUpWindowBytesMin, now);
+  // Wait for a receipt instead of spending a packet on a few bytes.
+  if (free_bytes < std::min(left, kReceiptBytesMin)) return false;
+  const std::size_t count = std::min({left, free_bytes, bytes_max});
   append_header(out, count, piece_kind(priority, count == left));
   lane.write(out, count);
   window_.sent(count, now);

@@ -40,7 +40,7 @@ class SendQueue {
   /// by priority, and in order within a priority. A long frame is split across calls. `now` is from a steady clock.
   void fill(std::string& out, std::size_t out_bytes_max, TimeMs now);
   /// Records what arrived from the peer. Call fill() afterwards, because a receipt may be due or the window may have
-  /// room again. Fails like BulkWindow::confirmed().
+  /// free bytes again. Fails like BulkWindow::confirmed().
   Result<void> on_flow(const FlowReport& report, TimeMs now);
 
   /// Returns the payload bytes of a priority that have not been written yet.
@@ -67,7 +67,7 @@ class SendQueue {
 
   static constexpr std::size_t index(Priority priority) { return static_cast<std::size_t>(priority); }
   void append_receipt(std::string& out);
-  /// Returns false if the window has no room for a piece.
+  /// Returns false if the window is too full for a piece.
   bool append_piece(std::string& out, std::size_t bytes_max, TimeMs now);
 
   Protocol protocol_{Protocol::kWholeFrames};

@@ -11,7 +11,7 @@ export type SmallTable = 'applications'|'chair'|'contacts_offices'|'groups'|'ind
 /// The views of unfinished work, from which each row disappears when its work is done.
 export type WorkView = 'today'|'work_queue';
 
-/// The states of a certificate in which somebody still has to act.
+/// The states of a certificate that still need an action.
 export const openStates =
     ['pending_coapproval', 'issued', 'shipped', 'arrived', 'held', 'refused', 'returning', 'lost', 'seized'] as const;
 export type OpenState = typeof openStates[number];
