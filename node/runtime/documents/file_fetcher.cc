@@ -37,7 +37,7 @@ void FileFetcher::forget(const DocumentId& id) {
   wanted_.erase(wanted);
   for (auto& [peer, source] : sources_) source.offers.erase(id);
   if (download_ && download_->id == id) download_.reset();
-  if (interrupted_ && interrupted_->id == id) interrupted_.reset();
+  std::erase_if(interrupted_, [&id](const auto& one) { return one.second.id == id; });
 }
 
 void FileFetcher::schedule_query(const DocumentId& id, Wanted& wanted, TimeMs due) {
@@ -62,7 +62,11 @@ void FileFetcher::on_holding(std::size_t peer, const DocumentId& id, bool has_fi
     return;
   }
   offers.erase(id);
-  if (is_downloading(peer, id)) download_.reset();
+  if (is_downloading(peer, id)) discard_download();
+  if (const auto kept = interrupted_.find(peer); kept != interrupted_.end() && kept->second.id == id) {
+    note_lost_pieces(kept->second);
+    interrupted_.erase(kept);
+  }
 }
 
 void FileFetcher::on_busy(std::size_t peer, const DocumentId& id, TimeMs now) {
@@ -93,8 +97,7 @@ void FileFetcher::finish_download(TimeMs now) {
   if (stored) stored = parts_.files.add_incoming(id, *download_->file);
   if (!stored && stored.error().reason == Reason::WRONG_DIGEST) {
     if (download_->contributors.size() == 1) return fail_download("the file had the wrong digest", now);
-    wanted_.at(id).needs_one_source = true;
-    return download_.reset();
+    return discard_download();  // nobody can be blamed
   }
   if (!stored) return pause_for_disk(stored.error(), now);
   sources_[download_->peer].failures = 0;
@@ -114,12 +117,27 @@ void FileFetcher::blame_source(std::string_view why, TimeMs now) {
 
 void FileFetcher::fail_download(std::string_view why, TimeMs now) {
   blame_source(why, now);
+  discard_download();
+}
+
+// A Byzantine peer could otherwise take over the download again and again, and destroy what the others have sent.
+void FileFetcher::note_lost_pieces(const Download& download) {
+  if (download.contributors.size() > download.contributors.count(download.peer))
+    wanted_.at(download.id).needs_one_source = true;
+}
+
+void FileFetcher::discard_download() {
+  note_lost_pieces(*download_);
   download_.reset();
 }
 
 void FileFetcher::interrupt_download() {
-  if (download_->file->written() > (interrupted_ ? interrupted_->file->written() : 0))
-    interrupted_ = std::move(download_);
+  const std::size_t peer = download_->peer;
+  if (const auto kept = interrupted_.find(peer); kept != interrupted_.end()) {
+    if (download_->file->written() > kept->second.file->written()) std::swap(*download_, kept->second);
+    return discard_download();
+  }
+  if (download_->file->written() > 0) interrupted_.emplace(peer, *std::move(download_));
   download_.reset();
 }
 
@@ -127,6 +145,7 @@ void FileFetcher::pause_for_disk(const Error& why, TimeMs now) {
   disk_problem_ = why.message;
   disk_paused_until_ = TimeMs{now.value + kDiskPauseMs};
   download_.reset();
+  interrupted_.clear();
 }
 
 void FileFetcher::connected(TimeMs now) {
@@ -185,9 +204,7 @@ void FileFetcher::begin_download(TimeMs now) {
   }
   if (best.empty()) return;
   const std::size_t peer = best[random_() % best.size()];
-  if (interrupted_ && sources_.at(peer).offers.contains(interrupted_->id)) {
-    if (interrupted_->peer == peer || !wanted_.at(interrupted_->id).needs_one_source) return resume_download(peer, now);
-  }
+  if (resume_download(peer, now)) return;
   // The smallest file goes first, so that a report does not wait behind several large files.
   const DocumentId id =
       std::ranges::min(sources_.at(peer).offers, {}, [this](const DocumentId& one) { return wanted_.at(one).bytes; });
@@ -196,14 +213,28 @@ void FileFetcher::begin_download(TimeMs now) {
   download_ = Download{id, peer, *std::move(file), 0, now};
 }
 
-// Only a request for the first piece gets a slot at the sender, so that piece is sent again.
-void FileFetcher::resume_download(std::size_t peer, TimeMs now) {
-  download_ = std::exchange(interrupted_, std::nullopt);
+// Returns false if the peer can continue no interrupted download. Its own comes first, because it may keep only one.
+bool FileFetcher::resume_download(std::size_t peer, TimeMs now) {
+  const auto can_continue = [&](const auto& one) {
+    const DocumentId& id = one.second.id;
+    return sources_.at(peer).offers.contains(id) && (one.first == peer || !wanted_.at(id).needs_one_source);
+  };
+  auto kept = interrupted_.find(peer);
+  if (kept == interrupted_.end() || !can_continue(*kept)) kept = std::ranges::find_if(interrupted_, can_continue);
+  if (kept == interrupted_.end()) return false;
+  download_ = std::move(kept->second);
+  interrupted_.erase(kept);
+  if (const auto fits = parts_.files.check_space(download_->file->bytes() - download_->file->written()); !fits) {
+    pause_for_disk(fits.error(), now);
+    return true;
+  }
   download_->peer = peer;
   download_->requested = download_->file->written();
   download_->waiting_since = now;
+  // Only a request for the first piece gets a slot at the sender, so that piece is sent again.
   download_->awaits_repeated_piece = true;
   request_piece(0);
+  return true;
 }
 
 void FileFetcher::request_piece(std::uint64_t offset) {

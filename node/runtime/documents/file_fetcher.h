@@ -68,7 +68,7 @@ class FileFetcher {
     std::uint64_t bytes{};
     TimeMs query_due;
     std::int64_t query_pause_ms = kQueryPauseFirstMs;
-    bool needs_one_source{};  // pieces from several peers had the wrong digest, so nobody could be blamed
+    bool needs_one_source{};  // set once a download has lost the pieces of an earlier peer
   };
   struct Source {
     int failures{};  // failed downloads since the last successful one
@@ -88,8 +88,10 @@ class FileFetcher {
   void schedule_query(const DocumentId& id, Wanted& wanted, TimeMs due);
   void send_queries(TimeMs now);
   void begin_download(TimeMs now);
-  void resume_download(std::size_t peer, TimeMs now);
+  bool resume_download(std::size_t peer, TimeMs now);
   void interrupt_download();
+  void discard_download();
+  void note_lost_pieces(const Download& download);
   void request_piece(std::uint64_t offset);
   void send_requests(TimeMs now);
   void finish_download(TimeMs now);
@@ -106,7 +108,8 @@ class FileFetcher {
       queries_;                            // one entry for each wanted file, in the order in which they are due
   std::map<std::size_t, Source> sources_;  // by peer
   std::optional<Download> download_;
-  std::optional<Download> interrupted_;  // the one that had come furthest
+  // For each peer, the download that had come furthest when it stopped there. A peer thus displaces only its own.
+  std::map<std::size_t, Download> interrupted_;
   std::string disk_problem_;
   TimeMs disk_paused_until_;
   std::minstd_rand random_{std::random_device()()};

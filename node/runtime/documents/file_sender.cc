@@ -13,16 +13,17 @@ void FileSender::on_request(std::size_t peer, const DocumentId& id, std::uint64_
     // A peer may take twice as long as this node needs with all slots in use. Starting again, or starting another
     // file, does not extend that time, so that a slow or Byzantine peer cannot keep a slot from the others.
     const auto expected_ms = static_cast<std::int64_t>(file->bytes() * kReceiversMax * 1'000 / parts_.bytes_per_second);
-    TimeMs protected_until{now.value + kReceiverIdleMs + 2 * expected_ms};
-    const std::size_t pieces_sent = transfer == transfers_.end() ? 0 : transfer->second.pieces_sent;
-    const TimeMs last_progress = transfer == transfers_.end() ? now : transfer->second.last_progress;
-    if (transfer != transfers_.end())
-      protected_until = std::min(protected_until, transfer->second.protected_until);
-    else if (offset != 0 || !free_slot(now))
-      return send_busy(peer, id);
-    transfer =
-        transfers_.insert_or_assign(peer, Transfer{id, std::move(file), last_progress, protected_until, pieces_sent})
-            .first;
+    const TimeMs protected_until{now.value + kReceiverIdleMs + 2 * expected_ms};
+    if (transfer == transfers_.end()) {
+      if (offset != 0 || !free_slot(now)) return send_busy(peer, id);
+      transfer = transfers_.emplace(peer, Transfer{id, std::move(file), now, protected_until}).first;
+    } else {
+      Transfer& restarted = transfer->second;
+      restarted.id = id;
+      restarted.file = std::move(file);
+      restarted.protected_until = std::min(protected_until, restarted.protected_until);
+      restarted.offsets.clear();
+    }
   }
   std::deque<std::uint64_t>& offsets = transfer->second.offsets;
   if (offset < transfer->second.file->bytes() && offsets.size() < kPiecesInFlightMax) offsets.push_back(offset);

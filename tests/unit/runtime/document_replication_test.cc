@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "node/runtime/documents/replicator.h"
@@ -157,6 +158,26 @@ class DocumentReplication : public testing::Test {
     return run_until(seconds, [&] { return nodes_[node]->replicator.counts().stored == 1; });
   }
 
+  /// Lets only node 2 talk to the others. Node 1 ends each turn after five pieces, as a busy node on a thin link does.
+  /// `alter` may change the pieces of node 0.
+  void use_short_turns(std::function<void(v1::DocumentMessage&)> alter) {
+    tamper_ = [alter = std::move(alter), pieces = 0](Packet& packet) mutable {
+      if (packet.to != 2 || !packet.message.has_piece()) return packet.to == 2 || packet.from == 2;
+      if (packet.from == 0) {
+        alter(packet.message);
+        return true;
+      }
+      pieces = packet.message.piece().offset() == 0 ? 1 : pieces + 1;
+      if (pieces > 5) packet.message.mutable_busy();
+      return true;
+    };
+  }
+  /// Sends wrong bytes for most of `megabyte_`, and is busy for the rest.
+  static void send_a_long_wrong_start(v1::DocumentMessage& message) {
+    (*message.mutable_piece()->mutable_data())[0] ^= 1;
+    if (message.piece().offset() >= 14 * kPieceBytes) message.mutable_busy();
+  }
+
   test::TemporaryFolder folder_;
   test::World world_{test::small_genesis(4)};
   std::shared_ptr<const storage::Snapshot> state_;
@@ -210,6 +231,48 @@ TEST_F(DocumentReplication, APeerThatSpoilsAResumedDownloadDoesNotStopIt) {
   };
   EXPECT_TRUE(node_gets_file(2, 60));
   EXPECT_GT(spoiled, 0U);
+}
+
+TEST_F(DocumentReplication, AFileThatCannotBeCompletedDoesNotStopOthersFromResuming) {
+  connect_nodes(3);
+  use_short_turns(send_a_long_wrong_start);
+  add(megabyte_ + "never complete");
+  ASSERT_FALSE(node_gets_file(2, 6));
+  nodes_[2]->replicator.disconnected(0);
+  add(megabyte_, {1});
+  EXPECT_TRUE(node_gets_file(2, 60));
+}
+
+TEST_F(DocumentReplication, ALongWrongStartDoesNotDisplaceAnHonestPeersPieces) {
+  connect_nodes(3);
+  use_short_turns(send_a_long_wrong_start);
+  add(megabyte_, {0, 1});
+  EXPECT_TRUE(node_gets_file(2, 120));
+}
+
+TEST_F(DocumentReplication, APeerThatTakesBackItsOfferDoesNotDestroyAnHonestPeersPieces) {
+  connect_nodes(3);
+  use_short_turns([](v1::DocumentMessage& message) { message = holding_message(false); });
+  const DocumentId id = add(megabyte_, {0, 1});
+  EXPECT_TRUE(run_until(120, [&] {
+    nodes_[2]->replicator.receive(0, id, holding_message(true));
+    return nodes_[2]->replicator.counts().stored == 1;
+  }));
+}
+
+TEST_F(DocumentReplication, APeerThatStartsAgainAfterASlowPieceIsServed) {
+  connect_nodes(2);
+  const DocumentId id = add(megabyte_);
+  tamper_ = [](Packet&) { return false; };
+  v1::DocumentMessage first_piece;
+  first_piece.mutable_request();
+  for (const std::size_t pieces : {1U, 2U}) {
+    nodes_[0]->replicator.receive(1, id, first_piece);
+    EXPECT_TRUE(run_until(1, [&] { return nodes_[0]->sent_bytes == pieces * kPieceBytes; })) << pieces;
+    nodes_[0]->queued_bytes = 1;
+    run_until(2 * kReceiverIdleMs / 1'000, [] { return false; });
+    nodes_[0]->queued_bytes = 0;
+  }
 }
 
 TEST_F(DocumentReplication, FetchesSmallFilesFirst) {
