@@ -49,8 +49,10 @@ StreamResult submit_many(const std::string& address, const std::vector<std::stri
 
 TEST_F(SubmissionStreams, EveryRequestGetsAResponseDespiteAnInvalidOne) {
   std::vector<std::string> envelopes;
+  // On a slow machine, a single signer would reach the node's limit on its backlog.
   while (envelopes.size() < api::kStreamSubmissionsMax + 100)
-    envelopes.push_back(network_.issue("BW", "IN", next_number()));
+    for (const std::string& code : network_.codes())
+      envelopes.push_back(network_.issue(code, code == "IN" ? "BW" : "IN", next_number()));
   const std::string twice = envelopes.front();
   envelopes.push_back(twice);
   std::string altered = network_.issue("BW", "IN", next_number());

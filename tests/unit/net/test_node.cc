@@ -11,7 +11,8 @@
 namespace kimberlite::net {
 namespace {
 
-constexpr std::chrono::seconds kWaitMax{30};
+// Under ThreadSanitizer on a busy machine, some tests need half a minute for their megabytes.
+constexpr std::chrono::seconds kWaitMax{120};
 
 }  // namespace
 

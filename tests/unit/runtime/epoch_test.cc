@@ -84,6 +84,7 @@ TEST_F(EpochTest, ANodeThatMissedItsReplacementConnectsAndReportsIt) {
   issue(online);
   network_.start(offline);
   ASSERT_TRUE(network_.wait_equal(height(online)));
+  ASSERT_TRUE(network_.wait_epoch(2));
   const std::string role = network_.node(offline).status().core.role;
   EXPECT_TRUE(role.starts_with("KEY_REVOKED")) << role;
 }
