@@ -5,6 +5,7 @@
 #include <iostream>
 #include <memory>
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -239,15 +240,18 @@ ImportOptions with_notices(ImportOptions options, const Context& context, const 
 /// read.
 Result<void> add_confidential_options(ImportOptions& options, const Context& context, const ClientConfig& config,
                                       const GenesisDocument& genesis, bool is_dry_run) {
-  std::vector<PartyOpener> openers;
-  while (openers.size() < kImportOpeners) {
-    TRY_ASSIGN(auto created, ValueReader::create(context.options, config, &genesis));
-    const auto values = std::make_shared<ValueReader>(std::move(created));
-    openers.emplace_back([values](const std::string& party, const v1::ConfidentialValue& value) {
-      values->read_as_signer(party);
-      return values->opener()(value);
-    });
-  }
+  TRY_ASSIGN(auto created, ValueReader::create(context.options, config, &genesis));
+  const auto values = std::make_shared<ValueReader>(std::move(created));
+  const PartyOpener open = [values](const std::string& party, const v1::ConfidentialValue& value) {
+    values->read_as_signer(party);
+    return values->opener()(value);
+  };
+  const SeedFetcher fetch_seeds = [values](const std::string& party,
+                                           std::span<const v1::CertificateRecord> certificates) {
+    values->read_as_signer(party);
+    for (const v1::CertificateRecord& certificate : certificates) values->prefetch_seeds(certificate);
+    for (const v1::CertificateRecord& certificate : certificates) values->fetch_seeds(certificate);
+  };
   const RemoteState::Fetch prove = [&context, &config,
                                     &genesis](const std::string& key) -> Result<std::optional<std::string>> {
     auto record = fetch_proven_record(config, genesis, context.timeout_ms(), key);
@@ -256,7 +260,7 @@ Result<void> add_confidential_options(ImportOptions& options, const Context& con
     const StateChanges records = ledger::genesis_state(genesis);
     return records.contains(key) ? std::optional(records.at(key)) : std::nullopt;
   };
-  options.confidential = {std::move(openers), is_dry_run ? nullptr : prove, context.options.home, !is_dry_run};
+  options.confidential = {open, fetch_seeds, is_dry_run ? nullptr : prove, context.options.home, !is_dry_run};
   options.on_failed_follow_up = [&context](const PartyEvent& failed, const std::string& cause) {
     context.err << "warning: the import could not add the event " << event_name(failed.event) << " for " << failed.party
                 << ": " << printable(cause) << "\nRemove the cause, and import the file again.\n";

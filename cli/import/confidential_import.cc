@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <future>
 #include <iterator>
 #include <thread>
 #include <utility>
@@ -12,7 +11,9 @@
 #include "cli/import/line_order.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
@@ -90,50 +91,51 @@ ConfidentialImport::ConfidentialImport(ConfidentialOptions options, const Digest
 std::optional<OpenedValue> ConfidentialImport::open(const v1::ConfidentialValue& value) {
   if (const auto known = opened_.find(cache_key_of(value)); known != opened_.end()) return known->second;
   std::optional<OpenedValue> opened = seeds_.open(value);
-  if (!opened) opened = options_.openers.front()(completion_.reading_party(), value);
-  remember(value, opened);
+  has_used_opener_ = has_used_opener_ || !opened;
+  if (!opened) opened = options_.open(completion_.reading_party(), value);
+  if (opened_.size() >= kImportCacheEntriesMax) opened_.clear();
+  if (opened) opened_.emplace(cache_key_of(value), *opened);
   return opened;
 }
 
-void ConfidentialImport::remember(const v1::ConfidentialValue& value, const std::optional<OpenedValue>& opened) {
-  if (opened_.size() >= kImportCacheEntriesMax) opened_.clear();
-  if (opened) opened_.emplace(cache_key_of(value), *opened);
+Result<std::vector<v1::CertificateRecord>> ConfidentialImport::unopened_certificates(const std::string& party,
+                                                                                     const v1::Event& event) {
+  const auto is_known = [this](const v1::ConfidentialValue* value) {
+    return seeds_.has_seed_for(*value) || opened_.contains(cache_key_of(*value));
+  };
+  RemoteState records([&](const std::string& key) { return completion_.stored_record(party, key); });
+  return records.read([&](const StateReader& state) {
+    std::vector<v1::CertificateRecord> unopened;
+    for (const std::string& number : records_concerned(event)) {
+      if (!is_certificate_number(number)) continue;
+      for (const std::string& id : guidance::resolve_number(state, number, party)) {
+        auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(id);
+        if (certificate && (certificate->exporter() == party || certificate->importer() == party) &&
+            !std::ranges::all_of(values_of(*certificate), is_known))
+          unopened.push_back(*std::move(certificate));
+      }
+    }
+    return unopened;
+  });
 }
 
-void ConfidentialImport::open_ahead(const ImportFile& file, std::size_t first, const std::string& default_actor) {
-  struct Task {
-    std::string party;
-    v1::ConfidentialValue value;
-    std::optional<OpenedValue> opened = {};
-  };
-  const auto is_receipt = [&](std::size_t index) {
-    return file.lines[index].event && file.lines[index].event->has_receipt_confirm();
-  };
-  if (first < opened_until_ || !is_receipt(first)) return;
-  opened_until_ = std::min(file.lines.size(), first + kLinesOpenedAhead);
-  std::vector<Task> tasks;
-  for (std::size_t index = first; index < opened_until_; ++index) {
-    if (!is_receipt(index)) continue;
-    const registers::ImportLine& line = file.lines[index];
-    const std::string& party = line.actor.empty() ? default_actor : line.actor;
-    const std::string& number = line.event->receipt_confirm().number();
-    if (!is_certificate_id(number)) continue;
-    const auto stored = completion_.stored_record(party, ledger::key_of<v1::CertificateRecord>(number));
-    if (!stored) return;
-    v1::CertificateRecord certificate;
-    if (*stored && certificate.ParseFromString(**stored) && certificate.importer() == party &&
-        !seeds_.has_seed_for(certificate.declared_value()))
-      tasks.push_back({party, certificate.declared_value()});
+void ConfidentialImport::open_ahead(const UpcomingLine& upcoming, const std::string& default_actor) {
+  if (!has_used_opener_ || covered_lines_.contains(upcoming(0)->number)) return;
+  has_used_opener_ = false;
+  std::map<std::string, std::vector<v1::CertificateRecord>> by_party;
+  for (std::size_t offset = 0, found = 0; std::max(offset, found) < kLinesOpenedAhead; ++offset) {
+    const registers::ImportLine* line = upcoming(offset);
+    if (line == nullptr) break;
+    if (!covered_lines_.insert(line->number).second || !line->event || line->fault ||
+        event_kind_named(event_name(*line->event))->price_fields.empty())
+      continue;
+    const std::string& party = line->actor.empty() ? default_actor : line->actor;
+    auto unopened = unopened_certificates(party, *line->event);
+    if (!unopened) break;
+    found += unopened->size();
+    for (v1::CertificateRecord& certificate : *unopened) by_party[party].push_back(std::move(certificate));
   }
-  const auto open_share = [&](std::size_t share) {
-    for (std::size_t at = share; at < tasks.size(); at += options_.openers.size())
-      tasks[at].opened = options_.openers[share](tasks[at].party, tasks[at].value);
-  };
-  std::vector<std::future<void>> running;
-  for (std::size_t share = 0; share < std::min(tasks.size(), options_.openers.size()); ++share)
-    running.push_back(std::async(std::launch::async, open_share, share));
-  for (std::future<void>& finished : running) finished.get();
-  for (const Task& task : tasks) remember(task.value, task.opened);
+  for (const auto& [party, certificates] : by_party) options_.fetch_seeds(party, certificates);
 }
 
 Result<std::optional<std::string>> ConfidentialImport::read_record(const std::string& party, const std::string& key,

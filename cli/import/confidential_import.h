@@ -9,6 +9,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,7 @@
 #include "cli/import/imported_review_texts.h"
 #include "cli/import/journal.h"
 #include "cli/nodes/remote_state.h"
+#include "kimberlite/v1/state.pb.h"
 #include "node/guidance/encryption.h"
 #include "proto/confidential/keyring.h"
 
@@ -26,15 +28,17 @@ namespace kimberlite::cli {
 /// The most opened values, and the most proven records, that an import keeps in memory.
 inline constexpr std::size_t kImportCacheEntriesMax = 20'000;
 
-/// How many lines open_ahead() covers at a time, and the number of openers that it should have for them.
+/// One call of open_ahead() ends after this many lines, or when it has found this many certificates.
 inline constexpr std::size_t kLinesOpenedAhead = 256;
-inline constexpr std::size_t kImportOpeners = 4;
 
 /// Opens a value that the import did not make, with the viewing keys or the node of `party`.
 using PartyOpener = std::function<std::optional<OpenedValue>(const std::string& party, const v1::ConfidentialValue&)>;
+/// Looks for the seeds of the certificates' values with many requests in flight, so that the opener needs no request.
+using SeedFetcher = std::function<void(const std::string& party, std::span<const v1::CertificateRecord>)>;
 
 struct ConfidentialOptions {
-  std::vector<PartyOpener> openers;  ///< At least one. They run concurrently, but each on one thread at a time.
+  PartyOpener open;
+  SeedFetcher fetch_seeds;
   /// Reads a record from a verified proof. It is empty in a dry run, which sends nothing.
   RemoteState::Fetch prove;
   std::filesystem::path home;  ///< receives new viewing keys, and the unpublished texts of reviews
@@ -61,10 +65,12 @@ class ConfidentialImport {
   /// is PROOF_INVALID if a node denies that values are confidential.
   Result<Result<guidance::Encrypted>> prepare(const Signer& signer, TimeMs ledger_time, const v1::Event& event);
 
-  /// Opens the declared values for the receipts in the lines from index `first` on, if that line is a receipt that no
-  /// earlier call covered. Each value can take a request to a node, so several are opened concurrently. Errors are left
-  /// to the lines. `default_actor` is the party for lines without one.
-  void open_ahead(const ImportFile& file, std::size_t first, const std::string& default_actor);
+  /// Returns the line that is about to be handled for the offset 0, and then the later ones. Returns null at the end.
+  using UpcomingLine = std::function<const registers::ImportLine*(std::size_t offset)>;
+  /// Fetches the seeds for the certificates that the upcoming lines name, because each can take a request to a node.
+  /// Does nothing if an earlier call covered the first line, or if no value has needed the opener since the last fetch.
+  /// Errors are left to the lines. `default_actor` is the party for lines without one.
+  void open_ahead(const UpcomingLine& upcoming, const std::string& default_actor);
 
   /// Returns true if the event states a price that cannot be compared with its certificate, because the value on the
   /// ledger does not open here.
@@ -79,7 +85,9 @@ class ConfidentialImport {
 
  private:
   std::optional<OpenedValue> open(const v1::ConfidentialValue& value);
-  void remember(const v1::ConfidentialValue& value, const std::optional<OpenedValue>& opened);
+  /// Returns the certificates that the event names, that have `party` as a side, and that have a value whose seed is
+  /// unknown. Fails with the errors of the nodes.
+  Result<std::vector<v1::CertificateRecord>> unopened_certificates(const std::string& party, const v1::Event& event);
   /// Returns a record, after it has verified those that decide who can read a price or a text.
   Result<std::optional<std::string>> read_record(const std::string& party, const std::string& key,
                                                  bool proves_certificates);
@@ -97,7 +105,8 @@ class ConfidentialImport {
   std::set<std::string> admitted_;   ///< participants that finished lines admit, and that may lack a viewing key
   std::set<std::string> published_;  ///< reviews that finished lines publish
   bool may_have_follow_ups_ = false;
-  std::size_t opened_until_ = 0;  ///< the index of the first line that open_ahead() has not covered
+  bool has_used_opener_ = false;
+  std::set<std::uint64_t> covered_lines_;  ///< the numbers of the lines that open_ahead() has covered
 };
 
 }  // namespace kimberlite::cli

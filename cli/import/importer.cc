@@ -121,7 +121,11 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
     stop_at_error(send_signed());
     // Collect the verdicts of in-flight envelopes even after an error.
     if (in_flight_.empty()) continue;
-    for (SubmitResult& submitted : backend_.wait_for_results()) stop_at_error(handle_result(std::move(submitted)));
+    std::vector<SubmitResult> results = backend_.wait_for_results();
+    // Drop all changed records first, so that the lines that have a further step fetch them together.
+    for (const auto& [id, verdict] : results)
+      if (verdict && !verdict->refusal) completion_.note_accepted(in_flight_.at(id).current.event);
+    for (SubmitResult& submitted : results) stop_at_error(handle_result(std::move(submitted)));
   } while (!in_flight_.empty() || (!stopped_by_ && (order_.size() > 0 || next < file.lines.size())));
   if (!stopped_by_) stop_at_error(submit_follow_ups());
   report_refused_lines();
@@ -194,8 +198,11 @@ Result<void> Importer::start_ready_lines(ImportFile& file) {
     TRY(submit_follow_ups());
     registers::ImportLine& line = file.lines[*next];
     if (moves_clock(line) && !in_flight_.empty()) return {};  // In-flight lines must finish before the clock moves.
-    if (confidential_ && journal_.find(line.number, ImportStep::kEvent) == nullptr)
-      confidential_->open_ahead(file, *next, options_.default_actor);
+    const auto upcoming = [&](std::size_t offset) {
+      const std::size_t index = *next + offset;
+      return index < file.lines.size() && file.lines[index].number <= options_.last_line ? &file.lines[index] : nullptr;
+    };
+    if (confidential_) confidential_->open_ahead(upcoming, options_.default_actor);
     order_.begin(*next);
     TRY(start_line(*next, line));
   }
@@ -435,7 +442,6 @@ Result<void> Importer::handle_result(SubmitResult submitted) {
 }
 
 Result<void> Importer::continue_line(ActiveLine active, const Verdict& verdict) {
-  if (!verdict.refusal) completion_.note_accepted(active.current.event);
   if (active.current.step == ImportStep::kRecord && !verdict.refusal) {
     ++report_.recorded;
     active.result.has_recorded = true;
@@ -500,6 +506,10 @@ void Importer::report_refused_lines() {
     set_upcoming([this, index](const std::string&) { return refused_records_from(index); });
     // A line that repeats an accepted line of the same file is a mistake, so it stays refused.
     if (nodes_respond && !accepted_.contains(result.duplicate_key())) {
+      const auto upcoming = [this, index](std::size_t offset) {
+        return index + offset < refused_.size() ? refused_[index + offset].first : nullptr;
+      };
+      if (confidential_) confidential_->open_ahead(upcoming, options_.default_actor);
       const auto known = completion_.is_on_ledger(result.party, *line->event);
       nodes_respond = known.has_value();
       result.on_ledger = known.value_or(false);

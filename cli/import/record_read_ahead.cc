@@ -38,8 +38,14 @@ std::vector<std::string> RecordReadAhead::with_upcoming(const std::string& key, 
   std::vector<std::string> keys{key};
   if (!upcoming_) return keys;
   std::set<std::string> seen{key};
-  for (const std::string& id : upcoming_(key.substr(prefix.size())))
-    if (std::string next = std::string(prefix) + id; !fetched_.contains(next) && seen.insert(next).second)
+  // Lines are announced by their printed numbers. The id of a recorded certificate adds its importer, which is usually
+  // the same in all lines.
+  const std::string id = key.substr(prefix.size());
+  const std::string printed(printed_number_of(id));
+  const std::string importer = id.substr(printed.size());
+  for (const std::string& number : upcoming_(printed))
+    if (std::string next = std::string(prefix).append(number).append(importer);
+        !fetched_.contains(next) && seen.insert(next).second)
       keys.push_back(std::move(next));
   return keys;
 }

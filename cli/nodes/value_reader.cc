@@ -222,13 +222,16 @@ void ValueReader::fetch_seeds(const v1::CertificateRecord& certificate) {
 
 void ValueReader::prefetch_seeds(const v1::CertificateRecord& certificate) {
   if (!is_confidential_ || !certificate.has_declared_value() || !is_certificate_id(certificate.number())) return;
-  if (open_locally(certificate.declared_value())) return;
-  for (const std::string& side : {certificate.exporter(), certificate.importer()}) {
-    const std::string party = reader_for(side);
+  // A response that fetch_seeds() does not take would stay in memory, and be out of date when it is needed.
+  const v1::ConfidentialValue& declared = certificate.declared_value();
+  if (finding_of(declared.commitment()).sought_in == reader_changes_ || open_locally(declared)) return;
+  for (const bool is_exporter : {true, false}) {
+    if ((is_exporter ? declared.exporter_box() : declared.importer_box()).empty()) continue;
+    const std::string party = reader_for(is_exporter ? certificate.exporter() : certificate.importer());
     if (party.empty()) continue;
     const Source& source = source_of(party);
     const RequestKind kind{NodePort::kHttp, options_.timeout_s * 1000};
-    if (source.node && !(source.keyring && source.keyring->open(certificate.declared_value())) &&
+    if (source.node && !(source.keyring && source.keyring->open(declared)) &&
         !failover_list().silence_of(source.address, kind, std::chrono::steady_clock::now()))
       source.node->prefetch(opening_path(certificate.number()));
     return;  // The first side's node normally has all seeds.

@@ -7,6 +7,7 @@
 #include <chrono>
 #include <limits>
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -106,10 +107,17 @@ class ConfidentialImports : public ::testing::Test {
     registers::assign_ids(file, "", kNewestRulesVersion, true);
     ImportOptions options;
     EXPECT_TRUE(generate_admission_keys(file, options, wallet_, true));
-    const PartyOpener open = [this](const std::string& party, const v1::ConfidentialValue& value) {
+    std::set<std::string> fetched;
+    const PartyOpener open = [&](const std::string& party, const v1::ConfidentialValue& value) {
+      seed_requests_ += fetched.insert(value.commitment()).second ? 1 : 0;
       return can_open_ ? test::keyring_of({party}, genesis_.chain_id).open(value) : std::nullopt;
     };
-    options.confidential = {{open, open},
+    const SeedFetcher fetch_seeds = [&](const std::string&, std::span<const v1::CertificateRecord> certificates) {
+      ++seed_requests_;
+      for (const v1::CertificateRecord& certificate : certificates)
+        for (const v1::ConfidentialValue* value : values_of(certificate)) fetched.insert(value->commitment());
+    };
+    options.confidential = {open, fetch_seeds,
                             [this](const std::string& key) {
                               ++ledger_.requests;
                               return ledger_.get(key);
@@ -177,7 +185,8 @@ class ConfidentialImports : public ::testing::Test {
   GenesisDocument genesis_ = make_genesis();
   WatchedBackend ledger_;
   ImportReport report_;
-  bool can_open_ = true;  ///< whether the import has the viewing keys, or a node that does
+  bool can_open_ = true;   ///< whether the import has the viewing keys, or a node that does
+  int seed_requests_ = 0;  ///< round trips for seeds
 
  private:
   GenesisDocument make_genesis() {
@@ -411,6 +420,29 @@ TEST_F(ConfidentialImports, TenTimesTheRowsTakeFewMoreRequests) {
     const int few = requests_for(10);
     EXPECT_LE(few, 30) << spacing;
     EXPECT_LE(requests_for(100), few + 20) << spacing;
+  }
+}
+
+TEST_F(ConfidentialImports, RepeatedRowsTakeNoRoundTripEach) {
+  constexpr int kRows = 60;
+  const std::string record = row("IN", "cert.record",
+                                 R"("number":"AO-0000001","parcels":1,"origins":["AO"],"issue_date":"2007-01-05",)"
+                                 R"("importer_trader":"IN-TRADER-01")" +
+                                     amounts("7.00"));
+  const auto rows_like = [](const std::string& line) {
+    std::string text;
+    for (int index = 0; index < kRows; ++index)
+      text += absl::StrReplaceAll(line, {{"-0000001", absl::StrCat("-", 1'000'000 + index)}});
+    return text;
+  };
+  for (const std::string& line :
+       {issue(amounts("100.00")), step("BW", "cert.ship"), step("IN", "receipt.confirm"), record}) {
+    for (const int known : {0, kRows}) {
+      ledger_.requests = seed_requests_ = 0;
+      EXPECT_EQ(run_import(rows_like(line)), absl::StrCat(kRows, " accepted, ", known, " known")) << line;
+      EXPECT_LE(seed_requests_, 2) << known << line;
+      EXPECT_LT(ledger_.requests, kRows) << known << line;
+    }
   }
 }
 
