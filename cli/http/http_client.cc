@@ -134,10 +134,16 @@ class HttpClient::Transfer {
       record_failure("the response ended within its headers");
   }
 
-  void time_out() {
+  [[nodiscard]] bool finds_server_silent() const {
+    return uploaded_bytes_ > 0 && request_.is_server_silent && request_.is_server_silent();
+  }
+
+  void time_out(bool is_server_silent) {
     has_ended_ = true;
     response_.timed_out = true;
-    record_failure(absl::StrCat(failed_step(), ": timed out after ", timeout_ms(), " ms without progress"));
+    record_failure(is_server_silent
+                       ? failed_step() + ": the server has stopped responding"
+                       : absl::StrCat(failed_step(), ": timed out after ", timeout_ms(), " ms without progress"));
   }
 
   [[nodiscard]] bool has_ended() const { return has_ended_; }
@@ -423,19 +429,27 @@ void HttpClient::wait() {
   using Clock = std::chrono::steady_clock;
   Clock::duration silent{};
   Clock::duration stalled{};
+  Clock::duration stalled_at_check{};
+  bool is_server_silent = false;
   std::uint64_t progress_seen = progress_bytes_;
   while (!advance() && !transfers_.empty()) {
     if (progress_bytes_ - progress_seen >= kHttpProgressBytesMin) {
       progress_seen = progress_bytes_;
-      silent = stalled = {};
+      silent = stalled = stalled_at_check = {};
+      is_server_silent = false;
     }
     std::chrono::milliseconds timeout{};
     for (const auto& transfer : transfers_)
       timeout = std::max(timeout, std::chrono::milliseconds(transfer->timeout_ms()));
     const auto remaining = std::chrono::ceil<std::chrono::milliseconds>(
         std::min(timeout - silent, timeout * std::ssize(transfers_) - stalled));
-    if (remaining.count() <= 0) {
-      for (const auto& transfer : transfers_) transfer->time_out();
+    if (remaining.count() <= 0 || is_server_silent) {
+      for (const auto& transfer : transfers_) transfer->time_out(is_server_silent);
+      continue;
+    }
+    if (stalled - stalled_at_check >= std::chrono::milliseconds(timeout_ms_)) {
+      stalled_at_check = stalled;
+      is_server_silent = std::ranges::any_of(transfers_, &Transfer::finds_server_silent);
       continue;
     }
     int active_sockets = 0;

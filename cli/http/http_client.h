@@ -53,6 +53,9 @@ struct HttpRequest {
   /// the headers. From then on the timeout is longer, because a proxy may still be passing on what it has buffered.
   std::function<Result<std::string>()> next_piece = {};
   std::uint64_t upload_bytes{};
+  /// If set, is called after each of the client's timeouts in which the upload has not moved. Returning true ends the
+  /// request, unless it has moved during the call.
+  std::function<bool()> is_server_silent = {};
 
   /// If set, is called when the headers of the final response have arrived. Returning false cancels the request.
   std::function<bool(const HttpResponse& response)> on_head = {};

@@ -228,6 +228,7 @@ TEST(HttpPut, WaitsForAProxyThatPassesOnItsBufferSlowly) {
   constexpr std::size_t kPieces = 256;
   const std::string piece(64UL * 1024, 'x');
   const ScriptedServer server([&](ServerSocket& socket, const std::string& target) {
+    if (target == "/livez") return echo_target(socket, target);
     send_bytes(socket, "HTTP/1.1 100 Continue\r\n\r\n");
     std::this_thread::sleep_for(kServerStep * kStepsBeyondTimeout);
     std::string body(kPieces * piece.size(), '\0');
@@ -238,6 +239,17 @@ TEST(HttpPut, WaitsForAProxyThatPassesOnItsBufferSlowly) {
   const auto response = http_put({"node", "", server.address()}, kShortTimeoutMs,
                                  {"/file", "", kPieces * piece.size(), [&]() -> Result<std::string> { return piece; }});
   EXPECT_EQ(test::must(response)->body, "/file");
+}
+
+TEST(HttpPut, GivesUpOnANodeThatFreezes) {
+  const ScriptedServer server([&server](ServerSocket& socket, const std::string& target) {
+    if (target == "/file") send_bytes(socket, "HTTP/1.1 100 Continue\r\n\r\n");
+    server.wait_for([] { return false; });
+  });
+  const auto piece = []() -> Result<std::string> { return "0123456789"; };
+  const Error error = test::error_of(http_put({"node", "", server.address()}, 200, {"/file", "", 10, piece}));
+  // On a busy machine, the timeout can pass before the server accepts the headers.
+  EXPECT_THAT(error.message, ::testing::AnyOf(HasSubstr("stopped responding"), HasSubstr("after 200 ms")));
 }
 
 TEST(HttpPut, SendsNoBodyToAServerThatRefusesTheHeaders) {
