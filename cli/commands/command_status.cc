@@ -187,7 +187,7 @@ void print_status_table(const Context& context, const std::vector<NodeStatusResp
   for (const auto& response : responses) {
     if (!response.status) {
       const Error& why = response.status.error();
-      const bool responds = why.reason == Reason::WRONG_NETWORK || why.reason == Reason::RELEASE_TOO_OLD;
+      const bool responds = why.reason != Reason::UNAVAILABLE;
       table.add(
           {response.address.name, "", "", "", "", "", "", "", "", (responds ? "" : "not responding: ") + why.message});
       continue;
@@ -259,20 +259,22 @@ ExitCode show_status(const Context& context) {
   std::vector<NodeStatusResponse> responses;
   for (const auto& address : config->nodes) {
     NodeClient node(address, context.timeout_ms());
-    const auto ours = node.check_network(config->chain_id);
-    auto status = ours ? node.status() : std::unexpected(ours.error());
+    auto status = node.checked_status(config->chain_id);
     const auto write_quota = fetch_write_quota(node, status);
     responses.push_back({address, std::move(status), write_quota});
   }
+  const auto responding = std::count_if(responses.begin(), responses.end(),
+                                        [](const auto& response) { return response.status.has_value(); });
   if (context.options.json) {
     json::array list;
     for (const auto& response : responses) list.push_back(status_to_json(response));
     context.out << list << '\n';
-  } else {
+  } else if (responding > 0 || responses.size() > 1) {
     print_status_table(context, responses);
+    if (responding == 0)
+      return context.report(Error{responses.front().status.error().reason, "node",
+                                  "no node reported its status. The table gives the cause for each node."});
   }
-  const auto responding = std::count_if(responses.begin(), responses.end(),
-                                        [](const auto& response) { return response.status.has_value(); });
   if (responding == 0) return context.report(responses.front().status.error());
   if (responding < std::ssize(responses)) return ExitCode::kPartlyDone;
   const bool progressing =

@@ -333,6 +333,12 @@ TEST(Run, OfflineNodeExitsAsUnreachable) {
   }
 }
 
+TEST(Run, StatusPrintsTheFailureOfAnOnlyNodeOnce) {
+  const Outcome outcome = run_with({"--node", "127.0.0.1:1", "--home", "/nonexistent", "status"});
+  EXPECT_EQ(outcome.out, "");
+  EXPECT_THAT(outcome.err, StartsWith("error: UNAVAILABLE 127.0.0.1:1: "));
+}
+
 TEST(Run, KeysNewAndShow) {
   const TemporaryFolder folder;
   const std::string file = (folder.path() / "a.key").string();
