@@ -255,7 +255,7 @@ bool selects_party(const Query& query, const Condition& condition) {
   return query.table == "parcels" && condition.column == "party" && condition.kind == Condition::Kind::kEquals;
 }
 
-/// Returns true for the condition that limits `parcels` to the certificates that a search finds.
+/// Returns true for the condition that limits a view to the certificates that a search finds.
 bool selects_found(const Query& query, const Condition& condition) {
   return search_text(query) == &condition.value;
 }

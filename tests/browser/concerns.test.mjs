@@ -313,6 +313,10 @@ test('the importing trader’s lists and pages', async () => {
                }).filter(({source}) => !source);  // that trader exports the re-export, and does not import it
   await open('/my?all=received', '#received');
   for (const one of some) assertShown(one, await shownIn('main tbody tr', one.number));
+  const {text: stops} = await shownIn('#stopped');
+  // An expired certificate has no goods to stop, and is listed among the shipments that have ended.
+  for (const {number, code, level} of some.filter(({code}) => code !== 'expired'))
+    assert.equal(stops.includes(number), level === 'stop', `${number} ${code}`);
   for (const one of some) {
     await open(`/my/${one.number}`, 'main .card');
     assertShown(one, await shownIn('main'));

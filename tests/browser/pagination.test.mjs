@@ -46,6 +46,37 @@ test('the work queue shows complete counts of duties and issued certificates', a
   await browser.see('Enter seals for 1 shipment');
 });
 
+test('a long work queue loads one page, but searches, selects from and downloads all of them', async () => {
+  await browser.beforeEachPage(`{
+    const fetchReally = fetch;
+    window.rowLimits = [];
+    window.fetch = (path, options) => {
+      if (path.startsWith('/v1/work_queue')) rowLimits.push(Number(new URL(path, location).searchParams.get('limit')));
+      return fetchReally(path, options);
+    };
+  }`);
+  await browser.go(`http://${nodes.BW}/stock`);
+  await browser.see(shown(issued - 1));  // the count in the navigation
+  assert.deepEqual(await browser.run('return rowLimits'), [500]);
+  await browser.visit(`http://${nodes.BW}/today?list=to_ship&page=9`);
+  await browser.see('Page 3 of 3');
+  await browser.see(`Showing 19 of ${shown(issued - 1)}`);
+  const onPage = await browser.text();
+  const [one, other] = [1, 500, 501, 1_000].map((at) => `BW-${5_000_000 + at}`).filter((id) => !onPage.includes(id));
+  for (const number of [one, other]) {
+    await browser.type('[name=filter]', number);
+    await browser.click(`#select-${number}`);
+  }
+  await browser.see('2 selected');
+  await browser.type('[name=filter]', 'BW');
+  assert.equal((await browser.savedBy('Download CSV')).trim().split('\r\n').length, 1 + issued - 1);
+  await browser.press('Previous page');
+  await browser.see('Page 2 of 3');
+  // More certificates wait than one response has, so at least one of these needs a request of its own.
+  await browser.visit(`http://${nodes.BW}/several/cert.ship?numbers=BW-5000001,BW-${5_000_000 + issued - 1}`);
+  await browser.see('Enter seal numbers for 2 shipments');
+});
+
 test('a trader sees the complete count of sent shipments', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'trader-BW-TRADER-01'));
   await browser.press('My shipments');

@@ -25,7 +25,7 @@ struct ExtraCondition {
   std::string_view name;
   bool is_the_only_one{};
 };
-constexpr std::array<ExtraCondition, 12> kExtraConditions{{{tables::kTrace, "number", true},
+constexpr std::array<ExtraCondition, 13> kExtraConditions{{{tables::kTrace, "number", true},
                                                            {tables::kShares, "number", true},
                                                            {tables::kMiningTrace, "number", true},
                                                            {tables::kCustodyLinks, "number", true},
@@ -36,7 +36,8 @@ constexpr std::array<ExtraCondition, 12> kExtraConditions{{{tables::kTrace, "num
                                                            {"stock", "mined_in"},
                                                            {"stock", "text"},
                                                            {"today", "office"},
-                                                           {"work_queue", "office"}}};
+                                                           {"work_queue", "office"},
+                                                           {"work_queue", "text"}}};
 
 json::object column_schema(const TableColumn& column) {
   if (column.enum_type != nullptr) {

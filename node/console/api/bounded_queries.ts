@@ -8,16 +8,13 @@ export type SmallTable = 'applications'|'chair'|'contacts_offices'|'groups'|'ind
     'latest_totals'|'measures'|'network'|'observers'|'parameters_now'|'participants'|'presidency'|'published'|
     'review_round'|'summary'|'tables'|'territories_holders'|'traders'|'visits';
 
-/// The views of unfinished work, from which each row disappears when its work is done.
-export type WorkView = 'today'|'work_queue';
-
 /// The states of a certificate that still need an action.
 export const openStates =
     ['pending_coapproval', 'issued', 'shipped', 'arrived', 'held', 'refused', 'returning', 'lost', 'seized'] as const;
 export type OpenState = typeof openStates[number];
 
 /// The conditions that select the rows about one record, envelope or file.
-type Subject = 'number'|'key'|'id'|'digest'|'review'|'log_index';
+type Subject = 'number'|'key'|'id'|'digest'|'review'|'log_index'|'about';
 
 type WithOneOf<Name extends string> = Name extends string ? Record<Name, string|number>: never;
 

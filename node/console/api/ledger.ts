@@ -3,7 +3,7 @@ import {createAccessToken, Key} from '../keys/keys';
 import {Fields, Json, Schema} from '../proof/wire';
 import {translate, translateRefusal} from '../words/words';
 
-import {BoundedQuery, Query, SmallTable, WorkView} from './bounded_queries';
+import {BoundedQuery, Query, SmallTable} from './bounded_queries';
 import {nowMs, syncClock} from './clock';
 
 export type Row = Record<string, string|number|undefined>;
@@ -89,7 +89,9 @@ const defaultTimeoutMs = 20_000;
 let sharedSchema: {software: string, schema: Promise<Schema>}|undefined;
 
 export class Ledger {
+  /// The signed-in key, and the function that creates its access tokens. Change them with setKey().
   key: Key|undefined;
+  createToken: (() => Promise<string>)|undefined;
   private accessToken: Promise<string>|undefined;
   private tokenRenewalMs = 0;
   /// The participant whose node the current access token was created for.
@@ -115,12 +117,6 @@ export class Ledger {
     return time !== undefined && Date.parse(String(time)) <= Date.parse(this.status.ledger_time);
   }
 
-  /// Sets the key that authenticates requests and signs events.
-  setKey(key: Key|undefined): void {
-    this.key = key;
-    this.accessToken = undefined;
-  }
-
   /// Discards the access token, so that the next request creates a new one.
   discardAccessToken(): void {
     this.accessToken = undefined;
@@ -129,10 +125,10 @@ export class Ledger {
   private async headers(path: string): Promise<Record<string, string>> {
     // A delegate's key gives access only to documents' files. Elsewhere the node refuses its token, even for public
     // data.
-    if (!this.key || (this.key.kind === 'delegate' && !path.startsWith('/v1/document/'))) return {};
+    if (!this.createToken || (this.key?.kind === 'delegate' && !path.startsWith('/v1/document/'))) return {};
     if (!this.accessToken || Date.now() > this.tokenRenewalMs || this.tokenNode !== this.status.participant) {
       this.tokenNode = this.status.participant;
-      this.accessToken = createAccessToken(this.key, this.status.chain_id, this.status.participant, nowMs());
+      this.accessToken = this.createToken();
       this.tokenRenewalMs = Date.now() + 5 * 60_000;
     }
     const token = await this.accessToken.catch((error: unknown) => {
@@ -186,7 +182,7 @@ export class Ledger {
     return {...all, rows: all.rows.slice(0, count), more: last.more || all.rows.length > count};
   }
   /// Returns a table's rows: one page if `query` has a limit, and otherwise all rows.
-  query(table: SmallTable|WorkView, query?: Query): Promise<Row[]>;
+  query(table: SmallTable, query?: Query): Promise<Row[]>;
   query(table: string, query: BoundedQuery): Promise<Row[]>;
   async query(table: string, query: Query = {}): Promise<Row[]> {
     return ('limit' in query ? await this.table(table, query) : await this.firstRows(table, query, Infinity)).rows;
@@ -242,6 +238,14 @@ export class Ledger {
 }
 
 // The next functions are not methods, so that the public page's bundle can leave them out.
+
+/// Sets the key that authenticates requests and signs events.
+export function setKey(ledger: Ledger, key: Key|undefined): void {
+  ledger.key = key;
+  ledger.createToken =
+      key && (() => createAccessToken(key, ledger.status.chain_id, ledger.status.participant, nowMs()));
+  ledger.discardAccessToken();
+}
 
 /// Returns all rows of any table. Call it only for a file that the user has asked for.
 export function tableToDownload(ledger: Ledger, table: string, query: Conditions = {}): Promise<Table> {

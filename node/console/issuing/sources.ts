@@ -5,11 +5,12 @@ import {h, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
 import {field} from '../ui/fields';
 import {tag} from '../ui/status';
+import {afterTyping} from '../ui/typing';
 import {carats, translate} from '../words/words';
 
 import {amountIn, announceInput, Answers, decimalText, entriesOf, Lines, parseWeight, sumOf, textInput} from './controls';
 import {FormContext} from './form_context';
-import {afterTyping, Lot} from './stock';
+import {Lot} from './stock';
 import {stockPicker} from './stock_picker';
 
 function sourceLine(values: Fields) {

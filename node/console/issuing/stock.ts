@@ -77,18 +77,6 @@ const codesPerWordMax = 100;
 const sourcesPerRequestMax = 100;
 const sourceBytesPerRequestMax = 3_000;
 
-/// How long a field must stay unchanged before the node searches for its text.
-const typingPauseMs = 100;
-
-/// Returns a function that runs `work` once its calls have paused.
-export function afterTyping(work: () => void): () => void {
-  let timer: ReturnType<typeof setTimeout>|undefined;
-  return () => {
-    clearTimeout(timer);
-    timer = setTimeout(work, typingPauseMs);
-  };
-}
-
 const searchable = (text: string) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 const wordsOf = (text: string) => searchable(text).split(/[\s,]+/).filter(Boolean);
 

@@ -7,10 +7,11 @@ import {Child, h, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
 import {emptyState} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
+import {afterTyping} from '../ui/typing';
 import {amount, carats, count, day, translate, translateCount, translateName} from '../words/words';
 
 import {decimalText} from './controls';
-import {afterTyping, caratsLeft, frozenTag, isStopped, Lot, lotName, Stock, StockFilter, StockSummary, StockTotals} from './stock';
+import {caratsLeft, frozenTag, isStopped, Lot, lotName, Stock, StockFilter, StockSummary, StockTotals} from './stock';
 
 /// The list shows this many lots at first, and this many more on each request.
 const pageRows = 100;
@@ -180,18 +181,22 @@ function lotColumns({showsOwner, nowMs}: StockView, {assessments, totals}: Listi
 }
 
 /// Renders the totals of all lots. `first` is the first page without a filter. What is available is known only if that
-/// page has all lots, because the node assesses lots one by one.
+/// page has all lots, because the node assesses lots one by one. Otherwise the stops are only a lower bound.
 export function stockTotals(
     {nowMs}: StockView, summary: StockSummary, {lots, more, assessments}: Listing): HTMLElement {
   const isAssessed = !more && lots.every(({source}) => !assessments(source).failed);
-  const blocked = isAssessed ? totalOf(lots.filter((lot) => isStopped(lot, assessments))) : summary.frozenCenticarats;
+  const frozen = more ? summary.frozenCenticarats : totalOf(lots.filter(({isFrozen}) => isFrozen));
+  const stopped = frozen + totalOf(lots.filter((lot) => !lot.isFrozen && isStopped(lot, assessments)));
+  const knownStops =
+      stopped > 0 ? translate('stock_stopped_least', {weight: carats(stopped)}) : translate('stock_stopped_unknown');
   const oldest = lots.reduce((days, lot) => Math.max(days, ageInDays(lot, nowMs)), 0);
-  const stat = (label: string, value: string) => h('div', {}, h('dt', {}, label), h('dd', {}, value));
+  const stat = (label: string, ...value: Child[]) => h('div', {}, h('dt', {}, label), h('dd', {}, value));
   return h(
       'dl', {class: 'card stats'},
-      isAssessed ? stat(translate('stock_available'), carats(totalOf(lots) - blocked)) :
+      isAssessed ? stat(translate('stock_available'), carats(totalOf(lots) - stopped)) :
                    stat(translate('stock_total'), carats(summary.leftCenticarats)),
-      blocked > 0 ? stat(translate(isAssessed ? 'stock_stopped' : 'stock_frozen'), carats(blocked)) : null,
+      isAssessed && stopped > 0 ? stat(translate('stock_stopped'), carats(stopped)) : null,
+      isAssessed ? null : stat(translate('stock_stopped'), knownStops, h('small', {}, translate('stock_stopped_hint'))),
       stat(translate('stock_lots'), count(summary.lots)),
       stat(translate('stock_oldest'), translateCount('stock_age', oldest)));
 }
@@ -200,7 +205,10 @@ export function stockTotals(
 export function stockList(
     view: StockView, summary: StockSummary|undefined, first: Listing, input: StockInput): HTMLElement {
   const {stock, showsOwner, formPath} = view;
-  const {owners = [], origins = []} = summary ?? {};
+  // A kept filter stays in its list even if its last lot has left the stock, so that the user can see and clear it.
+  const withChosen = (all: string[] = [], chosen?: string) => chosen ? [...all, chosen] : all;
+  const owners = withChosen(summary?.owners, input.filter.owner);
+  const origins = withChosen(summary?.origins, input.filter.origin);
   const label = translate('stock_filter');
   const text = h('input', {type: 'search', name: 'text', class: 'grow', 'aria-label': label, placeholder: label});
   const owner =

@@ -6,10 +6,11 @@ import {h} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
 import {emptyState} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
+import {afterTyping} from '../ui/typing';
 import {count, day, translate} from '../words/words';
 
 import {FormContext} from './form_context';
-import {afterTyping, caratsLeft, frozenTag, isStopped, Lot, lotName} from './stock';
+import {caratsLeft, frozenTag, isStopped, Lot, lotName} from './stock';
 
 /// The picker shows this many lots, oldest first. The filter finds the others.
 const shownMax = 6;

@@ -28,8 +28,9 @@ export async function showParcels(ledger: Ledger, page: HTMLElement, number: str
   const apply = h('a', {href: '/apply', class: 'btn'}, icon('plus'), translate('apply_title'));
   const canApply = isOwnTrader(ledger);
   replace(
-      page, pageHead(translate('nav_my'), {lead, actions: canApply ? apply : null}), stoppedList(context, toAssess),
-      toConfirmList(context, toConfirm), purchaseList(context, work.purchases), incomingList(context, incoming),
+      page, pageHead(translate('nav_my'), {lead, actions: canApply ? apply : null}),
+      stoppedList(context, toAssess, work.hasMoreEmbargoed), toConfirmList(context, toConfirm),
+      purchaseList(context, work.purchases), incomingList(context, incoming),
       office ? applicationList(context, office.applications) : null, receivedList(context, received),
       sentList(context, sent), endedList(context, ended));
 }

@@ -1,7 +1,8 @@
 // The page that records one event for several certificates: /several/receipt.confirm for the weights of arrivals,
 // /several/cert.ship for the seals of shipments, and /several/cert.arrive. `?numbers=A,B` selects the certificates.
+import {forEachConcurrently} from '../api/batches';
 import {loadCompanyNames} from '../api/company_names';
-import {Ledger, Row} from '../api/ledger';
+import {Ledger, responseRowsMax, Row} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {checkEntries} from '../bulk/batch_checks';
 import {Batch, BatchForm, BatchKind, batchKinds, Entry} from '../bulk/batch_form';
@@ -22,12 +23,22 @@ import {translate, translateCount} from '../words/words';
 const toQueue = () => backLink('/today', translate('batch_back_to_queue'));
 
 /// Returns the certificates that wait for the event, in the order of `numbers` if any are selected. Held goods need a
-/// decision of their own, so they are included only if they are selected.
-async function loadParcels(ledger: Ledger, {side, states}: BatchKind, numbers: string[]): Promise<Row[]> {
+/// decision of their own, so they are included only if they are selected. Without a selection, `more` is true if older
+/// certificates were left out.
+async function loadParcels(
+    ledger: Ledger, {side, states}: BatchKind, numbers: string[]): Promise<{parcels: Row[], more: boolean}> {
   const wanted = states.filter((state) => state !== 'held' || numbers.length > 0);
-  const party = ledger.key?.party ?? '';
-  const all = (await Promise.all(wanted.map((state) => ledger.query('parcels', {[side]: party, state})))).flat();
-  return numbers.length === 0 ? all : numbers.flatMap((number) => all.filter((row) => row['number'] === number));
+  const own = {[side]: ledger.key?.party ?? ''};
+  const pages = await Promise.all(
+      wanted.map((state) => ledger.table('parcels', {...own, state, order: '-issued', limit: responseRowsMax})));
+  const [all, more] = [pages.flatMap(({rows}) => rows.reverse()), pages.some((page) => page.more)];
+  if (numbers.length === 0) return {parcels: all, more};
+  const rowsOf = (number: string) => all.filter((row) => row['number'] === number);
+  await forEachConcurrently(more ? numbers.filter((number) => rowsOf(number).length === 0) : [], async (number) => {
+    const rows = await ledger.query('parcels', {...own, number});
+    all.push(...rows.filter(({state}) => wanted.some((one) => one === state)));
+  });
+  return {parcels: numbers.flatMap(rowsOf), more: false};
 }
 
 function finish(notice: Child): void {
@@ -99,8 +110,10 @@ async function showForm(batch: Batch, place: HTMLElement, parcels: Row[]): Promi
 export async function showSeveral(ledger: Ledger, page: HTMLElement, name: string): Promise<void> {
   const kind = batchKinds.find(({event}) => event === name);
   const numbers = [...new Set(new URLSearchParams(location.search).get('numbers')?.split(',').filter(Boolean))];
-  const [parcels, countries, companies] = await Promise.all(
-      [kind ? loadParcels(ledger, kind, numbers) : [], localizedNames(ledger), loadCompanyNames(ledger)]);
+  const [{parcels, more}, countries, companies] = await Promise.all([
+    kind ? loadParcels(ledger, kind, numbers) : {parcels: [], more: false}, localizedNames(ledger),
+    loadCompanyNames(ledger)
+  ]);
   if (!kind || parcels.length === 0) {
     const empty = emptyState(translate('batch_empty'), link('/today', translate('batch_back_to_queue')));
     return replace(page, pageHead(translate('batch_empty_title')), h('div', {class: 'card'}, empty));
@@ -109,7 +122,7 @@ export async function showSeveral(ledger: Ledger, page: HTMLElement, name: strin
   const assessments = await loadConcerns(ledger, parcels.map((row) => String(row['number'])));
   const place = h('div', {class: 'stack'});
   replace(
-      page, toQueue(),
+      page, toQueue(), more ? alertBox('attention', translate('batch_only_newest')) : null,
       gone.length > 0 ? alertBox('attention', translate('batch_gone', {numbers: gone.join(', ')})) : null, place);
   const batch = {ledger, kind, countries, companies, assessments, isSelection: numbers.length > 0};
   await (kind.noun === 'arrivals' ? showArrivals : showForm)(batch, place, parcels);

@@ -6,8 +6,8 @@ import {tag, Tone} from '../ui/status';
 import {Column} from '../ui/table';
 import {amount, count, day, moment, TextKey, translate, translateCount, translateName} from '../words/words';
 
+import {ListName} from './duties';
 import {Receipt, Task} from './tasks';
-import {ListName} from './work';
 
 /// An event that /several records for many rows at once.
 export interface BatchAction {

@@ -1,6 +1,6 @@
 // The work queue: its heading, the alert for new discrepancies, the tabs, and a summary of finished work.
 import {loadCompanyNames} from '../api/company_names';
-import {Ledger, Refusal, tablePage} from '../api/ledger';
+import {Ledger, Refusal, Row, tablePage} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {isOwnOfficer} from '../api/office';
 import {namesByCode} from '../api/participant_names';
@@ -12,18 +12,21 @@ import {Key} from '../keys/keys';
 import {Draft, dropDraft} from '../signing/drafts';
 import {openDraft} from '../signing/event_workflow';
 import {Child, h, link, replace} from '../ui/dom';
-import {isIncomplete, retryButton, updatePage} from '../ui/failures';
+import {isIncomplete, retryButton, showIncomplete, updatePage} from '../ui/failures';
 import {icon} from '../ui/icons';
 import {pageHead, Tab, tabs} from '../ui/layout';
 import {navigate, navigationSignal, redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {openStep} from '../ui/step';
+import {afterTyping} from '../ui/typing';
 import {amount, count, day, TextKey, translate} from '../words/words';
 
+import {Duties, dutiesToDownload, ListName, listNames, loadDuties} from './duties';
+import {ListPager} from './list_pager';
 import {layouts} from './lists';
 import {replaceKeepingFocus, TaskList} from './task_list';
 import {certificatesIn, discrepancyTask, Names, Task, tasksOf} from './tasks';
-import {Duties, ListName, listNames, loadDuties, loadWork, pendingCount, Work} from './work';
+import {countOf, loadWork, pendingCount, withDuties, Work} from './work';
 
 const dayMs = 86_400_000;
 /// The private records are not in the ledger's log, so a visible page requests them at this interval.
@@ -83,7 +86,7 @@ function listsOf(ledger: Ledger, key: Key, work: Work, current: ListName|undefin
     other: !isOffice
   };
   const names = new Set<ListName>(isOffice ? listNames : ['other', ...listNames]);
-  return [...names].filter((name) => isUsual[name] || name === current || work[name].length > 0);
+  return [...names].filter((name) => isUsual[name] || name === current || countOf(work, name) > 0);
 }
 
 function alertOf(title: string, details: string[], address: string, action: TextKey): HTMLElement {
@@ -115,12 +118,14 @@ export class QueuePage {
   private name = listNames.find((name) => name === this.chosen.get('list'));
   private readonly signal = navigationSignal();
   private list: TaskList|undefined;
+  private pager: ListPager|undefined;
+  private readonly pages = h('div', {class: 'pages'});
   private readonly alerts = h('div', {class: 'stack', 'aria-live': 'polite'});
   private readonly tabs = h('div');
   private readonly recent = h('p', {class: 'row recent'});
   /// The HTML that each of these places shows, so that a place is redrawn only when it changes.
   private readonly drawn = new Map<HTMLElement, string>();
-  private duties: Duties = {rows: []};
+  private duties: Duties = {rows: [], office: undefined};
   private countries = new Map<string, string>();
   private hasPaperPartners = false;
   /// The updates run one after another, so that an older result cannot replace a newer one.
@@ -180,16 +185,35 @@ export class QueuePage {
     const {ledger, key} = this;
     const [work, companies] = await Promise.all([loadWork(ledger, this.duties), loadCompanyNames(ledger)]);
     const lists = listsOf(ledger, key, work, this.name);
-    const name = this.name ??= lists.find((one) => work[one].length > 0) ?? lists[0] ?? 'other';
-    const assessments = await loadConcerns(ledger, certificatesIn(work, name));
-    const names = {countries: this.countries, companies, assessments};
+    const name = this.name ??= lists.find((one) => countOf(work, one) > 0) ?? lists[0] ?? 'other';
+    const pager = this.pager ??= new ListPager(ledger, name);
+    const rows = await pager.rows(this.duties.long, (id) => this.list?.isSelected(id) ?? false);
+    const {tasks, names} = await this.describe(work, name, rows, companies);
     this.list ??= this.begin(name);
-    this.list.show(tasksOf(work, name, key.party, names), work.incomplete.has(name));
+    this.list.show(tasks, countOf(work, name), work.incomplete.has(name));
+    this.draw(this.pages, pager.notice());
     this.draw(this.tabs, tabs(translate('queue_lists'), lists.map((one) => this.tabOf(one, work))));
     this.draw(this.alerts, [
       name === 'discrepancies' ? null : this.discrepancyAlerts(work, names),
       work.incomplete.size > 0 ? incompleteAlert(() => void this.retry()) : null
     ]);
+  }
+
+  /// Returns the tasks of a list, including `rows` of a long queue, and the names in them.
+  private async describe(work: Work, name: ListName, rows: Row[], companies: Names['companies']):
+      Promise<{tasks: Task[], names: Names}> {
+    const shown = withDuties(work, name, rows);
+    const assessments = await loadConcerns(this.ledger, certificatesIn(shown, name));
+    const names = {countries: this.countries, companies, assessments};
+    return {tasks: tasksOf(shown, name, this.key.party, names), names};
+  }
+
+  private async tasksToDownload(name: ListName): Promise<Task[]> {
+    const {ledger, duties} = this;
+    const [work, rows, companies] = await Promise.all([
+      loadWork(ledger, duties), duties.long ? dutiesToDownload(ledger, duties.long, name) : [], loadCompanyNames(ledger)
+    ]);
+    return (await this.describe(work, name, rows, companies)).tasks;
   }
 
   private draw(place: HTMLElement, content: Child): void {
@@ -206,7 +230,7 @@ export class QueuePage {
   private tabOf(name: ListName, work: Work): Tab {
     const {title, isUrgent = false} = layouts[name];
     const text = translate(name === 'other' && this.key.kind !== 'body' ? 'queue_tasks' : title);
-    const counted = work.incomplete.has(name) ? null : work[name].length;
+    const counted = work.incomplete.has(name) ? null : countOf(work, name);
     return {address: this.addressOf(name), text, isCurrent: name === this.name, count: counted, isUrgent};
   }
 
@@ -216,8 +240,13 @@ export class QueuePage {
     const today = ledger.status.ledger_time.slice(0, 10);
     const maySign = name === 'arrivals' ? key.importing : key.exporting;
     const actions = maySign ? layouts[name].actions ?? [] : [];
-    const list =
-        new TaskList(name, {today, draftButtons: (task) => this.draftButtons(task)}, actions, this.adviceIfEmpty(name));
+    const search = afterTyping(() => {
+      if (!this.signal.aborted)
+        void this.inTurn(() => this.showWork()).catch((error: unknown) => this.signal.aborted || showIncomplete(error));
+    });
+    const list = new TaskList(
+        name, {today, draftButtons: (task) => this.draftButtons(task)}, actions, this.adviceIfEmpty(name),
+        {search, allTasks: () => this.tasksToDownload(name)});
     const {office} = this.duties;
     const otherScope = link(
         this.addressOf(name, !this.isWholeParticipant), translate(office ? 'queue_all_offices' : 'queue_own_office'));
@@ -227,7 +256,7 @@ export class QueuePage {
     ];
     replace(
         this.page, pageHead(translate('nav_queue'), {lead, actions: headActions(key, this.hasPaperPartners)}),
-        this.alerts, h('section', {class: 'card'}, this.tabs, list.element), this.recent,
+        this.alerts, h('section', {class: 'card'}, this.tabs, this.pages, list.element), this.recent,
         feedOffer(ledger, key, office));
     return list;
   }

@@ -8,9 +8,9 @@ import {emptyState} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
 import {carats, count, language, TextKey, translate} from '../words/words';
 
+import {ListName} from './duties';
 import {BatchAction, layouts, ListContext, ListLayout, saveTasks} from './lists';
 import {Task} from './tasks';
-import {ListName} from './work';
 
 /// The number of rows that are shown at first, and added by each click on "Show more".
 const pageRows = 100;
@@ -41,10 +41,17 @@ export function replaceKeepingFocus(place: HTMLElement, ...content: Child[]): vo
   controls.find((control) => identity(control) === identity(focused))?.focus({preventScroll: true});
 }
 
+/// Provides the rows of a list that are not on its current page.
+export interface OtherPages {
+  search: () => void;               ///< adds those that the filter in the URL finds
+  allTasks: () => Promise<Task[]>;  ///< returns the whole list, for a download
+}
+
 export class TaskList {
   readonly element: HTMLElement;
   private readonly layout: ListLayout;
   private tasks: Task[] = [];
+  private total = 0;
   private isIncomplete = false;
   private readonly selected = new Set<string>();
   private shownMax = pageRows;
@@ -60,7 +67,7 @@ export class TaskList {
   /// `actions` are the batch actions that the user may sign. `next` is the advice below an empty list.
   constructor(
       private readonly name: ListName, private readonly context: ListContext, private readonly actions: BatchAction[],
-      private readonly next: Child) {
+      private readonly next: Child, private readonly otherPages: OtherPages) {
     this.layout = layouts[name];
     const chosen = new URLSearchParams(location.search);
     const filter = () => this.applyFilters();
@@ -79,25 +86,32 @@ export class TaskList {
         h('select', {name: 'sort', 'aria-label': translate('list_sort'), change: filter},
           Object.entries(orders).map(
               ([value, [text]]) => h('option', {value, selected: value === chosen.get('sort')}, translate(text))));
-    const save = () => saveTasks(name, this.matching());
+    const save = async () =>
+        saveTasks(name, this.matching(this.total > this.tasks.length ? await otherPages.allTasks() : this.tasks));
     this.toolbar =
         h('div', {class: 'pad row filters noprint'}, this.text, this.layout.allCountries && this.country, this.order,
           h('button', {type: 'button', class: 'link end', click: save}, icon('download'), translate('csv')));
     this.element = h('div', {}, this.toolbar, this.bar, this.rows);
   }
 
-  /// Replaces the rows. A row that has left the list also leaves the selection. `isIncomplete` is true if some rows
-  /// could not be loaded.
-  show(tasks: Task[], isIncomplete: boolean): void {
-    const isSame = isIncomplete === this.isIncomplete && JSON.stringify(tasks) === JSON.stringify(this.tasks);
+  /// Replaces the rows. A row that has left the list also leaves the selection. `total` counts the rows of all pages.
+  /// `isIncomplete` is true if some rows could not be loaded.
+  show(tasks: Task[], total: number, isIncomplete: boolean): void {
+    const isSame =
+        JSON.stringify([tasks, total, isIncomplete]) === JSON.stringify([this.tasks, this.total, this.isIncomplete]);
     if (isSame && this.rows.hasChildNodes()) return;
     this.tasks = tasks;
+    this.total = total;
     this.isIncomplete = isIncomplete;
     const selectable = new Set(tasks.filter((task) => this.isSelectable(task)).map(({id}) => id));
     for (const id of this.selected)
       if (!selectable.has(id)) this.selected.delete(id);
     this.listCountries(this.country.value);
     this.drawRows();
+  }
+
+  isSelected(id: string): boolean {
+    return this.selected.has(id);
   }
 
   private listCountries(chosen: string): void {
@@ -120,6 +134,7 @@ export class TaskList {
     history.replaceState(null, '', address);
     this.shownMax = pageRows;
     this.drawRows();
+    if (this.total > this.tasks.length) this.otherPages.search();
   }
 
   private clearFilters(): void {
@@ -129,18 +144,18 @@ export class TaskList {
   }
 
   /// Returns the rows with a stop first.
-  private sorted(): Task[] {
-    const all = [...this.tasks].sort(orders[this.order.value]?.[1]);
+  private sorted(tasks = this.tasks): Task[] {
+    const all = [...tasks].sort(orders[this.order.value]?.[1]);
     return [...all.filter(isStopped), ...all.filter((task) => !isStopped(task))];
   }
 
-  private matching(): Task[] {
+  private matching(tasks = this.tasks): Task[] {
     const words = this.text.value.split(/\s+/).map(searchKey);
     const matches = ({subject, what, country, company, seals, details = []}: Task) => {
       const texts = [subject, what, country, company, seals, ...details].map((text) => searchKey(text ?? ''));
       return words.every((word) => texts.some((text) => text.includes(word)));
     };
-    return this.sorted().filter((task) => [task.country, ''].includes(this.country.value) && matches(task));
+    return this.sorted(tasks).filter((task) => [task.country, ''].includes(this.country.value) && matches(task));
   }
 
   private isSelectable(task: Task): boolean {
@@ -207,7 +222,7 @@ export class TaskList {
     return [
       dataTable(columns, shown),
       h('footer', {class: 'pad row'},
-        h('small', {}, translate('queue_showing', {shown: count(shown.length), all: count(this.tasks.length)})),
+        h('small', {}, translate('queue_showing', {shown: count(shown.length), all: count(this.total)})),
         shown.length < matching.length ? more : null)
     ];
   }

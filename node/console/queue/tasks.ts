@@ -10,7 +10,8 @@ import {territoryName} from '../records/origins';
 import {Draft} from '../signing/drafts';
 import {actionLabel, capitalized, dutyHeading, periodName, TextKey, translate} from '../words/words';
 
-import {Discrepancy, ListName, Work} from './work';
+import {ListName} from './duties';
+import {Discrepancy, Work} from './work';
 
 export type Receipt = 'waiting'|'confirmed'|'discrepancy'|'unchecked';
 

@@ -12,7 +12,7 @@ import {Child, h, link} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {card, countBadge, emptyState} from '../ui/layout';
 import {redraw} from '../ui/router';
-import {tag} from '../ui/status';
+import {alertBox, tag} from '../ui/status';
 import {openStep} from '../ui/step';
 import {Column, dataTable} from '../ui/table';
 import {carats, count, day, TextKey, translate, translateCount} from '../words/words';
@@ -154,10 +154,15 @@ function plainColumns(context: ListContext, partner?: Side): Column<Row>[] {
   ];
 }
 
-/// Lists those of `rows` for which the node reports a stop.
-export function stoppedList(context: ListContext, rows: Row[]): Child {
+/// Lists those of `rows` for which the node reports a stop, and says so if the stock has more lots under embargo.
+export function stoppedList(context: ListContext, rows: Row[], hasMoreEmbargoed: boolean): Child {
   const stopped = rows.filter((row) => hasStop(context.assessments(String(row['number']))));
-  return listCard('stopped', 'my_stopped', plainColumns(context), stopped, stopped.length);
+  return [
+    hasMoreEmbargoed ?
+        alertBox('attention', translate('my_more_embargoed'), ' ', link('/stock', translate('nav_my_stock'))) :
+        null,
+    listCard('stopped', 'my_stopped', plainColumns(context), stopped, stopped.length)
+  ];
 }
 
 export function sentList(context: ListContext, {rows, total}: Excerpt): Child {

@@ -1,4 +1,5 @@
 // Loads a trader's shipments, applications and purchases, counts what the trader has to do, and polls for changes.
+import {forEachConcurrently} from '../api/batches';
 import {OpenState, openStates} from '../api/bounded_queries';
 import {Ledger, Query, responseRowsMax, Row, unlessRefused} from '../api/ledger';
 import {pause} from '../api/log_stream';
@@ -58,6 +59,7 @@ export interface TraderWork {
   sent: Excerpt;
   ended: Excerpt;
   toAssess: Row[];                  ///< the shipments that can have a stop, whichever part of its list is shown
+  hasMoreEmbargoed: boolean;        ///< true if `toAssess` lacks some lots whose origin is under embargo
   purchases: Row[];                 ///< the purchase notes that await the trader's signature
   office: OfficeRecords|undefined;  ///< undefined if this node has no such records, or failed to return them
 }
@@ -111,6 +113,30 @@ async function markedShipments(ledger: Ledger): Promise<Row[]> {
   return rows;
 }
 
+/// The list of stops has at most this many lots for each origin under embargo, because each needs a request.
+const embargoedLotsMax = 20;
+
+/// Returns the newest imports in the trader's stock that have an origin under embargo.
+async function embargoedImports(ledger: Ledger): Promise<{rows: Row[], more: boolean}> {
+  const embargoes = await ledger.query('measures', {kind: 'embargo_origin'});
+  const inForce = embargoes.filter(({from, to}) => (!from || ledger.hasPassed(from)) && !ledger.hasPassed(to));
+  const own = {participant: ledger.key?.party ?? '', owner: ledger.key?.holder ?? ''};
+  const sources = new Set<string>();
+  let more = false;
+  await forEachConcurrently([...new Set(inForce.map(({target}) => String(target)))], async (origin) => {
+    // A node of release 0.4.0 lacks the condition, but it reports no stops either.
+    const request = ledger.table('stock', {...own, mined_in: origin, order: '-since', limit: embargoedLotsMax});
+    const lots = await unlessRefused(request, undefined);
+    for (const {source} of lots?.rows ?? []) sources.add(String(source));
+    more ||= lots?.more ?? false;
+  });
+  const rows: Row[] = [];
+  await forEachConcurrently([...sources], async (number) => {
+    rows.push(...await ledger.query('parcels', {number}));
+  });
+  return {rows: rows.sort((one, other) => String(one['number']).localeCompare(String(other['number']))), more};
+}
+
 async function openExports(ledger: Ledger): Promise<Row[]> {
   const own = shipmentsAs(ledger, 'exporter');
   const states = (await ledger.query('parcels', {...own, sums: 'state'})).map(({state}) => state);
@@ -128,17 +154,27 @@ async function unsignedPurchases(ledger: Ledger): Promise<Row[]> {
 
 /// Loads all unfinished work, and the part of each list of finished shipments that `partOf` returns.
 export async function loadWork(ledger: Ledger, partOf: (list: 'received'|'sent'|'ended') => Part): Promise<TraderWork> {
-  const [{open, ended}, received, sent, marked, exports, purchases, office] = await Promise.all([
+  const [{open, ended}, received, sent, marked, embargoed, exports, purchases, office] = await Promise.all([
     unreceivedImports(ledger, partOf('ended')),
     excerptOf(ledger, {...shipmentsAs(ledger, 'importer'), 'received.from': anyTime}, '-received', partOf('received')),
     excerptOf(ledger, shipmentsAs(ledger, 'exporter'), '-issued', partOf('sent')), markedShipments(ledger),
-    openExports(ledger), unsignedPurchases(ledger), optional(officeRecords(ledger), undefined)
+    embargoedImports(ledger), openExports(ledger), unsignedPurchases(ledger), optional(officeRecords(ledger), undefined)
   ]);
   const incoming = open.filter((row) => !row['received'] && !awaitsConfirmation(row));
-  const byNumber = new Map([...marked, ...exports, ...open].map((row) => [row['number'], row]));
+  const byNumber = new Map([...marked, ...embargoed.rows, ...exports, ...open].map((row) => [row['number'], row]));
   const toAssess =
       [...byNumber.values()].filter((row) => !endedStates.includes(currentState(ledger, row))).sort(newestFirst);
-  return {toConfirm: open.filter(awaitsConfirmation), incoming, received, sent, ended, toAssess, purchases, office};
+  return {
+    toConfirm: open.filter(awaitsConfirmation),
+    incoming,
+    received,
+    sent,
+    ended,
+    toAssess,
+    hasMoreEmbargoed: embargoed.more,
+    purchases,
+    office
+  };
 }
 
 export const needsChanges = ({state}: Application) => state === 'changes_needed';

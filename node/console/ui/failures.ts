@@ -69,7 +69,8 @@ export function onPageRetry(reload: () => boolean): void {
 async function retryMissing(): Promise<void> {
   if (reloadPage()) return;
   const parts = [...missing.places].flatMap((place) => place.isConnected && latestParts.get(place) || []);
-  if (!missing.isOutsideParts) clearIncomplete();
+  // A place that is not on the page, such as one of the previous page, cannot load what is missing.
+  if (!missing.isOutsideParts && parts.length > 0) clearIncomplete();
   const text = document.querySelector('#incomplete p');
   if (text) replace(text, h('b', {}, translate('page_incomplete')), ' ', translate('retry_would_discard'));
   await Promise.all(parts.map(({place, load}) => showLoaded(place, load)));

@@ -11,7 +11,8 @@ const node = (await startNetwork({validators: ['IN']})).nodes.IN;
 const [inStock, arriving, sent] = ['BW-0000001', 'BW-0000002', 'IN-0000001'];
 let browser;
 
-/// Runs in the page. It lists the requested endpoints in `requested`, and lets the endpoint `failing` fail.
+/// Runs in the page. It lists the requested endpoints in `requested`, and lets the endpoint `failing` fail. The
+/// endpoint `stalled` responds only after `respond()`.
 function interceptRequests() {
   const fetchReally = fetch;
   window.requested = new Set();
@@ -19,6 +20,8 @@ function interceptRequests() {
     // The log stream reconnects by itself, and the status is needed before any page begins.
     const [endpoint] = /^\/v1\/(?!log\b|status\b)(office\/)?[\w-]+/.exec(path) ?? [];
     if (endpoint) window.requested.add(endpoint);
+    if (endpoint && endpoint === window.stalled)
+      return new Promise((resolve) => window.respond = () => resolve(fetchReally(path, options)));
     if (!endpoint || endpoint !== window.failing) return fetchReally(path, options);
     return Promise.resolve(Response.json({reason: 'STORE_IO', message: 'the disk failed'}, {status: 500}));
   };
@@ -131,6 +134,20 @@ test('the form asks for the consignee although the companies could not be loaded
   await recoverAndRetry();
   await browser.see('would discard your input');
   assert.equal(await valueOf('consignee_name'), 'Sample Gems');
+});
+
+test('a search that still runs for the previous page does not make the notice disappear', async () => {
+  await browser.run('localStorage.clear()');
+  await open('stock');
+  await browser.run('window.stalled = "/v1/stock"');
+  await browser.type('#stock [name=text]', 'botswana');
+  await browser.find('#stock [data-loading]');
+  await browser.run('window.stalled = undefined');
+  await open('new', '/v1/office/companies');
+  await browser.type('[name=consignee_name]', 'Sample Gems');
+  await recoverAndRetry();
+  assert.ok(await hasNotice());
+  await browser.run('respond()');
 });
 
 test('the notice leaves an open step alone, and loads the page once the step is closed', async () => {

@@ -56,7 +56,8 @@ test('the form loads no stock until it is needed, and checks a typed source agai
 test('the page Stock has the totals of all lots, and shows them page by page', async () => {
   loadedLots = 0;
   await browser.visit(`${proxy.address}/stock`);
-  assert.deepEqual((await textsOf('.stats dd')).slice(0, 2), ['2,300.00 ct', '230']);
+  assert.deepEqual(
+      (await textsOf('.stats dd')).slice(0, 3), ['2,300.00 ct', 'Not countedCheck each lot in the list.', '230']);
   assert.equal(loadedLots, 100);
   await browser.click(`#stock [value="${nameOf(0)}"]`);
   await browser.choose('origin', 'AO');

@@ -3,6 +3,7 @@ export const batchTexts = {
   batch_back_to_queue: 'Back to the work queue',
   batch_empty_title: 'Nothing to record',
   batch_empty: 'No certificates are waiting for this step.',
+  batch_only_newest: 'This page has only the newest certificates. Select older ones in the work queue.',
   batch_gone: 'These certificates are not waiting for this step, so they are not listed below: {numbers}',
   batch_title_receipts: 'Enter the weights of {count} arriving shipments',
   batch_title_receipts_one: 'Enter the weight of 1 arriving shipment',

@@ -61,6 +61,10 @@ export const queueTexts = {
   queue_record_arrivals_one: 'Record 1 arrival',
   queue_enter_seals: 'Enter seals for {count} shipments',
   queue_enter_seals_one: 'Enter seals for 1 shipment',
+  queue_page: 'Page {page} of {pages}.',
+  queue_page_help:
+      'The first page has the latest due dates. Other pages may have rows with a stop. The text filter also finds ' +
+      'numbers, seals and traders on other pages, but the country filter and the order apply only to this page.',
   queue_showing: 'Showing {shown} of {all}',
   queue_from: 'From: {country}',
   queue_to: 'To: {country}',

@@ -4,6 +4,8 @@ export const traderTexts = {
   my_lead: '{count} shipments need your confirmation',
   my_lead_one: '1 shipment needs your confirmation',
   my_lead_none: 'No shipment needs your confirmation',
+  my_more_embargoed:
+      'More of your lots are under embargo than this page lists. Check each lot before you re-export it.',
   my_stopped: 'Shipments with an open stop',
   my_to_confirm: 'Awaiting your confirmation',
   my_incoming: 'Incoming',

@@ -1,0 +1,138 @@
+// Loads the duties of the signed-in key from the ledger. Some stay open for years, such as those about shipments whose
+// import nobody confirms. The node therefore counts a long queue, and returns only a page of one list.
+import {forEachConcurrently} from '../api/batches';
+import {Ledger, Query, Refusal, responseRowsMax, Row, tableToDownload, unlessRefused} from '../api/ledger';
+import {isOwnOfficer} from '../api/office';
+import {isCertificateId} from '../formats/codes';
+
+export const listNames =
+    ['arrivals', 'to_ship', 'applications', 'discrepancies', 'overdue', 'enrolments', 'drafts', 'other'] as const;
+export type ListName = typeof listNames[number];
+
+/// A queue with more duties than this is long. A page of its lists has this many duties of each kind.
+const pageDuties = 500;
+
+/// The duties that have a list of their own.
+const listOfDuty: Partial<Record<string, ListName>> = {
+  to_arrive: 'arrivals',
+  to_confirm: 'arrivals',
+  held: 'arrivals',
+  to_ship: 'to_ship',
+  discrepancy: 'discrepancies',
+  dispute: 'discrepancies',
+};
+
+/// The kinds that are loaded in full even from a long queue, because they are merged with the office's private records.
+const mergedKinds = ['discrepancy', 'dispute', 'key_to_approve'];
+
+const overdue = {
+  'days_late.from': 1
+};
+
+export interface LongQueue {
+  view: 'work_queue'|'today';
+  own: Query;            ///< the conditions that select the queue
+  counts: Row[];         ///< the number of `rows` for each `duty_id`
+  overdueCounts: Row[];  ///< the same for the overdue duties
+}
+
+export interface Duties {
+  /// Rows of the view `work_queue`: duties, with the columns of the certificates that they are about. A long queue has
+  /// only those of `mergedKinds` here.
+  rows: Row[];
+  office: string|undefined;  ///< the office whose duties these are; undefined for those of the whole participant
+  long?: LongQueue;
+}
+
+export function isInList(list: ListName, {duty_id: id, days_late: daysLate = 0}: Row): boolean {
+  return list === 'overdue' ? Number(daysLate) > 0 : (listOfDuty[String(id)] ?? 'other') === list;
+}
+
+/// The local console may relay to a node of release 0.4.0, whose duties have no id and no page. Such a duty links to
+/// its record or certificate, or else to the form of its event.
+function withIdAndPage(row: Row): Row {
+  if (row['duty_id']) return row;
+  const {duty, record, about, event} = row;
+  const folder = record ? `record/${record}` : isCertificateId(String(about)) ? 'certificate' : `events/${event}`;
+  return {...row, duty_id: String(duty).replace(/ /g, '_'), page: `/${folder}/${about}`};
+}
+
+async function loadQueue(ledger: Ledger, view: LongQueue['view'], office?: string): Promise<Duties> {
+  const own = {participant: ledger.key?.party ?? '', ...office ? {office} : {}};
+  const allRows = async (conditions: Query) =>
+      (await ledger.firstRows(view, {...own, ...conditions, order: 'due'}, Infinity)).rows;
+  const {rows, more} = await ledger.table(view, {...own, order: 'due', limit: pageDuties});
+  // A node of release 0.4.0 cannot count duties by their ids.
+  if (!more || !rows[0]?.['duty_id']) return {rows: (more ? await allRows({}) : rows).map(withIdAndPage), office};
+  const count = (conditions: Query) => ledger.query('today', {...own, ...conditions, sums: 'duty_id'});
+  const [counts, overdueCounts] = await Promise.all([count({}), count(overdue)]);
+  const merged = mergedKinds.filter((kind) => counts.some(({duty_id: id}) => id === kind));
+  const mergedRows = await Promise.all(merged.map((id) => allRows({duty_id: id})));
+  return {rows: mergedRows.flat(), office, long: {view, own, counts, overdueCounts}};
+}
+
+/// Loads the duties of the signed-in key, earliest due first. An office gets only its own, unless `isWholeParticipant`.
+export function loadDuties(ledger: Ledger, isWholeParticipant = false): Promise<Duties> {
+  const office = ledger.key?.kind === 'body' && !isWholeParticipant ? ledger.key.holder : undefined;
+  return loadQueue(ledger, 'work_queue', office).catch((error: unknown) => {
+    // An applicant for membership may read only `today`, and no offices. A new office may not be in the tables yet.
+    if (error instanceof Refusal && (error.reason === 'NOT_A_PARTICIPANT' || error.field === 'office'))
+      return loadQueue(ledger, 'today');
+    throw error;
+  });
+}
+
+/// Returns true if the queue has a duty about the certificate.
+export async function hasDutyAbout(ledger: Ledger, {rows, long}: Duties, number: string): Promise<boolean> {
+  if (rows.some(({about}) => about === number)) return true;
+  return long !== undefined && (await ledger.query('today', {...long.own, about: number})).length > 0;
+}
+
+/// Returns the counts of the list's kinds of duties that `Duties.rows` lacks.
+function countsOf({counts, overdueCounts}: LongQueue, list: ListName): Row[] {
+  const all = list === 'overdue' ? overdueCounts : counts.filter((row) => isInList(list, row));
+  return all.filter(({duty_id: id}) => !mergedKinds.includes(String(id)));
+}
+
+/// Returns the number of the list's duties that `duties.rows` lacks.
+export function unloadedCount({long}: Duties, list: ListName): number {
+  return long ? countsOf(long, list).reduce((sum, {rows}) => sum + Number(rows), 0) : 0;
+}
+
+/// Returns the number of pages that those duties fill.
+export function pageCount(long: LongQueue, list: ListName): number {
+  return Math.ceil(Math.max(0, ...countsOf(long, list).map(({rows}) => Number(rows))) / pageDuties);
+}
+
+/// Runs `load` with the conditions of each kind in the list that has more than `skipped` duties, and joins the rows.
+async function loadKinds(
+    long: LongQueue, list: ListName, skipped: number, load: (conditions: Query) => Promise<Row[]>): Promise<Row[]> {
+  const kinds = countsOf(long, list).filter(({rows}) => Number(rows) > skipped).map(({duty_id: id}) => String(id));
+  const loaded = new Map<string, Row[]>();
+  await forEachConcurrently(kinds, async (id) => {
+    loaded.set(id, await load({...long.own, ...list === 'overdue' ? overdue : {}, duty_id: id, order: '-due'}));
+  });
+  return kinds.flatMap((id) => loaded.get(id) ?? []);
+}
+
+/// Loads a page of those duties. Page 0 has the latest deadlines, so that a backlog cannot hide today's work. Each kind
+/// has its own share of a page for the same reason.
+export function loadPage(ledger: Ledger, long: LongQueue, list: ListName, page: number): Promise<Row[]> {
+  const offset = page * pageDuties;
+  const load = (conditions: Query) => ledger.query(long.view, {...conditions, limit: pageDuties, offset});
+  return loadKinds(long, list, offset, load);
+}
+
+/// Loads all of those duties. Call it only for a file that the user has asked for.
+export function dutiesToDownload(ledger: Ledger, long: LongQueue, list: ListName): Promise<Row[]> {
+  return loadKinds(long, list, 0, async (conditions) => (await tableToDownload(ledger, long.view, conditions)).rows);
+}
+
+/// Returns those duties whose certificates the node's search finds. A text without a digit may be a company's name, so
+/// only the office's own node gets it.
+export async function searchDuties(ledger: Ledger, long: LongQueue, list: ListName, text: string): Promise<Row[]> {
+  if (!text || !(isOwnOfficer(ledger) || /\d/.test(text))) return [];
+  const request = ledger.query(long.view, {...long.own, text, order: '-due', limit: responseRowsMax});
+  const rows = await unlessRefused(request, []);
+  return rows.filter((row) => isInList(list, row) && !mergedKinds.includes(String(row['duty_id'])));
+}

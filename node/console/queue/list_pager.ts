@@ -1,0 +1,67 @@
+// The part of a long queue that the work queue shows: one page of one list, and what the filter finds on other pages.
+import {Ledger, Row} from '../api/ledger';
+import {Child, h} from '../ui/dom';
+import {navigate} from '../ui/router';
+import {alertBox} from '../ui/status';
+import {count, TextKey, translate} from '../words/words';
+
+import {ListName, loadPage, LongQueue, pageCount, searchDuties} from './duties';
+
+/// Opens another page of the list, with the same filters.
+function turnTo(list: ListName, page: number): void {
+  const address = new URL(location.href);
+  address.searchParams.set('list', list);
+  address.searchParams.set('page', String(page + 1));
+  navigate(address.href);
+}
+
+const idOf = ({duty_id: id, about}: Row) => `${id} ${about}`;
+
+/// The page and the filter are in the URL.
+export class ListPager {
+  private long: LongQueue|undefined;
+  private page = 0;
+  private pageRows: Row[] = [];
+  private searched: string|undefined;
+  private found: Row[] = [];
+
+  constructor(private readonly ledger: Ledger, private readonly list: ListName) {}
+
+  /// Returns the duties to show. It requests them only if `long` or the filter has changed. A row from another page
+  /// stays while it is selected. Calls must not overlap. Throws Refusal.
+  async rows(long: LongQueue|undefined, isSelected: (about: string) => boolean): Promise<Row[]> {
+    const {ledger, list} = this;
+    const chosen = new URLSearchParams(location.search);
+    const pages = long ? pageCount(long, list) : 0;
+    if (long !== this.long) {
+      // The list may have become shorter since the page was chosen.
+      this.page = Math.max(0, Math.min(Math.floor(Number(chosen.get('page'))) || 1, pages) - 1);
+      this.pageRows = long ? await loadPage(ledger, long, list, this.page) : [];
+      [this.long, this.searched] = [long, undefined];
+    }
+    if (!long || pages < 2) return this.pageRows;
+    const text = chosen.get('filter')?.trim() ?? '';
+    if (text !== this.searched) {
+      const found = await searchDuties(ledger, long, list, text);
+      const abouts = new Set([...this.pageRows, ...found].map(({about}) => about));
+      this.found = [...this.found.filter(({about}) => isSelected(String(about)) && !abouts.has(about)), ...found];
+      this.searched = text;
+    }
+    const onPage = new Set(this.pageRows.map(idOf));
+    return [...this.pageRows, ...this.found.filter((row) => !onPage.has(idOf(row)))];
+  }
+
+  /// Renders the notice that the list has other pages, or null if it has none.
+  notice(): Child {
+    const {long, list, page} = this;
+    const pages = long ? pageCount(long, list) : 0;
+    if (pages < 2) return null;
+    const button = (text: TextKey, other: number) =>
+        h('button', {type: 'button', id: text, click: () => turnTo(list, other)}, translate(text));
+    const title = translate('queue_page', {page: count(page + 1), pages: count(pages)});
+    return alertBox(
+        'progress', h('p', {}, h('b', {}, title), ' ', translate('queue_page_help')),
+        h('p', {class: 'row noprint'}, page > 0 ? button('table_earlier', page - 1) : null,
+          page + 1 < pages ? button('table_more', page + 1) : null));
+  }
+}
