@@ -11,7 +11,7 @@ namespace {
 
 /// The style sheet that every page inlines.
 constexpr std::string_view kStyle = "/base.css";
-/// The script that the public page inlines.
+/// The script that every page inlines.
 constexpr std::string_view kPreload = "/preload.js";
 /// Worker scripts. Their URLs must stay the same across releases.
 constexpr std::string_view kWorkers[] = {"/worker.js", "/keeper.js"};
@@ -55,11 +55,12 @@ const std::string& policy() {
 }
 
 /// Returns the HTML up to the opening <noscript> tag. The base styles are inlined, so that the public page loads in two
-/// requests.
+/// requests. kPreload precedes `more`, because a script waits for the style sheets that are linked before it.
 std::string head_of(std::string_view script, std::string_view more) {
   return std::string(kDocumentStart) + "<script src=\"" + versioned(script) +
          "\" defer></script>\n<link rel=\"icon\" href=\"/console.svg\">\n<style>" +
-         std::string(file_at(kStyle)->content) + "</style>\n" + std::string(more) + "\n</head>\n<body>\n<noscript>";
+         std::string(file_at(kStyle)->content) + "</style>\n<script>" + std::string(file_at(kPreload)->content) +
+         "</script>\n" + std::string(more) + "\n</head>\n<body>\n<noscript>";
 }
 
 /// Returns the standalone verifier of evidence files: one page with its script and styles, which works from a disk. The
@@ -98,8 +99,7 @@ std::optional<Page> page_at(std::string_view path, const std::string& noscript_h
   // signed in, and otherwise the script that updates the offline cache.
   static const std::string kPublic =
       head_of("/public.js", "<meta name=\"offices\" content=\"" + versioned("/console.js") + "\" data-styles=\"" +
-                                versioned("/console.css") + "\" data-offline=\"" + versioned("/offline.js") +
-                                "\">\n<script>" + std::string(file_at(kPreload)->content) + "</script>");
+                                versioned("/console.css") + "\" data-offline=\"" + versioned("/offline.js") + "\">");
   static const std::string kConsole =
       head_of("/console.js", "<link rel=\"stylesheet\" href=\"" + versioned("/console.css") + "\">");
   return Page{kHtml, true, (path == "/" ? kPublic : kConsole) + noscript_html + "</noscript>\n</body>\n</html>\n",

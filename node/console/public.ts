@@ -40,7 +40,7 @@ function begin(): void {
 
 // For a signed-in user or on the local console, load the full console script instead, because this small bundle cannot
 // handle keys.
-if (offices && (hasSignInMarker() || servedByLocalConsole))
+if (offices && (hasSignInMarker() || servedByLocalConsole()))
   document.head.append(
       h('link', {rel: 'stylesheet', href: offices.dataset['styles']}),
       h('script', {src: offices.content, error: begin}));

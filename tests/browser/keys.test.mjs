@@ -166,38 +166,65 @@ test('signing out applies to all tabs, including suspended ones', async () => {
   assert.ok(!(await browser.text()).includes('were signed out automatically'));
 });
 
-test('the session expires after 30 idle minutes, and soon after the last tab closes', async () => {
-  // Patch the key worker, so that a broadcast message advances its clock.
-  proxy.change = (path, content) => path === '/keeper.js' ? `{
+test(
+    'the session expires after 30 idle minutes and soon after the last tab closes, but not during a slow load',
+    async () => {
+      // Patch the key worker, so that a broadcast message advances its clock. It responds with the number of
+      // connections that have sent a request.
+      let unloadedScript;
+      const patched = (content) => `{
     const now = Date.now;
     let ahead = 0;
     Date.now = () => now() + ahead;
-    new BroadcastChannel('clock').onmessage = ({data, target}) => target.postMessage(ahead += data);
-  }${content}` :
-                                                            undefined;
-  const passes = (seconds) => browser.run(
-      `window.clock = new BroadcastChannel('clock');
+    const ports = new Set();
+    addEventListener('connect', ({ports: [port]}) => port.addEventListener('message', ({data}) => {
+      ports.add(port);
+      if (data.name === 'leave') data.values[0] += ahead;  // the page's clock is not patched
+    }));
+    new BroadcastChannel('clock').onmessage = ({data, target}) => {
+      ahead += data;
+      target.postMessage(ports.size);
+    };
+  }${content}`;
+      proxy.change = (path, content) => path === '/keeper.js' ? patched(content) :
+          path.split('?')[0] === unloadedScript               ? '' :
+                                                                undefined;
+      const passes = (seconds) => browser.run(
+          `window.clock = new BroadcastChannel('clock');
        clock.postMessage(arguments[0] * 1000);
-       return new Promise((resolve) => clock.onmessage = () => resolve(clock.close()));`,
-      seconds);
-  await browser.signIn(proxy.address.slice('http://'.length), file);
-  await passes(29 * 60);
-  await browser.click('h1');
-  await open('/explorer');
-  await passes(2 * 60);
-  await open('/today');
-  await browser.seeHolder('IN-AUTHORITY');
-  await passes(31 * 60);
-  await browser.see('This happens after 30 minutes without activity');
-  await isClosed();
+       return new Promise((resolve) => clock.onmessage = ({data}) => resolve(clock.close() ?? data));`,
+          seconds);
+      await browser.signIn(proxy.address.slice('http://'.length), file);
+      await passes(29 * 60);
+      await browser.click('h1');
+      await open('/explorer');
+      await passes(2 * 60);
+      await open('/today');
+      await browser.seeHolder('IN-AUTHORITY');
+      await passes(31 * 60);
+      await browser.see('This happens after 30 minutes without activity');
+      await isClosed();
 
-  await browser.signIn(proxy.address.slice('http://'.length), file);
-  await browser.go(`${proxy.address}/v1/status`);  // not a console page, so the worker has no pages left
-  await passes(20);
-  await browser.go(`${proxy.address}/today`);
-  await browser.see('You were signed out automatically');
-  await isClosed();
-});
+      await browser.signIn(proxy.address.slice('http://'.length), file);
+      // A page with an empty script is like one whose script has not arrived yet.
+      for (const path of ['/today', '/']) {
+        const connections = await passes(0);
+        unloadedScript = '/console.js';
+        await browser.command('Network.clearBrowserCache');
+        await browser.go(proxy.address + path);
+        await until('the loading page to contact the worker', async () => await passes(0) > connections);
+        await passes(60);
+        unloadedScript = undefined;
+        await browser.command('Network.clearBrowserCache');
+        await browser.go(`${proxy.address}/today`);
+        await browser.seeHolder('IN-AUTHORITY');
+      }
+      await browser.go(`${proxy.address}/v1/status`);  // not a console page, so the worker has no pages left
+      await passes(20);
+      await browser.go(`${proxy.address}/today`);
+      await browser.see('You were signed out automatically');
+      await isClosed();
+    });
 
 test('without shared workers, a reload signs out', async () => {
   const {identifier} = await browser.beforeEachPage('delete window.SharedWorker');

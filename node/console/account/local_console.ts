@@ -22,7 +22,7 @@ const chosenKeyStorageKey = 'kimberlite-desk-key';
 
 /// Returns true if the local console served this page.
 export function isLocalConsole(): boolean {
-  return servedByLocalConsole;
+  return servedByLocalConsole();
 }
 function secret(): string {
   return localStorage.getItem(secretStorageKey) ?? '';
@@ -38,7 +38,7 @@ async function redeemCode(code: string): Promise<void> {
 /// page. If the code was already used, any existing session remains valid.
 async function redeemCodeInUrl(): Promise<void> {
   const code = /^#desk=([\w-]+)$/.exec(location.hash)?.[1];
-  if (!servedByLocalConsole || !code) return;
+  if (!servedByLocalConsole() || !code) return;
   history.replaceState(null, '', location.pathname + location.search);
   await redeemCode(code).catch(() => codeWasUsed = true);
 }
@@ -47,7 +47,7 @@ const codeRedeemed = redeemCodeInUrl();
 
 /// Returns the header that authenticates this browser to the local console, or no headers if a node served the page.
 export function localConsoleHeaders(): Record<string, string> {
-  return servedByLocalConsole ? {'X-Kimberlite-Desk': secret()} : {};
+  return servedByLocalConsole() ? {'X-Kimberlite-Desk': secret()} : {};
 }
 
 async function request(path: string, body?: Uint8Array): Promise<unknown> {

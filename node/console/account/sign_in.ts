@@ -1,11 +1,10 @@
 // Determines who is signed in, and renders the account controls in the header. The sign-in form is in enrolment/.
 import {loadCompanyNames} from '../api/company_names';
-import {Ledger} from '../api/ledger';
+import {Ledger, setKey} from '../api/ledger';
 import {expiryCheckIntervalMs} from '../keys/key_session';
 import {callKeySession, onKeyClosed} from '../keys/key_session_client';
 import {dropOldSessions, KeyStore} from '../keys/key_store';
 import {canSign, Holder, Key, supportsEd25519} from '../keys/keys';
-import {hasSignInMarker} from '../keys/sign_in_marker';
 import {Fields} from '../proof/wire';
 import {Child, h, link, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
@@ -75,9 +74,6 @@ async function checkStillSignedIn(): Promise<void> {
 }
 
 onKeyClosed(redrawSignedOut);
-// Contact the shared worker that holds the key before any request to the node, which may be slow. The worker drops the
-// key if no page connects for a few seconds.
-if (hasSignInMarker()) void callKeySession('current', '').catch(() => undefined);
 const use = () => displayedKey && void callKeySession('use').catch(() => undefined);
 for (const work of ['pointerdown', 'keydown']) addEventListener(work, use);
 // Do not contact the worker from a hidden page: the browser would evict that page from its back/forward cache.
@@ -145,13 +141,13 @@ export async function openAccount(ledger: Ledger): Promise<Child> {
   const signInLink = link('/signin', translate('sign_in'));
   if (isLocalConsole()) {
     const {keys, key} = await localConsoleAccount(ledger);
-    ledger.setKey(key);
+    setKey(ledger, key);
     return key ? keySelector(keys, key.publicKey) : signInLink;
   }
   const {chain_id: chainId} = ledger.status;
   const store = new KeyStore(chainId);
   const key = await browserKey(store);
-  ledger.setKey(key);
+  setKey(ledger, key);
   displayedKey = key && {chainId, publicKey: key.publicKey};
   warnOfUnprotectedKey(key !== undefined && await store.unprotected() !== undefined);
   if (!key) return signInLink;

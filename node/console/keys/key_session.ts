@@ -22,13 +22,13 @@ interface Secret extends SignedInKey {
 /// A page's request to the key worker (key_worker.ts), normally a call of a KeySession method. The response has the
 /// same id.
 export interface WorkerRequest {
-  id: number;
+  id?: number;  ///< absent if the page reads no response
   name: 'open'|'close'|'current'|'use'|'sign'|'draftSecret'|'lock'|'leave';
   values: unknown[];
 }
 /// A message from the key worker. A message without an id announces that the user was signed out.
 export interface WorkerResponse {
-  id?: number;
+  id?: number|undefined;
   value?: unknown;
   fault?: string;
 }

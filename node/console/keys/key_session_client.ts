@@ -3,6 +3,7 @@
 import {translate} from '../words/words';
 
 import {expiryCheckIntervalMs, KeySession, WorkerRequest, WorkerResponse} from './key_session';
+import {openKeyWorker} from './key_worker_port';
 
 /// Timeout for a worker request. The worker responds at once unless the browser has terminated it.
 const workerTimeoutMs = 15_000;
@@ -26,27 +27,21 @@ function inPageSession(): SessionCall {
 }
 
 function workerSession(): SessionCall {
-  // Without extendedLifetime, Chromium terminates the worker when its only page reloads. A worker from an earlier
-  // release may still be running, so change `name` whenever the message format changes.
-  const options = {name: 'kimberlite', extendedLifetime: true};
-  const worker = new SharedWorker('/keeper.js', options as WorkerOptions);
+  const port = openKeyWorker();
   const waiting = new Map<number, (response: WorkerResponse) => void>();
   let lastId = 0;
-  worker.port.onmessage = ({data}: MessageEvent<WorkerResponse>) => {
+  port.onmessage = ({data}: MessageEvent<WorkerResponse>) => {
     if (data.id === undefined) return closedCallback();
     waiting.get(data.id)?.(data);
     waiting.delete(data.id);
   };
-  const post = (name: WorkerRequest['name'], values: unknown[]) =>
-      worker.port.postMessage({id: ++lastId, name, values} as WorkerRequest);
-  addEventListener('pagehide', () => post('leave', [Date.now()]));
   return (name, ...values) => new Promise((resolve, reject) => {
            const fail = () => reject(new Error(translate('key_lost')));
            const timer = setTimeout(() => {
              connection = undefined;
              fail();
            }, workerTimeoutMs);
-           post(name, values);
+           port.postMessage({id: ++lastId, name, values} as WorkerRequest);
            waiting.set(lastId, ({value, fault}) => {
              clearTimeout(timer);
              if (fault === undefined)

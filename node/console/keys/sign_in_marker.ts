@@ -13,6 +13,6 @@ export function clearSignInMarker(): void {
   localStorage.removeItem(storageKey);
 }
 
-/// True if the local console, which holds the user's keys, served this page. It is here and not in
+/// Returns true if the local console, which holds the user's keys, served this page. It is here and not in
 /// account/local_console.ts, so that the public page's bundle does not include that module.
-export const servedByLocalConsole = document.querySelector('meta[name="kimberlite-desk"]') !== null;
+export const servedByLocalConsole = () => document.querySelector('meta[name="kimberlite-desk"]') !== null;

@@ -1,7 +1,9 @@
 // The user's choice of language, and the files that hold its translations. This module contains no texts, so that
 // preload.ts stays small.
 
-export const languages: Record<string, string> = {
+/// The tags are apart from the names, which preload.ts does not need.
+const tags = ['en', 'fr', 'pt', 'ru', 'ar', 'zh'] as const;
+export const languages: Record<typeof tags[number], string> = {
   en: 'English',
   fr: 'Français',
   pt: 'Português',
@@ -19,7 +21,7 @@ export function chosenLanguage(): string {
   } catch {
     // Some browsers deny storage to a page that is opened from a disk, as the standalone verifier is.
   }
-  return wanted.find((tag) => tag in languages) ?? 'en';
+  return wanted.find((tag) => (tags as readonly string[]).includes(tag)) ?? 'en';
 }
 
 export function storeLanguage(tag: string): void {

@@ -55,8 +55,8 @@ export function trackWork(paints) {
       super(...args);
       const calls = new Map();
       this.port.addEventListener('message', ({data}) => calls.get(data.id)?.());
-      wrap(this.port, 'postMessage', (_, {id, name}) => {
-        if (name !== 'leave') track(new Promise((resolve) => calls.set(id, resolve)));
+      wrap(this.port, 'postMessage', (_, {id}) => {
+        if (id !== undefined) track(new Promise((resolve) => calls.set(id, resolve)));
       });
     }
   };
