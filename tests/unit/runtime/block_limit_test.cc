@@ -33,6 +33,25 @@ TEST(BlockLimit, ReachesTheMaximumOnAFastNetworkAndFallsAfterAPause) {
   EXPECT_EQ(limit.envelopes_max(TimeMs{now.value + 4'000}), kBlockLimitMin);
 }
 
+TEST(BlockLimit, ASmallBlockLowersTheLimitOnlyIfItWasSlow) {
+  BlockLimit limit(1'000);
+  TimeMs now{1'000'000};
+  make_full_blocks(limit, now, 100);
+  now.value += 300;
+  limit.on_block(1, now);
+  EXPECT_EQ(limit.envelopes_max(now), kBlockEnvelopesMax);
+  now.value += 2'000;
+  limit.on_block(1, now);
+  EXPECT_EQ(limit.envelopes_max(now), kBlockLimitMin);
+}
+
+TEST(BlockLimit, SmallBlocksInQuickSuccessionDoNotRaiseTheLimit) {
+  BlockLimit limit(1'000);
+  TimeMs now{1'000'000};
+  for (int block = 0; block < 20; ++block) limit.on_block(10, TimeMs{++now.value});
+  EXPECT_EQ(limit.envelopes_max(now), kBlockLimitMin);
+}
+
 TEST(BlockLimit, KeepsProposalsWithinTheLeaderTimeoutOnThinLinks) {
   for (const std::int64_t us_per_envelope : {1'000, 4'000, 12'000}) {
     BlockLimit limit(1'000);
