@@ -1,6 +1,7 @@
 // Measures the rate that four nodes sustain while their query tables stay current, and their memory afterwards.
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <limits>
 #include <stdexcept>
 #include <string>
@@ -65,6 +66,11 @@ struct SustainedRuns {
   std::vector<double> memories_mib;
 };
 
+double median_ratio(std::vector<double> values, const std::vector<double>& references) {
+  std::ranges::transform(values, references, values.begin(), std::divides{});
+  return median(values);
+}
+
 bool run_sustained(const SustainedStudy& study, const Daemon& daemon, SustainedRuns& runs, ReportText& text) {
   cluster::DaemonNetwork network({.nodes = 4, .daemon = daemon.path});
   network.start_all();
@@ -102,15 +108,19 @@ bool study_sustained(const SustainedStudy& study, const std::vector<Daemon>& dae
   text.line("|---|---:|---:|---:|---:|---:|---:|---|");
   std::vector<SustainedRuns> runs(daemons.size());
   for (std::size_t round = 0; round < study.rounds; ++round)
-    for (std::size_t index = 0; index < daemons.size(); ++index)
+    for (std::size_t turn = 0; turn < daemons.size(); ++turn) {
+      // Every other round has the reverse order, so that a machine that speeds up or slows down favours no daemon.
+      const std::size_t index = round % 2 == 0 ? turn : daemons.size() - 1 - turn;
       if (!run_sustained(study, daemons[index], runs[index], text)) return false;
+    }
   text.line("");
   for (std::size_t index = 0; index < daemons.size(); ++index)
     text.line("Median of %s: %.0f events per second, %.0f MiB", daemons[index].name, median(runs[index].rates),
               median(runs[index].memories_mib));
   if (runs.size() > 1)
-    text.line("Ratio to the baseline: rate %.2f, memory %.2f", median(runs.front().rates) / median(runs.back().rates),
-              median(runs.front().memories_mib) / median(runs.back().memories_mib));
+    text.line("Median ratio to the baseline in the same round: rate %.2f, memory %.2f",
+              median_ratio(runs.front().rates, runs.back().rates),
+              median_ratio(runs.front().memories_mib, runs.back().memories_mib));
   return true;
 }
 

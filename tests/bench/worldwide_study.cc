@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <csignal>
+#include <list>
 #include <numeric>
 #include <stdexcept>
 #include <string>
@@ -75,50 +76,91 @@ double needed_bytes_per_peer(std::size_t online, double skipped_views, const std
 
 class World {
  public:
-  World(const WorldwideStudy& study, std::size_t validators, const Daemon& daemon, ReportText& text)
+  World(const WorldwideStudy& study, std::size_t validators, const Daemon& daemon)
       : study_(study),
         daemon_(daemon),
-        text_(text),
         distances_(Distances::random(validators, kDistancesSeed)),
         network_({.nodes = validators, .daemon = daemon.path}),
         load_(network_, {}),
-        online_(validators) {
+        online_(validators),
+        connected_(validators) {
     std::iota(online_.begin(), online_.end(), std::size_t{});
     relay_peers(network_, relay_, [this](std::size_t from, std::size_t to) { return distances_.one_way_ms(from, to); });
   }
 
-  /// Throws std::runtime_error if the network stops making progress.
-  void run() {
+  // The steps of the study, in their order. Each throws std::runtime_error if the network stops making progress.
+
+  void start() {
     network_.start_all();
-    require(network_.wait_all_ready(kWorldReadyMs), "the nodes did not become ready");
+    check(network_.wait_all_ready(kWorldReadyMs), "the nodes did not become ready");
     for (std::size_t event = 0; event < kWorldWarmUpEvents; ++event) submit(load_.sign(1).front());
-    measure_events("all online", network_.codes().size());
-    measure_idle();
-
-    const std::vector<std::size_t> all = online_;
-    online_.resize(all.size() - max_faulty(all.size()));
-    const auto signal_offline = [&](int number) {
-      for (std::size_t node = online_.size(); node < all.size(); ++node) network_.signal(code(node), number);
-    };
-    signal_offline(SIGSTOP);
-    measure_events("a third silent", network_.codes().size());
-    restart_one();
-    measure_events("silent, one restarted", network_.codes().size());
-
-    // The silent validators must vote again, or the others would already skip them when they are killed.
-    signal_offline(SIGCONT);
-    require(network_.wait_equal(1, kWorldReadyMs) && network_.wait_all_ready(kWorldReadyMs),
-            "the silent nodes did not catch up");
-    submit(load_.sign(1).front());
-    signal_offline(SIGKILL);
-    measure_events("a third killed", online_.size());
-    restart_one();
-    measure_events("killed, one restarted", online_.size());
-    require(network_.wait_equal(1, kWorldReadyMs), "the nodes ended with different logs");
   }
 
-  /// Returns the row of the table of idle costs. REQUIRES: run() has succeeded.
-  [[nodiscard]] const std::string& idle_row() const { return idle_row_; }
+  void silence_a_third() {
+    online_.resize(online_.size() - max_faulty(online_.size()));
+    signal_offline(SIGSTOP);
+  }
+
+  void restart_one() {
+    const std::string& restarted = code(online_.back());
+    network_.signal(restarted, SIGKILL);
+    network_.start(restarted);
+    check(network_.wait_ready(restarted, kWorldReadyMs), "the restarted node did not become ready");
+  }
+
+  void kill_the_silent() {
+    // The silent validators must vote again, or the others would already skip them when they are killed.
+    signal_offline(SIGCONT);
+    check(network_.wait_equal(1, kWorldReadyMs) && network_.wait_all_ready(kWorldReadyMs),
+          "the silent nodes did not catch up");
+    submit(load_.sign(1).front());
+    signal_offline(SIGKILL);
+    connected_ = online_.size();
+  }
+
+  void compare_logs() { check(network_.wait_equal(1, kWorldReadyMs), "the nodes ended with different logs"); }
+
+  /// Starts the measurement for one row of the report.
+  void begin_row() {
+    envelopes_ = load_.sign(study_.events);
+    timings_.clear();
+    before_ = costs();
+    began_ = std::chrono::steady_clock::now();
+  }
+
+  void time_next_event() { timings_.push_back(submit(envelopes_[timings_.size()])); }
+
+  /// Returns the row for the events since begin_row().
+  std::string event_row(const char* situation) {
+    const Costs spent = costs() - before_;
+    std::vector<double> taken_ms;
+    std::vector<double> minimum_ms;
+    for (const Timing& timing : timings_) {
+      taken_ms.push_back(timing.taken_ms);
+      minimum_ms.push_back(timing.minimum_ms);
+    }
+    const auto each = static_cast<double>(online_.size() * envelopes_.size());
+    const double signatures = spent.signatures_verified / each;
+    const double bytes = spent.peer_bytes / each;
+    const double skipped_views = spent.views / static_cast<double>(envelopes_.size()) - 1;
+    const double needed_signatures = (kSignaturesPerPeer + skipped_views) * static_cast<double>(online_.size() - 1);
+    const double needed_bytes =
+        needed_bytes_per_peer(online_.size(), skipped_views, envelopes_.front()) * static_cast<double>(connected_ - 1);
+    return ReportText::format("| %zu | %s | %s | %.0f | %.0f | %.0f | %.1f | %.0f | %.2f | %.1f | %.2f | %.0f | %.1f |",
+                              network_.codes().size(), situation, daemon_.name, median(taken_ms), median(minimum_ms),
+                              std::ranges::max(taken_ms), spent.processor_us / each / 1e3, signatures,
+                              signatures / needed_signatures, bytes / 1e3, bytes / needed_bytes,
+                              spent.disk_bytes / each / 1e3, spent.synced_writes / each);
+  }
+
+  /// Returns the row for the idle time since begin_row().
+  std::string idle_row() {
+    const Costs spent = costs() - before_;
+    const double each = static_cast<double>(online_.size()) * seconds_since(began_);
+    return ReportText::format("| %zu | %s | %.2f | %.0f | %.0f | %.0f |", online_.size(), daemon_.name,
+                              spent.processor_us / each / 1e4, spent.peer_bytes / each, spent.synced_writes,
+                              mean_memory_mib(network_));
+  }
 
  private:
   struct Timing {
@@ -128,11 +170,10 @@ class World {
 
   [[nodiscard]] const std::string& code(std::size_t node) const { return network_.codes()[node]; }
 
-  void restart_one() {
-    const std::string& restarted = code(online_.back());
-    network_.signal(restarted, SIGKILL);
-    network_.start(restarted);
-    require(network_.wait_ready(restarted, kWorldReadyMs), "the restarted node did not become ready");
+  void check(bool condition, const std::string& problem) const { require(condition, daemon_.name + (": " + problem)); }
+
+  void signal_offline(int number) {
+    for (std::size_t node = online_.size(); node < network_.codes().size(); ++node) network_.signal(code(node), number);
   }
 
   /// Returns the first leader at or after the node's current view that is online.
@@ -151,8 +192,8 @@ class World {
     const std::size_t entry = online_[submitted_++ % online_.size()];
     const auto minimum_ms = static_cast<double>(distances_.finality_min_ms(entry, next_leader(entry), online_));
     const auto start = std::chrono::steady_clock::now();
-    require(submit_until_final(network_.client(code(entry)), envelope, kEventTimeoutMs),
-            "an event did not become final at " + code(entry));
+    check(submit_until_final(network_.client(code(entry)), envelope, kEventTimeoutMs),
+          "an event did not become final at " + code(entry));
     const std::chrono::duration<double, std::milli> taken = std::chrono::steady_clock::now() - start;
     std::this_thread::sleep_for(std::chrono::duration<double>(study_.pause_seconds));
     return {taken.count(), minimum_ms};
@@ -170,54 +211,50 @@ class World {
     return sum;
   }
 
-  /// `connected` is the number of validators that have connections. A node cannot tell which of them are silent.
-  void measure_events(const char* situation, std::size_t connected) {
-    const std::vector<std::string> envelopes = load_.sign(study_.events);
-    std::vector<double> taken_ms;
-    std::vector<double> minimum_ms;
-    const Costs before = costs();
-    for (const std::string& envelope : envelopes) {
-      const Timing timing = submit(envelope);
-      taken_ms.push_back(timing.taken_ms);
-      minimum_ms.push_back(timing.minimum_ms);
-    }
-    const Costs spent = costs() - before;
-    const auto each = static_cast<double>(online_.size() * envelopes.size());
-    const double signatures = spent.signatures_verified / each;
-    const double bytes = spent.peer_bytes / each;
-    const double skipped_views = spent.views / static_cast<double>(envelopes.size()) - 1;
-    const double needed_signatures = (kSignaturesPerPeer + skipped_views) * static_cast<double>(online_.size() - 1);
-    const double needed_bytes =
-        needed_bytes_per_peer(online_.size(), skipped_views, envelopes.front()) * static_cast<double>(connected - 1);
-    text_.line("| %zu | %s | %s | %.0f | %.0f | %.0f | %.1f | %.0f | %.2f | %.1f | %.2f | %.0f | %.1f |",
-               network_.codes().size(), situation, daemon_.name, median(taken_ms), median(minimum_ms),
-               std::ranges::max(taken_ms), spent.processor_us / each / 1e3, signatures, signatures / needed_signatures,
-               bytes / 1e3, bytes / needed_bytes, spent.disk_bytes / each / 1e3, spent.synced_writes / each);
-  }
-
-  void measure_idle() {
-    const Costs before = costs();
-    const auto start = std::chrono::steady_clock::now();
-    std::this_thread::sleep_for(kIdlePeriod);
-    const Costs spent = costs() - before;
-    const auto nodes = static_cast<double>(online_.size());
-    const double each = nodes * std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
-    idle_row_ = ReportText::format("| %zu | %s | %.2f | %.0f | %.0f | %.0f |", online_.size(), daemon_.name,
-                                   spent.processor_us / each / 1e4, spent.peer_bytes / each, spent.synced_writes,
-                                   mean_memory_mib(network_));
-  }
-
   const WorldwideStudy& study_;
   const Daemon& daemon_;
-  ReportText& text_;
   Distances distances_;
   chaos::TcpRelay relay_{kDistancesSeed};
   cluster::DaemonNetwork network_;
   Load load_;
   std::vector<std::size_t> online_;
+  std::size_t connected_;  // Includes the silent validators, which a node cannot tell from the others.
   std::size_t submitted_{};
-  std::string idle_row_;
+  // The current row.
+  std::vector<std::string> envelopes_;
+  std::vector<Timing> timings_;
+  Costs before_;
+  std::chrono::steady_clock::time_point began_;
 };
+
+/// Runs one network for each daemon at the same time. They take turns with each event, so that a change in the
+/// machine's speed affects them all alike. Throws std::runtime_error if one of them stops making progress.
+void measure_worlds(const WorldwideStudy& study, std::size_t validators, const std::vector<Daemon>& daemons,
+                    ReportText& text, std::vector<std::string>& idle_rows) {
+  std::list<World> worlds;
+  for (const Daemon& daemon : daemons) worlds.emplace_back(study, validators, daemon);
+  const auto in_each = [&worlds](void (World::*step)()) { std::ranges::for_each(worlds, step); };
+  const auto measure_events = [&](const char* situation) {
+    in_each(&World::begin_row);
+    for (std::size_t event = 0; event < study.events; ++event) in_each(&World::time_next_event);
+    for (World& world : worlds) text.line("%s", world.event_row(situation).c_str());
+  };
+
+  in_each(&World::start);
+  measure_events("all online");
+  in_each(&World::begin_row);
+  std::this_thread::sleep_for(kIdlePeriod);
+  for (World& world : worlds) idle_rows.push_back(world.idle_row());
+  in_each(&World::silence_a_third);
+  measure_events("a third silent");
+  in_each(&World::restart_one);
+  measure_events("silent, one restarted");
+  in_each(&World::kill_the_silent);
+  measure_events("a third killed");
+  in_each(&World::restart_one);
+  measure_events("killed, one restarted");
+  in_each(&World::compare_logs);
+}
 
 }  // namespace
 
@@ -225,6 +262,8 @@ bool study_worldwide(const WorldwideStudy& study, const std::vector<Daemon>& dae
   text.line("\nRound trips of %lld to %lld ms. %zu events in each row, with pauses of %.1f s.",
             static_cast<long long>(kRoundTripMinMs), static_cast<long long>(kRoundTripMaxMs), study.events,
             study.pause_seconds);
+  if (daemons.size() > 1)
+    text.line("The daemons' networks take turns, so each pause also includes the others' events.");
   text.line("Costs are per online node and event. Bytes include packet headers and the idle traffic of the pauses.\n");
   text.line(
       "| validators | situation | daemon | p50 ms | minimum ms | longest ms | CPU ms | signatures | x needed | "
@@ -233,16 +272,12 @@ bool study_worldwide(const WorldwideStudy& study, const std::vector<Daemon>& dae
   std::vector<std::string> idle_rows;
   bool succeeded = true;
   for (const std::size_t validators : study.sizes) {
-    for (const Daemon& daemon : daemons) {
-      try {
-        World world(study, validators, daemon, text);
-        world.run();
-        idle_rows.push_back(world.idle_row());
-      } catch (const std::runtime_error& error) {
-        // Go on, because one daemon's failure at one size says nothing about the other rows.
-        text.line("| %zu | failed: %s | %s |", validators, error.what(), daemon.name);
-        succeeded = false;
-      }
+    try {
+      measure_worlds(study, validators, daemons, text, idle_rows);
+    } catch (const std::runtime_error& error) {
+      // Go on, because a failure at one size says nothing about the other sizes.
+      text.line("| %zu | failed: %s |", validators, error.what());
+      succeeded = false;
     }
   }
   text.line("\nAn idle node, with all validators online:\n");
