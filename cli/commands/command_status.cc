@@ -2,11 +2,15 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <future>
 #include <map>
 #include <memory>
 #include <optional>
 #include <ostream>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "cli/commands/commands.h"
@@ -28,6 +32,8 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::size_t kRootDigits = 12;
+/// The most nodes that are asked at once. Each takes a thread and a connection.
+constexpr std::size_t kConcurrentNodesMax = 64;
 
 struct NodeStatusResponse {
   NodeAddress address;
@@ -253,16 +259,33 @@ std::optional<guidance::WriteQuota> fetch_write_quota(NodeClient& node, const Re
   return write_quota ? *write_quota : std::nullopt;
 }
 
+NodeStatusResponse ask_for_status(const ClientConfig& config, const NodeAddress& address, std::int64_t timeout_ms) {
+  NodeClient node(address, timeout_ms);
+  auto status = node.checked_status(config.chain_id);
+  const auto write_quota = fetch_write_quota(node, status);
+  return {address, std::move(status), write_quota};
+}
+
+/// Returns the responses in the order of the nodes. It asks them concurrently, so that the waits for silent nodes
+/// overlap.
+std::vector<NodeStatusResponse> ask_all_nodes(const ClientConfig& config, std::int64_t timeout_ms) {
+  std::vector<std::future<NodeStatusResponse>> calls;
+  calls.reserve(config.nodes.size());
+  for (const NodeAddress& address : config.nodes) {
+    if (calls.size() >= kConcurrentNodesMax) calls[calls.size() - kConcurrentNodesMax].wait();
+    calls.push_back(std::async(
+        std::launch::async, [&config, &address, timeout_ms] { return ask_for_status(config, address, timeout_ms); }));
+  }
+  std::vector<NodeStatusResponse> responses;
+  responses.reserve(calls.size());
+  for (auto& call : calls) responses.push_back(call.get());
+  return responses;
+}
+
 ExitCode show_status(const Context& context) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  std::vector<NodeStatusResponse> responses;
-  for (const auto& address : config->nodes) {
-    NodeClient node(address, context.timeout_ms());
-    auto status = node.checked_status(config->chain_id);
-    const auto write_quota = fetch_write_quota(node, status);
-    responses.push_back({address, std::move(status), write_quota});
-  }
+  const auto responses = ask_all_nodes(*config, context.timeout_ms());
   const auto responding = std::count_if(responses.begin(), responses.end(),
                                         [](const auto& response) { return response.status.has_value(); });
   if (context.options.json) {

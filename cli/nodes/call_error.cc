@@ -62,6 +62,9 @@ std::string explain_call_failure(const grpc::Status& status, bool uses_tls) {
   const bool was_closed = text.contains("Socket closed") || text.contains("Connection reset by peer");
   if (!uses_tls && was_closed && text.starts_with("failed to connect"))
     return std::string("the server closed the connection without a response. ") + kMissingTlsAdvice;
+  // --timeout does not extend the wait for a connection.
+  if (text.contains("before receiving SETTINGS frame"))
+    return "the node did not respond to the connection attempt. Try again later, or use another node.";
   return text;
 }
 

@@ -45,6 +45,14 @@ TEST(CallError, FallsBackToStatusCodeForUnknownReason) {
   }
 }
 
+TEST(CallError, ExplainsASilentConnection) {
+  const grpc::Status status{grpc::StatusCode::UNAVAILABLE,
+                            "failed to connect to all addresses; last error: UNKNOWN: ipv4:127.0.0.1:7001: connection "
+                            "attempt timed out before receiving SETTINGS frame"};
+  EXPECT_EQ(error_of_call(status, kNode).to_string().find("SETTINGS"), std::string::npos);
+  EXPECT_EQ(error_of_call(status, kNode).reason, Reason::UNAVAILABLE);
+}
+
 TEST(CallError, TooLargeIsNotOverloaded) {
   const auto reason_of = [](const std::string& message) {
     return error_of_call({grpc::StatusCode::RESOURCE_EXHAUSTED, message}, kNode).reason;
