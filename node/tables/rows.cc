@@ -2,6 +2,7 @@
 
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -11,6 +12,7 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "node/tables/columns.h"
 #include "node/tables/custody/custody_tables.h"
@@ -18,6 +20,7 @@
 #include "node/tables/stock_conditions.h"
 #include "node/tables/value_tables.h"
 #include "proto/base/formats.h"
+#include "proto/base/text_normalization.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -255,9 +258,27 @@ bool selects_party(const Query& query, const Condition& condition) {
   return query.table == "parcels" && condition.column == "party" && condition.kind == Condition::Kind::kEquals;
 }
 
-/// Returns true for the condition that limits a view to the certificates that a search finds.
+/// Returns true for the condition that limits `parcels` to the certificates that a search finds.
 bool selects_found(const Query& query, const Condition& condition) {
   return search_text(query) == &condition.value;
+}
+
+/// Returns true for a condition `text=PART,CODE,...` of `work_queue`.
+bool filters_tasks(const Query& query, const Condition& condition) {
+  return query.table == "work_queue" && condition.column == "text" && condition.kind == Condition::Kind::kEquals;
+}
+
+/// The parameter is a JSON list of the part's search key, followed by the codes.
+Comparison compare_tasks(const Condition& condition, std::size_t parameter) {
+  std::vector<std::string> items = absl::StrSplit(condition.value, ',');
+  items.front() = search_key(items.front());
+  std::vector<std::string> tests;
+  for (const char* column : {"about", "exporter_trader", "importer_trader", "seals", "remarks"})
+    tests.push_back(absl::StrCat("instr(search_key(", column, "), ?", parameter, " ->> 0)"));
+  for (const char* column : {"duty_id", "partner", "exporter_trader", "importer_trader"})
+    tests.push_back(absl::StrCat(column, " IN (SELECT value FROM json_each(?", parameter, ") WHERE key > 0)"));
+  return {absl::StrCat("(", absl::StrJoin(tests, " OR "), ")"),
+          boost::json::serialize(boost::json::array(items.begin(), items.end()))};
 }
 
 /// Translates one of the query's conditions into SQL with the next free parameter.
@@ -265,6 +286,7 @@ Result<Comparison> comparison_of(const SqlBuilder& builder, const Condition& con
   const std::size_t parameter = builder.values.size() + 1;
   if (selects_office(builder.query, condition)) return compare({.name = "office", .typed = true}, condition, parameter);
   if (is_stock_condition(builder.query, condition)) return compare_stock(condition, parameter);
+  if (filters_tasks(builder.query, condition)) return compare_tasks(condition, parameter);
   if (selects_party(builder.query, condition))
     return Comparison{absl::StrCat("(exporter = ?", parameter, " OR importer = ?", parameter, ")"), condition.value};
   if (selects_found(builder.query, condition))
@@ -276,7 +298,8 @@ Result<Comparison> comparison_of(const SqlBuilder& builder, const Condition& con
 /// Fails with BAD_REQUEST if the query has no rows because a condition has an impossible value.
 Result<void> check_empty_result(Database& database, const Query& query, const std::vector<TableColumn>& columns) {
   for (const Condition& condition : query.conditions) {
-    if (selects_found(query, condition) || is_stock_condition(query, condition)) continue;
+    if (selects_found(query, condition) || is_stock_condition(query, condition) || filters_tasks(query, condition))
+      continue;
     if (selects_office(query, condition)) {
       TRY(check_office(database, query, condition.value));
       continue;

@@ -230,7 +230,7 @@ class CertificateSearch {
 
 const std::string* search_text(const Query& query) {
   const auto text = std::ranges::find(query.conditions, kTextCondition, &Condition::column);
-  const bool can_search = query.table == kSearch || query.table == "parcels" || query.table == "work_queue";
+  const bool can_search = query.table == kSearch || query.table == "parcels";
   return can_search && text != query.conditions.end() ? &text->value : nullptr;
 }
 

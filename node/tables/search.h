@@ -15,7 +15,7 @@ namespace kimberlite::tables {
 /// count separately.
 inline constexpr std::size_t kSearchResultsMax = 500;
 /// A search examines at most this many matching seals or foreign parties. If more match, it may miss the newest. This
-/// also replaces kSearchResultsMax for the condition `text` of a view, which is filtered further.
+/// also replaces kSearchResultsMax for the condition `text` of the view `parcels`, which is filtered further.
 inline constexpr std::size_t kSearchCandidatesMax = 20'000;
 
 /// What a search text matches in an office's private records, which are not in the tables. The caller must include only
@@ -28,7 +28,7 @@ struct NameMatches {
   std::string only_trader = {};
 };
 
-/// Returns the condition `text` of a query of `search`, `parcels` or `work_queue`, or null if it has none.
+/// Returns the condition `text` of a query of `search` or `parcels`, or null if it has none.
 const std::string* search_text(const Query& query);
 
 /// Returns a statement with one row for each certificate found: exact matches first, and then the newest first. It

@@ -12,6 +12,8 @@
 #include <system_error>
 #include <utility>
 
+#include "proto/base/text_normalization.h"
+
 namespace kimberlite::tables {
 
 struct SchemaCache {
@@ -63,6 +65,15 @@ constexpr const char* kFiles[] = {"", "-wal", "-shm"};
 
 int call_should_cancel(void* should_cancel) {
   return (*static_cast<std::function<bool()>*>(should_cancel))() ? 1 : 0;
+}
+
+/// The SQL function search_key(text). Its result for NULL is NULL.
+void sql_search_key(sqlite3_context* context, int /*count*/, sqlite3_value** arguments) {
+  const void* bytes = sqlite3_value_text(*arguments);
+  if (bytes == nullptr) return;
+  const std::string key =
+      search_key({static_cast<const char*>(bytes), static_cast<std::size_t>(sqlite3_value_bytes(*arguments))});
+  sqlite3_result_text64(context, key.data(), key.size(), SQLITE_TRANSIENT, SQLITE_UTF8);
 }
 
 Error error_of(sqlite3* database, std::string_view where) {
@@ -226,6 +237,9 @@ Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
   Database database(opened);
   if (code != SQLITE_OK) return std::unexpected(error_of(opened, file.string()));
   sqlite3_busy_timeout(opened, kBusyMs);
+  if (sqlite3_create_function(opened, "search_key", 1, SQLITE_UTF8 | SQLITE_DETERMINISTIC, nullptr, sql_search_key,
+                              nullptr, nullptr) != SQLITE_OK)
+    return std::unexpected(error_of(opened, file.string()));
   // SQLite detects an invalid file only on the first read.
   auto version = database.prepare("PRAGMA schema_version");
   TRY(version ? version->step() : std::unexpected(version.error()));

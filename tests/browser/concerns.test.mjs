@@ -223,6 +223,11 @@ test('the stock, the picker and the form of a re-export', async () => {
     assertShown(one, row);
     assert.equal(row.isSelectable, one.level !== 'stop', one.number);
   }
+  const lines = (await browser.savedBy('Download CSV')).split('\r\n');
+  for (const {number, code} of casesExcept(notInStock)) {
+    const isBlocked = lines.find((line) => line.startsWith(`${number},`)).includes(',yes,');
+    assert.equal(isBlocked, ['contested', 'stock_embargoed'].includes(code), `${number} ${code}`);
+  }
   await open('/new', '[name=basis]');
   await browser.choose('basis', 'reexport');
   for (const one of casesExcept(notInStock)) {

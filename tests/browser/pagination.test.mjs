@@ -52,6 +52,8 @@ test('a long work queue loads one page, but searches, selects from and downloads
     window.rowLimits = [];
     window.fetch = (path, options) => {
       if (path.startsWith('/v1/work_queue')) rowLimits.push(Number(new URL(path, location).searchParams.get('limit')));
+      if (window.searchFails && path.includes('text='))
+        return new Promise((_, reject) => window.failSearch = () => reject(new TypeError('Failed to fetch')));
       return fetchReally(path, options);
     };
   }`);
@@ -75,6 +77,37 @@ test('a long work queue loads one page, but searches, selects from and downloads
   // More certificates wait than one response has, so at least one of these needs a request of its own.
   await browser.visit(`http://${nodes.BW}/several/cert.ship?numbers=BW-5000001,BW-${5_000_000 + issued - 1}`);
   await browser.see('Enter seal numbers for 2 shipments');
+});
+
+test('the filter finds the same rows on every page of a long work queue', async () => {
+  for (const page of [1, 3]) {
+    await browser.visit(`http://${nodes.BW}/today?list=to_ship&page=${page}`);
+    for (const [filter, rows] of [['BW-500061', 10], ['india trader-01 500101', 10], ['ship bw500000', 9]]) {
+      await browser.type('[name=filter]', filter);
+      await browser.see(`Showing ${rows} of ${shown(issued - 1)}`);
+    }
+  }
+  await browser.type('[name=filter]', 'BW');
+  await browser.see('Other pages may have more matching rows');
+});
+
+test('the filter does not say that no rows match while its search is pending or has failed', async () => {
+  await browser.visit(`http://${nodes.BW}/today?list=to_ship&page=3`);
+  const onPage = await browser.text();
+  const number = [1, 500].map((at) => `BW-${5_000_000 + at}`).find((id) => !onPage.includes(id));
+  await browser.run('window.searchFails = true');
+  await browser.type('[name=filter]', number);
+  await browser.waitFor('the search', 'return window.failSearch !== undefined');
+  await browser.see('Loading…');
+  assert.doesNotMatch(await browser.text(), /No rows match/);
+  await browser.run('failSearch()');
+  await browser.see('This could not be loaded');
+  assert.doesNotMatch(await browser.text(), /No rows match/);
+  await browser.run('window.searchFails = false');
+  await browser.press('Try again');
+  await browser.see(`Showing 1 of ${shown(issued - 1)}`);
+  await browser.type('[name=filter]', 'BW-6000000');
+  await browser.see('No rows match');
 });
 
 test('a trader sees the complete count of sent shipments', async () => {

@@ -238,10 +238,16 @@ export function lotName({source, partnerName, vouchedBy}: Lot, isLink: boolean):
   ];
 }
 
-/// Returns true if no list may offer the lot for a re-export. Unless it is frozen, the user can still enter its number.
+/// Returns true if no list may offer the lot for a re-export. Unless it is blocked, the user can still enter its
+/// number.
 export const isStopped = (lot: Lot, assessments: Assessments) => lot.isFrozen || hasStop(assessments(lot.source));
 
-export function frozenTag(): HTMLElement {
+/// Returns true if the rules refuse a re-export of the lot.
+export function isBlocked({isFrozen, source}: Lot, assessments: Assessments): boolean {
+  return isFrozen || assessments(source).concerns.some(({code}) => code === 'stock_embargoed');
+}
+
+export function blockedTag(): HTMLElement {
   return tag('blocked', translate('stock_frozen'), 'lock');
 }
 

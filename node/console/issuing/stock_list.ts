@@ -11,7 +11,7 @@ import {afterTyping} from '../ui/typing';
 import {amount, carats, count, day, translate, translateCount, translateName} from '../words/words';
 
 import {decimalText} from './controls';
-import {caratsLeft, frozenTag, isStopped, Lot, lotName, Stock, StockFilter, StockSummary, StockTotals} from './stock';
+import {blockedTag, caratsLeft, isBlocked, isStopped, Lot, lotName, Stock, StockFilter, StockSummary, StockTotals} from './stock';
 
 /// The list shows this many lots at first, and this many more on each request.
 const pageRows = 100;
@@ -55,6 +55,8 @@ export function keptInput({key}: Ledger): StockInput {
   return kept.input;
 }
 
+export const isFiltered = (filter: StockFilter) => Object.values(filter).some(Boolean);
+
 const totalOf = (lots: Lot[]) => lots.reduce((sum, {leftCenticarats}) => sum + leftCenticarats, 0);
 
 /// Loads the first page of a filter's lots, or the page that follows `before`. Throws Refusal.
@@ -88,6 +90,10 @@ function filterList(name: string, all: string, choices: [string, string][]): HTM
 async function download({ledger, stock, showsOwner, nowMs}: StockView, filter: StockFilter): Promise<void> {
   const lots = await stock.lotsToDownload(filter);
   const assessments = await loadConcerns(ledger, lots.map(({source}) => source));
+  const blocked = (lot: Lot) => {
+    if (isBlocked(lot, assessments)) return translate('yes');
+    return assessments(lot.source).failed ? concernSummary(assessments(lot.source)) : '';
+  };
   const columns: [string, (lot: Lot) => string][] = [
     [translate('stock_lot'), (lot) => lot.source],
     [translate('stock_owner'), (lot) => lot.ownerName],
@@ -97,7 +103,7 @@ async function download({ledger, stock, showsOwner, nowMs}: StockView, filter: S
     [translate('stock_age_days'), (lot) => String(ageInDays(lot, nowMs))],
     [translate('stock_left'), (lot) => decimalText(BigInt(lot.leftCenticarats))],
     [translateName('vouched_by'), (lot) => translateName(lot.vouchedBy)],
-    [translate('stock_frozen'), (lot) => lot.isFrozen ? translate('yes') : ''],
+    [translate('stock_frozen'), blocked],
     [translate('concerns'), (lot) => concernSummary(assessments(lot.source))],
   ];
   const shown = columns.filter(([label]) => showsOwner || label !== translate('stock_owner'));
@@ -168,7 +174,7 @@ function lotColumns({showsOwner, nowMs}: StockView, {assessments, totals}: Listi
   return [
     {
       label: translate('stock_lot'),
-      cell: (lot) => [lotName(lot, true), lot.isFrozen ? frozenTag() : null],
+      cell: (lot) => [lotName(lot, true), isBlocked(lot, assessments) ? blockedTag() : null],
       total: totals && translateCount('stock_lots_total', totals.lots),
       isUnlabelled: true
     },
@@ -180,8 +186,8 @@ function lotColumns({showsOwner, nowMs}: StockView, {assessments, totals}: Listi
   ];
 }
 
-/// Renders the totals of all lots. `first` is the first page without a filter. What is available is known only if that
-/// page has all lots, because the node assesses lots one by one. Otherwise the stops are only a lower bound.
+/// Renders the totals of all lots. The listing must have no filter. What is available is known only if the listing
+/// has all lots, because the node assesses lots one by one. Otherwise the stops are only a lower bound.
 export function stockTotals(
     {nowMs}: StockView, summary: StockSummary, {lots, more, assessments}: Listing): HTMLElement {
   const isAssessed = !more && lots.every(({source}) => !assessments(source).failed);
@@ -195,15 +201,17 @@ export function stockTotals(
       'dl', {class: 'card stats'},
       isAssessed ? stat(translate('stock_available'), carats(totalOf(lots) - stopped)) :
                    stat(translate('stock_total'), carats(summary.leftCenticarats)),
-      isAssessed && stopped > 0 ? stat(translate('stock_stopped'), carats(stopped)) : null,
+      isAssessed && (stopped > 0 || lots.length > pageRows) ? stat(translate('stock_stopped'), carats(stopped)) : null,
       isAssessed ? null : stat(translate('stock_stopped'), knownStops, h('small', {}, translate('stock_stopped_hint'))),
       stat(translate('stock_lots'), count(summary.lots)),
       stat(translate('stock_oldest'), translateCount('stock_age', oldest)));
 }
 
-/// `first` is the first page of `input.filter`. The lots of `input.selected` must be loaded.
+/// `first` is the first page of `input.filter`. The lots of `input.selected` must be loaded. `showTotals` gets
+/// each longer listing that has no filter.
 export function stockList(
-    view: StockView, summary: StockSummary|undefined, first: Listing, input: StockInput): HTMLElement {
+    view: StockView, summary: StockSummary|undefined, first: Listing, input: StockInput,
+    showTotals: (listing: Listing) => void): HTMLElement {
   const {stock, showsOwner, formPath} = view;
   // A kept filter stays in its list even if its last lot has left the stock, so that the user can see and clear it.
   const withChosen = (all: string[] = [], chosen?: string) => chosen ? [...all, chosen] : all;
@@ -231,6 +239,7 @@ export function stockList(
     const load = async () => {
       const longer = await loadListing(view, listing.filter, listing);
       if (place.isConnected) replace(list, render(longer));
+      if (!isFiltered(longer.filter)) showTotals(longer);
       return null;
     };
     const button =

@@ -10,7 +10,7 @@ import {afterTyping} from '../ui/typing';
 import {count, day, translate} from '../words/words';
 
 import {FormContext} from './form_context';
-import {caratsLeft, frozenTag, isStopped, Lot, lotName} from './stock';
+import {blockedTag, caratsLeft, isBlocked, isStopped, Lot, lotName} from './stock';
 
 /// The picker shows this many lots, oldest first. The filter finds the others.
 const shownMax = 6;
@@ -43,9 +43,9 @@ export function stockPicker({ledger, stock, isTrader}: FormContext, chosen: () =
        {
          label: translate('source_add'),
          header: h('span', {class: 'sr'}, translate('source_add')),
-         cell: (lot) => lot.isFrozen     ? frozenTag() :
-             isStopped(lot, assessments) ? null :
-                                           addButton(lot),
+         cell: (lot) => isBlocked(lot, assessments) ? blockedTag() :
+             isStopped(lot, assessments)            ? null :
+                                                      addButton(lot),
          isUnlabelled: true
        },
   ];

@@ -3,7 +3,7 @@ import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {Stock} from '../issuing/stock';
-import {keptInput, loadListing, stockList, stockTotals} from '../issuing/stock_list';
+import {isFiltered, keptInput, Listing, loadListing, stockList, stockTotals} from '../issuing/stock_list';
 import {h, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
 import {translate} from '../words/words';
@@ -21,16 +21,17 @@ export async function showStock(ledger: Ledger, page: HTMLElement): Promise<void
         ledger.key?.exporting ? '/new' :
                                 undefined
   };
-  const isFiltered = Object.values(input.filter).some(Boolean);
   const [summary, first, filtered] = await Promise.all([
-    view.stock.summary(), loadListing(view, {}), isFiltered ? loadListing(view, input.filter) : undefined,
+    view.stock.summary(), loadListing(view, {}), isFiltered(input.filter) ? loadListing(view, input.filter) : undefined,
     view.stock.load(input.selected)
   ]);
+  const totals = summary && stockTotals(view, summary, first);
+  const showTotals = (listing: Listing) =>
+      summary && totals?.replaceChildren(...stockTotals(view, summary, listing).children);
   replace(
       page, pageHead(translate(isTrader ? 'nav_my_stock' : 'nav_stock'), {
         lead: translate(isTrader ? 'stock_lead_trader' : 'stock_lead')
       }),
-      first.lots.length === 0 ?
-          h('div', {class: 'card'}, emptyState(translate('stock_empty'))) :
-          [summary && stockTotals(view, summary, first), stockList(view, summary, filtered ?? first, input)]);
+      first.lots.length === 0 ? h('div', {class: 'card'}, emptyState(translate('stock_empty'))) :
+                                [totals, stockList(view, summary, filtered ?? first, input, showTotals)]);
 }

@@ -1,8 +1,7 @@
 // Loads the duties of the signed-in key from the ledger. Some stay open for years, such as those about shipments whose
 // import nobody confirms. The node therefore counts a long queue, and returns only a page of one list.
 import {forEachConcurrently} from '../api/batches';
-import {Ledger, Query, Refusal, responseRowsMax, Row, tableToDownload, unlessRefused} from '../api/ledger';
-import {isOwnOfficer} from '../api/office';
+import {Ledger, Query, Refusal, responseRowsMax, Row, tableToDownload} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 
 export const listNames =
@@ -128,11 +127,19 @@ export function dutiesToDownload(ledger: Ledger, long: LongQueue, list: ListName
   return loadKinds(long, list, 0, async (conditions) => (await tableToDownload(ledger, long.view, conditions)).rows);
 }
 
-/// Returns those duties whose certificates the node's search finds. A text without a digit may be a company's name, so
-/// only the office's own node gets it.
-export async function searchDuties(ledger: Ledger, long: LongQueue, list: ListName, text: string): Promise<Row[]> {
-  if (!text || !(isOwnOfficer(ledger) || /\d/.test(text))) return [];
-  const request = ledger.query(long.view, {...long.own, text, order: '-due', limit: responseRowsMax});
-  const rows = await unlessRefused(request, []);
-  return rows.filter((row) => isInList(list, row) && !mergedKinds.includes(String(row['duty_id'])));
+/// Loads those duties that may match a filter, for a user who sees `page`. `texts` are conditions `text` of the view
+/// `work_queue`. `isPartial` is true if more duties match than were loaded.
+export async function searchDuties(ledger: Ledger, long: LongQueue, list: ListName, page: number, texts: string[]):
+    Promise<{rows: Row[], isPartial: boolean}> {
+  let isPartial = false;
+  // Only duties about certificates fill several pages. The node cannot search the localised subjects of the others.
+  const isSearchable = (kind: unknown) => long.view === 'work_queue' &&
+      countsOf(long, list).some(({duty_id: id, rows}) => id === kind && Number(rows) > pageDuties);
+  const rows = await loadKinds(long, list, page === 0 ? pageDuties : 0, async (conditions) => {
+    const text = isSearchable(conditions['duty_id']) ? texts : [];
+    const found = await ledger.table(long.view, {...conditions, text, limit: responseRowsMax});
+    if (found.more) isPartial = true;
+    return found.rows;
+  });
+  return {rows, isPartial};
 }

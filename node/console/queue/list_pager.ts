@@ -6,6 +6,13 @@ import {alertBox} from '../ui/status';
 import {count, TextKey, translate} from '../words/words';
 
 import {ListName, loadPage, LongQueue, pageCount, searchDuties} from './duties';
+import {FilterNames, textConditions} from './text_filter';
+
+/// A finished search of a list's other pages.
+export interface Search {
+  text: string;
+  isPartial: boolean;  ///< true if more rows may match than were loaded
+}
 
 /// Opens another page of the list, with the same filters.
 function turnTo(list: ListName, page: number): void {
@@ -19,17 +26,18 @@ const idOf = ({duty_id: id, about}: Row) => `${id} ${about}`;
 
 /// The page and the filter are in the URL.
 export class ListPager {
+  /// The search whose rows the last call of rows() returned. Undefined if the list has only one page.
+  search: Search|undefined;
   private long: LongQueue|undefined;
   private page = 0;
   private pageRows: Row[] = [];
-  private searched: string|undefined;
   private found: Row[] = [];
 
   constructor(private readonly ledger: Ledger, private readonly list: ListName) {}
 
   /// Returns the duties to show. It requests them only if `long` or the filter has changed. A row from another page
   /// stays while it is selected. Calls must not overlap. Throws Refusal.
-  async rows(long: LongQueue|undefined, isSelected: (about: string) => boolean): Promise<Row[]> {
+  async rows(long: LongQueue|undefined, names: FilterNames, isSelected: (about: string) => boolean): Promise<Row[]> {
     const {ledger, list} = this;
     const chosen = new URLSearchParams(location.search);
     const pages = long ? pageCount(long, list) : 0;
@@ -37,15 +45,17 @@ export class ListPager {
       // The list may have become shorter since the page was chosen.
       this.page = Math.max(0, Math.min(Math.floor(Number(chosen.get('page'))) || 1, pages) - 1);
       this.pageRows = long ? await loadPage(ledger, long, list, this.page) : [];
-      [this.long, this.searched] = [long, undefined];
+      [this.long, this.search] = [long, undefined];
     }
     if (!long || pages < 2) return this.pageRows;
     const text = chosen.get('filter')?.trim() ?? '';
-    if (text !== this.searched) {
-      const found = await searchDuties(ledger, long, list, text);
+    if (text !== this.search?.text) {
+      const {rows: found, isPartial} = text ?
+          await searchDuties(ledger, long, list, this.page, textConditions(ledger, long, names, text)) :
+          {rows: [], isPartial: false};
       const abouts = new Set([...this.pageRows, ...found].map(({about}) => about));
       this.found = [...this.found.filter(({about}) => isSelected(String(about)) && !abouts.has(about)), ...found];
-      this.searched = text;
+      this.search = {text, isPartial};
     }
     const onPage = new Set(this.pageRows.map(idOf));
     return [...this.pageRows, ...this.found.filter((row) => !onPage.has(idOf(row)))];

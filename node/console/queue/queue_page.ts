@@ -12,7 +12,7 @@ import {Key} from '../keys/keys';
 import {Draft, dropDraft} from '../signing/drafts';
 import {openDraft} from '../signing/event_workflow';
 import {Child, h, link, replace} from '../ui/dom';
-import {isIncomplete, retryButton, showIncomplete, updatePage} from '../ui/failures';
+import {isIncomplete, retryButton, updatePage} from '../ui/failures';
 import {icon} from '../ui/icons';
 import {pageHead, Tab, tabs} from '../ui/layout';
 import {navigate, navigationSignal, redraw} from '../ui/router';
@@ -187,10 +187,11 @@ export class QueuePage {
     const lists = listsOf(ledger, key, work, this.name);
     const name = this.name ??= lists.find((one) => countOf(work, one) > 0) ?? lists[0] ?? 'other';
     const pager = this.pager ??= new ListPager(ledger, name);
-    const rows = await pager.rows(this.duties.long, (id) => this.list?.isSelected(id) ?? false);
+    const rows = await pager.rows(
+        this.duties.long, {countries: this.countries, companies}, (id) => this.list?.isSelected(id) ?? false);
     const {tasks, names} = await this.describe(work, name, rows, companies);
     this.list ??= this.begin(name);
-    this.list.show(tasks, countOf(work, name), work.incomplete.has(name));
+    this.list.show(tasks, countOf(work, name), work.incomplete.has(name), pager.search);
     this.draw(this.pages, pager.notice());
     this.draw(this.tabs, tabs(translate('queue_lists'), lists.map((one) => this.tabOf(one, work))));
     this.draw(this.alerts, [
@@ -242,7 +243,7 @@ export class QueuePage {
     const actions = maySign ? layouts[name].actions ?? [] : [];
     const search = afterTyping(() => {
       if (!this.signal.aborted)
-        void this.inTurn(() => this.showWork()).catch((error: unknown) => this.signal.aborted || showIncomplete(error));
+        void this.inTurn(() => this.showWork()).catch((error: unknown) => this.list?.showSearchFailure(error));
     });
     const list = new TaskList(
         name, {today, draftButtons: (task) => this.draftButtons(task)}, actions, this.adviceIfEmpty(name),

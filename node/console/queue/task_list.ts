@@ -1,16 +1,19 @@
 // One list of the work queue, with its filters, its selection and its batch actions. The filters are kept in the URL.
 // New rows can be shown at any time without disturbing the filters, the selection or the keyboard focus.
 import {hasStop} from '../concerns/concern';
-import {searchKey} from '../frame/search';
 import {Child, h, replace} from '../ui/dom';
+import {loadFailure} from '../ui/failures';
 import {icon} from '../ui/icons';
 import {emptyState} from '../ui/layout';
+import {alertBox} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
 import {carats, count, language, TextKey, translate} from '../words/words';
 
 import {ListName} from './duties';
+import {Search} from './list_pager';
 import {BatchAction, layouts, ListContext, ListLayout, saveTasks} from './lists';
 import {Task} from './tasks';
+import {tasksMatching} from './text_filter';
 
 /// The number of rows that are shown at first, and added by each click on "Show more".
 const pageRows = 100;
@@ -53,6 +56,8 @@ export class TaskList {
   private tasks: Task[] = [];
   private total = 0;
   private isIncomplete = false;
+  private search: Search|undefined;
+  private searchFailure: HTMLElement|undefined;
   private readonly selected = new Set<string>();
   private shownMax = pageRows;
   private readonly text: HTMLInputElement;
@@ -95,19 +100,31 @@ export class TaskList {
   }
 
   /// Replaces the rows. A row that has left the list also leaves the selection. `total` counts the rows of all pages.
-  /// `isIncomplete` is true if some rows could not be loaded.
-  show(tasks: Task[], total: number, isIncomplete: boolean): void {
-    const isSame =
-        JSON.stringify([tasks, total, isIncomplete]) === JSON.stringify([this.tasks, this.total, this.isIncomplete]);
+  /// `isIncomplete` is true if some rows could not be loaded. `search` is undefined if the list has only one page.
+  show(tasks: Task[], total: number, isIncomplete: boolean, search: Search|undefined): void {
+    const isSame = JSON.stringify([tasks, total, isIncomplete, search]) ===
+        JSON.stringify([this.tasks, this.total, this.isIncomplete, this.search]);
     if (isSame && this.rows.hasChildNodes()) return;
     this.tasks = tasks;
     this.total = total;
     this.isIncomplete = isIncomplete;
+    this.search = search;
     const selectable = new Set(tasks.filter((task) => this.isSelectable(task)).map(({id}) => id));
     for (const id of this.selected)
       if (!selectable.has(id)) this.selected.delete(id);
     this.listCountries(this.country.value);
     this.drawRows();
+  }
+
+  /// Says that the other pages could not be searched, until the filter changes or show() gets its rows.
+  showSearchFailure(error: unknown): void {
+    this.searchFailure = loadFailure(error, () => this.applyFilters());
+    this.drawRows();
+  }
+
+  /// Returns true while the rows lack what the text filter finds on other pages.
+  private awaitsSearch(): boolean {
+    return this.search !== undefined && !['', this.search.text].includes(this.text.value.trim());
   }
 
   isSelected(id: string): boolean {
@@ -133,8 +150,9 @@ export class TaskList {
         address.searchParams.delete(name);
     history.replaceState(null, '', address);
     this.shownMax = pageRows;
+    this.searchFailure = undefined;
     this.drawRows();
-    if (this.total > this.tasks.length) this.otherPages.search();
+    if (this.search) this.otherPages.search();
   }
 
   private clearFilters(): void {
@@ -150,12 +168,8 @@ export class TaskList {
   }
 
   private matching(tasks = this.tasks): Task[] {
-    const words = this.text.value.split(/\s+/).map(searchKey);
-    const matches = ({subject, what, country, company, seals, details = []}: Task) => {
-      const texts = [subject, what, country, company, seals, ...details].map((text) => searchKey(text ?? ''));
-      return words.every((word) => texts.some((text) => text.includes(word)));
-    };
-    return this.sorted(tasks).filter((task) => [task.country, ''].includes(this.country.value) && matches(task));
+    const inCountry = this.sorted(tasks).filter((task) => [task.country, ''].includes(this.country.value));
+    return tasksMatching(inCountry, this.text.value);
   }
 
   private isSelectable(task: Task): boolean {
@@ -194,8 +208,26 @@ export class TaskList {
     const matching = this.matching();
     this.toolbar.hidden = this.tasks.length === 0;
     this.rows.className = this.actions.length > 0 ? 'tasks selectable' : 'tasks';
-    replaceKeepingFocus(this.rows, matching.length > 0 ? this.table(matching) : this.whyEmpty());
+    const isLoading = this.awaitsSearch() && !this.searchFailure;
+    // Above rows, the sign must not move them, because the user may be about to tick one.
+    if (isLoading && matching.length > 0)
+      this.rows.dataset['loading'] = translate('loading');
+    else
+      delete this.rows.dataset['loading'];
+    const gap = isLoading ? null : this.searchGap();
+    const empty = isLoading ? h('p', {class: 'pad', role: 'status'}, translate('loading')) :
+        gap                 ? null :
+                              this.whyEmpty();
+    replaceKeepingFocus(
+        this.rows, gap && h('div', {class: 'pad'}, gap), matching.length > 0 ? this.table(matching) : empty);
     this.drawSelection();
+  }
+
+  /// Renders why the text filter may miss rows of other pages, or null if it misses none.
+  private searchGap(): Child {
+    if (this.awaitsSearch()) return this.searchFailure;
+    const isPartial = this.search?.isPartial && this.text.value.trim() !== '';
+    return isPartial ? alertBox('attention', translate('queue_filter_partial')) : null;
   }
 
   private whyEmpty(): HTMLElement {

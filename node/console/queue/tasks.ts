@@ -68,6 +68,12 @@ const advice: Partial<Record<string, TextKey>> = {
 /// The duties whose remarks quote a party. The node writes all other remarks in English, so they are not shown.
 const quotingDuties = ['contest_to_answer', 'motion_about_you', 'decision_about_you', 'withdrawal'];
 
+/// Returns the heading and the advice that all duties of a kind share. The advice may be empty.
+export function textsOfKind(kind: string): [string, string] {
+  const explanation = advice[kind];
+  return [capitalized(dutyHeading(kind)), explanation ? translate(explanation) : ''];
+}
+
 /// Returns what a duty is about: a country, a period, a key's holder, or the id of a record or certificate.
 function subjectOf(duty: Row, names: Names): string {
   const [about, event, record] = [textOf(duty['about']), textOf(duty['event']), textOf(duty['record'])];
@@ -90,7 +96,7 @@ function receiptOf(duty: Row, {discrepancies}: Work, {concerns, failed}: Assessm
 
 function dutyTask(duty: Row, work: Work, names: Names): Task {
   const name = textOf(duty['duty_id']);
-  const explanation = advice[name];
+  const [what, explanation] = textsOfKind(name);
   const about = textOf(duty['about']);
   const assessment = names.assessments(about);
   const task: Task = {
@@ -100,11 +106,9 @@ function dutyTask(duty: Row, work: Work, names: Names): Task {
     subject: subjectOf(duty, names),
     address: textOf(duty['page']),
     duty: name,
-    what: capitalized(dutyHeading(name)),
+    what,
     country: countryOf(duty['partner'], names),
-    details: [
-      quotingDuties.includes(name) ? textOf(duty['remarks']) : '', explanation ? translate(explanation) : ''
-    ].filter(Boolean),
+    details: [quotingDuties.includes(name) ? textOf(duty['remarks']) : '', explanation].filter(Boolean),
     due: textOf(duty['due'])
   };
   if (!duty['state']) return task;

@@ -69,6 +69,15 @@ test('the page Stock has the totals of all lots, and shows them page by page', a
   assert.equal((await browser.savedBy('Download CSV')).trim().split('\r\n').length, 1 + 115);
 });
 
+test('the page Stock counts the stops once it has loaded all lots', async () => {
+  await browser.visit(`${proxy.address}/stock`);
+  await browser.press('Show more lots');
+  await browser.see('Not counted');
+  await browser.press('Show more lots');
+  await browser.see('Available for re-export');
+  assert.deepEqual((await textsOf('.stats dd')).slice(0, 3), ['2,300.00 ct', '0.00 ct', '230']);
+});
+
 test('the page Stock shows that it is searching, names ignored words, and keeps its rows after a failure', async () => {
   const companies = Array.from({length: 101}, (_, at) => ({trader: `BW-T-${at}`, name: `Gems ${at}`, address: ''}));
   proxy.change = (path) => path.startsWith('/v1/office/companies') ? JSON.stringify({companies}) : undefined;

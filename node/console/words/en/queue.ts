@@ -61,6 +61,7 @@ export const queueTexts = {
   queue_record_arrivals_one: 'Record 1 arrival',
   queue_enter_seals: 'Enter seals for {count} shipments',
   queue_enter_seals_one: 'Enter seals for 1 shipment',
+  queue_filter_partial: 'Other pages may have more matching rows. Add part of a number, or download the CSV file.',
   queue_page: 'Page {page} of {pages}.',
   queue_page_help:
       'The first page has the latest due dates. Other pages may have rows with a stop. The text filter also finds ' +
