@@ -19,8 +19,10 @@ void Core::on_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
   Proposals::Envelopes* const wanted = proposals_.newest_incomplete();
   if (wanted != nullptr) pool_.evict_for_proposal(wanted->ids);
   std::uint64_t work_bytes = 0;
+  std::size_t frame_bytes = 0;
   for (const auto& envelope : frame.envelopes) {
     const Digest& id = envelope->id();
+    frame_bytes += envelope->signed_bytes().size();
     gossip_.seen_at_peer(id);
     if (pool_.find(id) || execution_.final_location(id)) continue;
     if (needs_future_rules(*envelope)) continue;
@@ -33,6 +35,7 @@ void Core::on_envelopes(std::size_t peer, const EnvelopesFrame& frame) {
     work_bytes += *spent;
     if (needed) wanted->missing.erase(id);
   }
+  if (frame_bytes >= kGossipBatchBytesMin) body_fetch_.note_busy(peer);
   retry_waiting();
   on_more_work();
 }

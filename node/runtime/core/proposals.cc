@@ -248,6 +248,15 @@ bool Proposals::encode(const Digest& block, v1::Proposal& out) const {
   return true;
 }
 
+std::optional<Digest> Proposals::parent_if_complete(const Digest& block) const {
+  const auto it = proposals_.lower_bound({block, 0});
+  if (it == proposals_.end() || it->first.block != block) return std::nullopt;
+  const auto is_pooled = [this](const Digest& id) { return parts_.pool.find(id) != nullptr; };
+  if (!std::ranges::all_of(it->second.envelopes.ids, is_pooled)) return std::nullopt;
+  const auto header = decode_block_leaf(it->second.record_leaf);
+  return header ? std::optional(header->parent) : std::nullopt;
+}
+
 void Proposals::forget_decided() {
   const Height final_height = parts_.execution.final_state().tip().height;
   std::erase_if(proposals_, [&](const auto& item) {

@@ -85,6 +85,8 @@ class Proposals {
   void retry();
   /// Writes the record and envelope ids of a stored proposal to `out`. Returns false if the block is unknown.
   bool encode(const Digest& block, v1::Proposal& out) const;
+  /// Returns the parent of a stored proposal whose envelopes are all in the pool, and otherwise nullopt.
+  [[nodiscard]] std::optional<Digest> parent_if_complete(const Digest& block) const;
 
   /// The envelopes of a proposal.
   struct Envelopes {

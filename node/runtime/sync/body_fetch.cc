@@ -39,13 +39,31 @@ bool BodyFetch::fetch_parent(const BlockFrame& body, const std::vector<consensus
   return fetch({header->parent, voters});
 }
 
+void BodyFetch::note_busy(std::size_t peer) {
+  busy_until_[peer] = NodeClock::now() + std::chrono::milliseconds(kBusyPeerMs);
+}
+
+bool BodyFetch::is_busy(std::size_t peer) const {
+  const auto until = busy_until_.find(peer);
+  return until != busy_until_.end() && NodeClock::now() < until->second;
+}
+
+// Returns false if the block has been executed from its proposal meanwhile, or can be once its parent has been fetched.
+bool BodyFetch::needs_download(const Digest& block) const {
+  if (parts_.execution.find(block)) return false;
+  const auto parent = parts_.parent_if_complete(block);
+  return !parent || !fetches_.contains(*parent) || parts_.execution.find(*parent);
+}
+
 void BodyFetch::request_body(const Digest& block) {
   Fetch& fetch = fetches_.at(block);
-  if (fetch.body) return;
+  if (fetch.body || !needs_download(block)) return;
   const auto peer = choose_peer(fetch.voters, fetch.refused, fetch.attempts);
   if (!peer) return;
   ++fetch.attempts;
-  fetch.timeouts_granted = std::clamp<std::size_t>(2 * fetch.timeouts_granted, 1, kFetchTimeoutsPerPeerMax);
+  const bool is_flooded = std::ranges::any_of(parts_.connections.peers(), [this](auto one) { return is_busy(one); });
+  fetch.timeouts_granted = std::clamp<std::size_t>(2 * fetch.timeouts_granted,
+                                                   is_flooded ? kFetchTimeoutsPerPeerMax : 1, kFetchTimeoutsPerPeerMax);
   fetch.timeouts_left = fetch.timeouts_granted;
   fetch.requested.insert(*peer);
   send_request(*peer, block);
@@ -56,8 +74,8 @@ void BodyFetch::request_finalized_block(const consensus::QuorumCertificate& fina
 }
 
 // Chooses the peer to request a block from. Peers that voted for the block come first, but they may be unresponsive, so
-// later attempts cycle through all connected peers. Within each group, the peer that last delivered a block comes
-// first. An unresponsive peer then costs one timeout in total rather than one per block.
+// later attempts cycle through all connected peers. Within each group, busy peers come last, and the peer that last
+// delivered a block comes first. An unresponsive peer then costs one timeout in total rather than one per block.
 std::optional<std::size_t> BodyFetch::choose_peer(const std::vector<consensus::ValidatorIndex>& voters,
                                                   const std::set<std::size_t>& refused, std::size_t attempt) const {
   if (parts_.connections.peers().empty()) return std::nullopt;
@@ -66,7 +84,7 @@ std::optional<std::size_t> BodyFetch::choose_peer(const std::vector<consensus::V
     if (const auto peer = parts_.membership.peer_of(voter)) voted.insert(*peer);
   std::vector<std::size_t> peers(parts_.connections.peers().begin(), parts_.connections.peers().end());
   std::ranges::sort(peers, {}, [&](std::size_t peer) {
-    return std::tuple(refused.contains(peer), !voted.contains(peer), peer != last_peer_, peer);
+    return std::tuple(refused.contains(peer), !voted.contains(peer), is_busy(peer), peer != last_peer_, peer);
   });
   return peers[attempt % peers.size()];
 }

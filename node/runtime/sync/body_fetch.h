@@ -28,6 +28,10 @@ namespace kimberlite::runtime {
 /// to kFetchTimeoutsPerPeerMax, because the responses of all peers share a link that may be thin.
 inline constexpr std::int64_t kFetchTimeoutMs = 500;
 inline constexpr std::size_t kFetchTimeoutsPerPeerMax = 8;
+/// A peer counts as busy for this long after it has sent many envelopes. Its responses would wait behind its gossip, so
+/// it is asked last. While any peer is busy, the first timeout is already the longest: a second copy of the block would
+/// delay the gossip, and the next block would be incomplete too.
+inline constexpr std::int64_t kBusyPeerMs = 8'000;
 /// If consensus does not request a block again, its fetch is abandoned after (kFetchRoundsMin + the number of connected
 /// peers) timeouts.
 inline constexpr std::size_t kFetchRoundsMin = 8;
@@ -45,6 +49,8 @@ class BodyFetch {
     /// Called when a requested block has been executed.
     std::function<void(const ExecutedPtr& block)> executed;
     std::function<void(std::size_t peer, const Error& why)> punish;
+    /// Returns the block's parent if this node has the block's proposal and all its envelopes, and otherwise nullopt.
+    std::function<std::optional<Digest>(const Digest& block)> parent_if_complete;
   };
   BodyFetch(Parts parts, boost::asio::io_context& context) : parts_(std::move(parts)), timer_(context) {}
 
@@ -59,6 +65,8 @@ class BodyFetch {
   void request_finalized_block(const consensus::QuorumCertificate& finalization, std::size_t attempt);
   /// Records that the peer delivered a block, so that it is tried first for the next one.
   void prefer_peer(std::size_t peer) { last_peer_ = peer; }
+  /// Records that the peer has sent a full batch of gossip, so that it is busy (kBusyPeerMs).
+  void note_busy(std::size_t peer);
   /// Cancels the fetches of blocks that have become final.
   void forget_decided();
   void clear() { fetches_.clear(); }
@@ -77,6 +85,8 @@ class BodyFetch {
     std::size_t body_from{};          // the peer that sent `body`
   };
   bool fetch_parent(const BlockFrame& body, const std::vector<consensus::ValidatorIndex>& voters);
+  [[nodiscard]] bool is_busy(std::size_t peer) const;
+  [[nodiscard]] bool needs_download(const Digest& block) const;
   void request_body(const Digest& block);
   void send_request(std::size_t peer, const Digest& block) const;
   [[nodiscard]] std::optional<std::size_t> choose_peer(const std::vector<consensus::ValidatorIndex>& voters,
@@ -87,7 +97,8 @@ class BodyFetch {
 
   Parts parts_;
   std::map<Digest, Fetch> fetches_;
-  std::optional<std::size_t> last_peer_;  // the last peer that delivered a block
+  std::optional<std::size_t> last_peer_;                     // the last peer that delivered a block
+  std::map<std::size_t, NodeClock::time_point> busy_until_;  // by peer
   Timer timer_;
   bool timer_armed_{};
 };
