@@ -285,8 +285,10 @@ export function tablePage(table: string, query: Query = {}): string {
   return withQuery(`/table/${table}`, query);
 }
 
-const triesMax = 50;
-const pauseMs = 100;
+/// A request that gets 503 is repeated for about five seconds. The pauses grow, so that a busy node can recover.
+const triesMax = 12;
+const firstPauseMs = 100;
+const pauseGrowth = 1.3;
 
 /// Returns the cache mode for `path`. API responses may contain restricted data, so the browser must not store them.
 function cacheOf(path: string): RequestCache {
@@ -360,7 +362,7 @@ async function fetchJson(
   const {ok, status, body} = await fetchWhole(path, request, timeoutMs);
   const timedOut = request.method !== 'POST' && Date.now() - begun > nodeTimeoutMs;
   if (status === 503 && !timedOut && tries < triesMax) {
-    await new Promise((resolve) => setTimeout(resolve, pauseMs));
+    await new Promise((resolve) => setTimeout(resolve, firstPauseMs * pauseGrowth ** (tries - 1)));
     return fetchJson(path, request, timeoutMs, tries + 1);
   }
   const content = jsonIn(body);

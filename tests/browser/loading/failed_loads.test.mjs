@@ -12,7 +12,8 @@ const [inStock, arriving, sent] = ['BW-0000001', 'BW-0000002', 'IN-0000001'];
 let browser;
 
 /// Runs in the page. It lists the requested endpoints in `requested`, and lets the endpoint `failing` fail. The
-/// endpoint `stalled` responds only after `respond()`.
+/// endpoint `stalled` responds only after `respond()`. The endpoint `busy` responds with 503, and `tries` counts that
+/// for each path.
 function interceptRequests() {
   const fetchReally = fetch;
   window.requested = new Set();
@@ -22,6 +23,10 @@ function interceptRequests() {
     if (endpoint) window.requested.add(endpoint);
     if (endpoint && endpoint === window.stalled)
       return new Promise((resolve) => window.respond = () => resolve(fetchReally(path, options)));
+    if (endpoint && endpoint === window.busy) {
+      window.tries[path] = (window.tries[path] ?? 0) + 1;
+      return Promise.resolve(new Response('busy', {status: 503}));
+    }
     if (!endpoint || endpoint !== window.failing) return fetchReally(path, options);
     return Promise.resolve(Response.json({reason: 'STORE_IO', message: 'the disk failed'}, {status: 500}));
   };
@@ -97,6 +102,14 @@ test('a list of the work queue that could not be loaded is neither empty nor cou
     assert.match(text, new RegExp(`${list} \\?[^]*This could not be loaded`, 'i'));
     assert.deepEqual([emptyStates, taskCount], [[], '?']);
   }
+});
+
+test('a busy server gets only a few repeated requests', async () => {
+  await browser.run('window.busy = "/v1/concerns"; window.tries = {}');
+  await open(`certificate/${arriving}`);
+  await browser.find('.retry');
+  const tries = await browser.run('window.busy = undefined; return Math.max(...Object.values(tries))');
+  assert.ok(tries > 1 && tries <= 12, `${tries} tries`);
 });
 
 test('the form keeps its input while the stock fails, and loads it on request', async () => {
