@@ -13,7 +13,6 @@
 #include "node/runtime/core/core.h"
 #include "node/runtime/core/stall_reason.h"
 #include "node/runtime/platform/clock.h"
-#include "node/runtime/sync/validator_discovery.h"
 #include "proto/base/release.h"
 #include "proto/log/block.h"
 
@@ -22,9 +21,6 @@ namespace {
 
 // The node counts as stalled if work has been pending for this many consensus timeouts (`delta_ms`) without a commit.
 constexpr std::int64_t kStalledDeltas = 10;
-
-// A node that is not a validator gets this long to discover the current validators, before it reports them as offline.
-constexpr std::chrono::milliseconds kDiscoveryPatience{3 * kDiscoveryIntervalMs};
 
 std::int64_t clock_offset_of(const PeerInfo& note) {
   return *note.clock_ms + steady_now_ms().value - wall_now_ms().value;
@@ -172,11 +168,6 @@ CoreStatus Core::status() const {
   // The blocks that this node lacks may have replaced the validators or their keys, so it reports nothing about them.
   if (is_behind() && !is_halted()) {
     out.why = stall_reason(reach, membership_.validators(), out.replica);
-    return out;
-  }
-  if (!membership_.own_index() && !is_halted() && !unreachable_addresses().empty() &&
-      NodeClock::now() - inbound_awaited_since_ < kDiscoveryPatience) {
-    out.why = "looking for the current validators";
     return out;
   }
   for (const auto leader : out.replica.skipped)

@@ -107,10 +107,7 @@ class IdleJoin {
     deployment_.run_for(kBecomeIdleMs);
     require(has_joined(), "the node stays at the tip");
     require(!warns_of_firewall(), "the node does not blame its firewall");
-    if (kind_ == Joiner::kReplaced) {
-      check_rate_limit();
-      check_start_without_peers();
-    }
+    if (kind_ == Joiner::kReplaced) check_rate_limit();
     // Among four validators, a candidate has opened all its connections before it gets its slot.
     if (kind_ == Joiner::kCandidate && deployment_.size() == 4) check_blocked_port();
   }
@@ -239,19 +236,6 @@ class IdleJoin {
       deployment_.connections.send(id_, deployment_.node(other(0)).key(), request);
     deployment_.run_for(kBecomeIdleMs);
     require(deployment_.world.packets_sent() == before + kRequests + 1, "a burst of requests gets one response");
-  }
-
-  // Until it has tried to discover them, a node that is not a validator cannot know whether the validators have new
-  // keys.
-  void check_start_without_peers() {
-    node_.stop();
-    for (NodeId turn = 0; turn + 1 < deployment_.size(); ++turn) cut_link(other(turn), true);
-    node_.start();
-    deployment_.run_for(runtime::kDiscoveryIntervalMs);
-    require(node_.status().offline.empty() && !node_.status().progressing,
-            "the node does not judge the validators yet");
-    deployment_.run_for(kBecomeIdleMs);
-    require(node_.status().offline.size() == deployment_.size(), "the node reports the validators as offline");
   }
 
   // Ends the connections that only the peer would open again, as happens when the node's port is blocked.
