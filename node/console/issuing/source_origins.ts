@@ -7,12 +7,11 @@ import {complete} from '../signing/completion';
 import {Child, h} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
 import {alertBox} from '../ui/status';
+import {afterTyping} from '../ui/typing';
 import {translate} from '../words/words';
 
 import {FormContext} from './form_context';
 
-/// How long the form must stay unchanged before the node is queried.
-const typingPauseMs = 300;
 /// The warnings about the sources. The others concern the fields that an outline omits.
 const sourceWarnings = ['ambiguous', 'unknown_origin'];
 
@@ -49,7 +48,6 @@ async function describe({ledger, countries, stock}: FormContext, outline: Outlin
 /// Returns the element, and a function to call with the form's outline after each input.
 export function sourceOrigins(context: FormContext): {element: HTMLElement, update: (outline: Outline) => void} {
   const element = h('div', {id: 'source-origins', class: 'stack', 'aria-live': 'polite'});
-  let timer: ReturnType<typeof setTimeout>|undefined;
   let latest = '';
   const show = async (outline: Outline) => {
     const request = JSON.stringify(outline);
@@ -59,9 +57,5 @@ export function sourceOrigins(context: FormContext): {element: HTMLElement, upda
     await showLoaded(
         element, async () => outline.sources.length > 0 ? unlessRefused(describe(context, outline), null) : null);
   };
-  const update = (outline: Outline) => {
-    clearTimeout(timer);
-    timer = setTimeout(() => void show(outline), typingPauseMs);
-  };
-  return {element, update};
+  return {element, update: afterTyping((outline: Outline) => void show(outline))};
 }

@@ -54,7 +54,7 @@ async function failEachRequest(path) {
   assert.ok(whole.requested.length > 0 && !whole.offersRetry, whole.text);
   for (const endpoint of whole.requested) {
     const {text, emptyStates, offersRetry, taskCount, requested} = await open(path, endpoint);
-    const what = `/${path} without ${endpoint}:\n${text}`;
+    const what = `/${path} without ${endpoint}:\n${text}\n\nThe whole page:\n${whole.text}`;
     // The page keeps some responses, such as the schema. Others serve only the number of tasks in the navigation.
     const isUnaffected = text === whole.text && (taskCount === '?' || !requested.includes(endpoint));
     assert.ok(offersRetry || isUnaffected, what);
