@@ -1,5 +1,6 @@
 #include "node/tables/rows.h"
 
+#include <absl/base/config.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_split.h>
@@ -25,8 +26,13 @@
 namespace kimberlite::tables {
 namespace {
 
-/// The time limit for one page, or for one chunk of a streamed result.
+/// The time limit for one page, or for one chunk of a streamed result. A sanitizer slows SQLite down so much that
+/// ordinary queries would exceed the usual limit.
+#if defined(ABSL_HAVE_ADDRESS_SANITIZER) || defined(ABSL_HAVE_THREAD_SANITIZER)
+constexpr std::chrono::seconds kQueryTimeout{300};
+#else
 constexpr std::chrono::seconds kQueryTimeout{10};
+#endif
 /// The suffix of the names of columns that hold dollar amounts.
 constexpr std::string_view kCents = "cents";
 /// The suffix of the names of columns that label totals as partial. A sum is partial if one of its rows is.
