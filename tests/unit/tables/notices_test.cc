@@ -145,6 +145,27 @@ TEST_F(TodayTest, WorkQueueAddsTheCertificateToEachDuty) {
   EXPECT_EQ(played_.rows("SELECT count(*) FROM work_queue"), played_.rows("SELECT count(*) FROM today"));
 }
 
+TEST_F(TodayTest, TheWorkQueueIsSearchedOnlyAsFarAsTheReaderSeesIt) {
+  const auto found = [&](const access::Reader& reader, const std::string& text) {
+    return played_.served_column(reader, "work_queue?participant=EC&duty=to+arrive&order=about&text=" + text, "about");
+  };
+  accept(world_, office_key("BW"), production(world_, "BW-0000001", "EC"),
+         with(ship("BW-0000001"), {{"seals", boost::json::array{"RED-17"}}}));
+  accept(world_, office_key("ZA"), production(world_, "ZA-0000001", "EC"),
+         with(ship("ZA-0000001"), {{"seals", boost::json::array{"BLUE-17"}}}));
+  const access::Reader member{.scope = access::AccessScope::kEverything};
+  EXPECT_EQ(found(member, "red17"), Lines{"BW-0000001"});
+  EXPECT_EQ(found(member, "17"), (Lines{"BW-0000001", "ZA-0000001"}));
+  EXPECT_EQ(found(member, "za-00"), Lines{"ZA-0000001"});
+  EXPECT_EQ(found(member, "zambezia,ZA"), Lines{"ZA-0000001"}) << "the codes stand for names that match the text";
+  EXPECT_EQ(found(member, "zambezia"), Lines{});
+
+  const access::Reader exporter{
+      .scope = access::AccessScope::kOwnParcels, .participant = "BW", .trader = default_trader("BW")};
+  for (const access::Reader& reader : {exporter, access::Reader{}})
+    EXPECT_EQ(found(reader, "blue17"), found(reader, "green17")) << "a guess at another's seal tells nothing";
+}
+
 TEST_F(TodayTest, AMissingParcelIsADiscrepancy) {
   const std::string query =
       "SELECT duty, remarks, page FROM office_today WHERE office = 'EC-IMPORT' AND duty_id = 'discrepancy'";
