@@ -16,15 +16,22 @@ bool has_caught_up(std::size_t validators, Height tip, std::vector<Height> repor
   return tip >= reported[ignored];
 }
 
-void JournalSpan::add(const consensus::JournalRecord& record) {
+void JournaledViews::add(const consensus::JournalRecord& record) {
   const std::pair at(record.vote.epoch, record.vote.view);
-  if (record.sequence == 1) first_ = at;
   newest_ = std::max(newest_, at);
+  if (!knows_start_) {
+    if (record.sequence > 1) forgotten_ = newest_;
+    // Notarize and nullify votes are cast in view order, so no overwritten vote is later than the oldest of them.
+    knows_start_ = record.sequence == 1 || record.vote.kind != consensus::VoteKind::kFinalize;
+  }
+  if (record.vote.kind != consensus::VoteKind::kNotarize) return;
+  notarized_.insert(at);
+  if (notarized_.size() > kJournaledViewsMax)
+    forgotten_ = std::max(forgotten_, notarized_.extract(notarized_.begin()).value());
 }
 
-bool JournalSpan::covers(Epoch epoch, View view) const {
-  const std::pair at(epoch, view);
-  return first_ <= at && at <= newest_;
+bool JournaledViews::covers(Epoch epoch, View view) const {
+  return is_too_old(epoch, view) || notarized_.contains({epoch, view});
 }
 
 }  // namespace kimberlite::runtime

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -19,19 +20,30 @@ namespace kimberlite::runtime {
 /// heights.
 [[nodiscard]] bool has_caught_up(std::size_t validators, Height tip, std::vector<Height> reported);
 
-/// The range of (epoch, view) pairs in which the vote journal shows that a key has voted.
-class JournalSpan {
+/// The number of views that JournaledViews remembers. It exceeds the number of votes that a journal holds.
+inline constexpr std::size_t kJournaledViewsMax = 4096;
+
+/// The views in which the vote journal shows that a key may have proposed a block.
+class JournaledViews {
  public:
-  /// Extends the range with the journal's next record.
+  /// Adds the journal's next record.
   void add(const consensus::JournalRecord& record);
-  /// Returns true if the view lies within the range. A leader journals each proposal before sending it, so the range
-  /// includes every view in which the node proposed a block while it used this journal.
+  /// Returns true if the journal has a notarize vote in the view, or if the view is too old to tell. A leader journals
+  /// its own notarize vote before it sends a proposal, so this holds for every block that it proposed with this
+  /// journal.
+  ///
+  /// A vote in a later view proves nothing, because a restored node may cast one before it has caught up.
   [[nodiscard]] bool covers(Epoch epoch, View view) const;
+  /// Returns true if the journal may have overwritten the view's votes, or if they exceeded kJournaledViewsMax.
+  [[nodiscard]] bool is_too_old(Epoch epoch, View view) const { return std::pair(epoch, view) <= forgotten_; }
+  /// Returns the highest view with a vote of any kind.
   [[nodiscard]] const std::pair<Epoch, View>& newest() const { return newest_; }
 
  private:
-  std::pair<Epoch, View> first_;  // zero if the journal, a ring buffer, has overwritten its first record
+  std::set<std::pair<Epoch, View>> notarized_;
+  std::pair<Epoch, View> forgotten_;  // the highest view that is too old
   std::pair<Epoch, View> newest_;
+  bool knows_start_{};  // true once the records show where the journal, a ring buffer, begins
 };
 
 }  // namespace kimberlite::runtime

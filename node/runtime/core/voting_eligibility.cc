@@ -25,6 +25,11 @@ Height last_height(const storage::Snapshot& state, Epoch epoch) {
   return link ? closing_block_of_link(*link).height : state.tip().height;
 }
 
+// A command builds the block of a disaster recovery, so that block implies no vote.
+bool implies_vote_by(const BlockHeader& header, const std::string& participant) {
+  return !header.is_recovery && header.proposer == participant;
+}
+
 // Returns true if the key's participant proposed a final block in any epoch in which the key was a validator.
 bool has_proposed(const GenesisDocument& genesis, const storage::Snapshot& state, Epoch newest, const PublicKey& key) {
   for (Epoch epoch = newest; epoch.value > 0; --epoch.value) {
@@ -36,7 +41,7 @@ bool has_proposed(const GenesisDocument& genesis, const storage::Snapshot& state
       const auto record = state.record_leaf(height);
       const auto header = record ? decode_block_leaf(*record) : std::unexpected(Error{});
       KIMBERLITE_ASSERT(header, "the record of a final block can be decoded");
-      if (header->proposer == set[*index].participant) return true;
+      if (implies_vote_by(*header, set[*index].participant)) return true;
     }
   }
   return false;
@@ -169,12 +174,12 @@ void VotingEligibility::reevaluate() {
 bool VotingEligibility::is_unjournaled_proposal(const BlockHeader& header) const {
   const auto own = voting_index();
   return own && header.epoch == parts_.membership.epoch() &&
-         header.proposer == parts_.membership.validators()[*own].participant &&
+         implies_vote_by(header, parts_.membership.validators()[*own].participant) &&
          !voted_.covers(header.epoch, header.view);
 }
 
 // Returns true if this node's key proposed a stored block of this epoch in a view that the journal does not cover. The
-// search runs backwards from the newest block, and stops at the view of the journal's newest vote.
+// search runs backwards from the newest block, and stops at the views that are too old to check.
 bool VotingEligibility::log_has_unjournaled_proposal() const {
   if (!voting_index()) return false;
   const auto& state = parts_.execution.final_state();
@@ -182,8 +187,7 @@ bool VotingEligibility::log_has_unjournaled_proposal() const {
     const auto record = state.record_leaf(height);
     const auto header = record ? decode_block_leaf(*record) : std::unexpected(Error{});
     KIMBERLITE_ASSERT(header, "the record of a final block can be decoded");
-    if (header->epoch != parts_.membership.epoch() || std::pair(header->epoch, header->view) <= voted_.newest())
-      return false;
+    if (header->epoch != parts_.membership.epoch() || voted_.is_too_old(header->epoch, header->view)) return false;
     if (is_unjournaled_proposal(*header)) return true;
   }
   return false;

@@ -92,7 +92,7 @@ class VotingEligibility {
   bool may_vote_{};             // true if the journal is known to hold all of the key's votes
   bool awaiting_first_vote_{};  // true while the journal is empty and the node has not caught up
   std::map<std::size_t, std::uint64_t> reported_heights_;  // final heights by peer, collected until the first vote
-  JournalSpan voted_;
+  JournaledViews voted_;
   Timer slot_request_timer_;
   bool slot_requested_{};  // true until `slot_request_timer_` fires
   bool stopped_{};

@@ -77,17 +77,21 @@ TEST(FirstVote, EveryReportCountsIfNoFaultsAreTolerated) {
   EXPECT_FALSE(has_caught_up(3, kOneLess, {Height{}, kHonest}));
 }
 
-struct Place {
+using enum consensus::VoteKind;
+
+struct Cast {
   std::uint64_t epoch;
   std::uint64_t view;
+  consensus::VoteKind kind = kNotarize;
 };
 
-/// Returns the span of a journal with votes in these views. The first record has this sequence number.
-JournalSpan voted_in(std::uint64_t sequence, const std::vector<Place>& places) {
-  JournalSpan voted;
-  for (const auto& [epoch, view] : places) {
+/// Returns the views of a journal with these votes. The first record has this sequence number.
+JournaledViews voted_in(std::uint64_t sequence, const std::vector<Cast>& votes) {
+  JournaledViews voted;
+  for (const auto& [epoch, view, kind] : votes) {
     consensus::JournalRecord record;
     record.sequence = sequence++;
+    record.vote.kind = kind;
     record.vote.epoch = Epoch{epoch};
     record.vote.view = View{view};
     voted.add(record);
@@ -95,7 +99,7 @@ JournalSpan voted_in(std::uint64_t sequence, const std::vector<Place>& places) {
   return voted;
 }
 
-TEST(JournalSpan, RecreatedJournalCoversNoEarlierViews) {
+TEST(JournaledViews, RecreatedJournalCoversNoEarlierViews) {
   const auto voted = voted_in(1, {{2, 7}, {2, 9}, {2, 8}});
   for (const std::uint64_t view : {7, 8, 9}) EXPECT_TRUE(voted.covers(Epoch{2}, View{view})) << view;
   EXPECT_FALSE(voted.covers(Epoch{2}, View{6})) << "the node proposed in this view before the journal was recreated";
@@ -104,15 +108,33 @@ TEST(JournalSpan, RecreatedJournalCoversNoEarlierViews) {
   EXPECT_FALSE(voted.covers(Epoch{3}, View{1}));
 }
 
-TEST(JournalSpan, WrappedJournalCoversAllEarlierViews) {
-  const auto voted = voted_in(2, {{2, 7}, {3, 1}});
-  EXPECT_TRUE(voted.covers(Epoch{1}, View{1}));
-  EXPECT_TRUE(voted.covers(Epoch{2}, View{100}));
+// The copy ends in view 3. The restored node times out in view 4, learns of view 20, and votes there before it has the
+// blocks in between.
+TEST(JournaledViews, VotesAfterARestoreDoNotCoverTheViewsThatTheJournalLost) {
+  const auto voted = voted_in(1, {{1, 3}, {1, 3, kFinalize}, {1, 4, kNullify}, {1, 20, kNullify}, {1, 21}});
+  for (std::uint64_t view = 1; view <= 22; ++view)
+    EXPECT_EQ(voted.covers(Epoch{1}, View{view}), view == 3 || view == 21) << view;
+}
+
+TEST(JournaledViews, WrappedJournalCoversTheViewsThatItMayHaveOverwritten) {
+  const auto voted = voted_in(2, {{2, 5, kFinalize}, {2, 7, kNullify}, {2, 9}, {3, 1}});
+  EXPECT_TRUE(voted.covers(Epoch{1}, View{100}));
+  for (std::uint64_t view = 1; view <= 10; ++view)
+    EXPECT_EQ(voted.covers(Epoch{2}, View{view}), view <= 7 || view == 9) << view;
+  EXPECT_TRUE(voted.covers(Epoch{3}, View{1}));
   EXPECT_FALSE(voted.covers(Epoch{3}, View{2}));
 }
 
-TEST(JournalSpan, AnEmptyJournalCoversNothing) {
-  EXPECT_FALSE(JournalSpan{}.covers(Epoch{1}, View{1}));
+TEST(JournaledViews, ViewsBeyondTheLimitStayCovered) {
+  std::vector<Cast> votes;
+  for (std::uint64_t view = 2; view <= 4 * kJournaledViewsMax; view += 2) votes.push_back({1, view});
+  const auto voted = voted_in(1, votes);
+  for (const Cast& vote : votes) ASSERT_TRUE(voted.covers(Epoch{1}, View{vote.view})) << vote.view;
+  EXPECT_FALSE(voted.covers(Epoch{1}, View{votes.back().view - 1}));
+}
+
+TEST(JournaledViews, AnEmptyJournalCoversNothing) {
+  EXPECT_FALSE(JournaledViews{}.covers(Epoch{1}, View{1}));
 }
 
 }  // namespace
