@@ -2,8 +2,8 @@
 // public page has a smaller entry point, public.ts.
 import {cleanUpSavedInput} from './account/saved_input';
 import {openAccount} from './account/sign_in';
-import {Ledger, openLedger, Refusal} from './api/ledger';
-import {followLog, pause} from './api/log_stream';
+import {isUnavailable, Ledger, openLedger, Refusal} from './api/ledger';
+import {followLog, longerPause, pause} from './api/log_stream';
 import {onFileDrop} from './documents/file_digest';
 import {showSignInForm} from './enrolment/sign_in_form';
 import {addFrame, beginPage} from './frame/header';
@@ -106,8 +106,9 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   table: {show: showTable},
 };
 
-/// Delay before a page is loaded again after the node did not respond.
-const retryDelayMs = 5_000;
+/// The first delay before a page is loaded again after the node did not respond. It grows until a page has loaded.
+const firstRetryDelayMs = 5_000;
+let retryDelayMs = firstRetryDelayMs;
 
 /// The ledger of the page that is shown, with its signed-in key.
 let shownLedger: Ledger|undefined;
@@ -138,6 +139,19 @@ async function showDuties(ledger: Ledger, signal: AbortSignal): Promise<void> {
   if (!ledger.key) return;
   const counted = await (ledger.key.kind === 'trader' ? traderTaskCount : pendingCount)(ledger).catch(() => undefined);
   if (!signal.aborted) showPendingCount(counted);
+}
+
+/// Loads the page again once the node responds. Until then the error stays on the screen, and the node gets one small
+/// request instead of all of the page's. `ledger` is undefined if not even the status could be loaded.
+async function redrawAfterOutage(ledger: Ledger|undefined, signal: AbortSignal): Promise<void> {
+  for (let isDown = true; isDown;) {
+    await pause(retryDelayMs, signal);
+    if (signal.aborted) return;
+    retryDelayMs = longerPause(retryDelayMs);
+    const probe = ledger ? ledger.table('participants', {limit: 1}) : openLedger();
+    isDown = await probe.then(() => false, isUnavailable);
+  }
+  if (!signal.aborted) redraw();
 }
 
 async function start(): Promise<void> {
@@ -177,6 +191,7 @@ async function start(): Promise<void> {
     const isTrader = key?.kind === 'trader';
     if (isTrader) void pollForTrader(ledger, signal, chosen?.live ? again : () => showDuties(ledger, signal));
     await draw();
+    retryDelayMs = firstRetryDelayMs;
     if (chosen?.live && !signal.aborted) onPageRetry(retryLive);
     if (!chosen?.live || isTrader) return;
     // Anonymous users of a members-only network never expect to read the log, so they get no notice.
@@ -198,9 +213,7 @@ async function start(): Promise<void> {
     else
       replace(page, title, problem);
     if (shownLedger && !signal.aborted) void showDuties(shownLedger, signal);
-    if (!(error instanceof Refusal) || error.reason !== 'UNAVAILABLE') return;
-    await pause(retryDelayMs, signal);
-    if (!signal.aborted) redraw();
+    if (isUnavailable(error)) await redrawAfterOutage(shownLedger, signal);
   }
 }
 

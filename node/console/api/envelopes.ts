@@ -4,7 +4,7 @@ import {signEnvelope} from '../keys/keys';
 import {encodeEnvelope, Fields} from '../proof/wire';
 import {translate} from '../words/words';
 
-import {Ledger, Refusal, refusalFrom, RefusalJson, statusOf} from './ledger';
+import {isUnavailable, Ledger, Refusal, refusalFrom, RefusalJson, statusOf} from './ledger';
 
 const dayMs = 86_400_000;
 /// Sending stops after this long without a new final envelope.
@@ -55,7 +55,7 @@ async function untilDecided(send: () => Promise<Outcome[]>, onWait?: () => void)
     const begunMs = performance.now();
     const outcomes = await send().catch((error: unknown) => {
       if (error instanceof Refusal && error.reason === 'OVERLOADED') return undefined;
-      throw error instanceof Refusal && error.reason === 'UNAVAILABLE' ? unknown() : error;
+      throw isUnavailable(error) ? unknown() : error;
     });
     // A refusal counts only when nothing is pending, because the envelope may depend on one that the node has put off.
     if (outcomes?.every(({outcome}) => outcome === 'final' || outcome === 'refused')) return outcomes;

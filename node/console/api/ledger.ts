@@ -354,6 +354,11 @@ export function refusalOf(status: number, content: Json|undefined, headers: Head
   return new Refusal(reason, String(error['field'] ?? ''), message, isFailure);
 }
 
+/// Returns true if the node did not respond or was not ready, so that the same request may succeed later.
+export function isUnavailable(error: unknown): boolean {
+  return error instanceof Refusal && error.reason === 'UNAVAILABLE';
+}
+
 /// A GET that returns 503 after this long has timed out on the node and would do so again, so it is not retried.
 const nodeTimeoutMs = 5_000;
 async function fetchJson(

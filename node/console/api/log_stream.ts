@@ -1,9 +1,9 @@
 // Follows the ledger's log as server-sent events, so that pages can update live. After a disconnect the stream resumes
 // from the last entry received, so no change is missed.
-import {Ledger, openStream, Refusal} from './ledger';
+import {isUnavailable, Ledger, openStream, Refusal} from './ledger';
 import {catchUp} from './table_lag';
 
-/// Bounds of the exponential backoff between reconnection attempts.
+/// Bounds of the exponential backoff between attempts to reach the node.
 const pauseMsMin = 1_000;
 const pauseMsMax = 30_000;
 /// A stream is considered dead after this long without data. The node sends a heartbeat every 15 seconds.
@@ -95,6 +95,9 @@ class LogStream {
   }
 }
 
+/// Returns the pause after another failed attempt.
+export const longerPause = (ms: number) => Math.min(2 * ms, pauseMsMax);
+
 /// Waits for `ms`, and for as long as the tab is hidden. Returns early if the tab becomes visible, the browser comes
 /// online, or `signal` aborts.
 export async function pause(ms: number, signal: AbortSignal): Promise<void> {
@@ -135,15 +138,18 @@ export async function followLog(
   let pauseMs = pauseMsMin;
   let timer: ReturnType<typeof setTimeout>|undefined;
   let drawByMs: number|undefined;
+  let redrawPauseMs = pauseMsMin;
   const draw = async () => {
     drawByMs = undefined;
     try {
       await catchUp(ledger);
       if (!signal.aborted) await changed();
+      redrawPauseMs = pauseMsMin;
     } catch (error) {
       // Retry the redraw if the node did not respond, because there may be no later log entry to trigger one.
-      if (!(error instanceof Refusal) || error.reason !== 'UNAVAILABLE') return;
-      await pause(redrawDelayMsMax, signal);
+      if (!isUnavailable(error)) return;
+      redrawPauseMs = longerPause(redrawPauseMs);
+      await pause(redrawPauseMs, signal);
       if (!signal.aborted) scheduleRedraw();
     }
   };
@@ -154,7 +160,7 @@ export async function followLog(
   };
   const stream = new LogStream(ledger, (data) => data.includes(about) && scheduleRedraw());
   if (ledger.wasBehind) scheduleRedraw();
-  for (let connections = 0; !signal.aborted; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+  for (let connections = 0; !signal.aborted; pauseMs = longerPause(pauseMs)) {
     const before = connections;
     const onConnected = () => {
       pauseMs = pauseMsMin;

@@ -1,7 +1,7 @@
 // Has the node fill in defaults for the rows of a register (spreadsheet) or a batch, and dry-run them. The node decides
 // what each row of a register needs, with the same code as `kimberlite import`.
 import {forEachConcurrently} from '../api/batches';
-import {Ledger, Refusal, refusalMessage} from '../api/ledger';
+import {isUnavailable, Ledger, Refusal, refusalMessage} from '../api/ledger';
 import {Assessment, Concern, concernText, notChecked} from '../concerns/concern';
 import {Fields} from '../proof/wire';
 import {complete, Completed, RowDetails, Warning} from '../signing/completion';
@@ -73,7 +73,7 @@ async function applyResult(check: EncryptionCheck, row: Row, completed: Complete
   try {
     row.toSign = await check.eventToSign(completed);
   } catch (error) {
-    if (!(error instanceof Refusal) || error.reason === 'UNAVAILABLE') throw error;
+    if (!(error instanceof Refusal) || isUnavailable(error)) throw error;
     row.fault = error.message;
   }
 }

@@ -1,5 +1,5 @@
 // The front page's form that checks a certificate, by its typed number or its scanned QR code.
-import {Ledger, Refusal} from '../api/ledger';
+import {isUnavailable, Ledger} from '../api/ledger';
 import {loadOfflineCache} from '../checking/offline_cache';
 import {showChecked} from '../checking/public_check';
 import {checkQrCodeOffline} from '../checking/qr_check';
@@ -59,7 +59,7 @@ export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode): HTMLE
       if (meant && !await mayExist()) return replace(verdict, notANumber(meant));
       await showChecked(ledger, verdict, number, code);
     } catch (error) {
-      const offline = error instanceof Refusal && error.reason === 'UNAVAILABLE';
+      const offline = isUnavailable(error);
       const why = error instanceof Error ? error.message : String(error);
       replace(
           verdict,

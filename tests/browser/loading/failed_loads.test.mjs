@@ -13,7 +13,7 @@ let browser;
 
 /// Runs in the page. It lists the requested endpoints in `requested`, and lets the endpoint `failing` fail. The
 /// endpoint `stalled` responds only after `respond()`. The endpoint `busy` responds with 503, and `tries` counts that
-/// for each path.
+/// for each path. While `isDown`, a proxy responds to all of them with 502.
 function interceptRequests() {
   const fetchReally = fetch;
   window.requested = new Set();
@@ -27,6 +27,7 @@ function interceptRequests() {
       window.tries[path] = (window.tries[path] ?? 0) + 1;
       return Promise.resolve(new Response('busy', {status: 503}));
     }
+    if (endpoint && window.isDown) return Promise.resolve(new Response('down', {status: 502}));
     if (!endpoint || endpoint !== window.failing) return fetchReally(path, options);
     return Promise.resolve(Response.json({reason: 'STORE_IO', message: 'the disk failed'}, {status: 500}));
   };
@@ -110,6 +111,16 @@ test('a busy server gets only a few repeated requests', async () => {
   await browser.find('.retry');
   const tries = await browser.run('window.busy = undefined; return Math.max(...Object.values(tries))');
   assert.ok(tries > 1 && tries <= 12, `${tries} tries`);
+});
+
+test('during an outage, the error stays and the server gets one kind of request', async () => {
+  await browser.run('window.isDown = true');
+  await open(`certificate/${arriving}`);
+  await browser.run('window.error = document.querySelector("main .error"); requested.clear()');
+  await browser.run('dispatchEvent(new Event("online"))');
+  assert.deepEqual(await browser.run('return [error.isConnected, ...requested]'), [true, '/v1/participants']);
+  await browser.run('window.isDown = false; dispatchEvent(new Event("online"))');
+  await browser.find('[data-event="receipt.hold"]');
 });
 
 test('the form keeps its input while the stock fails, and loads it on request', async () => {
