@@ -274,11 +274,17 @@ test('an officer draws a re-export with two HS codes partly from filtered stock'
   await officer.click(`[data-source="${othersLot}"]`);
   const weights = ['sources[0].weight_centicarats', 'sources[1].weight_centicarats'];
   assert.deepEqual(await valuesOf(officer, ...weights), ['40.00', '60.50']);
+  const balance = () => officer.run('return document.getElementById("source-balance").innerText');
+  await officer.type('[name="sources[1].number"]', 'BW-0009999');
+  assert.equal(await balance(), '', 'an unknown lot is no match');
+  await officer.type('[name="sources[1].number"]', othersLot);
+  assert.match(await balance(), /matches the weight of the goods/);
 
   await officer.type(`[name="${weights[0]}"]`, '40.01');
   await officer.press('Continue');
   assert.equal(await errorAt(officer, weights[0]), `${smallLot} has only 40.00 ct left. Enter this weight or less.`);
   await officer.type(`[name="${weights[0]}"]`, '39');
+  assert.equal(await officer.run('return document.querySelectorAll("[aria-invalid], .field > .error *").length'), 0);
   await officer.press('Continue');
   assert.match(
       await errorAt(officer, 'sources'), /taken from the lots add up to 99\.50 ct, but the goods weigh 100\.50 ct/);

@@ -91,7 +91,10 @@ export class Sources {
     }
     const missing = Number(this.missing());
     const text = translate(missing > 0 ? 'sources_short' : 'sources_over', {weight: carats(Math.abs(missing))});
-    const status = missing === 0 ? tag('done', translate('sources_match')) : tag('attention', text);
+    // A weight that is drawn from no lot in stock must not look like a success.
+    const isInStock = this.lines.all.every((line) => !sourceOf(line) || this.lotOf(line)?.isFrozen === false);
+    const match = isInStock ? tag('done', translate('sources_match')) : null;
+    const status = missing === 0 ? match : tag('attention', text);
     replace(this.balance, this.goodsWeight() > 0n ? status : null);
   }
 

@@ -73,9 +73,16 @@ export function showErrors(form: HTMLElement, errors: FieldError[]): boolean {
   for (const control of form.querySelectorAll('[aria-invalid]')) control.removeAttribute('aria-invalid');
   if (errors.length === 0) return false;
   for (const {control, message} of errors) {
-    if (control?.matches('input,select,textarea')) control.setAttribute('aria-invalid', 'true');
     const text = control?.closest('.field')?.querySelector(':scope > .error');
     if (text) replace(text, icon('stop'), ' ', message);
+    if (!control?.matches('input,select,textarea')) continue;
+    control.setAttribute('aria-invalid', 'true');
+    // The message is about the old value. The summary keeps it until the form is checked again.
+    const withdraw = () => {
+      control.removeAttribute('aria-invalid');
+      if (text) replace(text);
+    };
+    control.addEventListener('input', withdraw, {once: true});
   }
   const summary = errorSummary(errors);
   form.prepend(summary);
