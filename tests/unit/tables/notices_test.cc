@@ -151,7 +151,7 @@ TEST_F(TodayTest, TheWorkQueueIsSearchedOnlyAsFarAsTheReaderSeesIt) {
   };
   accept(world_, office_key("BW"), production(world_, "BW-0000001", "EC"),
          with(ship("BW-0000001"), {{"seals", boost::json::array{"RED-17"}}}));
-  accept(world_, office_key("ZA"), production(world_, "ZA-0000001", "EC"),
+  accept(world_, office_key("ZA"), with(production(world_, "ZA-0000001", "EC"), {{"importer_trader", "EC-TRADER-02"}}),
          with(ship("ZA-0000001"), {{"seals", boost::json::array{"BLUE-17"}}}));
   const access::Reader member{.scope = access::AccessScope::kEverything};
   EXPECT_EQ(found(member, "red17"), Lines{"BW-0000001"});
@@ -160,9 +160,10 @@ TEST_F(TodayTest, TheWorkQueueIsSearchedOnlyAsFarAsTheReaderSeesIt) {
   EXPECT_EQ(found(member, "zambezia,ZA"), Lines{"ZA-0000001"}) << "the codes stand for names that match the text";
   EXPECT_EQ(found(member, "zambezia"), Lines{});
 
-  const access::Reader exporter{
-      .scope = access::AccessScope::kOwnParcels, .participant = "BW", .trader = default_trader("BW")};
-  for (const access::Reader& reader : {exporter, access::Reader{}})
+  const access::Reader importer{
+      .scope = access::AccessScope::kOwnParcels, .participant = "EC", .trader = default_trader("EC")};
+  EXPECT_EQ(found(importer, "17"), Lines{"BW-0000001"});
+  for (const access::Reader& reader : {importer, access::Reader{}})
     EXPECT_EQ(found(reader, "blue17"), found(reader, "green17")) << "a guess at another's seal tells nothing";
 }
 
