@@ -20,7 +20,7 @@ namespace kimberlite::runtime {
 /// heights.
 [[nodiscard]] bool has_caught_up(std::size_t validators, Height tip, std::vector<Height> reported);
 
-/// The number of views that JournaledViews remembers. It exceeds the number of votes that a journal holds.
+/// The number of views that JournaledViews remembers. Older views count as covered.
 inline constexpr std::size_t kJournaledViewsMax = 4096;
 
 /// The views in which the vote journal shows that a key may have proposed a block.
