@@ -1,6 +1,6 @@
 // Entry point of the full web console: routes each URL to its page, and redraws live pages when the ledger changes. The
 // public page has a smaller entry point, public.ts.
-import {cleanUpSavedInput} from './account/saved_input';
+import {cleanUpSavedInput} from './account/input_storage';
 import {openAccount} from './account/sign_in';
 import {isUnavailable, Ledger, openLedger, Refusal} from './api/ledger';
 import {followLog, longerPause, pause} from './api/log_stream';
@@ -54,7 +54,7 @@ import {pollForTrader, traderTaskCount} from './trader/shipments';
 import {append, h, replace} from './ui/dom';
 import {clearIncomplete, onPageRetry, retryButton, updatePage} from './ui/failures';
 import {followLinks, navigationSignal, redraw, startRouter} from './ui/router';
-import {clearNotice} from './ui/step';
+import {beginSteps, clearNotice, followHistory} from './ui/step';
 import {loadRemedies, TextKey, translate, useEnglish} from './words/words';
 import {english} from './words/words_en';
 
@@ -158,6 +158,7 @@ async function start(): Promise<void> {
   const signal = navigationSignal();
   shownLedger = undefined;
   hasInput = false;
+  beginSteps();
   clearIncomplete();
   onPageRetry(redrawWithoutLoss);
   const page = await beginPage('public', 'concerns', 'evidence', 'console', 'schema');
@@ -236,4 +237,4 @@ onFileDrop(
 useEnglish(english);
 addEventListener('popstate', clearNotice);
 followLinks(({pathname}) => pageOf(pathname).here in pages, clearNotice);
-startRouter(start);
+startRouter(start, followHistory);

@@ -3,7 +3,7 @@
 import {servedByLocalConsole} from '../keys/sign_in_marker';
 import {fromHex} from '../proof/wire';
 import {h} from '../ui/dom';
-import {field, formCard, messageOf} from '../ui/fields';
+import {field, formCard, messageOf, unsaved} from '../ui/fields';
 import {redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
@@ -82,6 +82,7 @@ export function codeForm(): HTMLElement {
   // Reload when another tab obtains a session.
   addEventListener('storage', ({key}) => key === secretStorageKey && location.reload());
   return formCard(
+      unsaved,
       [
         codeWasUsed ? alertBox('attention', translate('local_console_code_invalid')) : null,
         field(translate('local_console_code'), code, {hint: translate('local_console_code_hint')})

@@ -1,96 +1,228 @@
-// Saves unsigned form input in the browser, so that it survives a closed tab or a lost connection. The input contains
-// prices and names, so it is encrypted with a secret derived from the user's key.
+// Saves a form's input while the user types, and offers it when the form is opened again. Each open form writes a
+// record of its own, and no other form is offered that record, so two tabs cannot overwrite each other.
 import {Ledger} from '../api/ledger';
-import {decrypt, encrypt} from '../keys/encrypted';
-import {Key} from '../keys/keys';
-import {Fields, fromHex, toHex} from '../proof/wire';
+import {Fields} from '../proof/wire';
+import {controlValues} from '../ui/control_values';
+import {h, replace} from '../ui/dom';
+import {InputKeeper} from '../ui/fields';
+import {alertBox} from '../ui/status';
+import {moment, translate} from '../words/words';
 
-const keptDaysMax = 30;
-const prefix = 'kimberlite-typed ';
-/// The saved field that holds the link which prefilled the form.
+import {claim, claimedIds} from './input_claims';
+import {cipherOf, discardSavedInput, InputRecord, nameOfRecord, newRecordId, readRecord, recordIds, recordName, writeRecord} from './input_storage';
+
+/// The saved field that holds the subject's `link`.
 const linkField = 'opened_from';
+/// The most unfinished copies of one form that are offered at once. Older ones move up when these are gone.
+const offersMax = 5;
 
-interface Draft {
-  time: string;
-  fields: Fields;
-}
-/// The stored format: encrypted, or in plain text if an earlier release wrote it.
-type Stored = {
-  time: string,
-  nonce: string,
-  content: string
-}|Draft;
-
-function storedAt(storageKey: string): Stored|undefined {
-  const text = localStorage.getItem(storageKey);
-  return text === null ? undefined : JSON.parse(text) as Stored;
+/// Reads and restores what the user has entered.
+export interface Contents {
+  typed(): Fields;
+  restore(typed: Fields): void;
 }
 
-async function cipherOf(key: Key): Promise<CryptoKey|undefined> {
-  const secret = await key.draftSecret().catch(() => undefined);
-  return secret && crypto.subtle.importKey('raw', secret, 'AES-GCM', false, ['encrypt', 'decrypt']);
+/// What a form's input is about. The input is offered only for the same subject, network and key.
+export interface Subject {
+  form: string;
+  about?: string;  ///< such as a certificate number; it is stored in plain text
+  /// The value of `about` under which release 0.4.0 saved this form, if that differs.
+  earlierAbout?: string|undefined;
+  /// Identifies what prefilled the form, and is encrypted. Such a form is offered only the input that was saved with
+  /// the same link, and a form without a link is offered any.
+  link?: string;
+  contents?: Contents;  ///< the default is the form's named controls
 }
 
-async function store(storageKey: string, {time, fields}: Draft, by: CryptoKey): Promise<void> {
-  const {nonce, content} = await encrypt(new TextEncoder().encode(JSON.stringify(fields)), by);
-  const stored: Stored = {time, nonce: toHex(nonce), content: toHex(new Uint8Array(content))};
-  localStorage.setItem(storageKey, JSON.stringify(stored));
+/// The state of one subject in an open form. Input is compared as JSON text.
+interface Part {
+  subject: Subject;
+  contents: Contents;
+  id: string;       ///< the record that the form writes
+  initial: string;  ///< the input that needs no record
+  saved: string;    ///< the input that was last written
+  /// A record of an earlier release, which is deleted once its input is saved under `id`.
+  replaces?: string;
 }
 
-/// Deletes expired form input. If an earlier release saved input for `key` in plain text, encrypts that input.
-export async function cleanUpSavedInput(key: Key|undefined): Promise<void> {
-  const oldest = new Date(Date.now() - keptDaysMax * 86_400_000).toISOString();
-  const clear: [string, Draft][] = [];
-  for (const storageKey of Object.keys(localStorage).filter((name) => name.startsWith(prefix))) {
-    const stored = storedAt(storageKey);
-    if (!stored || stored.time < oldest)
-      localStorage.removeItem(storageKey);
-    else if ('fields' in stored && storageKey.split(' ')[2] === key?.publicKey)
-      clear.push([storageKey, stored]);
+/// Records that are resumed or discarded together, at most one for each part.
+type Offer = {
+  part: Part,
+  id: string,
+  time: string
+}[];
+
+/// The saved input of one form, which formCard() takes. A form for several certificates has a subject for each.
+export class SavedInput implements InputKeeper {
+  private readonly subjects: Subject[];
+  private form: HTMLElement = h('div');
+  private parts: Part[] = [];
+  private knownCipher: CryptoKey|undefined;
+  /// All work on the storage runs in order, so that the latest input wins.
+  private queue = Promise.resolve();
+  private readonly warning =
+      h('div', {class: 'not-saved noprint', role: 'alert'}, alertBox('attention', translate('typed_not_saved')));
+
+  constructor(private readonly ledger: Ledger, ...subjects: Subject[]) {
+    this.subjects = subjects;
   }
-  const cipher = key && clear.length > 0 ? await cipherOf(key) : undefined;
-  if (cipher) await Promise.all(clear.map(([storageKey, draft]) => store(storageKey, draft, cipher)));
+
+  /// The ids of the form's records, for discardSavedInput(). They stay the same when the user resumes the form.
+  get ids(): string[] {
+    return this.parts.map(({id}) => id);
+  }
+
+  attach(form: HTMLElement): void {
+    this.form = form;
+    this.parts = this.subjects.map((subject) => {
+      const contents = subject.contents ?? controlValues(form);
+      const initial = JSON.stringify(contents.typed());
+      return {subject, contents, id: newRecordId(this.nameOf(subject)), initial, saved: initial};
+    });
+    for (const entering of ['input', 'change']) form.addEventListener(entering, () => void this.save());
+    void this.enqueue(() => this.offerEarlierInput());
+  }
+
+  /// Saves the input now. That is needed only after a change that fired no event. A failure is shown in the form.
+  save(): Promise<void> {
+    return this.enqueue(async () => {
+      for (const part of this.parts) await this.write(part);
+      this.warning.remove();
+    });
+  }
+
+  /// Deletes the saved input, because the node has stored it. A review does that by itself for a signed event.
+  discard(): void {
+    void this.enqueue(async () => {
+      for (const part of this.parts) {
+        part.initial = part.saved = JSON.stringify(part.contents.typed());
+        discardSavedInput(part.id);
+      }
+    });
+  }
+
+  private enqueue(work: () => Promise<void>): Promise<void> {
+    return this.queue = this.queue.then(work).catch(() => {
+      if (!this.form.contains(this.warning)) this.form.append(this.warning);
+    });
+  }
+
+  private nameOf({form, about = ''}: Subject): string {
+    return recordName(this.ledger, form, about);
+  }
+
+  private async cipher(): Promise<CryptoKey> {
+    this.knownCipher ??= this.ledger.key && await cipherOf(this.ledger.key);
+    if (!this.knownCipher) throw new Error('the key has no secret for saved input');
+    return this.knownCipher;
+  }
+
+  private async write(part: Part): Promise<void> {
+    const {id, subject: {link}} = part;
+    const typed = part.contents.typed();
+    const text = JSON.stringify(typed);
+    if (text === part.saved) return;
+    if (text === part.initial) {
+      discardSavedInput(id);
+    } else {
+      const record = {time: new Date().toISOString(), fields: link ? {...typed, [linkField]: link} : typed};
+      await Promise.all([claim(id, this.form), writeRecord(id, record, await this.cipher())]);
+    }
+    part.saved = text;
+    if (part.replaces) discardSavedInput(part.replaces);
+  }
+
+  /// Replaces the fields with the question whether to resume, so that nobody unknowingly signs old values.
+  private async offerEarlierInput(): Promise<void> {
+    const candidates = this.candidates();
+    // The secret is fetched now, so that the first keystroke is saved at once.
+    if (candidates.length === 0) return void await this.cipher().catch(() => undefined);
+    const [fields, focused] = [[...this.form.childNodes], document.activeElement];
+    const showFields = () => {
+      replace(this.form, fields);
+      const hadFocus = focused instanceof HTMLElement && this.form.contains(focused);
+      if (hadFocus) focused.focus({preventScroll: true});
+    };
+    replace(this.form);
+    const offers = await this.offersAmong(candidates).catch((error: unknown) => {
+      showFields();
+      throw error;
+    });
+    if (offers.length === 0) return showFields();
+    const answer = (work: () => Promise<void>) => () => {
+      replace(this.form);
+      void this.enqueue(work);
+    };
+    const open = (offer: Offer, isResumed: boolean) => answer(async () => {
+      const records = await this.take(offer).finally(showFields);
+      if (isResumed)
+        this.resume(offer, records);
+      else
+        offer.forEach(({id}, at) => records[at] && discardSavedInput(id));
+      this.form.querySelector<HTMLElement>('input,select,textarea')?.focus({preventScroll: true});
+    });
+    replace(this.form, offers.map((offer, at) => question(offer, at === 0, open(offer, true), open(offer, false))));
+    this.form.querySelector('button')?.focus({preventScroll: true});
+  }
+
+  /// Returns the ids of the records that have the name of one of the parts.
+  private candidates(): [Part, string][] {
+    const byName = new Map(this.parts.map((part) => [this.nameOf(part.subject), part]));
+    const byEarlierId = new Map(this.parts.map((part) => {
+      const {form, about = '', earlierAbout = about} = part.subject;
+      return [this.nameOf({form, about: earlierAbout}), part];
+    }));
+    return recordIds().flatMap((id): [Part, string][] => {
+      const part = byEarlierId.get(id) ?? byName.get(nameOfRecord(id));
+      return part ? [[part, id]] : [];
+    });
+  }
+
+  /// Returns the offers, newest first. Each has the newest record of every part that no earlier offer has.
+  private async offersAmong(candidates: [Part, string][]): Promise<Offer[]> {
+    const [cipher, claimed] = await Promise.all([this.cipher(), claimedIds()]);
+    const found: Offer = [];
+    for (const [part, id] of candidates.filter(([, id]) => !claimed.has(id))) {
+      const {link} = part.subject;
+      const record = await readRecord(id, cipher);
+      if (record && (!link || record.fields[linkField] === link)) found.push({part, id, time: record.time});
+    }
+    const offers: Offer[] = [];
+    for (const one of found.sort((first, second) => Date.parse(second.time) - Date.parse(first.time))) {
+      const offer = offers.find((others) => others.every(({part}) => part !== one.part));
+      if (offer)
+        offer.push(one);
+      else
+        offers.push([one]);
+    }
+    return offers.slice(0, offersMax);
+  }
+
+  /// Claims the records of an offer, and reads them again. Another tab may have taken some since they were offered.
+  private async take(offer: Offer): Promise<(InputRecord | undefined)[]> {
+    const cipher = await this.cipher();
+    return Promise.all(offer.map(async ({id}) => await claim(id, this.form) ? readRecord(id, cipher) : undefined));
+  }
+
+  private resume(offer: Offer, records: (InputRecord|undefined)[]): void {
+    const taken = offer.flatMap((one, at) => records[at] ? [{...one, ...records[at] as InputRecord}] : []);
+    for (const {part, fields: {[linkField]: _, ...typed}} of taken) part.contents.restore(typed);
+    for (const {part, id} of taken) {
+      if (id === nameOfRecord(id))
+        Object.assign(part, {replaces: id, saved: ''});
+      else
+        Object.assign(part, {id, saved: JSON.stringify(part.contents.typed())});
+    }
+    if (taken.length < offer.length)
+      this.form.prepend(h('div', {role: 'alert'}, alertBox('attention', translate('typed_taken'))));
+    this.form.dispatchEvent(new Event('input', {bubbles: true}));
+  }
 }
 
-export class SavedInput {
-  /// The queue of writes. They run in order, so that the latest one wins.
-  private written = Promise.resolve();
-
-  private constructor(
-      private readonly storageKey: string, private readonly cipher: CryptoKey|undefined,
-      private readonly link: string) {}
-
-  /// Opens the saved input of one form. The parameter `about` is the event's certificate number, or empty if there is
-  /// none. `link` is the query of the address that prefilled the form. Such a form loads only the input that was saved
-  /// with the same link, and a form without a link loads any.
-  static async open({status, key}: Ledger, event: string, about: string, link = ''): Promise<SavedInput> {
-    const storageKey = prefix + [status.chain_id, key?.publicKey, event, about].join(' ');
-    return new SavedInput(storageKey, key && await cipherOf(key), link);
-  }
-
-  async load(): Promise<Draft|undefined> {
-    const stored = storedAt(this.storageKey);
-    if (!stored || !this.cipher || 'fields' in stored) return undefined;
-    const box = {nonce: fromHex(stored.nonce), content: fromHex(stored.content).buffer};
-    const text = await decrypt(box, this.cipher);
-    if (!text) return undefined;
-    const {[linkField]: link, ...fields} = JSON.parse(new TextDecoder().decode(text)) as Fields;
-    return this.link && link !== this.link ? undefined : {time: stored.time, fields};
-  }
-  save(typed: Fields): void {
-    const {cipher, link} = this;
-    const fields = link ? {...typed, [linkField]: link} : typed;
-    if (cipher) this.enqueue(() => store(this.storageKey, {time: new Date().toISOString(), fields}, cipher));
-  }
-  forget(): void {
-    this.enqueue(async () => localStorage.removeItem(this.storageKey));
-  }
-  /// Resolves when all earlier calls of `save` and `forget` have taken effect or failed.
-  flushed(): Promise<void> {
-    return this.written;
-  }
-
-  private enqueue(work: () => Promise<void>): void {
-    this.written = this.written.then(work).catch(() => undefined);  // ignores errors, such as a full storage
-  }
+function question([newest]: Offer, isFirst: boolean, resume: () => void, startAgain: () => void): HTMLElement {
+  return h(
+      'div', {class: 'stack saved-input'}, h('p', {}, translate('typed_found', {time: moment(newest?.time)})),
+      h('p', {class: 'row'},
+        h('button', {type: 'button', class: isFirst && 'primary', click: resume}, translate('typed_go_on')),
+        h('button', {type: 'button', click: startAgain}, translate('typed_drop'))));
 }

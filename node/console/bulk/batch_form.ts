@@ -1,5 +1,6 @@
 // The form that collects one event for each of several certificates: the weights and parcels of arrivals, or the seals
 // of shipments. bulk/batch_review.ts checks and signs its entries.
+import {SavedInput, Subject} from '../account/saved_input';
 import {OpenState} from '../api/bounded_queries';
 import {CompanyNames, Side} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
@@ -10,6 +11,7 @@ import {plainAmount, plainCount, typedList} from '../formats/values';
 import {Input} from '../forms/input_types';
 import {Fields, hundredths} from '../proof/wire';
 import {acknowledgementIn} from '../records/comparison';
+import {controlValues} from '../ui/control_values';
 import {Child, h} from '../ui/dom';
 import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';
@@ -155,6 +157,7 @@ class Line {
 export class BatchForm {
   readonly element: HTMLFormElement;
   private lines: Line[];
+  private readonly saved: SavedInput;
 
   /// `shared` has the inputs for the kind's shared fields. `review` gets the valid entries and the shared values.
   constructor(
@@ -171,7 +174,8 @@ export class BatchForm {
       dataTable(this.columns(), this.lines), batch.kind.noun === 'receipts' ? h('div', {}, allIntact) : null,
       shared.size > 0 ? more : null
     ];
-    this.element = formCard(content, translate('go_on'), () => this.submit(), translate('check_follows'));
+    this.saved = new SavedInput(batch.ledger, ...this.subjects(more));
+    this.element = formCard(this.saved, content, translate('go_on'), () => this.submit(), translate('check_follows'));
     this.element.classList.add('several');
     this.element.addEventListener('keydown', (event) => this.moveOnEnter(event));
   }
@@ -192,11 +196,28 @@ export class BatchForm {
     this.shared.get(name)?.element.querySelector('input')?.focus();
   }
 
-  /// Removes the rows of certificates that need no further entry.
+  /// Removes the rows of certificates that need no further entry, with their saved input.
   remove(numbers: string[]): void {
     for (const line of this.lines)
       if (numbers.includes(numberOf(line))) line.input.closest('tr')?.remove();
     this.lines = this.lines.filter((line) => !numbers.includes(numberOf(line)));
+    void this.saved.save();
+  }
+
+  /// Each row is saved by itself, so that any later batch with its certificate can resume it. The shared fields in
+  /// `more` are saved with each row that has input, and with the first row.
+  private subjects(more: HTMLElement): Subject[] {
+    const shared = controlValues(more);
+    return this.lines.map((line, at) => {
+      const own = controlValues(line.inputField, line.parcelsField, line.usdField, line.seals.element);
+      const typed = () => {
+        const values = own.typed();
+        const isKept = (at === 0 || Object.keys(values).length > 0) && this.lines.includes(line);
+        return isKept ? {...values, ...shared.typed()} : {};
+      };
+      const restore = (earlier: Fields) => [own, shared].forEach((controls) => controls.restore(earlier));
+      return {form: `several.${this.batch.kind.event}`, about: numberOf(line), contents: {typed, restore}};
+    });
   }
 
   private columns(): Column<Line>[] {
@@ -223,6 +244,7 @@ export class BatchForm {
                              .concerns.some(({code, source}) => code === 'importer_parcels' && !source);
       if (parcels.value.trim() === '' && !isDisputed) parcels.value = String(parcel['parcels']);
     }
+    void this.saved.save();
   }
 
   /// Scales and barcode readers end their input with Enter, so Enter moves to the next row.

@@ -136,7 +136,8 @@ class RegisterImport {
         checked && reviewRegister(this.ledger, checked, (sent) => replace(this.element, signingResult(checked, sent)));
     // Without an answer, the rows that a question concerns stay faulty, and the others can be signed.
     const answer = async (answers: Answer[]) => answers.length > 0 ? this.correct(answers, false) : review();
-    const questions = questionForm(table?.questions ?? [], needed, fields, names, answer);
+    const source = {ledger: this.ledger, fileName: this.register.name};
+    const questions = questionForm(source, table?.questions ?? [], needed, fields, names, answer);
     const button =
         h('button', {type: 'button', class: !questions && 'primary', click: review}, translate('register_review'));
     const title = [h('bdi', {}, this.register.name), table?.event ? h('small', {}, actionLabel(table.event)) : null];

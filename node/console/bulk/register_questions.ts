@@ -1,4 +1,6 @@
 // The controls with which the user answers the register parser's questions and corrects its column mapping.
+import {SavedInput} from '../account/saved_input';
+import {Ledger} from '../api/ledger';
 import {Field, Fields} from '../proof/wire';
 import {h} from '../ui/dom';
 import {field as labelled, formCard} from '../ui/fields';
@@ -57,6 +59,7 @@ interface Asked {
 }
 
 function asked(part: string, name: string, text: string, {element, suggestions, read}: Control): Asked {
+  element.name = `${part} ${name}`;
   const answers = () => {
     const value = read();
     return value === undefined ? [] : [{part, name, value}];
@@ -90,8 +93,8 @@ export function refusedFields({columns, fields, map}: TableReading, rows: {field
 /// Renders the form with the parser's questions, or returns null if there are none. The form also prompts for each
 /// field in the list `needed`; that value then applies to all rows. Passes the answers to the callback `done`.
 export function questionForm(
-    questions: Question[], needed: string[], fields: FieldsByName, participants: string[],
-    done: (answers: Answer[]) => Promise<void>): HTMLElement|null {
+    {ledger, fileName}: {ledger: Ledger, fileName: string}, questions: Question[], needed: string[],
+    fields: FieldsByName, participants: string[], done: (answers: Answer[]) => Promise<void>): HTMLElement|null {
   const all = [
     ...questions.map((question) => questionOf(question, fields, participants)),
     ...needed.map(
@@ -100,14 +103,20 @@ export function questionForm(
             valueControl(fields.get(name), participants, true)))
   ];
   if (all.length === 0) return null;
+  // A list's answer is a position, so it fits only the same question with the same choices.
+  const link = JSON.stringify([fileName, ...all.map(({element}) => element.textContent)]);
+  const saved = new SavedInput(ledger, {form: 'register', link});
   const submit = async () => {
     const missing = all.filter(({control, answers}) => control.required && answers().length === 0);
-    if (missing.length === 0) await done(all.flatMap((one) => one.answers()));
+    if (missing.length === 0) {
+      await done(all.flatMap((one) => one.answers()));
+      saved.discard();
+    }
     return missing.map(
         (one) => ({control: one.control, message: translate('register_answer', {number: all.indexOf(one) + 1})}));
   };
-  const form =
-      formCard([h('h2', {}, translate('register_asks')), all.map(({element}) => element)], translate('go_on'), submit);
+  const form = formCard(
+      saved, [h('h2', {}, translate('register_asks')), all.map(({element}) => element)], translate('go_on'), submit);
   form.classList.add('questions');
   return form;
 }

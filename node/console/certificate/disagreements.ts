@@ -1,5 +1,6 @@
 // What a trader has told the office about a shipment: a closed dispute on the ledger, and remarks on the office's own
 // node.
+import {SavedInput} from '../account/saved_input';
 import {Ledger, Row} from '../api/ledger';
 import {closeRemark, isOwnOfficer, Remark} from '../api/office';
 import {Child, h, replace} from '../ui/dom';
@@ -29,9 +30,11 @@ export function closedDispute(certificate: Row): HTMLElement|null {
 
 function openResponseForm(ledger: Ledger, remark: Remark, done: () => void): void {
   const response = h('textarea', {name: 'response', rows: 3});
+  const saved = new SavedInput(ledger, {form: 'remark.response', about: `${remark.number} ${remark.id}`});
   const send = async(): Promise<FieldError[]> => {
     if (!response.value.trim()) return [{control: response, message: translate('remark_response_missing')}];
     await closeRemark(ledger, remark.id, response.value.trim());
+    saved.discard();
     showNotice(translate('remark_closed_notice'));
     done();
     return [];
@@ -42,7 +45,7 @@ function openResponseForm(ledger: Ledger, remark: Remark, done: () => void): voi
   ];
   replace(
       openStep(), pageHead(translate('remark_respond_title'), {lead: remark.number}),
-      h('div', {class: 'narrow'}, formCard(fields, translate('remark_send'), send)));
+      h('div', {class: 'narrow'}, formCard(saved, fields, translate('remark_send'), send)));
   response.focus();
 }
 

@@ -103,14 +103,18 @@ export async function startTradeReport(
       report && card(action, eventTable(schema, kind, withoutZeros(report), known))
     ];
     const warnings = discloses ? [translate('trade_disclose_warning')] : [];
+    const {saved} = form;
     await reviewExactEvents(
-        ledger, events, {content, warnings, hidesFields: true, hasNoDraft: true, isWide: true, action, done});
+        ledger, events, {content, warnings, hidesFields: true, hasNoDraft: true, isWide: true, action, saved, done});
   };
   const hidden = [...flowFields, 'exports_to', 'imports_from'];
-  const presets = {values, hidden, info: translate('trade_drafted')};
+  const presets = {values, hidden, about: `drafted ${values['period'] ?? ''}`, info: translate('trade_drafted')};
   const form = eventForm(ledger, schema, kind, presets, (filled) => preview(filled.read(), false));
-  const byHand = () => void startEvent(
-      ledger, place, kind.name, {values: {...values, ...form.typed()}, info: translate('trade_typed')}, done);
+  const byHand = () => {
+    const begun = {...values, ...form.typed()};
+    const subject = {about: String(begun['period'] ?? ''), earlierAbout: '', follows: form.saved};
+    void startEvent(ledger, place, kind.name, {values: begun, ...subject, info: translate('trade_typed')}, done);
+  };
   append(
       form.element, h('p', {}, h('button', {type: 'button', class: 'link', click: byHand}, translate('trade_type'))));
   replace(place, h('div', {class: 'narrow stack'}, title, form.element));

@@ -10,7 +10,7 @@ import {startPageOf} from '../frame/navigation';
 import {KeyStore, SavedKey} from '../keys/key_store';
 import {Holder} from '../keys/keys';
 import {Child, h, link, replace} from '../ui/dom';
-import {formCard} from '../ui/fields';
+import {formCard, unsaved} from '../ui/fields';
 import {facts, pageHead} from '../ui/layout';
 import {navigationSignal, redirect, redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
@@ -94,7 +94,8 @@ async function showForm(ledger: Ledger, page: HTMLElement, invitation: Invitatio
       page, replaces ? 'enrol_replace_title' : 'enrol_title', translate('enrol_lead'),
       isOfficer ? alertBox('attention', translate('enrol_not_for_officers')) : null, h('div', {class: 'card'}, details),
       formCard(
-          passphrase.fields, translate('create_key'), submit, translate('enrol_footnote', {time: moment(expires)})));
+          unsaved, passphrase.fields, translate('create_key'), submit,
+          translate('enrol_footnote', {time: moment(expires)})));
 }
 
 /// Redraws the page when the invitation leaves its present state.

@@ -1,4 +1,5 @@
 // The officer's forms that add, edit and invite a company, and the link that an invitation produces.
+import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
 import {Invitation, invite, saveCompany} from '../api/office';
 import {capitals} from '../formats/codes';
@@ -71,19 +72,21 @@ function openForm(title: string, lead: string, ...content: Child[]): void {
 /// Opens the form that adds a company and invites it.
 export function inviteNewTrader(ledger: Ledger, {traders, sendsMail}: Directory): void {
   const [names, contacts, id] = [nameFields(), contactFields(undefined, sendsMail), idField(ledger, traders)];
+  const saved = new SavedInput(ledger, {form: 'company.new'});
   let savedId: string|undefined;  // set if an attempt saved the company, but failed to invite it
   const save = async () => {
     const trader = id.read();
     await saveCompany(ledger, {trader, ...names.read(), ...contacts.read()}, {isNew: trader !== savedId});
     savedId = trader;
     await createLink(ledger, trader);
+    saved.discard();
     navigate(traderPage(trader));
   };
   const submit = () => saveIfValid([names, contacts, id], save);
   openForm(
       translate('invite_trader'), translate('invite_lead'), addressWarning(ledger),
       formCard(
-          [names.fields, contacts.fields, id.fields], translate('create_link'), submit,
+          saved, [names.fields, contacts.fields, id.fields], translate('create_link'), submit,
           translate('details_stay_here')));
 }
 
@@ -91,9 +94,14 @@ export function inviteNewTrader(ledger: Ledger, {traders, sendsMail}: Directory)
 function detailsForm(
     ledger: Ledger, trader: Trader, sendsMail: boolean, button: string, next: () => Promise<void>): Child {
   const [names, contacts] = [nameFields(trader.company), contactFields(trader.company, sendsMail)];
-  const save = () => saveCompany(ledger, {trader: trader.id, ...names.read(), ...contacts.read()}).then(next);
+  const saved = new SavedInput(ledger, {form: 'company', about: trader.id});
+  const save = async () => {
+    await saveCompany(ledger, {trader: trader.id, ...names.read(), ...contacts.read()});
+    saved.discard();
+    await next();
+  };
   const submit = () => saveIfValid([names, contacts], save);
-  return formCard([names.fields, contacts.fields], button, submit, translate('details_stay_here'));
+  return formCard(saved, [names.fields, contacts.fields], button, submit, translate('details_stay_here'));
 }
 
 export function editCompany(ledger: Ledger, trader: Trader, sendsMail: boolean): void {

@@ -1,5 +1,6 @@
 // A trader's own company: its details, its contacts and the backup of its key.
 import {isLocalConsole} from '../account/local_console';
+import {SavedInput} from '../account/saved_input';
 import {keyPage} from '../account/sign_in';
 import {Ledger} from '../api/ledger';
 import {companies, Company, isOwnTrader, saveCompany} from '../api/office';
@@ -35,13 +36,15 @@ function traderIdCard({holder}: Key): HTMLElement {
 function contactsForm(ledger: Ledger, company: Company, sendsMail: boolean): HTMLElement {
   const {trader, name, address} = company;
   const contacts = contactFields(company, sendsMail);
+  const saved = new SavedInput(ledger, {form: 'company.contacts'});
   const save = async () => {
     await saveCompany(ledger, {trader, name, address, ...contacts.read()});
+    saved.discard();
     redraw();
     showNotice(translate('contacts_saved'));
   };
   const content = [h('h2', {}, translate('contacts_title')), contacts.fields];
-  return formCard(content, translate('save_contacts'), () => saveIfValid([contacts], save));
+  return formCard(saved, content, translate('save_contacts'), () => saveIfValid([contacts], save));
 }
 
 async function keyCards({status}: Ledger, {publicKey}: Key): Promise<Child> {

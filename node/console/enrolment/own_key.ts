@@ -5,7 +5,7 @@ import {startPageOf} from '../frame/navigation';
 import {KeyStore} from '../keys/key_store';
 import {Key} from '../keys/keys';
 import {Child, h, replace} from '../ui/dom';
-import {formCard} from '../ui/fields';
+import {formCard, unsaved} from '../ui/fields';
 import {pageHead} from '../ui/layout';
 import {navigate, redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
@@ -24,7 +24,7 @@ function saveKeyForm(store: KeyStore, key: Key): HTMLElement {
     return showNotice(translate('key_saved'));
   };
   const heading = h('div', {}, h('h2', {}, translate('save_key')), h('p', {class: 'soft'}, translate('save_key_hint')));
-  return formCard([heading, passphrase.fields], translate('save_key_button'), submit);
+  return formCard(unsaved, [heading, passphrase.fields], translate('save_key_button'), submit);
 }
 
 async function keyControls(ledger: Ledger, key: Key): Promise<Child> {

@@ -10,7 +10,7 @@ import {KeyStore, SavedKey} from '../keys/key_store';
 import {Holder, KeyPair} from '../keys/keys';
 import {clearSignInMarker} from '../keys/sign_in_marker';
 import {Child, h, link, replace} from '../ui/dom';
-import {field, formCard, messageOf, showErrors} from '../ui/fields';
+import {field, formCard, messageOf, showErrors, unsaved} from '../ui/fields';
 import {card, facts, pageHead} from '../ui/layout';
 import {redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
@@ -53,14 +53,16 @@ export function savedKeyForm(ledger: Ledger, saved: SavedKey[], done: Continuati
   };
   const askToRemove = () => confirmRemoval(store, chosen(), nameOf(chosen()));
   return formCard(
-      [field(translate('sign_in_as'), choice), field(translate('passphrase_label'), passphrase)], translate('sign_in'),
-      submit, h('button', {type: 'button', class: 'link', click: askToRemove}, translate('remove_key')));
+      unsaved, [field(translate('sign_in_as'), choice), field(translate('passphrase_label'), passphrase)],
+      translate('sign_in'), submit,
+      h('button', {type: 'button', class: 'link', click: askToRemove}, translate('remove_key')));
 }
 
 /// Asks before it deletes a saved key, because an enrolled trader may have no other copy.
 function confirmRemoval(store: KeyStore, key: SavedKey, name: string): void {
   const remove = () => store.forget(key).then(clearSignInMarker).then(redraw);
-  const form = formCard(alertBox('attention', translate('remove_key_warning')), translate('remove_key_button'), remove);
+  const form =
+      formCard(unsaved, alertBox('attention', translate('remove_key_warning')), translate('remove_key_button'), remove);
   replace(openStep(), h('div', {class: 'narrow stack'}, pageHead(translate('remove_key'), {lead: name}), form));
 }
 
@@ -73,7 +75,8 @@ function askForFilePassphrase(name: string, locked: Locked, open: (pair: KeyPair
     await open(pair);
     return closeStep(place);
   };
-  const form = formCard(field(translate('key_file_passphrase', {name}), passphrase), translate('sign_in'), submit);
+  const form =
+      formCard(unsaved, field(translate('key_file_passphrase', {name}), passphrase), translate('sign_in'), submit);
   replace(place, h('div', {class: 'narrow stack sign-in'}, pageHead(translate('sign_in')), form));
   passphrase.focus();
 }

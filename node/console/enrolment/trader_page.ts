@@ -4,7 +4,7 @@ import {pause} from '../api/log_stream';
 import {cancelInvitation, Invitation, invitations} from '../api/office';
 import {certificatesPage} from '../frame/search';
 import {Child, h, link, replace} from '../ui/dom';
-import {formCard, messageOf, showErrors} from '../ui/fields';
+import {formCard, messageOf, showErrors, unsaved} from '../ui/fields';
 import {backLink, card, emptyState, facts, menu, padded, pageHead} from '../ui/layout';
 import {navigationSignal, redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
@@ -45,7 +45,7 @@ function confirmCancellation({ledger, trader}: View, {id, state}: Invitation): v
     showNotice(translate(result));
   };
   const place = openStep();
-  const form = formCard(h('p', {}, translate(consequence)), translate(action), cancel);
+  const form = formCard(unsaved, h('p', {}, translate(consequence)), translate(action), cancel);
   replace(place, h('div', {class: 'narrow stack'}, pageHead(translate(action), {lead: traderName(trader)}), form));
   place.querySelector('h1')?.focus();
 }

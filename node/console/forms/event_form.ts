@@ -1,4 +1,5 @@
 // Generates an event's form from the schema. The labels and hints come from words/en/fields.ts.
+import {SavedInput, Subject} from '../account/saved_input';
 import {isAccepted, isConfidential} from '../api/confidentiality';
 import {isIrreversible} from '../api/irreversible';
 import {Ledger} from '../api/ledger';
@@ -19,14 +20,16 @@ import {fieldErrorOf} from './refusals';
 /// A form's initial values and options.
 export interface Presets {
   values: Fields;
-  hidden?: string[];    ///< JSON names of fields that are preset and not shown
-  required?: string[];  ///< JSON names of optional fields that the user must fill in this time
-  label?: string;       ///< replaces the event's usual title
-  notice?: string;      ///< an explanation to show above the fields
-  info?: string;        ///< like `notice`, for a text that is not a warning
-  extra?: HTMLElement;  ///< further controls to show below the fields
-  about?: string;       ///< the subject under which unfinished input is saved; the default is a hidden number
-  draft?: boolean;      ///< true if the values come from a colleague's draft
+  hidden?: string[];      ///< JSON names of fields that are preset and not shown
+  required?: string[];    ///< JSON names of optional fields that the user must fill in this time
+  label?: string;         ///< replaces the event's usual title
+  notice?: string;        ///< an explanation to show above the fields
+  info?: string;          ///< like `notice`, for a text that is not a warning
+  extra?: HTMLElement;    ///< further controls to show below the fields
+  about?: string;         ///< the subject under which unfinished input is saved; the default is the hidden values
+  earlierAbout?: string;  ///< see Subject
+  follows?: SavedInput;   ///< the input of the form that led to this one, which is signed with it
+  draft?: boolean;        ///< true if the values come from a colleague's draft
   documents?: AttachmentSource|undefined;  ///< adds documents that no field of the event cites
   finish?: (typed: Fields) => Fields;      ///< derives further fields from the visible ones
 }
@@ -86,6 +89,7 @@ function formFields(ledger: Ledger, schema: Schema, kind: EventKind): Field[] {
 
 export interface EventForm {
   element: HTMLFormElement;
+  saved: SavedInput;
   /// Returns the event that the valid inputs and the hidden presets describe.
   read(): Fields;
   /// Returns the unparsed input of the fields that the user has changed.
@@ -122,10 +126,15 @@ export function fieldInputs(ledger: Ledger, schema: Schema, kind: EventKind, nam
 /// Only re-exports have source certificates, so shows the field "sources" only while the basis "reexport" is selected.
 function followBasis(form: HTMLElement, current: () => Fields): void {
   const sources = form.querySelector<HTMLElement>('fieldset[data-field=sources]');
-  if (!sources || !form.querySelector('[name=basis]')) return;
-  const update = () => sources.hidden = current()['basis'] !== 'reexport';
-  form.addEventListener('change', update);
-  update();
+  if (sources && form.querySelector('[name=basis]')) sources.hidden = current()['basis'] !== 'reexport';
+}
+
+/// Returns the subject of a form's saved input. Changes to a draft are offered only for the same draft.
+function subjectOf({name: form}: EventKind, {values, hidden = [], about, earlierAbout, draft}: Presets): Subject {
+  if (draft) return {form, about: 'draft', link: JSON.stringify(values)};
+  if (about !== undefined) return {form, about, earlierAbout};
+  if (hidden.includes('number')) return {form, about: String(values['number'])};
+  return {form, about: hidden.flatMap((name) => name === 'body' ? [] : values[name] ?? []).join(' '), earlierAbout: ''};
 }
 
 /// Returns the event that the inputs and the hidden presets describe, and appends all errors to `errors`.
@@ -154,10 +163,22 @@ export function eventForm(
   const partsOf = ({message = ''}: Field) => typedFields(ledger, schema, kind, message);
   // The node fills in the office of the user's key.
   const isShown = ({json}: Field) => !presets.hidden?.includes(json) && !(json === 'body' && ledger.key?.holder);
-  const inputs = formFields(ledger, schema, kind).filter(isShown).map((field): [Field, Input] => {
-    const slot = {field, scope: kind.name, name: field.name, preset: presets.values[field.json]};
-    return [field, inputFor(context, {...slot, isRequired: isRequired(kind, field, presets)}, partsOf)];
-  });
+  const inputsWith = (values: Fields) =>
+      formFields(ledger, schema, kind).filter(isShown).map((field): [Field, Input] => {
+        const slot = {field, scope: kind.name, name: field.name, preset: values[field.json]};
+        return [field, inputFor(context, {...slot, isRequired: isRequired(kind, field, presets)}, partsOf)];
+      });
+  let inputs = inputsWith(presets.values);
+  const all = () => inputs.map(([field, input]): [string, Json] => [field.json, input.typed()]);
+  const first = new Map(all().map(([name, value]) => [name, JSON.stringify(value)]));
+  const typed = () => Object.fromEntries(all().filter(([name, value]) => JSON.stringify(value) !== first.get(name)));
+  const restore = (earlier: Fields) => {
+    const replaced = inputs;
+    inputs = inputsWith({...presets.values, ...earlier});
+    inputs.forEach(([, input], at) => replaced[at]?.[1].element.replaceWith(input.element));
+    followBasis(element, current);
+  };
+  const saved = new SavedInput(ledger, {...subjectOf(kind, presets), contents: {typed, restore}});
   const submit = async(): Promise<FieldError[]> => {
     const errors: FieldError[] = [];
     readEvent(schema, kind, presets, inputs, errors);
@@ -172,14 +193,14 @@ export function eventForm(
     inputs.map(([field, {element}]) => [element, isKeyProof(field) ? keyProofHelp(ledger, kind) : null]), presets.extra,
     presets.documents?.element
   ];
-  const element = formCard(content, translate('go_on'), submit, translate('check_follows'));
+  const element = formCard(saved, content, translate('go_on'), submit, translate('check_follows'));
   element.classList.add('event');
   followBasis(element, current);
-  const typed = () => inputs.map(([field, input]): [string, Json] => [field.json, input.typed()]);
-  const first = new Map(typed().map(([name, value]) => [name, JSON.stringify(value)]));
+  element.addEventListener('change', () => followBasis(element, current));
   const form: EventForm = {
     element,
-    typed: () => Object.fromEntries(typed().filter(([name, value]) => JSON.stringify(value) !== first.get(name))),
+    saved,
+    typed,
     read: () => readEvent(schema, kind, presets, inputs, []),
     attachments: async () => distinctAttachments(
         [...context.attachments.flatMap((chosen) => chosen() ?? []), ...await presets.documents?.attachments() ?? []]),

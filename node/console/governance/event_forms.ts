@@ -18,8 +18,9 @@ import {Context} from './context';
 
 /// Returns the initial state of an event's form. An office can register only the keys of traders, which have no roles.
 function presetsOf({ledger}: Context, name: string, values: Fields): Presets {
-  if (name !== 'key.register' || ledger.key?.kind !== 'body') return {values};
-  return {values: {...values, kind: 'trader'}, hidden: ['kind', 'exporting', 'importing']};
+  const subject = {about: Object.values(values).join(' '), earlierAbout: ''};
+  if (name !== 'key.register' || ledger.key?.kind !== 'body') return {values, ...subject};
+  return {values: {...values, kind: 'trader'}, hidden: ['kind', 'exporting', 'importing'], ...subject};
 }
 
 /// Shows the command that registers a viewing key. The page cannot do that, because the node needs the secret key.

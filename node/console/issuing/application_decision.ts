@@ -1,4 +1,5 @@
 // The officer's side of an application: its check against the ledger, and the steps to approve, edit or decline it.
+import {SavedInput} from '../account/saved_input';
 import {refusalFrom} from '../api/ledger';
 import {Application, ApplicationContent, declineApplication, reserveNumber} from '../api/office';
 import {Assessment, notChecked} from '../concerns/concern';
@@ -65,7 +66,8 @@ export async function checkApplication(context: FormContext, application: Applic
 }
 
 /// Opens the review of the certificate in `content`. Throws Refusal.
-function reviewApproval(context: FormContext, application: Application, content: ApplicationContent): Promise<void> {
+function reviewApproval(
+    context: FormContext, application: Application, content: ApplicationContent, saved?: SavedInput): Promise<void> {
   const {event, consignee} = content;
   const number = String(event['number']);
   // Reserve only once. After a lost response the application may already be approved, and the officer must still be
@@ -78,6 +80,7 @@ function reviewApproval(context: FormContext, application: Application, content:
   const applied = {...application, event: issueFor(application, application.event)};
   return reviewEvent(context.ledger, event, {
     done: () => openIssued(number),
+    saved,
     content: [changesCard(context, applied, content), consigneeCard(consignee)],
     hasConsigneeName: consignee.name !== '',
     beforeSigning: reserve,
@@ -95,10 +98,12 @@ export async function editApplication(context: FormContext, application: Applica
   const [defaults, number] = await Promise.all([numberAndDates(context), numberFor(context, application)]);
   const form = certificateForm(context, {
     values: {...formValues(application), number},
+    subject: {form: 'application.edit', about: `${application.id}.${application.revision}`},
     asksExporter: false,
     lastSection: (values) => numberSection(context, defaults, values),
     footnote: translate('certificate_form_footnote'),
-    submit: (edited) => reviewApproval(context, application, {...edited, event: issueFor(application, edited.event)})
+    submit: (edited, saved) =>
+        reviewApproval(context, application, {...edited, event: issueFor(application, edited.event)}, saved)
   });
   const step = openStep();
   const title = translate('application_edit_title', {id: application.id});
@@ -110,12 +115,14 @@ export async function editApplication(context: FormContext, application: Applica
 
 /// Opens the step that asks for the reason to reject an application, or to return it for changes.
 export function askReason(context: FormContext, application: Application, action: 'reject'|'request_changes'): void {
-  const {id, trader} = application;
+  const {id, revision, trader} = application;
+  const saved = new SavedInput(context.ledger, {form: `application.${action}`, about: `${id}.${revision}`});
   const reason = h('textarea', {name: 'reason', rows: 4, maxlength: messageLettersMax, dir: 'auto'});
   const decline = async () => {
     const text = reason.value.trim();
     if (text === '') return [{control: reason, message: translate('application_reason_missing')}];
     await declineApplication(context.ledger, application, action, text);
+    saved.discard();
     showNotice(translate(`application_${action}_done`, {id}));
     return navigate('/today?list=applications');
   };
@@ -125,6 +132,7 @@ export function askReason(context: FormContext, application: Application, action
       h('div', {class: 'narrow stack'},
         pageHead(translate(`application_${action}_title`, {id}), {lead: context.names.ofTrader(trader)}),
         formCard(
-            field(translate('application_reason'), reason, {hint}), translate(`application_${action}_send`), decline)));
+            saved, field(translate('application_reason'), reason, {hint}), translate(`application_${action}_send`),
+            decline)));
   reason.focus();
 }

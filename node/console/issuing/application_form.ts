@@ -6,9 +6,8 @@ import {optional} from '../api/optional_data';
 import {localizedNames} from '../api/participant_names';
 import {Fields, toHex} from '../proof/wire';
 import {warningsAbout} from '../signing/completion';
-import {withSavedInput} from '../signing/event_workflow';
 import {Child, h, replace} from '../ui/dom';
-import {field, formCard} from '../ui/fields';
+import {field, formCard, unsaved} from '../ui/fields';
 import {pageHead} from '../ui/layout';
 import {navigate, redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
@@ -40,13 +39,13 @@ export async function whyNoApplications(ledger: Ledger): Promise<HTMLElement|nul
 }
 
 /// The request ID is saved with the input, so that a retry after a reload does not create a second application.
-function remarkSection(values: Fields, requestId: string): Section {
+function remarkSection(values: Fields, requestId: () => string): Section {
   const remark = h('textarea', {name: 'remark', rows: 3, maxlength: messageLettersMax, dir: 'auto'});
   remark.value = textOf(values['remark']);
   return {
     element: h('section', {}, field(translate('application_remark'), remark, {isOptional: true})),
     read: () => ({}),
-    typed: () => ({remark: remark.value, request_id: requestId})
+    typed: () => ({remark: remark.value, request_id: requestId()})
   };
 }
 
@@ -58,7 +57,7 @@ async function checkAnswers(
   const {ledger} = context;
   const submit = async () => {
     const {id} = await submitApplication(ledger, content, requestId, earlier);
-    saved.forget();
+    saved.discard();
     showNotice(translate('application_sent', {id}));
     navigate(`/application/${id}`);
   };
@@ -73,40 +72,45 @@ async function checkAnswers(
       h('div', {class: 'narrow stack check-answers'},
         pageHead(translate('application_check'), {lead: translate('application_check_lead')}),
         warnings.map((text) => alertBox('attention', text)), summary,
-        formCard(h('p', {}, translate('application_declaration')), translate('application_submit'), submit)));
+        formCard(unsaved, h('p', {}, translate('application_declaration')), translate('application_submit'), submit)));
   place.querySelector('h1')?.focus();
 }
 
-/// Shows the form in `place`, below `note`. It first offers any saved input. `values` come from the page's address.
+/// Shows the form in `place`, below `note`. `values` come from the page's address.
 /// `earlier` is the application that the form revises.
-export async function showApplicationForm(
+export function showApplicationForm(
     context: FormContext, place: HTMLElement,
-    {values, note, earlier}: {values?: Fields, note?: Child, earlier?: Application}): Promise<void> {
-  const saved = await SavedInput.open(
-      context.ledger, 'application', earlier ? `${earlier.id}.${earlier.revision}` : '', values ? location.search : '');
-  const open = (restored: Fields) => {
-    const requestId = textOf(restored['request_id']) || toHex(crypto.getRandomValues(new Uint8Array(requestIdBytes)));
-    replace(place, note, certificateForm(context, {
-              values: values ?? (earlier ? {...formValues(earlier), remark: earlier.remark} : {}),
-              restored,
-              saved,
-              asksExporter: false,
-              lastSection: (initial) => remarkSection(initial, requestId),
-              footnote: translate('application_form_footnote'),
-              submit: (content) => checkAnswers(context, content, {saved, requestId, earlier})
-            }));
+    {values, note, earlier}: {values?: Fields, note?: Child, earlier?: Application}): void {
+  let requestId = '';
+  const lastSection = (given: Fields) => {
+    requestId = textOf(given['request_id']);
+    return remarkSection(given, () => requestId);
   };
-  await withSavedInput(saved, place, open);
+  const submit = async (content: ApplicationContent, saved: SavedInput) => {
+    requestId ||= toHex(crypto.getRandomValues(new Uint8Array(requestIdBytes)));
+    await saved.save();
+    await checkAnswers(context, content, {saved, requestId, earlier});
+  };
+  const about = earlier ? `${earlier.id}.${earlier.revision}` : '';
+  const form = certificateForm(context, {
+    values: values ?? (earlier ? {...formValues(earlier), remark: earlier.remark} : {}),
+    subject: {form: 'application', about, link: values ? location.search : ''},
+    asksExporter: false,
+    lastSection,
+    footnote: translate('application_form_footnote'),
+    submit
+  });
+  replace(place, note, form);
 }
 
 /// Opens the step in which the trader revises an application. `reason` repeats what the office asked for.
-export async function reviseApplication(context: FormContext, earlier: Application, reason: Child): Promise<void> {
+export function reviseApplication(context: FormContext, earlier: Application, reason: Child): void {
   const place = h('div', {class: 'stack'});
   const step = openStep();
   replace(
       step, h('div', {class: 'narrow stack'}, pageHead(translate('application_edit_title', {id: earlier.id})), place));
   step.querySelector('h1')?.focus();
-  await showApplicationForm(context, place, {earlier, note: reason});
+  showApplicationForm(context, place, {earlier, note: reason});
 }
 
 /// Opens the step in which the trader confirms the withdrawal of an application.
@@ -120,6 +124,7 @@ export function confirmWithdrawal(ledger: Ledger, application: Application): voi
   replace(
       step,
       h('div', {class: 'narrow stack'}, pageHead(translate('application_withdraw_title', {id: application.id})),
-        formCard(h('p', {}, translate('application_withdraw_text')), translate('application_withdraw'), withdraw)));
+        formCard(
+            unsaved, h('p', {}, translate('application_withdraw_text')), translate('application_withdraw'), withdraw)));
   step.querySelector('h1')?.focus();
 }

@@ -1,5 +1,5 @@
 // The form for a new certificate. A trader's application uses it too, with a remark in place of the number and dates.
-import {SavedInput} from '../account/saved_input';
+import {SavedInput, Subject} from '../account/saved_input';
 import {ApplicationContent} from '../api/office';
 import {fieldErrorOf, jsonPath} from '../forms/refusals';
 import {kindOf} from '../proof/prices';
@@ -16,13 +16,12 @@ import {partiesSection} from './parties_section';
 export interface FormOptions {
   /// Fields of `cert.issue` with codes and pseudonyms, and optionally `consignee_name` and `consignee_address`.
   values: Fields;
-  restored?: Fields;  ///< saved input, which replaces `values` and appears as it was typed
-  saved?: SavedInput;
+  subject: Subject;  ///< of the saved input
   asksExporter: boolean;
   lastSection: (values: Fields) => Section;
   footnote: string;
   /// Called with valid answers. A Refusal that it throws is shown at the field that it names.
-  submit: (content: ApplicationContent) => Promise<void>;
+  submit: (content: ApplicationContent, saved: SavedInput) => Promise<void>;
 }
 
 /// Returns the form's initial values for an application, or for a certificate with its consignee.
@@ -71,12 +70,23 @@ function revealed(errors: FieldError[]): FieldError[] {
   return errors;
 }
 
-export function certificateForm(context: FormContext, options: FormOptions): HTMLFormElement {
-  const values = {...withNames(context, options.values), ...options.restored};
+function sectionsWith(context: FormContext, options: FormOptions, values: Fields) {
   const goods = goodsSection(values);
   const origin = originSection(context, values, goods.weight);
   const sections = [partiesSection(context, values, options.asksExporter), goods, origin, options.lastSection(values)];
+  return {sections, origin};
+}
+
+export function certificateForm(context: FormContext, options: FormOptions): HTMLFormElement {
+  const values = withNames(context, options.values);
+  let {sections, origin} = sectionsWith(context, options, values);
   const typed = (): Fields => Object.assign({}, ...sections.map((section) => section.typed()));
+  const restore = (earlier: Fields) => {
+    const replaced = sections;
+    ({sections, origin} = sectionsWith(context, options, {...values, ...earlier}));
+    sections.forEach(({element}, at) => replaced[at]?.element.replaceWith(element));
+  };
+  const saved = new SavedInput(context.ledger, {...options.subject, contents: {typed, restore}});
 
   const submit = async () => {
     const answers = new Answers();
@@ -87,16 +97,13 @@ export function certificateForm(context: FormContext, options: FormOptions): HTM
     if (answers.errors.length > 0) return revealed(answers.errors);
     const text = (name: string) => textOf(typed()[name]).trim();
     const consignee = {name: text('consignee_name'), address: text('consignee_address')};
-    return options.submit({event, consignee, remark: text('remark')})
+    return options.submit({event, consignee, remark: text('remark')}, saved)
         .catch((error: unknown) => revealed([fieldErrorOf(error, controlsByPath(context, form))]));
   };
   const form: HTMLFormElement =
-      formCard(sections.map(({element}) => element), translate('go_on'), submit, options.footnote);
+      formCard(saved, sections.map(({element}) => element), translate('go_on'), submit, options.footnote);
   form.classList.add('certificate');
-  form.addEventListener('input', () => {
-    origin.update(typed());
-    options.saved?.save(typed());
-  });
+  form.addEventListener('input', () => origin.update(typed()));
   origin.update(typed());
   return form;
 }

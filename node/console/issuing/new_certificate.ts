@@ -6,7 +6,6 @@ import {afterPriceWarning} from '../forms/price_warning';
 import {Fields} from '../proof/wire';
 import {dropDraft, sharedDrafts} from '../signing/drafts';
 import {reviewEvent} from '../signing/event_review';
-import {withSavedInput} from '../signing/event_workflow';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {card} from '../ui/layout';
@@ -75,28 +74,24 @@ export async function showCertificateForm(
     numberAndDates(context),
     query.has('draft') ? startFromDraft(ledger, Number(query.get('draft'))) : startFromLink(context, query)
   ]);
-  const saved = await SavedInput.open(ledger, 'cert.issue', '', start ? String(query) : '');
   const {values = {}, note, draftId} = start ?? {};
-  const isDraft = draftId !== undefined;
-  const submit = ({event: typed, consignee}: ApplicationContent) => {
+  const subject = {form: 'cert.issue', about: draftId === undefined ? '' : 'draft', link: start ? String(query) : ''};
+  const submit = ({event: typed, consignee}: ApplicationContent, saved: SavedInput) => {
     const digest = textOf(values['private_digest']);
     const event = {action: 'cert.issue', ...typed, ...digest ? {private_digest: digest} : {}};
-    const done = ({number}: Fields) => {
-      if (!isDraft) saved.forget();
-      void finish(ledger, String(number), consignee, draftId);
-    };
+    const done = ({number}: Fields) => void finish(ledger, String(number), consignee, draftId);
     return reviewEvent(ledger, event, {
       done,
+      saved,
       content: consigneeCard(consignee),
       hasConsigneeName: consignee.name !== '',
       draftFields: consignee.name === '' ? {} : formValues({event: {}, consignee})
     });
   };
-  const open = (restored: Fields) => {
+  const open = () => {
     const form = certificateForm(context, {
       values,
-      restored,
-      ...isDraft ? {} : {saved},
+      subject,
       asksExporter: true,
       lastSection: (given) => numberSection(context, defaults, given),
       footnote: translate('certificate_form_footnote'),
@@ -105,5 +100,5 @@ export async function showCertificateForm(
     replace(place, note, form);
     if (query.has('copy')) form.querySelector<HTMLElement>('[name="hs_lines[0].weight_centicarats"]')?.focus();
   };
-  await afterPriceWarning(ledger, place, () => isDraft ? open({}) : withSavedInput(saved, place, open));
+  await afterPriceWarning(ledger, place, open);
 }

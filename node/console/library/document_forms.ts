@@ -1,4 +1,5 @@
 // The forms that add a document, change its audience, withdraw it, and upload its file again. Each opens as a step.
+import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
 import {Attachment, uploadAll, uploadedLines} from '../documents/attachments';
 import {audienceChoice} from '../documents/audience';
@@ -10,7 +11,7 @@ import {Fields} from '../proof/wire';
 import {reviewEvents} from '../signing/event_review';
 import {startEvent} from '../signing/event_workflow';
 import {Child, h, replace} from '../ui/dom';
-import {FieldError, formCard} from '../ui/fields';
+import {FieldError, formCard, unsaved} from '../ui/fields';
 import {pageHead} from '../ui/layout';
 import {progressBar} from '../ui/progress';
 import {navigate, redraw} from '../ui/router';
@@ -23,10 +24,11 @@ function showForm(title: string, lead: Child, form: HTMLElement): void {
   head.querySelector('h1')?.focus();
 }
 
-/// Renders a form that leads to the review of one `document.add`, and then to the document's page.
+/// Renders a form that leads to the review of one `document.add`, and then to the document's page. A form that
+/// begins with the choice of a file has no `saved` input.
 function additionForm(
     ledger: Ledger, action: string, content: Child,
-    source: {check(errors: FieldError[]): void, attachment(): Attachment|undefined}): HTMLElement {
+    source: {check(errors: FieldError[]): void, attachment(): Attachment|undefined}, saved?: SavedInput): HTMLElement {
   const submit = async () => {
     const errors: FieldError[] = [];
     source.check(errors);
@@ -35,9 +37,10 @@ function additionForm(
     const {digest} = attachment;
     const attachments = [{...attachment, review: await publishedReviewOf(ledger, digest)}];
     const done = () => navigate(`/document/${ledger.key?.party}-${digest}`);
-    return reviewEvents(ledger, [], {attachments, action, done}).catch((error: unknown) => [fieldErrorOf(error, {})]);
+    return reviewEvents(ledger, [], {attachments, action, saved, done})
+        .catch((error: unknown) => [fieldErrorOf(error, {})]);
   };
-  return formCard(content, translate('go_on'), submit, translate('check_follows'));
+  return formCard(saved ?? unsaved, content, translate('go_on'), submit, translate('check_follows'));
 }
 
 /// Opens the form that adds a document. `expected` is the digest that the file must have, and `file` is a file that
@@ -56,7 +59,8 @@ export async function openAudienceChange(ledger: Ledger, name: string, {digest, 
   const file = {name, digest: String(digest), bytes: Number(bytes), type: String(type), content: undefined};
   const choice = await audienceChoice(ledger, file, {name: 'document-audience'});
   const action = translate('document_change');
-  showForm(action, h('bdi', {}, name), additionForm(ledger, action, choice.element, choice));
+  const saved = new SavedInput(ledger, {form: 'document.audience', about: file.digest});
+  showForm(action, h('bdi', {}, name), additionForm(ledger, action, choice.element, choice, saved));
 }
 
 export function openWithdrawal(ledger: Ledger, digest: string): Promise<void> {
@@ -79,7 +83,7 @@ export function openRepair(ledger: Ledger, digest: string): void {
     redraw();
     return [];
   };
-  const form = formCard([picker.element, status], translate('document_upload_again'), submit);
+  const form = formCard(unsaved, [picker.element, status], translate('document_upload_again'), submit);
   picker.acceptDrops(form);
   showForm(translate('document_upload_again'), translate('document_add_expected'), form);
 }

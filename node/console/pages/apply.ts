@@ -40,5 +40,5 @@ export async function showApply(ledger: Ledger, page: HTMLElement): Promise<void
   } :
                          await startFromLink(context, query);
   show(pageHead(title, {lead: translate('apply_lead'), actions: copyMenu(context, earlier)}));
-  await showApplicationForm(context, place, start ?? {});
+  showApplicationForm(context, place, start ?? {});
 }

@@ -1,4 +1,5 @@
 // Lets an officer enter or correct the company at the other end of a certificate, which the printed documents name.
+import {SavedInput} from '../account/saved_input';
 import {CompanyNames, Side} from '../api/company_names';
 import {Ledger, Row} from '../api/ledger';
 import {ForeignParty, isOwnOfficer, saveForeignParty} from '../api/office';
@@ -13,9 +14,11 @@ import {translate} from '../words/words';
 function openForm(ledger: Ledger, number: string, side: Side, known: ForeignParty|undefined): void {
   const name = h('input', {name: 'party_name', autocomplete: 'off', value: known?.name});
   const address = h('textarea', {name: 'party_address', rows: 3}, known?.address);
+  const saved = new SavedInput(ledger, {form: 'foreign_party', about: number});
   const save = async () => {
     if (!name.value.trim()) return [{control: name, message: translate('paper_party_name_missing')}];
     await saveForeignParty(ledger, number, {name: name.value.trim(), address: address.value.trim()});
+    saved.discard();
     redraw();
     return showNotice(translate('paper_party_saved'));
   };
@@ -25,7 +28,7 @@ function openForm(ledger: Ledger, number: string, side: Side, known: ForeignPart
   replace(
       openStep(),
       h('div', {class: 'narrow stack'}, pageHead(translate(`paper_edit_${side}`), {lead: number}),
-        formCard(fields, translate('paper_party_save'), save, translate('paper_party_private'))));
+        formCard(saved, fields, translate('paper_party_save'), save, translate('paper_party_private'))));
   name.focus();
 }
 

@@ -1,4 +1,5 @@
 // Prepares typed events for the review step, and signs them in one envelope.
+import {discardSavedInput} from '../account/input_storage';
 import {loadCompanyNames} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
 import {dryRunEnvelope} from '../api/envelopes';
@@ -32,6 +33,7 @@ export interface ReviewOptions {
   /// Called once the events are on the ledger, with the first event as the node completed it. The review has closed and
   /// a notice is shown by then; the callback may show its own.
   done: (event: Fields) => void;
+  saved?: {ids: string[]}|undefined;  ///< the form's saved input, which is deleted once the events are on the ledger
   title?: string;
   action?: string|undefined;  ///< replaces the event's usual name
   signLabel?: string;
@@ -185,6 +187,7 @@ async function reviewPrepared(
     await uploadAll(ledger, attachments, progress);
     texts.forEach(savePrivateText);
     await submission.send();
+    for (const id of options.saved?.ids ?? []) discardSavedInput(id);
     // The notice comes first. If the callback's redraw fails, the user still sees that the event is on the ledger.
     leave(translate('sent'));
     options.done(first.event);

@@ -1,5 +1,4 @@
 // The workflow from a form to a signed event: the user fills in the form, checks the review, and signs.
-import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
 import {parameterDefaults} from '../api/parameter_defaults';
 import {publicationOffer} from '../documents/reports';
@@ -11,7 +10,7 @@ import {Fields} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
 import {pageHead} from '../ui/layout';
 import {closeStep, openStep} from '../ui/step';
-import {actionLabel, moment, translate} from '../words/words';
+import {actionLabel, translate} from '../words/words';
 
 import {complete, warningsAbout} from './completion';
 import {reviewEvent, reviewExactEvents} from './event_review';
@@ -40,34 +39,31 @@ export async function startEvent(
   const number = given.hidden?.includes('number') ? String(given.values['number']) : '';
   const subject = number || (given.hidden?.includes('id') ? String(given.values['id'] ?? '') : '');
   const heading = () => pageHead(given.label ?? actionLabel(kind.name), {lead: subject});
-  const [saved, figures, documents] = await Promise.all([
-    SavedInput.open(ledger, name, given.about ?? number), loadFigures(ledger, name, given.values['number']),
+  const [figures, documents] = await Promise.all([
+    loadFigures(ledger, name, given.values['number']),
     name === 'review.publish' && subject ? publicationOffer(ledger, subject) : given.documents
   ]);
   const signed = (event: Fields) => {
-    saved.forget();
     closeForm(place);
     done(event);
   };
   const review = async (filled: EventForm) => {
     const typed = given.finish ? given.finish(filled.read()) : filled.read();
     const attachments = await filled.attachments();
-    await reviewEvent(ledger, typed, {done: signed, action: given.label, content: figures?.(typed), attachments});
+    const saved = {ids: [...filled.saved.ids, ...given.follows?.ids ?? []]};
+    await reviewEvent(
+        ledger, typed, {done: signed, action: given.label, content: figures?.(typed), attachments, saved});
   };
-  const open = (before: Fields) => {
-    const form = eventForm(ledger, schema, kind, {...given, documents, values: {...given.values, ...before}}, review);
+  const open = () => {
+    const form = eventForm(ledger, schema, kind, {...given, documents}, review);
     const above = figures && h('div', {}, figures(form.read()));
-    form.element.addEventListener('input', () => {
-      if (!given.draft) saved.save({...before, ...form.typed()});
-      if (above) replace(above, figures(form.read()));
-    });
+    if (above) form.element.addEventListener('input', () => replace(above, figures(form.read())));
     showForm(place, heading(), form, above);
   };
-  const begin = async () => given.draft ? open({}) : withSavedInput(saved, place, open, heading());
-  if (!carriesValue(schema, kind)) return begin();
+  if (!carriesValue(schema, kind)) return open();
   const warning = h('div');
   replace(place, h('div', {class: 'narrow stack'}, heading(), warning));
-  await afterPriceWarning(ledger, warning, begin);
+  await afterPriceWarning(ledger, warning, open);
 }
 
 /// Proposes an event in a motion: shows the event's form with the initial `values`, and then the form of the motion
@@ -82,11 +78,13 @@ export async function propose(
     closeForm(place);
     done(event);
   };
-  const form = eventForm(ledger, schema, kind, {values, hidden: ['motion']}, async (filled) => {
+  const about = ['proposed', name, ...Object.values(values)].join(' ');
+  const form = eventForm(ledger, schema, kind, {values, hidden: ['motion'], about}, async (filled) => {
     const [[completed], closes] = await Promise.all([complete(ledger, [filled.read()]), earliestClosingTime(ledger)]);
     const finish = (motion: Fields) => ({...motion, event: {...completed?.event, motion: motion['id'] ?? ''}});
     const presets = {values: {closes}, hidden: ['subject'], finish, documents: {attachments: filled.attachments}};
-    await startEvent(ledger, openStep(), 'motion.open', presets, signed);
+    await startEvent(
+        ledger, openStep(), 'motion.open', {...presets, about, earlierAbout: '', follows: filled.saved}, signed);
   });
   showForm(place, pageHead(actionLabel(kind.name), {lead: translate('motion_follows')}), form);
 }
@@ -105,25 +103,6 @@ export async function carryOut(
     ledger: Ledger, place: HTMLElement, name: string, values: Fields, done: (event: Fields) => void): Promise<void> {
   const event = {action: name, ...values};
   await reviewExactEvents(ledger, [event], {done, warnings: await warningsAbout(ledger, event)}, place);
-}
-
-/// Calls `open` with the input that was saved earlier, or with no fields. If there is saved input, first asks in
-/// `place`, below `title`, whether to restore it, so that the user does not unknowingly sign old values.
-export async function withSavedInput(
-    saved: SavedInput, place: HTMLElement, open: (fields: Fields) => void, title?: HTMLElement): Promise<void> {
-  const found = await saved.load();
-  if (!found) return open({});
-  const startAgain = () => {
-    saved.forget();
-    open({});
-  };
-  const resume =
-      h('button', {type: 'button', class: 'primary', click: () => open(found.fields)}, translate('typed_go_on'));
-  const question =
-      h('div', {class: 'card pad stack'}, h('p', {}, translate('typed_found', {time: moment(found.time)})),
-        h('p', {class: 'row'}, resume, h('button', {type: 'button', click: startAgain}, translate('typed_drop'))));
-  replace(place, h('div', {class: 'narrow stack'}, title, question));
-  resume.focus();
 }
 
 /// Opens a colleague's draft for review and signature. The office in the draft (`body` in the schema) is replaced by

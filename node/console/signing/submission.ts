@@ -1,7 +1,7 @@
 // Signs one event once, and resends the same signed bytes until the ledger accepts or refuses them. A second signature
 // would have another nonce, so the ledger could accept the event twice. Until its outcome is known, the envelope is
 // stored encrypted in the browser, so that it survives a reload.
-import {SavedInput} from '../account/saved_input';
+import {cipherOf, discardSavedInput, readRecord, recordName, writeRecord} from '../account/input_storage';
 import {sendEnvelope} from '../api/envelopes';
 import {Ledger, refusalFrom} from '../api/ledger';
 import {waitForTablesIfReachable} from '../api/table_lag';
@@ -54,19 +54,20 @@ export class Submission {
 
   private async remember(envelope: Uint8Array|undefined): Promise<void> {
     this.signed = envelope;  // allows a retry from this page even if the browser cannot store anything
-    const {store, all} = await this.stored();
+    const {id, cipher, all} = await this.stored();
     const kept = Object.entries(all).filter(([name]) => name !== this.name);
     if (envelope) kept.push([this.name, toHex(envelope)]);
-    if (kept.length > 0)
-      store.save(Object.fromEntries(kept.slice(-unansweredMax)));
-    else
-      store.forget();
-    await store.flushed();
+    const record = {time: new Date().toISOString(), fields: Object.fromEntries(kept.slice(-unansweredMax))};
+    if (kept.length === 0)
+      discardSavedInput(id);
+    else if (cipher)
+      await writeRecord(id, record, cipher).catch(() => undefined);
   }
 
   /// Loads the key's envelopes that have no outcome yet, as a map from event identity to hex bytes.
-  private async stored(): Promise<{store: SavedInput, all: Fields}> {
-    const store = await SavedInput.open(this.ledger, 'unanswered', '');
-    return {store, all: (await store.load().catch(() => undefined))?.fields ?? {}};
+  private async stored(): Promise<{id: string, cipher: CryptoKey|undefined, all: Fields}> {
+    const [id, cipher] =
+        [recordName(this.ledger, 'unanswered', ''), this.ledger.key && await cipherOf(this.ledger.key)];
+    return {id, cipher, all: (cipher && await readRecord(id, cipher).catch(() => undefined))?.fields ?? {}};
   }
 }

@@ -1,7 +1,7 @@
 // The form for the number on a printed import receipt.
 import {certificateId} from '../formats/codes';
 import {h} from '../ui/dom';
-import {field, formCard} from '../ui/fields';
+import {field, formCard, unsaved} from '../ui/fields';
 import {navigate} from '../ui/router';
 import {translate} from '../words/words';
 
@@ -13,6 +13,6 @@ export function receiptNumberForm(): HTMLElement {
     return number ? navigate(`/receipt/#${number}`) : [{control: input, message: translate('bad_number')}];
   };
   return formCard(
-      field(translate('receipt_number_label'), input, {hint: translate('receipt_number_hint')}), translate('check'),
-      submit);
+      unsaved, field(translate('receipt_number_label'), input, {hint: translate('receipt_number_hint')}),
+      translate('check'), submit);
 }

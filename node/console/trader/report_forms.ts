@@ -106,8 +106,7 @@ class Findings {
   }
 }
 
-function finish(address: string, notice: TextKey, {number}: Row, saved: SavedInput): void {
-  saved.forget();
+function finish(address: string, notice: TextKey, {number}: Row): void {
   navigate(address);
   showNotice(translate(notice, {number: String(number)}));
 }
@@ -133,25 +132,10 @@ async function reviewFindings(
            beforeSigning: async () => {
              if (remark.text) await addRemark(ledger, {number: String(certificate['number']), ...remark});
            },
-           done: () => finish('/my', 'my_report_signed', certificate, saved)
+           saved,
+           done: () => finish('/my', 'my_report_signed', certificate)
          })
       .catch((error: unknown) => [fieldErrorOf(error, findings.controls())]);
-}
-
-/// Fills the form's controls from `restored`, and saves their values whenever the trader types.
-export function restoreAndSaveInput(form: HTMLElement, restored: Fields, saved: SavedInput): void {
-  const controls = [...form.querySelectorAll<HTMLInputElement>('input[name], textarea[name]')];
-  for (const control of controls.filter(({name}) => name in restored)) {
-    if (control.type !== 'radio')
-      control.value = String(restored[control.name]);
-    else if (control.value === restored[control.name])
-      control.click();
-    if (control.value) control.closest('details')?.setAttribute('open', '');
-  }
-  form.addEventListener('input', () => {
-    const filled = controls.filter(({type, checked}) => type !== 'radio' || checked);
-    saved.save(Object.fromEntries(filled.map(({name, value}) => [name, value])));
-  });
 }
 
 /// Renders the form for the first report on a delivery, or for its correction.
@@ -167,7 +151,7 @@ export function confirmationForm(shipment: Shipment, saved: SavedInput): HTMLEle
   };
   const commentField = field(translate('my_comment'), comment, {hint: translate('my_remark_hint'), isOptional: true});
   return formCard(
-      [findings.element, shipment.takesRemarks ? commentField : null], translate('my_continue'), submit,
+      saved, [findings.element, shipment.takesRemarks ? commentField : null], translate('my_continue'), submit,
       translate('my_nothing_sent'));
 }
 
@@ -187,9 +171,11 @@ export function discrepancyForm(shipment: Shipment, saved: SavedInput): HTMLElem
     if (errors.length > 0) return errors;
     if (event) return reviewFindings(shipment, findings, event, {kind: 'discrepancy', text}, saved);
     await addRemark(shipment.ledger, {number: String(certificate['number']), kind: 'discrepancy', text});
-    return finish(`/my/${certificate['number']}`, 'my_discrepancy_sent', certificate, saved);
+    saved.discard();
+    return finish(`/my/${certificate['number']}`, 'my_discrepancy_sent', certificate);
   };
   const form = formCard(
+      saved,
       [
         arrived?.element, findings.element,
         field(translate('my_description'), description, {hint: translate('my_remark_hint')})
@@ -215,10 +201,11 @@ export function disputeForm({ledger, certificate}: Shipment, saved: SavedInput):
     if (errors.length > 0) return errors;
     return reviewEvent(ledger, {action: 'receipt.dispute', number, cause: text}, {
       content: card(translate('my_figures'), comparison(certificate)),
-      done: () => finish(`/my/${number}`, 'my_dispute_signed', certificate, saved)
+      saved,
+      done: () => finish(`/my/${number}`, 'my_dispute_signed', certificate)
     });
   };
   return formCard(
-      field(translate('my_dispute_label'), cause, {hint: translate('my_dispute_hint')}), translate('my_continue'),
-      submit, translate('my_nothing_sent'));
+      saved, field(translate('my_dispute_label'), cause, {hint: translate('my_dispute_hint')}),
+      translate('my_continue'), submit, translate('my_nothing_sent'));
 }

@@ -11,14 +11,13 @@ import {concernPanel} from '../concerns/panel';
 import {comparison} from '../records/comparison';
 import {confidentialText} from '../records/vouching';
 import {actionsOn} from '../signing/actions';
-import {withSavedInput} from '../signing/event_workflow';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, pageHead} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';
 import {dollars, moment, TextKey, translate} from '../words/words';
 
 import {partnerText, receiptLink, statusTags} from './lists';
-import {confirmationForm, discrepancyForm, disputeForm, restoreAndSaveInput, Shipment} from './report_forms';
+import {confirmationForm, discrepancyForm, disputeForm, Shipment} from './report_forms';
 import {awaitsConfirmation} from './shipments';
 
 interface ShipmentForm {
@@ -38,18 +37,6 @@ function availableForms({certificate, takesRemarks}: Shipment, events: string[])
     [events.includes('receipt.dispute'), {name: 'dispute', title: 'do_receipt_dispute', draw: disputeForm}],
   ];
   return all.filter(([isAvailable]) => isAvailable).map(([, form]) => form);
-}
-
-/// Renders the form, or first the offer to restore its saved input.
-async function formWithSavedInput(shipment: Shipment, form: ShipmentForm): Promise<HTMLElement> {
-  const place = h('div');
-  const saved = await SavedInput.open(shipment.ledger, `my.${form.name}`, String(shipment.certificate['number']));
-  await withSavedInput(saved, place, (restored) => {
-    const element = form.draw(shipment, saved);
-    replace(place, element);
-    restoreAndSaveInput(element, restored, saved);
-  });
-  return place;
 }
 
 const formAddress = ({number}: Row, form: string) => `/my/${number}?form=${form}`;
@@ -125,7 +112,7 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
   if (form)
     return draw(
         pageHead(translate(form.title), {lead: [h('b', {}, number), h('br'), sender]}), concerns,
-        await formWithSavedInput(shipment, form),
+        form.draw(shipment, new SavedInput(ledger, {form: `my.${form.name}`, about: number})),
         form.draw === confirmationForm && shipment.takesRemarks ? discrepancyOffer(certificate) : null);
   draw(
       pageHead(number, {lead: sender, status: statusTags({ledger, discrepancies}, certificate)}), concerns,

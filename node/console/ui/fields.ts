@@ -95,10 +95,21 @@ export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
+/// Saves the input of a form. See account/saved_input.ts.
+export interface InputKeeper {
+  attach(form: HTMLElement): void;
+}
+
+/// For a form that asks for a secret, a file or a number to look up, or that has no fields.
+export const unsaved: InputKeeper = {
+  attach: () => undefined
+};
+
 /// Renders a form in a card, with one primary button. `submit` returns the errors to show, if any; an exception is
 /// shown too. The button is disabled while `submit` runs. `footnote` appears below the button.
 export function formCard(
-    content: Child, buttonText: string, submit: () => Promise<FieldError[]|void>, footnote?: Child): HTMLFormElement {
+    saved: InputKeeper, content: Child, buttonText: string, submit: () => Promise<FieldError[]|void>,
+    footnote?: Child): HTMLFormElement {
   const button = h('button', {type: 'submit', class: 'primary big'}, buttonText);
   const run = async (event: Event) => {
     event.preventDefault();
@@ -112,5 +123,6 @@ export function formCard(
   const form: HTMLFormElement =
       h('form', {class: 'card pad stack', novalidate: true, submit: (event) => void run(event)}, content,
         h('div', {}, button), footnote ? h('small', {}, footnote) : null);
+  saved.attach(form);
   return form;
 }

@@ -5,9 +5,10 @@ let show: () => Promise<void> = async () => {};
 let navigation = new AbortController();
 
 /// Starts the router. The callback `begin` renders the current URL; it runs at once and after every change of the URL.
-export function startRouter(begin: () => Promise<void>): void {
+/// `staysOnPage` runs after a move in the browser's history, and returns true if the page has followed it by itself.
+export function startRouter(begin: () => Promise<void>, staysOnPage = () => false): void {
   show = begin;
-  addEventListener('popstate', redraw);
+  addEventListener('popstate', () => staysOnPage() || redraw());
   // Browsers restore pages from the back/forward cache. Redraw such a page, because its data may be stale.
   addEventListener('pagehide', () => navigation.abort());
   addEventListener('pageshow', (event) => event.persisted && redraw());

@@ -32,7 +32,10 @@ export const signingTexts = {
   left_empty: 'Fill in “{field}”.',
   sum: 'Total: {carats} carats, {usd} US dollars',
   sum_carats: 'Total: {carats} carats',
-  typed_found: 'You started this form on {time}, but did not sign it.',
+  typed_found: 'You started this form on {time}.',
+  typed_not_saved: 'This browser cannot save what you type here. Its storage may be full or blocked. ' +
+      'Finish the form before you leave or reload the page.',
+  typed_taken: 'Saved input is missing here, because it was resumed or discarded in another tab.',
   typed_go_on: 'Resume',
   typed_drop: 'Start again',
   list_unclear:
