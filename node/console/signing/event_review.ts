@@ -194,7 +194,9 @@ async function reviewPrepared(
     extendNotice(uploadedLines(ledger, attachments));
   };
   const saveDraft = async () => {
-    if (await shareDraft(ledger, {...first.event, ...options.draftFields})) leave(translate('draft_shared'));
+    if (!await shareDraft(ledger, {...first.event, ...options.draftFields})) return;
+    for (const id of options.saved?.ids ?? []) discardSavedInput(id);
+    leave(translate('draft_shared'));
   };
   // A draft cannot carry a file.
   const hasDraft = all.length === 1 && attachments.length === 0 && !options.hasNoDraft && ledger.key?.kind !== 'trader';
