@@ -27,7 +27,7 @@ add_custom_command(OUTPUT "${texts}/changelog.gz"
 # entry is SOURCE=INSTALLED.
 file(GLOB_RECURSE pages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS manual/*.md manual/pictures/*)
 set(examples alerts.yml grafana-dashboard.json nginx.conf kimberlited.toml network.toml)
-foreach(unit IN ITEMS backup due mirror)
+foreach(unit IN ITEMS backup backup-quick due mirror)
   list(APPEND examples kimberlite-${unit}.service kimberlite-${unit}.timer)
 endforeach()
 file(GLOB clients RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS compose/* connect/*)
@@ -84,6 +84,8 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS adduser)
+# Only encrypted backups need age, and a new dependency would make an upgrade with `dpkg --install` fail.
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS age)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA
   "${CMAKE_CURRENT_SOURCE_DIR}/package/postinst;${CMAKE_CURRENT_SOURCE_DIR}/package/prerm;${CMAKE_CURRENT_SOURCE_DIR}/package/postrm")
