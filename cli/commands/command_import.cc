@@ -301,7 +301,9 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
     print_dropped_prices(context, file, options);
   }
   print_documents_notice(context, file);
-  Importer importer(genesis, wallet, backend, make_usual_figures_lookup(config), journal, ledger_time,
+  const guidance::TableLookup lookup = make_table_lookup(config);
+  options.tables = lookup;
+  Importer importer(genesis, wallet, backend, make_usual_figures_lookup(lookup), journal, ledger_time,
                     std::move(options));
   ImportReport report = [&] {
     ImportProgress progress(context, selected_lines(file, arguments.options), arguments.check_only);

@@ -67,9 +67,12 @@ EventSubmission::EventSubmission(const Context& context, ClientConfig config, Ge
       config_(config),
       submitter_(std::move(config), context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err),
       pending_(std::filesystem::path(context.options.home) / "unanswered"),
-      completion_(submitter_, make_usual_figures_lookup(config_)),
+      tables_(make_table_lookup(config_)),
+      completion_(submitter_, make_usual_figures_lookup(tables_)),
       encryption_(context, config_, genesis_),
-      attachments_(context, genesis_, config_) {}
+      attachments_(context, genesis_, config_) {
+  completion_.set_repeat_finder(guidance::RepeatFinder(tables_));
+}
 
 Result<std::string> EventSubmission::chair() {
   TRY_ASSIGN(const auto status,

@@ -158,6 +158,7 @@ class EventSubmission {
   ClientConfig config_;
   Submitter submitter_;
   PendingEnvelopes pending_;
+  guidance::TableLookup tables_;
   EventCompletion completion_;
   PriceEncryption encryption_;
   Attachments attachments_;

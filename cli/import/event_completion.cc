@@ -82,9 +82,13 @@ Result<guidance::Advice> EventCompletion::advise(const guidance::SigningParty& s
     return guidance::usual_or_in_file(on_ledger, usual_in_file_[signer.party]);
   };
   const auto assess = [&](const StateReader& state) {
-    return guidance::advise(
-        {.state = state, .signer = signer, .usual = usual, .audience = audience_, .is_weight_copied = is_weight_copied},
-        event);
+    return guidance::advise({.state = state,
+                             .signer = signer,
+                             .usual = usual,
+                             .audience = audience_,
+                             .is_weight_copied = is_weight_copied,
+                             .repeats = &repeats_},
+                            event);
   };
   return read(signer.party, assess, can_have_prices(event));
 }

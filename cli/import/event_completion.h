@@ -16,12 +16,13 @@
 
 #include "cli/home/wallet.h"
 #include "cli/import/record_read_ahead.h"
+#include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/record_batch.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/submitter.h"
-#include "cli/nodes/usual_figures.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/concerns/advice.h"
+#include "node/guidance/warnings/repeat_finder.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/confidential/prices.h"
@@ -56,6 +57,8 @@ class EventCompletion {
   void on_fetched(std::function<void()> callback) { on_fetched_ = std::move(callback); }
   /// Sets the medians of an import file by signing party. advise() uses them for an exporter that has no history.
   void set_usual_in_file(std::map<std::string, guidance::Usual> usual) { usual_in_file_ = std::move(usual); }
+  /// Sets how advise() finds repeated certificates. The default compares the events only with each other.
+  void set_repeat_finder(guidance::RepeatFinder finder) { repeats_ = std::move(finder); }
 
   /// Returns the event with its defaults filled in for `signer`. `typed` is the JSON from which the event was parsed,
   /// and fields set there are kept. `written` is the date given in the import file, which replaces today's date in
@@ -120,6 +123,7 @@ class EventCompletion {
   RemoteState state_;
   ValueOpener open_;  ///< empty on a network with plaintext values
   guidance::Audience audience_;
+  guidance::RepeatFinder repeats_;
   UsualFiguresLookup usual_of_;
   std::map<std::string, guidance::Usual> usual_in_file_;
   /// cache of each exporter's typical weight and price

@@ -104,6 +104,7 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
   for (const registers::ImportLine& line : file.lines)
     if (line.event) recorded_.announce(*line.event);
   completion_.set_usual_in_file(usual_by_party(file, options_.default_actor));
+  completion_.set_repeat_finder(guidance::RepeatFinder(options_.tables, file.lines.size()));
   report_.has_expectations = file.has_expectations;
   progress_ = progress;
   completion_.on_fetched([this] { progress_(ended_); });

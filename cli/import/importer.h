@@ -31,6 +31,7 @@
 #include "cli/nodes/submitter.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/rows/recorded_lines.h"
+#include "node/guidance/warnings/repeat_finder.h"
 #include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
@@ -48,6 +49,8 @@ struct ImportOptions {
   std::vector<std::string> despite = {};  ///< the codes of the stops that do not keep a line out
   /// Optional. Returns the reader for whom the concerns of an office's lines are assessed. Called once for each party.
   std::function<guidance::Audience(const Signer&)> audience_of = {};
+  /// Optional. Finds the certificates on the ledger that a line may repeat.
+  guidance::TableLookup tables = {};
   /// Optional. The import may fill a ledger record's digest into an event, such as the digest of a review's findings.
   /// This callback runs before such an event is signed, and can read the record through its last argument.
   std::function<void(std::uint64_t line, const v1::Event&, const RemoteState::Fetch&)> on_filled_digest = {};

@@ -8,11 +8,11 @@
 #include "cli/home/access_key.h"
 #include "cli/local_console/node_relay.h"
 #include "cli/local_console/own_node.h"
+#include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/trader_messages.h"
-#include "cli/nodes/usual_figures.h"
 #include "cli/nodes/value_reader.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/guidance/completion_request.h"
@@ -64,10 +64,13 @@ bool is_named_trader(const ConsoleUser& user, const v1::CertificateRecord& certi
          (certificate.importer() == user.party && certificate.importer_trader() == user.holder);
 }
 
+guidance::TableLookup tables_at(const NodeAddress& node) {
+  return make_table_lookup({.default_node = node.name, .nodes = {node}, .submit = {}, .chain_id = {}});
+}
+
 guidance::UsualLookup usual_figures_at(const std::optional<NodeAddress>& node) {
   if (!node) return {};
-  const ClientConfig config{.default_node = node->name, .nodes = {*node}, .submit = {}, .chain_id = {}};
-  return [lookup = make_usual_figures_lookup(config)](const std::string& exporter) {
+  return [lookup = make_usual_figures_lookup(tables_at(*node))](const std::string& exporter) {
     return lookup(exporter).transform(
         [](const auto& figures) { return guidance::Usual{figures.carat_cents, figures.weight_centicarats}; });
   };
@@ -167,6 +170,7 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
                                           .status = status,
                                           .genesis_time = TimeMs{genesis_.genesis->genesis_time_ms()},
                                           .usual = usual_figures_at(user.is_trader ? std::nullopt : own),
+                                          .tables = tables_at(node.address()),
                                           .open = values.opener(),
                                           .proven_state = &verified,
                                           .messages = office_audience(session.config, timeout_ms).messages};

@@ -100,7 +100,8 @@ class RequestCompleter {
       : context_(context),
         request_(request),
         now_(context.status.ledger_time),
-        is_confidential_(has_confidential_values(context.state)) {
+        is_confidential_(has_confidential_values(context.state)),
+        repeats_(context.tables, request.events.size()) {
     if (const auto record = revealed_.get("key/" + request.key)) signer_.ParseFromString(*record);
     party_ = is_party_code(request.key) ? request.key : signer_.party();
     std::vector<const v1::Event*> events;
@@ -190,7 +191,8 @@ class RequestCompleter {
                             .usual = [this](const std::string& exporter) { return usual_for(exporter); },
                             .audience = audience(),
                             .whole_state = &pending_,
-                            .is_weight_copied = completed.filled.contains("carats")},
+                            .is_weight_copied = completed.filled.contains("carats"),
+                            .repeats = &repeats_},
                            completed.event);
     if (auto warning = warning_about_quorum(completed.event)) advice.warnings.push_back(*std::move(warning));
     json::object entry{{"event", event_to_json(completed.event)}, {"filled", std::move(filled)}};
@@ -352,6 +354,7 @@ class RequestCompleter {
   const CompletionRequest& request_;
   const TimeMs now_;
   const bool is_confidential_;
+  RepeatFinder repeats_;
   StateChanges changes_;
   /// The seeds in the response so far, by commitment. A later event of the request may need their values.
   std::map<std::string, std::string> seeds_;

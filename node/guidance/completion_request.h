@@ -16,6 +16,7 @@
 #include "node/guidance/concerns/assessor.h"
 #include "node/guidance/next_block.h"
 #include "node/guidance/rows/row_request.h"
+#include "node/guidance/warnings/repeat_finder.h"
 #include "node/guidance/warnings/warnings.h"
 #include "node/ledger/rules.h"
 #include "proto/base/error.h"
@@ -77,7 +78,8 @@ struct CompletionContext {
   TimeMs genesis_time;
   /// Always receives the exporter's code. If it is empty, prices and weights are not compared with usual ones.
   UsualLookup usual = {};
-  ValueOpener open = {};  ///< If it is empty, the sender may open no value.
+  TableLookup tables = {};  ///< If it is empty, a new certificate is not compared with those on the ledger.
+  ValueOpener open = {};    ///< If it is empty, the sender may open no value.
   /// If it is set, `open` is used only for the values that stand in a certificate of `state` that passes.
   RevealedState::Filter may_open = {};
   /// Returns a record as the sender may see it, or nullopt to hide it. If it is empty, the sender sees every record.

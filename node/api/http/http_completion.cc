@@ -10,11 +10,24 @@
 #include "node/api/http/http_values.h"
 #include "node/api/http/respond_blocking.h"
 #include "node/guidance/completion_request.h"
+#include "node/tables/query.h"
+#include "node/tables/query_result.h"
 #include "node/tables/rows.h"
 #include "node/tables/typical_figures.h"
 
 namespace kimberlite::api {
 namespace {
+
+/// Returns the rows that the reader may see, or nullopt if the query fails.
+std::optional<tables::QueryResult> read_tables(const HttpBackend& backend, const access::Reader& reader,
+                                               const tables::Query& query) {
+  const auto database = backend.table_connections->borrow(backend.tables(), {}, reader, backend.opened_tables());
+  auto result = database ? tables::run_query(**database, query) : std::unexpected(database.error());
+  if (result) return *std::move(result);
+  const Error& why = result.error();
+  if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) backend.report_table_error(why);
+  return std::nullopt;
+}
 
 /// Returns the exporter's typical price per carat and shipment weight, which are used to warn about unusual values.
 /// Returns nullopt if the tables are unavailable, or if the reader lacks the full read access that prices require. A
@@ -23,16 +36,10 @@ std::optional<guidance::Usual> load_usual_figures(const HttpBackend& backend, co
                                                   const std::string& exporter) {
   if (reader.scope != access::AccessScope::kEverything) return std::nullopt;
   const access::Reader unfiltered{.is_local = access::may_open_values(reader)};
-  const auto database = backend.table_connections->borrow(backend.tables(), {}, unfiltered, backend.opened_tables());
-  const auto result =
-      database ? tables::run_query(**database, tables::usual_query(exporter)) : std::unexpected(database.error());
-  if (!result) {
-    const Error& why = result.error();
-    if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) backend.report_table_error(why);
-    return std::nullopt;
-  }
-  const tables::UsualFigures figures = tables::usual_figures(*result);
-  return guidance::Usual{figures.carat_cents, figures.weight_centicarats};
+  return read_tables(backend, unfiltered, tables::usual_query(exporter)).transform([](const auto& result) {
+    const tables::UsualFigures figures = tables::usual_figures(result);
+    return guidance::Usual{figures.carat_cents, figures.weight_centicarats};
+  });
 }
 
 /// Returns the context that limits a completion to what the reader may learn. It refers to all its arguments.
@@ -42,6 +49,11 @@ guidance::CompletionContext completion_context(const HttpBackend& backend, const
   context.host_party = status.participant();
   context.messages = audience_of(backend, snapshot, reader).messages;
   context.usual = [&](const std::string& exporter) { return load_usual_figures(backend, reader, exporter); };
+  context.tables = [&](const std::string& target) {
+    const auto query = tables::parse_query(target);
+    const auto result = query ? read_tables(backend, reader, *query) : std::nullopt;
+    return result.transform([](const tables::QueryResult& rows) { return tables::to_json(rows); });
+  };
   context.redact_record = [&](std::string_view key, std::optional<std::string> value) {
     return access::redacted_record(reader, key, std::move(value)).value_or(std::nullopt);
   };

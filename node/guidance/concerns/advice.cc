@@ -81,6 +81,9 @@ Advice advise(const AdviceContext& context, const v1::Event& event) {
   Advice advice{.warnings = warnings_about(context.state, event, context.usual, context.signer),
                 .concerns = concerns_before(context, event),
                 .releases_goods = releases_goods(event)};
+  if (context.repeats != nullptr)
+    if (auto repeat = context.repeats->check(context.state, context.signer, event))
+      advice.warnings.insert(advice.warnings.begin(), *std::move(repeat));
   if (context.is_weight_copied && reports_received_weight(event))
     advice.warnings.push_back({"weight_copied",
                                {},

@@ -1,6 +1,6 @@
 // Collects everything that a signer should see before signing an event: the warnings about the event, and the concerns
 // of the goods. The node, the command line and imports all call advise(). Thread-safe if the state readers and the
-// callbacks are.
+// callbacks are, and if no RepeatFinder is shared.
 #pragma once
 
 #include <boost/json.hpp>
@@ -9,6 +9,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/concerns/assessor.h"
+#include "node/guidance/warnings/repeat_finder.h"
 #include "node/guidance/warnings/warnings.h"
 #include "proto/state/state_reader.h"
 
@@ -23,6 +24,8 @@ struct AdviceContext {
   const StateReader* whole_state = nullptr;
   /// True if the user stated no weight, so that completion copied any weight in the event from the certificate.
   bool is_weight_copied = false;
+  /// Finds repeated certificates, if it is set. It remembers the events, so use one for a whole request or file.
+  RepeatFinder* repeats = nullptr;
 };
 
 struct Advice {

@@ -7,6 +7,7 @@ CREATE INDEX certificates_by_exporter ON certificates (exporter, issued);
 CREATE INDEX certificates_by_importer ON certificates (importer, issued);
 CREATE INDEX certificates_by_receipt ON certificates (importer, received);
 CREATE INDEX certificates_by_office ON certificates (exporter, number);
+CREATE INDEX certificates_by_digest ON certificates (private_digest, exporter) WHERE private_digest IS NOT NULL;
 
 -- The reporting periods that have ended, each with the last day for its report. Periods that ended before the ledger
 -- began are omitted, because they were reported elsewhere.

@@ -14,6 +14,7 @@
 #include "cli/nodes/http_get.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "node/guidance/warnings/repeat_finder.h"
 #include "proto/base/civil_time.h"
 #include "proto/genesis/parameters.h"
 #include "proto/text/event_json.h"
@@ -288,6 +289,46 @@ TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
   EXPECT_EQ(names(json::parse(imported.output).at("doubts")), cases[1].warnings) << imported.output;
   const auto report = run_cli_checked(network_, {"import", "--check", file_of(cases[2].event, "BW").string()});
   EXPECT_NE(report.output.find("The price per carat is US$ 1000.00, but"), std::string::npos) << report.output;
+}
+
+TEST_F(Guidance, EveryInterfaceWarnsOfARepeatedCertificate) {
+  const auto issue = [&](const char* carats, char digest) {
+    const json::array lines{json::object{{"hs", "710231"}, {"carats", carats}, {"usd", "7700.00"}}};
+    json::object event = as_typed(*event_kind_named("cert.issue"), "", number_of_next());
+    for (const auto& [name, value] : json::object{{"carats", carats}, {"usd", "7700.00"}, {"hs", lines}})
+      event[name] = value;
+    event["private_digest"] = test::digest_of(digest);
+    return event;
+  };
+  const auto repeats = [](const json::value& result) {
+    std::string all;
+    for (const json::value& warning : result.at("doubts").as_array())
+      if (const std::string_view name = warning.at("doubt").as_string(); name.starts_with("repeat"))
+        all.append(name).append(" ").append(warning.at("values").at("number").as_string());
+    return all;
+  };
+  const json::object first = issue("77.00", 'a');
+  const std::string number(first.at("number").as_string());
+  run_cli_checked(network_, {"send", json::serialize(first), "--as", "BW"});
+  for (const auto& [event, warning] :
+       {std::pair(issue("77.00", 'b'), "repeat " + number), std::pair(issue("78.00", 'a'), "repeat_digest " + number),
+        std::pair(issue("78.00", 'b'), std::string())}) {
+    EXPECT_EQ(repeats(dry_run({"send", json::serialize(event)}, "BW")), warning);
+    EXPECT_EQ(repeats(completed(network_, "BW", {event}).at(0)), warning);
+    EXPECT_EQ(repeats(completed(network_, "BW", json::array(guidance::kSearchedEventsMax + 1, event)).at(0)), warning);
+    const auto checked = run_cli_checked(network_, {"--json", "import", "--check", file_of(event, "BW").string()});
+    EXPECT_EQ(repeats(json::parse(checked.output)), warning);
+  }
+
+  const json::object row = issue("79.00", 'c');
+  const auto file = network_.folder() / "twice.ndjson";
+  write(file, json::serialize(row) + "\n" + json::serialize(issue("79.00", 'd')) + "\n");
+  const auto imported = run_cli_checked(network_, {"--json", "import", "--as", "BW", file.string()});
+  EXPECT_EQ(repeats(json::parse(imported.output)), "repeat_row " + std::string(row.at("number").as_string()));
+  // A script still succeeds.
+  const auto second = run_cli_checked(network_, {"send", json::serialize(issue("77.00", 'e')), "--as", "BW", "--yes"});
+  EXPECT_NE(second.output.find("warning: Certificate " + number + " has the same goods"), std::string::npos)
+      << second.output;
 }
 
 TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {

@@ -1,0 +1,36 @@
+#include "cli/nodes/advisory_tables.h"
+
+#include <memory>
+#include <utility>
+
+#include "cli/nodes/failover.h"
+#include "cli/nodes/http_get.h"
+
+namespace kimberlite::cli {
+
+guidance::TableLookup make_table_lookup(const ClientConfig& config) {
+  const NodeAddress node = config.default_first().front();
+  const auto http = std::make_shared<std::optional<HttpGet>>();
+  // The certificate that a command repeats may have been issued a moment ago.
+  if (!node.http.empty())
+    http->emplace(node.http, kAdvisoryQueryTimeoutMs, node.access_key, node.tls).wait_for_tables();
+  return [node, http](const std::string& query) -> std::optional<std::string> {
+    if (!*http) return std::nullopt;
+    auto body = call_unless_silent(node, {NodePort::kHttp, kAdvisoryQueryTimeoutMs},
+                                   [&] { return (*http)->get("/v1/" + query); });
+    if (body) return *std::move(body);
+    http->reset();
+    return std::nullopt;
+  };
+}
+
+UsualFiguresLookup make_usual_figures_lookup(guidance::TableLookup lookup) {
+  return [read = std::move(lookup)](const std::string& exporter) -> std::optional<tables::UsualFigures> {
+    const auto body = read(tables::to_target(tables::usual_query(exporter)));
+    if (!body) return std::nullopt;
+    const auto result = tables::query_result_from_json(*body);
+    return result ? std::optional(tables::usual_figures(*result)) : std::nullopt;
+  };
+}
+
+}  // namespace kimberlite::cli

@@ -1,0 +1,26 @@
+// Reads from the default node's tables what warnings compare an event with: an exporter's typical weight and price, and
+// its recent certificates. Not thread-safe.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "cli/home/home.h"
+#include "node/guidance/warnings/repeat_finder.h"
+#include "node/tables/typical_figures.h"
+
+namespace kimberlite::cli {
+
+/// Timeout of a query. It is short, because the results are only advisory.
+inline constexpr std::int64_t kAdvisoryQueryTimeoutMs = 2'000;
+
+/// Returns a lookup whose copies share one connection. After a failure the node is not queried again.
+guidance::TableLookup make_table_lookup(const ClientConfig& config);
+
+/// Returns an exporter's typical figures, or nullopt if they are unavailable.
+using UsualFiguresLookup = std::function<std::optional<tables::UsualFigures>(const std::string& exporter)>;
+UsualFiguresLookup make_usual_figures_lookup(guidance::TableLookup lookup);
+
+}  // namespace kimberlite::cli

@@ -1,0 +1,181 @@
+#include "node/guidance/warnings/repeat_finder.h"
+
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+#include <boost/json.hpp>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <limits>
+#include <ranges>
+#include <string_view>
+
+#include "node/ledger/transaction.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/encoding.h"
+#include "proto/base/formats.h"
+#include "proto/base/json_object.h"
+#include "proto/messages/event.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+/// The number of rows that one search for a weight or a digest returns.
+constexpr std::size_t kSearchedRowsMax = 16;
+/// A read can cost a round trip, so no more records are read after this many that were not repeated.
+constexpr std::size_t kWastedReadsMax = 64;
+/// The earlier events are forgotten when they have this many keys, which is two for each row of a large import.
+constexpr std::size_t kEarlierKeysMax = 400'000;
+
+/// The states in which a certificate can never cover its goods again, so that they may get a new one.
+constexpr auto kEndedStates = std::to_array({v1::CERTIFICATE_STATE_VOIDED, v1::CERTIFICATE_STATE_EXPIRED,
+                                             v1::CERTIFICATE_STATE_REPLACED, v1::CERTIFICATE_STATE_RETURNED,
+                                             v1::CERTIFICATE_STATE_FORFEITED, v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW});
+
+/// Returns a text that is equal for two events or records if they cover the same goods between the same parties. It
+/// omits the origin of a re-export, which follows from the sources.
+template <typename Certificate>
+std::string goods_key(const Certificate& certificate, bool with_prices) {
+  std::vector<std::string> lines;
+  for (const v1::HsLine& line : certificate.hs_lines())
+    lines.push_back(
+        absl::StrCat(line.code(), ":", line.weight_centicarats(), ":", with_prices ? line.value_cents() : 0));
+  for (const v1::Source& source : certificate.sources())
+    lines.push_back(absl::StrCat(source.number(), ":", source.weight_centicarats()));
+  std::ranges::sort(lines);
+  return absl::StrCat(certificate.importer(), " ", certificate.exporter_trader(), " ", certificate.importer_trader(),
+                      " ", certificate.sources().empty() ? certificate.origin() : "", " ", certificate.zone(), " ",
+                      certificate.parcels(), " ", certificate.weight_centicarats(), " ",
+                      with_prices ? certificate.value_cents() : 0, " ", absl::StrJoin(lines, " "));
+}
+
+bool are_days_within(std::int32_t one, std::int32_t other, std::int32_t days_max) {
+  return std::abs(std::int64_t{one} - other) <= days_max;
+}
+
+bool has_same_goods(const v1::CertificateRecord& record, const v1::CertificateIssue& issue) {
+  // A value of 0 is one that is encrypted, or that the reader may not see.
+  const bool with_prices = record.value_cents() != 0 && issue.value_cents() != 0;
+  return are_days_within(record.issue_day(), issue.issue_day(), kRepeatDaysMax) &&
+         goods_key(record, with_prices) == goods_key(issue, with_prices);
+}
+
+EventWarning repeat_warning(std::string_view name, const std::string& number, std::string_view before,
+                            std::string_view after) {
+  return {name, {{"number", number}}, absl::StrCat(std::string(before), number, std::string(after))};
+}
+
+}  // namespace
+
+void RepeatFinder::add_rows(const std::string& query, Candidates& candidates) const {
+  const std::optional<std::string> body = tables_(query);
+  if (!body) return;
+  const auto response = parse_object(*body, "response");
+  const boost::json::value* rows = response ? response->if_contains("rows") : nullptr;
+  if (rows == nullptr || !rows->is_array()) return;
+  for (const boost::json::value& entry : rows->get_array() | std::views::take(kListedCertificatesMax)) {
+    const boost::json::object* row = entry.if_object();
+    const boost::json::value* weight = row != nullptr ? row->if_contains("weight_centicarats") : nullptr;
+    if (weight == nullptr || !weight->is_int64() || !is_certificate_id(text_at(*row, "number"))) continue;
+    candidates.by_weight.emplace(weight->get_int64(), candidates.rows.size());
+    candidates.by_digest.emplace(text_at(*row, "private_digest"), candidates.rows.size());
+    candidates.rows.push_back({.number = text_at(*row, "number"), .importer = text_at(*row, "importer")});
+  }
+}
+
+RepeatFinder::Candidates& RepeatFinder::candidates_for(const SigningParty& signer, const v1::CertificateIssue& issue) {
+  const auto [entry, is_new] = candidates_.try_emplace(signer.party);
+  Candidates& candidates = entry->second;
+  const std::string own = "certificates?exporter=" + signer.party;
+  if (is_bulk_) {
+    if (is_new) add_rows(absl::StrCat(own, "&order=-issued&limit=", kListedCertificatesMax), candidates);
+    return candidates;
+  }
+  candidates = {};
+  if (!issue.private_digest().empty())
+    add_rows(absl::StrCat(own, "&private_digest=", to_hex(issue.private_digest()), "&limit=", kSearchedRowsMax),
+             candidates);
+  // The date keeps the query from reading all of the exporter's certificates.
+  add_rows(absl::StrCat(own, "&weight_centicarats=", issue.weight_centicarats(),
+                        "&issued.from=", format_date(day_of(signer.ledger_time) - kRepeatDaysMax),
+                        "&order=-issued&limit=", kSearchedRowsMax),
+           candidates);
+  return candidates;
+}
+
+bool RepeatFinder::is_repeated(const StateReader& state, Candidate& candidate, const Repeats& repeats) {
+  if (candidate.is_ruled_out || ended_.contains(candidate.number)) return false;
+  const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(candidate.number);
+  candidate.is_ruled_out = !record || std::ranges::count(kEndedStates, record->state()) > 0;
+  if (!candidate.is_ruled_out && repeats(*record)) return true;
+  ++wasted_reads_;
+  return false;
+}
+
+std::optional<EventWarning> RepeatFinder::repeat_on_ledger(const StateReader& state, const SigningParty& signer,
+                                                           const v1::CertificateIssue& issue) {
+  if (!tables_ || !is_party_code(signer.party) || wasted_reads_ >= kWastedReadsMax) return std::nullopt;
+  Candidates& candidates = candidates_for(signer, issue);
+  const auto find = [&](auto range, bool needs_same_importer, const Repeats& repeats) -> std::optional<std::string> {
+    for (; range.first != range.second && wasted_reads_ < kWastedReadsMax; ++range.first) {
+      Candidate& candidate = candidates.rows[range.first->second];
+      if (candidate.number == issue.number() || (needs_same_importer && candidate.importer != issue.importer()))
+        continue;
+      if (is_repeated(state, candidate, repeats)) return candidate.number;
+    }
+    return std::nullopt;
+  };
+  const auto same_digest = [&](const v1::CertificateRecord& record) {
+    return record.exporter() == signer.party && record.private_digest() == issue.private_digest();
+  };
+  if (!issue.private_digest().empty())
+    if (const auto number = find(candidates.by_digest.equal_range(to_hex(issue.private_digest())), false, same_digest))
+      return repeat_warning("repeat_digest", *number, "Certificate ",
+                            " has the same private digest, so it was issued for the same application or file. Do not "
+                            "sign a second certificate unless you void that one.");
+  const auto same_goods = [&](const v1::CertificateRecord& record) {
+    return record.exporter() == signer.party && has_same_goods(record, issue);
+  };
+  return find(candidates.by_weight.equal_range(issue.weight_centicarats()), true, same_goods)
+      .transform([](const std::string& number) {
+        return repeat_warning("repeat", number, "Certificate ",
+                              " has the same goods, traders and destination. Check that this is a different shipment.");
+      });
+}
+
+std::optional<std::string> RepeatFinder::earlier_event(std::string key, const v1::CertificateIssue& issue,
+                                                       std::int32_t days_max) {
+  if (earlier_.size() >= kEarlierKeysMax) earlier_.clear();
+  EarlierEvent& first = earlier_[std::move(key)];
+  if (!first.number.empty() && first.number != issue.number() && !ended_.contains(first.number) &&
+      are_days_within(first.issue_day, issue.issue_day(), days_max))
+    return first.number;
+  first = {issue.number(), issue.issue_day()};
+  return std::nullopt;
+}
+
+void RepeatFinder::note_ended(const v1::Event& event) {
+  if (ended_.size() >= kEarlierKeysMax) ended_.clear();
+  if (event.has_certificate_void() || event.has_certificate_expire()) ended_.insert(event_certificate_number(event));
+  if (event.has_certificate_replace()) ended_.insert(event.certificate_replace().replaces());
+}
+
+std::optional<EventWarning> RepeatFinder::check(const StateReader& state, const SigningParty& signer,
+                                                const v1::Event& event) {
+  note_ended(event);
+  const v1::CertificateIssue& issue = event.certificate_issue();
+  // This also skips other events, and a form that is still being filled in.
+  if (issue.weight_centicarats() <= 0) return std::nullopt;
+  auto earlier = earlier_event(absl::StrCat(signer.party, " goods ", goods_key(issue, true)), issue, kRepeatDaysMax);
+  if (!issue.private_digest().empty())
+    if (auto number = earlier_event(absl::StrCat(signer.party, " digest ", issue.private_digest()), issue,
+                                    std::numeric_limits<std::int32_t>::max()))
+      earlier = std::move(number);
+  if (!earlier) return repeat_on_ledger(state, signer, issue);
+  return repeat_warning("repeat_row", *earlier, "The earlier row for ",
+                        " describes the same shipment. Check that these are different goods.");
+}
+
+}  // namespace kimberlite::guidance

@@ -1,0 +1,87 @@
+// Warns about a new certificate that repeats another one in all but its number and dates, because one parcel must not
+// get two certificates. The state has no index of goods, so the tables suggest certificates, and their records in the
+// reader's state decide. A record that the reader may not see, or a price that it cannot open, therefore never affects
+// the result. Not thread-safe.
+//
+// - "repeat": a recent certificate that is still in use has the same goods, traders and destination.
+// - "repeat_digest": a certificate that is still in use has the same `private_digest`, whatever its goods.
+// - "repeat_row": an earlier event of the same request or file has the same goods, or the same digest.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/warnings/warnings.h"
+#include "proto/state/state_reader.h"
+
+namespace kimberlite::guidance {
+
+/// Equal goods count as a repeat only if the issue dates are at most this many days apart.
+inline constexpr std::int32_t kRepeatDaysMax = 30;
+/// The tables are searched for each event only if there are at most this many events.
+inline constexpr std::size_t kSearchedEventsMax = 4;
+/// More events than that are compared with one list of this many of the exporter's newest certificates.
+inline constexpr std::size_t kListedCertificatesMax = 500;
+
+/// A callback that returns the JSON response to a query of the tables, such as "certificates?exporter=BW", or nullopt
+/// if the tables are unavailable to the reader.
+using TableLookup = std::function<std::optional<std::string>(const std::string& query)>;
+
+class RepeatFinder {
+ public:
+  /// `events` is the number of events that will be checked. If `tables` is empty, they are compared only with each
+  /// other.
+  explicit RepeatFinder(TableLookup tables = {}, std::size_t events = 1)
+      : tables_(std::move(tables)), is_bulk_(events > kSearchedEventsMax) {}
+
+  /// Returns the warning about a completed event, if there is one, and remembers the event. Pass all events in their
+  /// order. `state` has the records that the reader may see, with the prices that the reader may open.
+  std::optional<EventWarning> check(const StateReader& state, const SigningParty& signer, const v1::Event& event);
+
+ private:
+  /// A row of the table `certificates`.
+  struct Candidate {
+    std::string number;
+    std::string importer;
+    bool is_ruled_out{};  ///< True if its record is hidden, or no longer in use.
+  };
+  /// The candidates of one search, by weight in centicarats and by digest in hex.
+  struct Candidates {
+    std::vector<Candidate> rows;
+    std::multimap<std::int64_t, std::size_t> by_weight;
+    std::multimap<std::string, std::size_t> by_digest;
+  };
+  struct EarlierEvent {
+    std::string number;
+    std::int32_t issue_day{};
+  };
+  using Repeats = std::function<bool(const v1::CertificateRecord&)>;
+
+  void add_rows(const std::string& query, Candidates& candidates) const;
+  Candidates& candidates_for(const SigningParty& signer, const v1::CertificateIssue& issue);
+  bool is_repeated(const StateReader& state, Candidate& candidate, const Repeats& repeats);
+  std::optional<EventWarning> repeat_on_ledger(const StateReader& state, const SigningParty& signer,
+                                               const v1::CertificateIssue& issue);
+  /// Returns the number of the first event with this key, if it is within `days_max`. Otherwise remembers `issue`.
+  std::optional<std::string> earlier_event(std::string key, const v1::CertificateIssue& issue, std::int32_t days_max);
+  void note_ended(const v1::Event& event);
+
+  TableLookup tables_;
+  bool is_bulk_;
+  std::map<std::string, Candidates> candidates_;  ///< by exporter
+  std::size_t wasted_reads_ = 0;
+  std::unordered_map<std::string, EarlierEvent> earlier_;  ///< by exporter, and goods or digest
+  std::set<std::string> ended_;  ///< The numbers that earlier events have voided, replaced or let expire.
+};
+
+}  // namespace kimberlite::guidance
