@@ -50,6 +50,7 @@ import {showToday} from './pages/today';
 import {showTraders} from './pages/traders';
 import {showVerify} from './pages/verify';
 import {pendingCount} from './queue/work';
+import {clearEarlierSignatures, reportEarlierSignatures} from './signing/earlier_signatures';
 import {pollForTrader, traderTaskCount} from './trader/shipments';
 import {append, h, replace} from './ui/dom';
 import {clearIncomplete, onPageRetry, retryButton, updatePage} from './ui/failures';
@@ -160,6 +161,7 @@ async function start(): Promise<void> {
   hasInput = false;
   beginSteps();
   clearIncomplete();
+  clearEarlierSignatures();
   onPageRetry(redrawWithoutLoss);
   const page = await beginPage('public', 'concerns', 'evidence', 'console', 'schema');
   const {here, subject} = pageOf(location.pathname);
@@ -175,6 +177,8 @@ async function start(): Promise<void> {
     const search = key && key.kind !== 'trader' ? searchBox(ledger) : null;
     addFrame(ledger, page, {navigation: navigationOf(key), here: chosen?.under ?? here, account, search});
     await cleanUpSavedInput(ledger.key).catch(() => undefined);
+    // A form must not be offered again before it is known whether its signature was recorded.
+    if (key && (await reportEarlierSignatures(ledger, () => !signal.aborted)).hasLeftPage) return;
     if (chosen?.needsKey && !key) return await showSignInForm(ledger, page, redraw);
     const draw = async () => {
       await chosen?.show(ledger, page, subject);

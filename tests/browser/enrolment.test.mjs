@@ -6,7 +6,7 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {approve, enrol, invite, samplePassphrase, shownLink, sign} from './support/enrolment.mjs';
+import {approve, enrol, invite, samplePassphrase, saveBackup, shownLink, sign} from './support/enrolment.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {startNetwork} from './support/network.mjs';
 import {keyFile, kimberlite, rowsAt} from './support/office.mjs';
@@ -76,10 +76,10 @@ test('the invitation form lists all errors, and the link uses the public address
   assert.ok(!await has(officer, 'main img'));
 });
 
-test('a trader enrols in three taps, and the officer sees the same code', async () => {
+test('a trader enrols with a backup in five taps, and the officer sees the same code', async () => {
   phone.clicks = 0;
   code = await enrol(phone, link);
-  assert.equal(phone.clicks, 3);
+  assert.equal(phone.clicks, 5);
   assert.match(code, /^\d{4} \d{4}$/);
   await phone.see(company.name);
   assert.ok(!await has(phone, 'main img'));
@@ -121,7 +121,7 @@ test('after the approval, the waiting page signs in by itself', async (context) 
   await seeSoon(phone, 'Your office approved your key');
   await phone.seeHolder(company.name);
   assert.equal(await phone.run('return location.pathname'), '/my');
-  assert.equal(phone.clicks, 3);
+  assert.equal(phone.clicks, 5);
 
   const [key, ...others] = await keysOf(trader);
   const digest =
@@ -254,8 +254,10 @@ test('a lost response does not use up the link, and a rejected key is deleted', 
   // The first submission never reaches the node, and the response to the second one is lost.
   await phone.go(address);
   for (const id of ['#new-passphrase', '#new-passphrase-again']) await phone.type(id, samplePassphrase);
-  proxy.gatewayStatus = 502;
   await phone.press('Create key');
+  await phone.find('#backup-file');
+  proxy.gatewayStatus = 502;
+  await saveBackup(phone);
   await phone.find('main > .error');
   const submitted = new Set();
   proxy.intercept = (path, sent, _, response) =>
@@ -297,6 +299,37 @@ test('an expired or cancelled link says so, and a browser without storage leaves
   await officer.see('The invitation is cancelled');
   await phone.reload();
   await phone.see('This enrolment was cancelled');
+});
+
+test('a key is submitted only with a backup, unless the browser promises to keep it', async () => {
+  const createKey = async (name) => {
+    await phone.go((await invite(officer, node, {name})).link);
+    phone.clicks = 0;
+    for (const id of ['#new-passphrase', '#new-passphrase-again']) await phone.type(id, samplePassphrase);
+    await phone.press('Create key');
+  };
+  await signInAs('AUTHORITY');
+  await createKey('Forgetful Phones LLC');
+  await phone.see('This browser has not promised to keep your key');
+  await fitsPhone();
+  await phone.savedBy('Download backup file');
+  await phone.chooseFile('#backup-file', keyFile('AE', 'body-AE-AUTHORITY'));
+  await phone.see('This file is not the backup of your new key');
+  await phone.reload();
+  await phone.see('Save a backup of your key');
+  await officer.reload();
+  await officer.see('The company has not used its link yet');
+  await saveBackup(phone);
+  await phone.see('Waiting for approval');
+
+  await phone.go('about:blank');
+  const promise = await phone.beforeEachPage('StorageManager.prototype.persisted = async () => true');
+  await createKey('Lasting Laptops LLC');
+  await phone.see('Waiting for approval');
+  assert.equal(phone.clicks, 3);
+  await phone.command('Page.removeScriptToEvaluateOnNewDocument', promise);
+  await phone.go(`http://${node}/signin`);
+  await phone.find('#key-file:not([accept])');
 });
 
 test('the invitation form warns if there is no public address, or none with HTTPS', async (context) => {

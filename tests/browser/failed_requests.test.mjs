@@ -9,6 +9,7 @@ import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole, selectKey} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
 import * as office from './support/office.mjs';
+import {storedSignatures} from './support/signatures.mjs';
 import {until} from './support/wait.mjs';
 
 let browser, proxy;
@@ -66,11 +67,10 @@ function partlyReceived() {
 }
 
 /// Opens the review of a supplement of 10 carats.
-async function reviewSupplement(address, number, {hasDraft = false} = {}) {
+async function reviewSupplement(address, number) {
   await browser.go(`${address}/certificate/${number}`);
   await browser.see('Your browser has verified the digital signatures');
   await browser.act('receipt.supplement');
-  if (hasDraft) await browser.press('Resume');
   for (const [name, value] of Object.entries({weight_centicarats: '10.00', value_cents: '500', parcels: '1'}))
     await browser.type(`[name="${name}"]`, value);
   await browser.press('Continue');
@@ -99,19 +99,21 @@ for (const [name, fault] of Object.entries({'a gateway timeout': gatewayTimeout,
   });
 }
 
-test('an envelope without an outcome is stored encrypted, sent again after a reload, and then forgotten', async () => {
+test('an envelope without an outcome is stored encrypted, settled after a reload, and then forgotten', async () => {
   const number = partlyReceived();
   await reviewSupplement(proxy.address, number);
   const envelopes = loseFirstResponse(gatewayTimeout);
   await browser.click('.review button.primary');
   await browser.see(unknown);
-  const stored = await browser.run('return JSON.stringify(Object.entries(localStorage))');
-  assert.ok(stored.includes('unanswered') && !stored.includes(envelopes[0]) && !stored.includes('500.00'), stored);
+  const [stored, ...others] = await storedSignatures(browser);
+  assert.deepEqual(others, []);
+  for (const text of [number, 'supplement', 'envelope']) assert.ok(!stored.includes(text), stored);
 
-  await reviewSupplement(proxy.address, number, {hasDraft: true});
-  await browser.see('You have already signed this');
-  await signAndWait();
-  assertSentTwiceAndCountedOnce(envelopes, number);
+  await browser.reload();
+  await browser.see('is recorded. Do not sign it again.');
+  assert.deepEqual(await storedSignatures(browser), []);
+  assert.equal(envelopes.length, 1);
+  assert.equal(receivedCarats(number), '70.00');
 
   await reviewSupplement(proxy.address, number);
   await signAndWait();
@@ -141,7 +143,7 @@ test('a refused envelope is reported as not recorded', async () => {
   assert.equal(receivedCarats(number), '1500.00');
 });
 
-test('the local console sends the same bytes again', async () => {
+test('the local console sends the same bytes again, and settles them after a reload', async () => {
   const number = partlyReceived();
   const localConsole = await LocalConsole.start({global: ['--http', proxy.address.slice('http://'.length)]});
   try {
@@ -153,6 +155,14 @@ test('the local console sends the same bytes again', async () => {
     await browser.see(unknown);
     await signAndWait();
     assertSentTwiceAndCountedOnce(envelopes, number);
+
+    await reviewSupplement(localConsole.origin, number);
+    loseFirstResponse(gatewayTimeout);
+    await browser.click('.review button.primary');
+    await browser.see(unknown);
+    await browser.reload();
+    await browser.see('is recorded. Do not sign it again.');
+    assert.equal(receivedCarats(number), '80.00');
   } finally {
     await localConsole.end();
   }

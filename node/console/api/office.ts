@@ -188,7 +188,8 @@ export function declineApplication(
 /// The revision stays the same, so the call can be repeated. For 15 minutes, the application cannot be changed,
 /// withdrawn or declined. For 24 hours, it cannot get another number, unless another certificate takes this one.
 export function reserveNumber(
-    ledger: Ledger, {id, revision}: Application, number: string, consignee: ForeignParty): Promise<Application> {
+    ledger: Ledger, {id, revision}: Pick<Application, 'id'|'revision'>, number: string,
+    consignee: ForeignParty): Promise<Application> {
   return changeApplication(ledger, {action: 'reserve', id, revision, number, consignee});
 }
 

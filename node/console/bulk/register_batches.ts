@@ -33,6 +33,18 @@ function relatedRows<Row extends {event: Fields}>(rows: Row[]): Row[][] {
   return [...groups.values()];
 }
 
+/// Groups the parts by the weight of the first certificate that they issue. Other parts stay alone.
+function byWeight<Row extends {event: Fields}>(parts: Row[][]): Row[][][] {
+  const groups = new Map<unknown, Row[][]>();
+  for (const part of parts) {
+    const weight = part.find(({event}) => event['action'] === 'cert.issue')?.event['carats'] ?? part;
+    const group = groups.get(weight) ?? [];
+    group.push(part);
+    groups.set(weight, group);
+  }
+  return [...groups.values()];
+}
+
 /// Like batches(), but separates related rows only if they do not fit one batch.
 export function rowBatches<Row extends {event: Fields}>(
     rows: Row[], bytesOf: (row: Row) => number, bytesMax: number, countMax: number): Row[][] {
@@ -41,5 +53,7 @@ export function rowBatches<Row extends {event: Fields}>(
   const parts = relatedRows(rows).flatMap((group) => batches(group, bytesOf, bytesMax, countMax));
   // Each row counts as at least its share of a full batch, so that one limit covers both the bytes and the rows.
   const sizeOf = (part: Row[]) => part.reduce((all, row) => all + Math.max(bytesOf(row), bytesMax / countMax), 0);
-  return batches(parts, sizeOf, bytesMax, countMax).map((some) => some.flat());
+  const pack = (all: Row[][]) => batches(all, sizeOf, bytesMax, countMax).map((some) => some.flat());
+  // A node warns of a repeated row only within one request, so certificates of equal weight stay together too.
+  return pack(byWeight(parts).flatMap(pack));
 }

@@ -4,7 +4,8 @@ import {forEachConcurrently} from '../api/batches';
 import {sendEnvelopes} from '../api/envelopes';
 import {Ledger, refusalMessage} from '../api/ledger';
 import {waitForTablesIfReachable} from '../api/table_lag';
-import {signWithoutPrices} from '../signing/encryption';
+import {dropSignature, Signature} from '../signing/signature_store';
+import {signAndKeep} from '../signing/submission';
 import {Progress} from '../ui/progress';
 import {count, translate} from '../words/words';
 
@@ -31,6 +32,24 @@ function nextRoundRows(rows: number, tookMs: number): number {
   return tookMs < quickRoundMsMax ? Math.min(rows * 2, roundRowsMax) : rows;
 }
 
+/// The stored signature of each signed row, with all rows that share it.
+const signatures = new WeakMap<Row, {signature: Signature, rows: Row[]}>();
+
+async function sign(ledger: Ledger, rows: Row[]): Promise<void> {
+  if (rows.length === 0) return;
+  const shared = {signature: await signAndKeep(ledger, rows.map((row) => [eventToSign(row)])), rows};
+  rows.forEach((row, at) => {
+    row.signed = shared.signature.entries[at]?.envelope as Uint8Array;
+    signatures.set(row, shared);
+  });
+}
+
+/// Drops the signatures of these rows. After a retry, a signature may have other rows that still lack an outcome.
+async function dropAnswered(ledger: Ledger, answered: Row[]): Promise<void> {
+  for (const {signature, rows} of new Set(answered.flatMap((row) => signatures.get(row) ?? [])))
+    if (openRows(rows).length === 0) await dropSignature(ledger, signature);
+}
+
 /// Records the printed certificates of the rows that need it, and dry-runs their receipts, which can then name the ids.
 async function recordFirst(ledger: Ledger, rows: Row[]): Promise<void> {
   const waiting = rows.flatMap((row) => row.record ? [{row, record: row.record}] : []);
@@ -55,9 +74,7 @@ export async function signRows(ledger: Ledger, rows: Row[], progress: Progress):
       done, rows.length,
       isSlow ? translate('sending_slow', {done: count(done), total: count(rows.length)}) : undefined);
   const send = async (some: Row[]) => {
-    const unsigned = some.filter(({signed}) => !signed);
-    const envelopes = await signWithoutPrices(ledger, unsigned.map((row) => [eventToSign(row)]));
-    unsigned.forEach((row, at) => row.signed = envelopes[at] as Uint8Array);
+    await sign(ledger, some.filter(({signed}) => !signed));
     const begunMs = performance.now();
     const outcomes =
         await sendEnvelopes(ledger, some.map(({signed}) => signed as Uint8Array), () => showProgress(true));
@@ -68,6 +85,7 @@ export async function signRows(ledger: Ledger, rows: Row[], progress: Progress):
       last = Math.max(last, logIndex);
     });
     const tookMs = performance.now() - begunMs;
+    await dropAnswered(ledger, some);
     done += some.length;
     showProgress(tookMs >= quickRoundMsMax);
     return tookMs;

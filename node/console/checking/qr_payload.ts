@@ -7,25 +7,12 @@ import {fetchBytes, Ledger, unlessRefused} from '../api/ledger';
 import {envelopeTag} from '../keys/keys';
 import {fieldsOf, shapeOf} from '../proof/decode';
 import {verifySignature} from '../proof/ed25519';
+import {envelopeIdOf, envelopeShape, signedShape} from '../proof/envelope';
 import {read, Shape} from '../proof/reader';
-import {join, tagged} from '../proof/sha2';
+import {join} from '../proof/sha2';
 import {EventKind, Fields, Schema, toHex} from '../proof/wire';
 
 const bundleEntries = 256;
-const most64 = 2n ** 64n - 1n;
-
-const signedShape: Shape = {
-  1: ['payload', 'bytes'],
-  2: ['key', 'bytes'],
-  3: ['signature', 'bytes']
-};
-const envelopeShape: Shape = {
-  1: ['chainId', 'bytes'],
-  2: ['participant', 'text'],
-  3: ['notAfter', most64],
-  4: ['nonce', 'bytes'],
-  5: ['events', ['bytes']],
-};
 
 export function toBase64Url(bytes: Uint8Array): string {
   return btoa(String.fromCharCode(...bytes)).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
@@ -109,6 +96,6 @@ export function decodeQrPayload(schema: Schema, encodedEnvelope: string): QrPayl
     event: fieldsOf(schema, kind.message, event[kind.name]),
     chainId: toHex(envelope['chainId']),
     publicKey: toHex(key),
-    envelopeId: toHex(tagged('kimberlite/v1/envelope', signed))
+    envelopeId: envelopeIdOf(signed)
   };
 }

@@ -18,7 +18,7 @@ import {showNotice} from '../ui/step';
 import {moment, TextKey, translate} from '../words/words';
 
 import {confirmationCode} from './codes';
-import {backupCard, createKey, takeCreatedKey} from './new_key';
+import {backupCard, createKey, needsBackup, requiredBackupCard, takeCreatedKey} from './new_key';
 import {newPassphraseFields} from './passphrase';
 import {savedKeyForm, signInWithSavedKey} from './sign_in_form';
 
@@ -141,10 +141,15 @@ export async function showEnrolment(ledger: Ledger, page: HTMLElement): Promise<
   const token = currentToken(saved);
   if (!token) return showDeadEnd(page, 'incomplete');
   const started = saved.filter((key) => key.enrolment?.token === token);
-  const invitation = await loadInvitation(ledger, token, started[0]);
+  const [created] = started;
+  const lacksBackup = created !== undefined && await needsBackup(created);
+  const invitation = await loadInvitation(ledger, token, lacksBackup ? undefined : created);
   if (!page.isConnected) return;  // the user has navigated elsewhere
   if (!invitation) return showDeadEnd(page, 'unknown');
   const {state} = invitation;
+  if (state === 'open' && lacksBackup)
+    return show(
+        page, 'backup_required_title', translate('backup_required_text'), requiredBackupCard(ledger, created, redraw));
   if (state === 'open') return showForm(ledger, page, invitation, token);
   hideToken(token);
   const isClosed = state === 'expired' || state === 'cancelled';

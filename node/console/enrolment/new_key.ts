@@ -1,12 +1,14 @@
-// Creates a trader's key in the browser, and offers its backup.
+// Creates a trader's key in the browser, and sees to its backup.
 import {Ledger} from '../api/ledger';
 import {Invitation} from '../api/office';
+import {readTextFile} from '../formats/text_file';
 import {lock} from '../keys/encrypted';
 import {formatKeyFile} from '../keys/key_file';
 import {idleMinutesMax} from '../keys/key_session';
-import {KeyStore, SavedKey} from '../keys/key_store';
+import {isStoragePersistent, KeyStore, SavedKey} from '../keys/key_store';
 import {KeyPair, pairOf, proveOwnership, seedBytes} from '../keys/keys';
 import {h} from '../ui/dom';
+import {messageOf, showErrors} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {card, padded} from '../ui/layout';
 import {saveFile} from '../ui/save_file';
@@ -30,8 +32,6 @@ export async function createKey(
   await new KeyStore(status.chain_id).put(saved).catch(() => {
     throw new Error(translate('enrol_cannot_store'));
   });
-  // Browsers may delete a site's storage when they run short of space, unless the site asks them not to.
-  void navigator.storage?.persist?.().catch(() => undefined);
   const lifetimeMs = idleMinutesMax * 60_000;
   clearTimeout(created?.timer);
   created = {pair, untilMs: Date.now() + lifetimeMs, timer: setTimeout(() => created = undefined, lifetimeMs)};
@@ -45,13 +45,43 @@ export function takeCreatedKey(publicKey: string): KeyPair|undefined {
   return recent?.pair.publicKey === publicKey && Date.now() < recent.untilMs ? recent.pair : undefined;
 }
 
+function downloadButton({holder, backup = ''}: SavedKey, style: string): HTMLElement {
+  // With the type text/plain, some phones append ".txt" to the file's name.
+  const click = () => saveFile(`${holder}.key`, [backup], 'application/octet-stream');
+  return h(
+      'div', {}, h('button', {type: 'button', class: style, click}, icon('download'), translate('download_backup')));
+}
+
 /// Renders the card that downloads a key's backup file, or null if this browser did not create the key.
 export function backupCard(saved: SavedKey|undefined): HTMLElement|null {
   if (!saved?.backup) return null;
-  const {holder, backup} = saved;
-  // With the type text/plain, some phones append ".txt" to the file's name.
-  const download = () => saveFile(`${holder}.key`, [backup], 'application/octet-stream');
-  const button =
-      h('button', {type: 'button', class: 'big', click: download}, icon('download'), translate('download_backup'));
-  return card(translate('backup_title'), padded(h('p', {}, translate('backup_text')), h('div', {}, button)));
+  return card(translate('backup_title'), padded(h('p', {}, translate('backup_text')), downloadButton(saved, 'big')));
+}
+
+/// Returns true if the key must not be submitted yet, because the browser could delete its only copy.
+export async function needsBackup({enrolment}: SavedKey): Promise<boolean> {
+  return !enrolment?.hasBackup && !await isStoragePersistent();
+}
+
+/// Renders the steps that download the backup and then select it. A page cannot see whether a download was saved, so
+/// only the selected file shows that. Calls `done` once the key has a backup.
+export function requiredBackupCard({status}: Ledger, key: SavedKey, done: () => void): HTMLElement {
+  const check = async () => {
+    const file = input.files?.[0];
+    if (!file || !key.enrolment) return;
+    const isBackup = (await readTextFile(file).finally(() => input.value = '')).trim() === key.backup?.trim();
+    if (!isBackup) throw new Error(translate('backup_differs'));
+    await new KeyStore(status.chain_id).put({...key, enrolment: {...key.enrolment, hasBackup: true}});
+    done();
+  };
+  const change = () => {
+    showErrors(element, []);
+    check().catch((error: unknown) => showErrors(element, [{message: messageOf(error)}]));
+  };
+  const input: HTMLInputElement = h('input', {type: 'file', id: 'backup-file', change});
+  const element: HTMLElement =
+      h('section', {class: 'card pad stack'}, h('p', {}, translate('backup_text')), downloadButton(key, 'big primary'),
+        h('p', {}, translate('backup_select_text')),
+        h('div', {}, input, h('label', {'for': input.id, class: 'btn big'}, translate('backup_select'))));
+  return element;
 }

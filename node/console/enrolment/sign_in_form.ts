@@ -102,7 +102,8 @@ export function keyFileCard(ledger: Ledger, done: Continuation, isPrimary: boole
     showErrors(element, []);
     read().catch((error: unknown) => showErrors(element, [{message: messageOf(error)}]));
   };
-  const input: HTMLInputElement = h('input', {type: 'file', id: 'key-file', accept: '.key,text/plain', change});
+  // With `accept`, iOS can refuse the file, because it takes ".key" for a presentation.
+  const input: HTMLInputElement = h('input', {type: 'file', id: 'key-file', change});
   const button =
       h('label', {'for': input.id, class: `btn big${isPrimary ? ' primary' : ''}`}, translate('select_key_file'));
   const element: HTMLElement =

@@ -1,7 +1,7 @@
 // The officer's side of an application: its check against the ledger, and the steps to approve, edit or decline it.
 import {SavedInput} from '../account/saved_input';
 import {refusalFrom} from '../api/ledger';
-import {Application, ApplicationContent, declineApplication, reserveNumber} from '../api/office';
+import {Application, ApplicationContent, declineApplication} from '../api/office';
 import {Assessment, notChecked} from '../concerns/concern';
 import {fieldErrorOf} from '../forms/refusals';
 import {Fields} from '../proof/wire';
@@ -69,21 +69,14 @@ export async function checkApplication(context: FormContext, application: Applic
 function reviewApproval(
     context: FormContext, application: Application, content: ApplicationContent, saved?: SavedInput): Promise<void> {
   const {event, consignee} = content;
-  const number = String(event['number']);
-  // Reserve only once. After a lost response the application may already be approved, and the officer must still be
-  // able to send the same envelope again.
-  let isReserved = false;
-  const reserve = async () => {
-    if (!isReserved) await reserveNumber(context.ledger, application, number, consignee);
-    isReserved = true;
-  };
+  const {id, revision} = application;
   const applied = {...application, event: issueFor(application, application.event)};
   return reviewEvent(context.ledger, event, {
-    done: () => openIssued(number),
+    done: openIssued,
+    followUp: {certificate: {number: String(event['number']), consignee, application: {id, revision}}},
     saved,
     content: [changesCard(context, applied, content), consigneeCard(consignee)],
     hasConsigneeName: consignee.name !== '',
-    beforeSigning: reserve,
     hasNoDraft: true
   });
 }

@@ -1,13 +1,12 @@
 // The officer's path from the certificate form to a signed certificate.
 import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
-import {ApplicationContent, ForeignParty, saveForeignParty} from '../api/office';
+import {ApplicationContent, ForeignParty} from '../api/office';
 import {afterPriceWarning} from '../forms/price_warning';
 import {Fields} from '../proof/wire';
-import {dropDraft, sharedDrafts} from '../signing/drafts';
+import {sharedDrafts} from '../signing/drafts';
 import {reviewEvent} from '../signing/event_review';
 import {Child, h, replace} from '../ui/dom';
-import {messageOf} from '../ui/fields';
 import {card} from '../ui/layout';
 import {navigate} from '../ui/router';
 import {alertBox} from '../ui/status';
@@ -35,19 +34,10 @@ export function consigneeCard({name, address}: ForeignParty): HTMLElement|null {
   return card(translate('consignee'), details, h('small', {}, translate('consignee_is_private')));
 }
 
-/// Opens a certificate that was just signed. `problem` is shown with the notice.
-export function openIssued(number: string, problem?: string): void {
-  showNotice(translate('certificate_signed', {number}), problem ? h('p', {class: 'error'}, problem) : null);
+/// Opens a certificate that was just signed.
+export function openIssued({number}: Fields): void {
+  showNotice(translate('certificate_signed', {number: String(number)}));
   navigate(`/certificate/${number}`);
-}
-
-/// Stores what belongs to a signed certificate at the office's node, and opens the certificate.
-async function finish(ledger: Ledger, number: string, consignee: ForeignParty, draftId?: number): Promise<void> {
-  const stored = consignee.name === '' ? Promise.resolve() : saveForeignParty(ledger, number, consignee);
-  const problem = await stored.then(() => '', (error) => translate('consignee_not_saved', {why: messageOf(error)}));
-  // A draft that remains is harmless, because the ledger refuses its number.
-  if (draftId !== undefined) await dropDraft(ledger, draftId).catch(() => undefined);
-  openIssued(number, problem);
 }
 
 async function startFromDraft(ledger: Ledger, id: number): Promise<Start> {
@@ -79,9 +69,9 @@ export async function showCertificateForm(
   const submit = ({event: typed, consignee}: ApplicationContent, saved: SavedInput) => {
     const digest = textOf(values['private_digest']);
     const event = {action: 'cert.issue', ...typed, ...digest ? {private_digest: digest} : {}};
-    const done = ({number}: Fields) => void finish(ledger, String(number), consignee, draftId);
     return reviewEvent(ledger, event, {
-      done,
+      done: openIssued,
+      followUp: {draftId, certificate: {number: String(typed['number']), consignee}},
       saved,
       content: consigneeCard(consignee),
       hasConsigneeName: consignee.name !== '',

@@ -2,6 +2,7 @@
 // passphrase.
 import {translate} from '../words/words';
 
+import {inDatabase} from './database';
 import {Locked, unlock} from './encrypted';
 import {callKeySession, isConnected} from './key_session_client';
 import {Holder, Key, KeyPair} from './keys';
@@ -15,8 +16,8 @@ export interface SavedKey extends Holder, Locked {
   company?: string;
   backup?: string;  ///< the text of a key file that is encrypted with the same passphrase
   /// The link's token and the key's proof of ownership. They are kept until the first sign-in, to submit the key again
-  /// and to look up its approval.
-  enrolment?: {token: string, proof: string};
+  /// and to look up its approval. `hasBackup` is set once the trader has shown the saved backup file.
+  enrolment?: {token: string, proof: string, hasBackup?: boolean};
 }
 /// A key that an earlier release stored without a passphrase. It can sign, but cannot be exported.
 interface Unprotected extends Holder {
@@ -24,25 +25,13 @@ interface Unprotected extends Holder {
   secret: CryptoKey;
 }
 
-const store = 'keys';
+const inStore = <T>(mode: IDBTransactionMode, work: (keys: IDBObjectStore) => IDBRequest<T>) =>
+    inDatabase('kimberlite', 'keys', mode, work);
 
-function database(): Promise<IDBDatabase> {
-  return new Promise((resolve, reject) => {
-    const opening = indexedDB.open('kimberlite', 1);
-    opening.onupgradeneeded = () => opening.result.createObjectStore(store);
-    opening.onsuccess = () => resolve(opening.result);
-    opening.onerror = () => reject(opening.error);
-  });
-}
-async function inStore<T>(mode: IDBTransactionMode, work: (keys: IDBObjectStore) => IDBRequest<T>): Promise<T> {
-  const open = await database();
-  return new Promise((resolve, reject) => {
-           const transaction = open.transaction(store, mode);
-           const request = work(transaction.objectStore(store));
-           // A write can still fail after its request has succeeded, for example if the disk is full.
-           transaction.oncomplete = () => resolve(request.result);
-           transaction.onabort = () => reject(transaction.error);
-         }).finally(() => open.close()) as Promise<T>;
+/// Returns true if the browser has promised not to delete this site's storage by itself. Without that promise, it may
+/// do so when space is short, and Safari does after seven days without a visit.
+export async function isStoragePersistent(): Promise<boolean> {
+  return await navigator.storage?.persisted?.().catch(() => false) ?? false;
 }
 
 /// Deletes the signed-in keys that an earlier release left in IndexedDB, and the cookie that decrypts them.
@@ -106,6 +95,8 @@ export class KeyStore {
     await inStore('readwrite', (keys) => keys.put(saved, this.savedKeyId(saved.publicKey))).catch(() => {
       throw new Error(translate('key_not_kept'));
     });
+    // Do not wait for the answer, because some browsers ask the user.
+    void navigator.storage?.persist?.().catch(() => undefined);
   }
 
   savedKeys(): Promise<SavedKey[]> {

@@ -292,7 +292,7 @@ export class QueuePage {
 
   private review(draft: Draft): void {
     if (draft.event['action'] === 'cert.issue') return navigate(`/new?draft=${draft.id}`);
-    void openDraft(this.ledger, openStep(), draft.event, () => this.drop(draft));
+    void openDraft(this.ledger, openStep(), draft.event, redraw, draft.id);
   }
 
   private drop({id}: Draft): void {

@@ -24,14 +24,17 @@ import {actionLabel, optionalText, translate} from '../words/words';
 import {complete} from './completion';
 import {shareDraft} from './drafts';
 import {EncryptionCheck} from './encryption';
+import {FollowUp} from './follow_up';
 import {hasNewConcerns} from './reassessment';
 import {reportNewConcern, showReview} from './review_step';
 import {Submission} from './submission';
 import {PrivateText, savePrivateText, withoutPrivateText} from './unpublished_texts';
 
 export interface ReviewOptions {
-  /// Called once the events are on the ledger, with the first event as the node completed it. The review has closed and
-  /// a notice is shown by then; the callback may show its own.
+  /// What must happen once the events are on the ledger, even if the user learns that only after a reload.
+  followUp?: FollowUp|undefined;
+  /// Called if this page sees the events reach the ledger, with the first event as the node completed it. The review
+  /// has closed and a notice is shown by then; the callback may show its own.
   done: (event: Fields) => void;
   saved?: {ids: string[]}|undefined;  ///< the form's saved input, which is deleted once the events are on the ledger
   title?: string;
@@ -41,7 +44,7 @@ export interface ReviewOptions {
   content?: Child;        ///< cards to show above the events' fields
   hidesFields?: boolean;  ///< true if `content` already shows all that is signed
   warnings?: Child[];     ///< shown before the node's own warnings
-  /// Runs after each click on Sign. If it throws, nothing is signed.
+  /// Runs before the events are signed, but not before they are resent. If it throws, nothing is signed.
   beforeSigning?: () => Promise<void>;
   hasNoDraft?: boolean;        ///< true if a colleague cannot sign in the user's place
   draftFields?: Fields;        ///< further keys to store with a draft
@@ -143,13 +146,6 @@ async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}
   });
 }
 
-/// Returns the submission of the events. Its identity must stay the same when the user prepares them again.
-function submissionOf(ledger: Ledger, all: Prepared[]): Submission {
-  // A private text has a new salt each time, so an earlier envelope would not match the file that is saved now.
-  const events = all.map(({event, signed, text}) => text ? signed : event);
-  return new Submission(ledger, events.length === 1 ? events[0] as Fields : {events}, all.map(({signed}) => signed));
-}
-
 /// Renders the concerns of the events' certificates. Throws Refusal.
 async function concernPanels(ledger: Ledger, all: Prepared[]): Promise<Child> {
   const assessments = new Map(all.flatMap(({event, assessment}) => assessment ? [[event['number'], assessment]] : []));
@@ -166,9 +162,9 @@ async function reviewPrepared(
     prepareAgain?: () => Promise<Prepared[]>): Promise<void> {
   const [first] = all;
   if (!first) return;
-  const submission = submissionOf(ledger, all);
-  const [cards, concerns, isUnanswered] =
-      await Promise.all([eventCards(ledger, all, options), concernPanels(ledger, all), submission.isUnanswered()]);
+  const followUp = {...options.followUp, savedInput: options.saved?.ids};
+  const submission = new Submission(ledger, all.map(({signed}) => signed), followUp);
+  const [cards, concerns] = await Promise.all([eventCards(ledger, all, options), concernPanels(ledger, all)]);
   const texts = all.flatMap(({text}) => text ?? []);
   const step = place ?? openStep();
   const leave = (notice: string) => {
@@ -179,19 +175,18 @@ async function reviewPrepared(
   const {attachments = []} = options;
   const send = async (progress: Progress) => {
     const reviewed = all.flatMap(({event, assessment}) => assessment ? [{event, assessment}] : []);
-    if (prepareAgain && !await submission.isUnanswered() && await hasNewConcerns(ledger, reviewed)) {
+    if (prepareAgain && !submission.isUnanswered && await hasNewConcerns(ledger, reviewed)) {
       await reviewPrepared(ledger, await prepareAgain(), options, step, prepareAgain);
       return reportNewConcern(step);
     }
-    await options.beforeSigning?.();
+    if (!submission.isUnanswered) await options.beforeSigning?.();
     await uploadAll(ledger, attachments, progress);
     texts.forEach(savePrivateText);
-    await submission.send();
-    for (const id of options.saved?.ids ?? []) discardSavedInput(id);
+    const problem = await submission.send();
     // The notice comes first. If the callback's redraw fails, the user still sees that the event is on the ledger.
     leave(translate('sent'));
     options.done(first.event);
-    extendNotice(uploadedLines(ledger, attachments));
+    extendNotice([uploadedLines(ledger, attachments), problem ? h('p', {class: 'error'}, problem) : null]);
   };
   const saveDraft = async () => {
     if (!await shareDraft(ledger, {...first.event, ...options.draftFields})) return;
@@ -207,8 +202,7 @@ async function reviewPrepared(
     concerns,
     warnings: [
       ...options.warnings ?? [], ...all.flatMap(({warnings}) => warnings),
-      ...texts.map(({fileName}) => translate('review_file_saved', {name: fileName})),
-      ...isUnanswered ? [translate('preview_unanswered')] : []
+      ...texts.map(({fileName}) => translate('review_file_saved', {name: fileName}))
     ],
     content: [options.content, cards],
     isNarrow: !options.isWide,
@@ -218,7 +212,7 @@ async function reviewPrepared(
       isIrreversible: all.some(({kind}) => isIrreversible(kind)),
       overridesStop: all.some(({hasStop}) => hasStop),
       send,
-      mayBeRecorded: () => submission.isUnanswered(),
+      mayBeRecorded: () => submission.isUnanswered,
       saveDraft: hasDraft ? saveDraft : undefined,
     },
   });

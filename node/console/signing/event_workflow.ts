@@ -14,6 +14,7 @@ import {actionLabel, translate} from '../words/words';
 
 import {complete, warningsAbout} from './completion';
 import {reviewEvent, reviewExactEvents} from './event_review';
+import {FollowUp} from './follow_up';
 import {reviewPresets} from './unpublished_texts';
 
 /// Shows a form below its heading and `above`, in one column, and moves the focus to its first field.
@@ -30,7 +31,8 @@ function closeForm(place: HTMLElement): void {
 
 /// Shows an event's form in `place`, followed by its review. Calls `done` once the event is on the ledger.
 export async function startEvent(
-    ledger: Ledger, place: HTMLElement, name: string, presets: Presets, done: (event: Fields) => void): Promise<void> {
+    ledger: Ledger, place: HTMLElement, name: string, presets: Presets, done: (event: Fields) => void,
+    followUp?: FollowUp): Promise<void> {
   replace(place, h('p', {}, translate('loading')));
   const schema = await ledger.schema();
   const kind = schema.events.find((one) => one.name === name);
@@ -52,7 +54,7 @@ export async function startEvent(
     const attachments = await filled.attachments();
     const saved = {ids: [...filled.saved.ids, ...given.follows?.ids ?? []]};
     await reviewEvent(
-        ledger, typed, {done: signed, action: given.label, content: figures?.(typed), attachments, saved});
+        ledger, typed, {done: signed, action: given.label, content: figures?.(typed), attachments, saved, followUp});
   };
   const open = () => {
     const form = eventForm(ledger, schema, kind, {...given, documents}, review);
@@ -106,11 +108,12 @@ export async function carryOut(
 }
 
 /// Opens a colleague's draft for review and signature. The office in the draft (`body` in the schema) is replaced by
-/// the user's own office.
+/// the user's own office. The node's draft `draftId` is deleted once the event is on the ledger.
 export async function openDraft(
-    ledger: Ledger, place: HTMLElement, draft: Fields, signed: (event: Fields) => void): Promise<void> {
+    ledger: Ledger, place: HTMLElement, draft: Fields, signed: (event: Fields) => void,
+    draftId?: number): Promise<void> {
   const {action, ...values} = draft;
   if (typeof action !== 'string') throw new Error(translate('draft_bad'));
   if ('body' in values) values['body'] = ledger.key?.holder ?? '';
-  await startEvent(ledger, place, action, {values, hidden: ['body'], draft: true}, signed);
+  await startEvent(ledger, place, action, {values, hidden: ['body'], draft: true}, signed, {draftId});
 }

@@ -11,6 +11,9 @@ import {Progress, progressBar} from '../ui/progress';
 import {alertBox} from '../ui/status';
 import {translate, translateCount} from '../words/words';
 
+import {reportEarlierSignatures} from './earlier_signatures';
+import {hasUnstoredSignature} from './signature_store';
+
 /// A row that will not be signed.
 export interface OmittedRow {
   title: Child;     ///< names the row and its problem
@@ -26,8 +29,8 @@ export interface Signing {
   /// Signs and sends, and then leaves the review. If it throws, the review shows the error and the user can call it
   /// again, so it must resend the same signed bytes.
   send: (progress: Progress) => Promise<void>;
-  /// Called after `send` has thrown. Returns false only if the ledger certainly has none of the events.
-  mayBeRecorded: () => boolean | Promise<boolean>;
+  /// Returns false only if the ledger certainly has none of the events that `send` has signed so far.
+  mayBeRecorded: () => boolean;
   saveDraft?: (() => Promise<void>)|undefined;  ///< hands the unsigned event to a colleague
 }
 
@@ -76,15 +79,37 @@ function signerHeading(ledger: Ledger): HTMLElement {
   return heading;
 }
 
-async function failure({mayBeRecorded}: Signing, error: unknown): Promise<HTMLElement> {
-  const isUnknown = await mayBeRecorded();
+function failure(ledger: Ledger, isUnknown: boolean, error: unknown): HTMLElement {
   return alertBox(
       isUnknown ? 'attention' : 'blocked', h('h3', {}, translate(isUnknown ? 'maybe_recorded' : 'nothing_recorded')),
-      h('p', {class: 'reason'}, messageOf(error)));
+      h('p', {class: 'reason'}, messageOf(error)),
+      isUnknown && hasUnstoredSignature(ledger) ? h('p', {}, translate('signature_not_stored')) : null);
+}
+
+/// Hides the parts of a review that hold only while nothing is signed.
+function hideUnsignedParts(inside: Element): void {
+  inside.closest('.review')?.querySelectorAll<HTMLElement>('.while-unsigned').forEach((part) => part.hidden = true);
+}
+
+/// Keeps the user from unknowingly signing again what an earlier signature may have recorded. `mayProceed` settles the
+/// earlier signatures, and returns false if the user has yet to read about one.
+function repetitionGuard(ledger: Ledger): {element: HTMLElement, mayProceed: () => Promise<boolean>} {
+  const box = h('input', {type: 'checkbox'});
+  const element = h('label', {class: 'choice not-repeated', hidden: true}, box, translate('earlier_differs'));
+  const settle = async () => {
+    const {hasNewRecord, isUnanswered} = await reportEarlierSignatures(ledger, () => element.isConnected);
+    element.hidden = !isUnanswered;
+    if (hasNewRecord || isUnanswered) hideUnsignedParts(element);
+    return !hasNewRecord && (!isUnanswered || box.checked);
+  };
+  let opening: Promise<boolean>|undefined = settle().finally(() => opening = undefined);
+  return {element, mayProceed: async () => await (opening ?? settle()) && element.isConnected};
 }
 
 /// Renders the Sign button. It shows its progress in `status`, and its errors in `problem`.
-function signButton(signing: Signing, status: HTMLElement, problem: HTMLElement): HTMLButtonElement {
+function signButton(
+    ledger: Ledger, signing: Signing, mayProceed: () => Promise<boolean>, status: HTMLElement,
+    problem: HTMLElement): HTMLButtonElement {
   const sign = async () => {
     const review = button.closest('.review');
     // While the events are being sent, no other control may change or resend them.
@@ -94,12 +119,19 @@ function signButton(signing: Signing, status: HTMLElement, problem: HTMLElement)
     for (const control of controls) control.disabled = true;
     replace(problem);
     replace(status, translate('sending'));
-    try {
-      await signing.send((...progress) => replace(status, progressBar(...progress)));
-    } catch (error) {
-      replace(problem, await failure(signing, error));
+    const stay = (why: HTMLElement) => {
+      replace(problem, why);
       for (const control of controls) control.disabled = false;
       problem.focus();
+    };
+    try {
+      if (signing.mayBeRecorded() || await mayProceed())
+        await signing.send((...progress) => replace(status, progressBar(...progress)));
+      else
+        stay(alertBox('attention', translate('earlier_read_first')));
+    } catch (error) {
+      if (signing.mayBeRecorded()) hideUnsignedParts(button);
+      stay(failure(ledger, signing.mayBeRecorded(), error));
     }
     replace(status);
   };
@@ -133,7 +165,8 @@ function confirmations({overridesStop, isIrreversible}: Signing, button: HTMLBut
 function signingCard(ledger: Ledger, signing: Signing): HTMLElement {
   const status = h('div', {role: 'status', class: 'soft'});
   const problem = h('div', {role: 'alert', class: 'failure', tabindex: -1});
-  const button = signButton(signing, status, problem);
+  const guard = repetitionGuard(ledger);
+  const button = signButton(ledger, signing, guard.mayProceed, status, problem);
   const link = (text: string, click: () => void) => h('button', {type: 'button', class: 'link', click}, text);
   const saveDraft = () =>
       void signing.saveDraft?.().catch((error: unknown) => replace(problem, alertBox('blocked', messageOf(error))));
@@ -141,9 +174,9 @@ function signingCard(ledger: Ledger, signing: Signing): HTMLElement {
       'section', {class: 'card pad stack sign-card noprint'},
       h('div', {}, signerHeading(ledger), signing.meaning ? h('p', {}, signing.meaning) : null,
         h('p', {}, translate('signature_is_permanent'))),
-      confirmations(signing, button), problem,
+      confirmations(signing, button), guard.element, problem,
       h('div', {class: 'row'}, button, link(translate('print'), () => print()),
-        signing.saveDraft ? link(translate('draft_save'), saveDraft) : null),
+        signing.saveDraft ? h('span', {class: 'while-unsigned'}, link(translate('draft_save'), saveDraft)) : null),
       status);
 }
 
@@ -154,8 +187,8 @@ export function showReview(ledger: Ledger, place: HTMLElement, review: Review): 
   replace(
       place,
       h('div', {class: `review stack${review.isNarrow ? ' narrow' : ''}`, 'data-mark': translate('draft_mark')},
-        pageHead(title, {lead}), omittedCard(review), review.concerns, warningsBox(review), content,
-        signing ? signingCard(ledger, signing) : null));
+        pageHead(title, {lead: h('span', {class: 'while-unsigned'}, lead)}), omittedCard(review), review.concerns,
+        warningsBox(review), content, signing ? signingCard(ledger, signing) : null));
   scrollTo(0, 0);
   place.querySelector('h1')?.focus({preventScroll: true});
 }

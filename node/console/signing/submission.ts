@@ -1,73 +1,80 @@
-// Signs one event once, and resends the same signed bytes until the ledger accepts or refuses them. A second signature
-// would have another nonce, so the ledger could accept the event twice. Until its outcome is known, the envelope is
-// stored encrypted in the browser, so that it survives a reload.
-import {cipherOf, discardSavedInput, readRecord, recordName, writeRecord} from '../account/input_storage';
-import {sendEnvelope} from '../api/envelopes';
-import {Ledger, refusalFrom} from '../api/ledger';
+// Signs events once, and resends the same bytes until the ledger accepts or refuses them. A second signature would have
+// another nonce, so the ledger could accept the events twice. Each envelope is stored before it is sent.
+import {Outcome, sendEnvelope, sendEnvelopes} from '../api/envelopes';
+import {isUnavailable, Ledger, Refusal, refusalFrom} from '../api/ledger';
 import {waitForTablesIfReachable} from '../api/table_lag';
-import {Fields, fromHex, toHex} from '../proof/wire';
+import {envelopeIdOf} from '../proof/envelope';
+import {Fields} from '../proof/wire';
 
 import {signWithoutPrices} from './encryption';
+import {FollowUp, reserveFor} from './follow_up';
+import {closeSignature, decidedOutcomes} from './settlement';
+import {dropSignature, entryOf, keepSignature, Signature} from './signature_store';
 
-/// Maximum number of envelopes without an outcome that are stored per key. The oldest is dropped first.
-const unansweredMax = 20;
+/// Signs an envelope for each list of events, and stores them. Close or drop the signature once all have an outcome.
+/// `all` must not be empty.
+export async function signAndKeep(
+    ledger: Ledger, all: Fields[][], followUp: FollowUp = {}, page?: string): Promise<Signature> {
+  const envelopes = await signWithoutPrices(ledger, all);
+  const entries = envelopes.map((envelope, at) => entryOf(envelope, all[at]?.[0] ?? {}));
+  const signature = {id: envelopeIdOf(envelopes[0] as Uint8Array), signedMs: Date.now(), entries, followUp, page};
+  await keepSignature(ledger, signature);
+  return signature;
+}
 
+/// Sends the signature's envelopes again, and returns their outcomes. Sends nothing if the office refuses to reserve
+/// the number of an application. Throws Refusal, and the outcome is then still unknown.
+export async function resend(ledger: Ledger, signature: Signature): Promise<Outcome[]> {
+  try {
+    await reserveFor(ledger, signature.followUp);
+  } catch (error) {
+    // The office also refuses if this envelope has approved the application.
+    const outcomes = await decidedOutcomes(ledger, signature);
+    if (outcomes) return outcomes;
+    throw error;
+  }
+  const envelopes = signature.entries.map(({envelope}) => envelope);
+  return envelopes.length === 1 ? [await sendEnvelope(ledger, envelopes[0] as Uint8Array)] :
+                                  sendEnvelopes(ledger, envelopes, () => undefined);
+}
+
+/// The envelope of one review.
 export class Submission {
-  /// The event's identity: its JSON text with sorted fields.
-  private readonly name: string;
-  private signed: Uint8Array|undefined;
+  private signature: Signature|undefined;
+  private readonly page = location.pathname + location.search;
 
-  /// `events` are signed together. `event` is their plaintext, which stays the same if they are encrypted again.
-  constructor(private readonly ledger: Ledger, event: Fields, private readonly events: Fields[]) {
-    this.name = JSON.stringify(Object.keys(event).sort().map((field) => [field, event[field]]));
+  constructor(private readonly ledger: Ledger, private readonly events: Fields[], private readonly followUp: FollowUp) {
   }
 
-  /// Returns true if this key already signed the same event and no outcome is known. send() then resends that envelope.
-  async isUnanswered(): Promise<boolean> {
-    return await this.earlier() !== undefined;
+  /// True if the events are signed and no outcome is known. send() then resends that envelope.
+  get isUnanswered(): boolean {
+    return this.signature !== undefined;
   }
 
-  /// Resolves when the event is final. Throws the ledger's refusal, or the failure of a request. Can be called again.
-  async send(): Promise<void> {
-    const earlier = await this.earlier();
-    let outcome = earlier && await this.sendAndRemember(earlier);
-    // Signing again is safe if the earlier envelope has expired: had the ledger accepted it, the outcome would be
-    // "final" at any age.
-    if (!outcome || outcome.refusal?.reason === 'ENVELOPE_EXPIRED')
-      outcome = await this.sendAndRemember((await signWithoutPrices(this.ledger, [this.events]))[0] as Uint8Array);
-    if (outcome.refusal) throw refusalFrom(outcome.refusal);
-    await waitForTablesIfReachable(this.ledger, outcome.log_index ?? 0);
+  /// Resolves when the events are final, with the text of any problem in their follow-up. Throws the ledger's refusal,
+  /// or the failure of a request. Can be called again.
+  async send(): Promise<string|undefined> {
+    const {ledger} = this;
+    const outcomes = this.signature ? await resend(ledger, this.signature) : [await this.signAndSend()];
+    const problem = await closeSignature(ledger, this.signature as Signature, outcomes);
+    this.signature = undefined;
+    const [{refusal, log_index: logIndex = 0}] = outcomes as [Outcome];
+    if (refusal) throw refusalFrom(refusal);
+    await waitForTablesIfReachable(ledger, logIndex);
+    return problem;
   }
 
-  private async sendAndRemember(envelope: Uint8Array) {
-    await this.remember(envelope);
-    const outcome = await sendEnvelope(this.ledger, envelope);
-    await this.remember(undefined);
-    return outcome;
-  }
-
-  private async earlier(): Promise<Uint8Array|undefined> {
-    if (this.signed) return this.signed;
-    const stored = (await this.stored()).all[this.name];
-    return typeof stored === 'string' ? fromHex(stored) : undefined;
-  }
-
-  private async remember(envelope: Uint8Array|undefined): Promise<void> {
-    this.signed = envelope;  // allows a retry from this page even if the browser cannot store anything
-    const {id, cipher, all} = await this.stored();
-    const kept = Object.entries(all).filter(([name]) => name !== this.name);
-    if (envelope) kept.push([this.name, toHex(envelope)]);
-    const record = {time: new Date().toISOString(), fields: Object.fromEntries(kept.slice(-unansweredMax))};
-    if (kept.length === 0)
-      discardSavedInput(id);
-    else if (cipher)
-      await writeRecord(id, record, cipher).catch(() => undefined);
-  }
-
-  /// Loads the key's envelopes that have no outcome yet, as a map from event identity to hex bytes.
-  private async stored(): Promise<{id: string, cipher: CryptoKey|undefined, all: Fields}> {
-    const [id, cipher] =
-        [recordName(this.ledger, 'unanswered', ''), this.ledger.key && await cipherOf(this.ledger.key)];
-    return {id, cipher, all: (cipher && await readRecord(id, cipher).catch(() => undefined))?.fields ?? {}};
+  private async signAndSend(): Promise<Outcome> {
+    const {ledger} = this;
+    await reserveFor(ledger, this.followUp);
+    const signature = this.signature = await signAndKeep(ledger, [this.events], this.followUp, this.page);
+    return sendEnvelope(ledger, signature.entries[0]?.envelope as Uint8Array).catch(async (error: unknown) => {
+      // A node that rejects the request itself, for example for its size, has not kept the envelope.
+      if (error instanceof Refusal && !error.isFailure && !isUnavailable(error)) {
+        this.signature = undefined;
+        await dropSignature(ledger, signature);
+      }
+      throw error;
+    });
   }
 }

@@ -4,7 +4,7 @@ import {writeFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
-import {enrol, invite} from '../support/enrolment.mjs';
+import {invite, samplePassphrase, saveBackup} from '../support/enrolment.mjs';
 import {startNetwork} from '../support/network.mjs';
 import {keyFile} from '../support/office.mjs';
 
@@ -49,8 +49,12 @@ test('the spreadsheet import, saved keys and enrolment have no violations', {ski
   await browser.go(link);
   await browser.find('#new-passphrase');
   all.push(...await findingsHere(browser, 'enrolment', 'en'));
-  await browser.go('about:blank');
-  await enrol(browser, link);
+  for (const id of ['#new-passphrase', '#new-passphrase-again']) await browser.type(id, samplePassphrase);
+  await browser.press('Create key');
+  await browser.find('#backup-file');
+  all.push(...await findingsHere(browser, 'the backup of a new key', 'en'));
+  await saveBackup(browser);
+  await browser.find('.confirmation-code');
   all.push(...await findingsHere(browser, 'waiting for approval', 'en'));
   assert.deepEqual(all, []);
 });

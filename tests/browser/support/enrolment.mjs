@@ -1,4 +1,8 @@
 // The steps of a trader's enrolment, for tests that need an enrolled company.
+import {writeFileSync} from 'node:fs';
+import {join} from 'node:path';
+
+import {network} from './network.mjs';
 
 export const samplePassphrase = 'four unrelated words here';
 
@@ -22,12 +26,22 @@ export async function invite(officer, node, details) {
   return {link, trader: await officer.run('return location.pathname.split("/").pop()')};
 }
 
-/// Opens a link in the trader's browser and creates the key. Returns the confirmation code.
+/// Downloads the backup of a new key, and selects it. Returns the file's path.
+export async function saveBackup(trader) {
+  const file = join(network.home, 'enrolment-backup.key');
+  await trader.find('#backup-file');
+  writeFileSync(file, await trader.savedBy('Download backup file'));
+  await trader.chooseFile('#backup-file', file);
+  return file;
+}
+
+/// Opens a link in the trader's browser, creates the key and saves its backup. Returns the confirmation code.
 export async function enrol(trader, link, passphrase = samplePassphrase) {
   await trader.go(link);
   await trader.type('#new-passphrase', passphrase);
   await trader.type('#new-passphrase-again', passphrase);
   await trader.press('Create key');
+  await saveBackup(trader);
   return textOf(trader, '.confirmation-code');
 }
 

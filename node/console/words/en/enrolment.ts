@@ -8,7 +8,9 @@ export const enrolmentTexts = {
   passphrase_label: 'Passphrase',
   passphrase_incorrect: 'The passphrase is incorrect. Enter it again.',
   key_file_title: 'Sign in with a key file',
-  key_file_hint: 'Select your key file (its name ends in “.key”). The file stays on this device and is never uploaded.',
+  key_file_hint:
+      'Select your key file or its backup (its name ends in “.key”). The file stays on this device and is never ' +
+      'uploaded.',
   select_key_file: 'Select a key file',
   key_file_passphrase: 'Passphrase for {name}',
   no_key_title: 'If you have no key',
@@ -43,7 +45,9 @@ export const enrolmentTexts = {
   own_key_title: 'Your key',
   signed_in_with_file: 'You are signed in with a key file.',
   save_key: 'Save this key in this browser',
-  save_key_hint: 'Next time, you can sign in with a passphrase instead of the key file.',
+  save_key_hint:
+      'Next time, you can sign in with a passphrase instead of the key file. Keep the key file too, because the ' +
+      'browser may delete its copy.',
   save_key_button: 'Save key',
   key_saved: 'Your key is saved in this browser, protected by your passphrase.',
   new_passphrase: 'Choose a passphrase',
@@ -112,6 +116,14 @@ export const enrolmentTexts = {
       'Keep the backup file in a safe place. You will need the file and your passphrase to sign in on another ' +
       'device, or if this browser’s data is deleted.',
   download_backup: 'Download backup file',
+  backup_required_title: 'Save a backup of your key',
+  backup_required_text:
+      'This browser has not promised to keep your key. It may delete the key without warning, for example after ' +
+      'a week without a visit. Your enrolment continues once you have a backup.',
+  backup_select_text:
+      'Then select the file that you downloaded, to check that it is saved. The file is never uploaded.',
+  backup_select: 'Select the backup file',
+  backup_differs: 'This file is not the backup of your new key. Download the backup file, and select the newest file.',
   already_enrolled: 'Do you already have a key?',
   link_incomplete: 'This link is incomplete',
   link_incomplete_advice:

@@ -35,7 +35,9 @@ export const formsTexts = {
   sending_progress: 'Sent {done} of {total}',
   sending_slow: 'Sent {done} of {total}. The network is slow. Keep this page open.',
   nothing_recorded: 'Nothing was recorded',
-  maybe_recorded: 'This action may already be recorded. It is safe to sign again: nothing will be recorded twice.',
+  maybe_recorded:
+      'This action may already be recorded. Press the same button to send the same signature again. The ledger ' +
+      'accepts each signature only once.',
 
   // The Sign button of an event is `sign_EVENT`, or else `sign_action`. `meaning_EVENT` stands above it.
   sign_action: 'Sign: {action}',

@@ -14,9 +14,6 @@ export const signingTexts = {
   back: 'Back',
   add: 'Add a line',
   remove: 'Remove',
-  preview_unanswered:
-      'You have already signed this entry, but it may not have reached the ledger. It will be sent again and will ' +
-      'not be recorded twice.',
   sent: 'Signed and recorded.',
   amount_unclear: '{text} is not a valid amount. Use only digits and a decimal point, such as 1234.50.',
   amount_either: '{text} could mean {one} or {other}. Enter the amount again with two decimal places, such as 1234.00.',
@@ -54,7 +51,23 @@ export const signingTexts = {
       'Paper certificates cannot be recorded yet. The participants must first vote to upgrade the ledger (to rules ' +
       'version 4).',
   key_wanted: 'Sign in to use this page.',
-  outcome_unknown:
-      'It is not known whether your action was recorded. Press the same button again. Nothing will be recorded ' +
-      'twice.',
+  outcome_unknown: 'It is not known whether your action was recorded.',
+  earlier_title: 'Earlier signatures',
+  earlier_recorded: 'What you signed on {time} is recorded. Do not sign it again.',
+  earlier_refused: 'What you signed on {time} was not recorded.',
+  earlier_expired: 'Your signature expired before it reached the ledger. You can sign again.',
+  earlier_open_form: 'Open the form',
+  earlier_unknown: 'It is not known whether what you signed on {time} was recorded.',
+  earlier_wait: 'It can still be recorded until {time}, so do not sign it a second time.',
+  earlier_resend_text: 'You can send the same signature again. The ledger accepts each signature only once.',
+  earlier_resend: 'Send again',
+  earlier_more: 'Further entries: {count}',
+  earlier_differs:
+      'This is not the same action as the earlier one at the top of this page, which may still be recorded.',
+  earlier_read_first:
+      'This action has not been signed. First read about your earlier signature at the top of this page.',
+  signature_not_stored:
+      'This browser could not save your signature. Do not close or reload this page until you know the result.',
+  follow_up_retried: 'This browser will try again when you open the next page.',
+  draft_not_deleted: 'The draft is signed, but could not be deleted from the work queue: {why}',
 };

@@ -22,6 +22,12 @@ export const warningTexts = {
   doubt_importer_differs: 'The importing trader reports {reported} carats, but you are confirming {carats}.',
   doubt_parcels_reported:
       'The importing trader reports {reported} as the number of parcels, but you are confirming {parcels}.',
+  doubt_repeat: 'Certificate {number} has the same goods, traders and destination. Check that this is a different ' +
+      'shipment.',
+  doubt_repeat_digest:
+      'Certificate {number} was already issued for the same application or file. Do not sign a second ' +
+      'certificate unless you void that one.',
+  doubt_repeat_row: 'The earlier row for {number} describes the same shipment. Check that these are different goods.',
   doubt_no_exporter: 'The certificate names no exporter, but the Kimberley Process requires it to identify one.',
   doubt_no_importer:
       'The certificate does not identify the consignee, but the Kimberley Process requires that. Enter the ' +

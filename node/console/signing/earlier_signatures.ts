@@ -1,0 +1,154 @@
+// Tells the user, above the page, what became of signatures whose response did not arrive. Every page calls
+// reportEarlierSignatures() before it offers a form, and every review does so before it signs.
+import {Outcome} from '../api/envelopes';
+import {Ledger, refusalMessage} from '../api/ledger';
+import {expiryMsOf} from '../proof/envelope';
+import {Child, h, link, replace} from '../ui/dom';
+import {messageOf} from '../ui/fields';
+import {navigationSignal, redirect, redraw} from '../ui/router';
+import {alertBox} from '../ui/status';
+import {actionLabel, count, moment, TextKey, translate} from '../words/words';
+
+import {Settlement, settleSignatures, settleWith} from './settlement';
+import {Entry, Signature} from './signature_store';
+import {resend} from './submission';
+
+const sectionId = 'earlier-signatures';
+const shownEntriesMax = 10;
+
+export interface EarlierSignatures {
+  hasNewRecord: boolean;  ///< true if one has just turned out to be on the ledger
+  isUnanswered: boolean;  ///< true if the ledger may still accept one
+  hasLeftPage: boolean;   ///< true if this page's own form was recorded, so that another page is being drawn
+}
+
+/// The outcomes to report. They are no longer stored, so they stay here until a page has shown them.
+let decided: {publicKey: string|undefined, settlement: Settlement, isShown: boolean}[] = [];
+/// Settlements run one after another, so that each outcome is reported once.
+let queue: Promise<unknown> = Promise.resolve();
+
+const currentPage = () => location.pathname + location.search;
+const timeOf = (ms: number) => moment(new Date(ms).toISOString());
+const isNewRecord = ({signature, outcomes}: Settlement) =>
+    !signature.isFinal && !!outcomes?.some(({outcome}) => outcome === 'final');
+
+/// Returns the page of the entry's certificate, if it has one.
+function certificatePage({key}: Ledger, {action, subject}: Entry): string|undefined {
+  if (!/^(cert|receipt)\./.test(action) || action === 'cert.close_incident' || !subject) return undefined;
+  return `/${key?.kind === 'trader' ? 'my' : 'certificate'}/${subject}`;
+}
+
+function entryList(ledger: Ledger, entries: [Entry, Outcome?][]): HTMLElement {
+  const item = ([entry, outcome]: [Entry, Outcome?]) => {
+    const page = outcome?.outcome === 'final' ? certificatePage(ledger, entry) : undefined;
+    const subject = h('bdi', {}, page ? link(page, entry.subject) : entry.subject);
+    const why = refusalMessage(outcome?.refusal);
+    return h(
+        'li', {}, actionLabel(entry.action), entry.subject ? [': ', subject] : null,
+        why ? h('p', {class: 'reason'}, why) : null);
+  };
+  const more = entries.length - shownEntriesMax;
+  return h(
+      'ul', {}, entries.slice(0, shownEntriesMax).map(item),
+      more > 0 ? h('li', {}, translate('earlier_more', {count: count(more)})) : null);
+}
+
+const heading = (text: TextKey, {signedMs}: Signature) =>
+    h('p', {}, h('b', {}, translate(text, {time: timeOf(signedMs)})));
+
+function decidedBoxes(ledger: Ledger, {signature, outcomes = [], problem}: Settlement): Child {
+  const having = (wanted: Outcome['outcome']) => signature.entries.flatMap(
+      (entry, at): [Entry, Outcome][] => outcomes[at]?.outcome === wanted ? [[entry, outcomes[at] as Outcome]] : []);
+  const [final, refused] = [having('final'), having('refused')];
+  const {page} = signature;
+  return [
+    final.length === 0 ? null :
+                         alertBox(
+                             problem ? 'attention' : 'done', heading('earlier_recorded', signature),
+                             entryList(ledger, final), problem ? h('p', {class: 'reason'}, problem) : null),
+    refused.length === 0 ?
+        null :
+        alertBox(
+            'blocked', heading('earlier_refused', signature), entryList(ledger, refused),
+            page && page !== currentPage() ? h('p', {}, link(page, translate('earlier_open_form'))) : null)
+  ];
+}
+
+function unansweredBox(ledger: Ledger, signature: Signature): HTMLElement {
+  const problem = h('p', {class: 'reason', role: 'alert'});
+  const click = async () => {
+    const signal = navigationSignal();
+    button.disabled = true;
+    replace(problem);
+    try {
+      const settlement = await settleWith(ledger, signature, await resend(ledger, signature));
+      await report(ledger, [settlement], () => !signal.aborted);
+    } catch (error) {
+      replace(problem, messageOf(error));
+      button.disabled = false;
+    }
+  };
+  const button: HTMLButtonElement =
+      h('button', {type: 'button', click: () => void click()}, translate('earlier_resend'));
+  const expiryMs = Math.max(...signature.entries.map(({envelope}) => expiryMsOf(envelope)));
+  return alertBox(
+      'attention', heading('earlier_unknown', signature), entryList(ledger, signature.entries.map((entry) => [entry])),
+      h('p', {}, translate('earlier_wait', {time: timeOf(expiryMs)}), ' ',
+        signature.isUnsendable ? null : translate('earlier_resend_text')),
+      problem, signature.isUnsendable ? null : h('p', {}, button));
+}
+
+function draw(ledger: Ledger, unanswered: Settlement[]): void {
+  const own = decided.filter(({publicKey}) => publicKey === ledger.key?.publicKey);
+  document.getElementById(sectionId)?.remove();
+  if (own.length + unanswered.length === 0) return;
+  for (const one of own) one.isShown = true;
+  document.querySelector('main')?.before(
+      h('section', {id: sectionId, class: 'wrap noprint', 'aria-label': translate('earlier_title')},
+        h('div', {class: 'stack', role: 'status'}, own.map(({settlement}) => decidedBoxes(ledger, settlement)),
+          unanswered.map(({signature}) => unansweredBox(ledger, signature)))));
+}
+
+/// Replaces the form of a recorded signature with its certificate, or else with the current state of the form's page.
+function leaveForm(ledger: Ledger, {entries: [entry]}: Signature): void {
+  const page = entry && certificatePage(ledger, entry);
+  if (page)
+    redirect(page);
+  else
+    redraw();
+}
+
+/// Settles all signatures, and reports them together with those that are `known` to be decided.
+function report(ledger: Ledger, known: Settlement[], isWanted: () => boolean): Promise<EarlierSignatures> {
+  const run = async () => {
+    const ids = known.map(({signature}) => signature.id);
+    const all = [...known, ...(await settleSignatures(ledger)).filter(({signature}) => !ids.includes(signature.id))];
+    for (const settlement of all.filter(({outcomes}) => outcomes)) {
+      decided = decided.filter((one) => one.settlement.signature.id !== settlement.signature.id);
+      decided.push({publicKey: ledger.key?.publicKey, settlement, isShown: false});
+    }
+    const unanswered = all.filter(({outcomes}) => !outcomes);
+    const ownForm = all.filter(isNewRecord).find(({signature}) => signature.page === currentPage());
+    if (ownForm)
+      leaveForm(ledger, ownForm.signature);
+    else if (isWanted())
+      draw(ledger, unanswered);
+    return {hasNewRecord: all.some(isNewRecord), isUnanswered: unanswered.length > 0, hasLeftPage: !!ownForm};
+  };
+  const result = queue.then(run);
+  queue = result.catch(() => undefined);
+  return result;
+}
+
+/// Settles the signed-in key's earlier signatures, and reports them if the callback `isWanted` then returns true. If
+/// the form at this address has been recorded, it leaves that form. A failed request only leaves a signature
+/// unanswered.
+export function reportEarlierSignatures(ledger: Ledger, isWanted: () => boolean): Promise<EarlierSignatures> {
+  return report(ledger, [], isWanted);
+}
+
+/// Removes the report. Call it before a page is drawn.
+export function clearEarlierSignatures(): void {
+  decided = decided.filter(({isShown}) => !isShown);
+  document.getElementById(sectionId)?.remove();
+}

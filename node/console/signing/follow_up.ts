@@ -1,0 +1,52 @@
+// What must happen around an envelope, apart from sending it. It is plain data and is stored with the envelope, so that
+// it also happens if the envelope's outcome becomes known only after a reload.
+import {discardSavedInput} from '../account/input_storage';
+import {Ledger, Refusal} from '../api/ledger';
+import {Application, foreignParties, ForeignParty, reserveNumber, saveForeignParty} from '../api/office';
+import {messageOf} from '../ui/fields';
+import {translate} from '../words/words';
+
+import {dropDraft} from './drafts';
+
+export interface FollowUp {
+  savedInput?: string[]|undefined;  ///< the ids of the saved input of the envelope's forms
+  draftId?: number|undefined;       ///< the colleague's draft that the envelope signs
+  /// What the office's records need to know about the certificate that the envelope issues.
+  certificate?: {number: string, consignee: ForeignParty, application?: Pick<Application, 'id'|'revision'>};
+}
+
+/// A part of the follow-up that could not be done. `canRetry` is false if the node refused it.
+export interface FollowUpProblem {
+  text: string;
+  canRetry: boolean;
+}
+
+/// If the envelope approves an application, reserves its number. Call it each time before the envelope is sent, because
+/// the office's records may have been restored from a backup that lacks the reservation. Throws Refusal.
+export async function reserveFor(ledger: Ledger, {certificate}: FollowUp): Promise<void> {
+  if (certificate?.application)
+    await reserveNumber(ledger, certificate.application, certificate.number, certificate.consignee);
+}
+
+/// Keeps a consignee that the office already has, because an officer may have corrected it since the signature.
+async function saveConsignee(ledger: Ledger, number: string, consignee: ForeignParty): Promise<void> {
+  if (!(await foreignParties(ledger, [number]))[number]) await saveForeignParty(ledger, number, consignee);
+}
+
+/// Follows up an envelope that is final. `signedMs` is the computer's time of the signature; input that was typed later
+/// is kept. It can be repeated, and never throws.
+export async function completeFollowUp(
+    ledger: Ledger, {savedInput = [], draftId, certificate}: FollowUp,
+    signedMs: number): Promise<FollowUpProblem|undefined> {
+  for (const id of savedInput) discardSavedInput(id, signedMs);
+  const problemOf = (text: 'consignee_not_saved'|'draft_not_deleted') => (error: unknown) =>
+      ({text: translate(text, {why: messageOf(error)}), canRetry: !(error instanceof Refusal) || error.isFailure});
+  const isGone = (error: unknown) => error instanceof Refusal && error.reason === 'NOT_FOUND';
+  const problems = await Promise.all([
+    certificate?.consignee.name &&
+        saveConsignee(ledger, certificate.number, certificate.consignee).catch(problemOf('consignee_not_saved')),
+    draftId !== undefined &&
+        dropDraft(ledger, draftId).catch((error) => isGone(error) ? undefined : problemOf('draft_not_deleted')(error))
+  ]);
+  return problems.find((problem): problem is FollowUpProblem => typeof problem === 'object');
+}

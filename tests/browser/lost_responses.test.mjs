@@ -1,0 +1,253 @@
+// Signatures whose response is lost, followed by a reload, the Back button or a new sign-in, and the warning about a
+// repeated certificate. The network has confidential values. failed_requests.test.mjs tests retries on the same page.
+import assert from 'node:assert/strict';
+import {createCipheriv, createHmac, randomBytes} from 'node:crypto';
+import {readFileSync, writeFileSync} from 'node:fs';
+import {join} from 'node:path';
+import {after, afterEach, before, test} from 'node:test';
+
+import {Browser} from './support/browser.mjs';
+import {fillCertificate} from './support/certificate_form.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
+import {LocalConsole, selectKey} from './support/local_console.mjs';
+import {startNetwork} from './support/network.mjs';
+import {keyFile, kimberlite, rowsAt} from './support/office.mjs';
+import {storedSignatures} from './support/signatures.mjs';
+
+const network = await startNetwork({
+  validators: ['IN'],
+  change: (template) => template.replace('log_readers = "public"', '$&\nparameters.confidential_values = true')
+});
+const officeKey = keyFile('IN', 'body-IN-AUTHORITY');
+const consignee = 'Fictional Stones NV';
+const goods = (carats) => ({
+  importer: 'Belgium',
+  importer_trader: 'EC-TRADER-01',
+  consignee_name: consignee,
+  consignee_address: 'Antwerp',
+  origin: 'IN',
+  parcels: '1',
+  carats,
+  usd: '7200'
+});
+const [recorded, unknown] = ['is recorded. Do not sign it again.', 'It is not known whether what you signed'];
+let browser, proxy, node;
+
+before(async () => {
+  [browser, proxy] = await Promise.all([Browser.open(), FaultProxy.open(network.nodes.IN)]);
+  node = proxy.address.slice('http://'.length);
+  await browser.signIn(node, officeKey);
+});
+afterEach(() => Object.assign(proxy, {intercept: () => false, change: () => undefined}));
+after(() => Promise.all([browser?.close(), proxy?.stop()]));
+
+const path = () => browser.run('return location.pathname');
+const numbersWith = async (carats) =>
+    (await rowsAt(network.nodes.IN, `certificates?weight_centicarats=${carats * 100}`)).map(({number}) => number);
+
+async function review(carats, address = proxy.address) {
+  await browser.visit(`${address}/new`);
+  await fillCertificate(browser, {...goods(carats), exporter_trader: 'IN-TRADER-01'});
+  await browser.press('Continue');
+  await browser.find('.review');
+}
+
+/// Clicks Sign, and cuts the connection before the node has the envelopes or, with `arrives`, after.
+async function signAndLose({arrives}) {
+  await browser.run((isDelivered) => {
+    const send = fetch;
+    window.fetch = async (address, request) => {
+      if (!/^\/v1\/envelopes?$/.test(address)) return send(address, request);
+      window.fetch = send;
+      if (isDelivered) await send(address, request);
+      throw new TypeError('the connection is lost');
+    };
+  }, arrives);
+  await browser.click('.review button.primary');
+  await browser.see('This action may already be recorded');
+  assert.doesNotMatch(await browser.text(), /Nothing has been recorded yet|Save draft/);
+}
+
+/// Checks that the page shows the only certificate of this weight with its consignee, and that its form is gone.
+async function assertSettled(carats) {
+  await browser.see(recorded);
+  const [number, ...others] = await numbersWith(carats);
+  assert.deepEqual([await path(), ...others], [`/certificate/${number}`]);
+  await browser.see(consignee);
+  assert.deepEqual(await storedSignatures(browser), []);
+  await browser.visit(`${proxy.address}/new`);
+  await browser.find('form.certificate');
+  assert.doesNotMatch(await browser.text(), /Resume|you signed/);
+}
+
+test('a reload opens the certificate that was recorded, with its consignee', async () => {
+  await review(11);
+  await signAndLose({arrives: true});
+  await browser.reload();
+  await assertSettled(11);
+});
+
+test('a changed form is not signed after its first version was recorded', async () => {
+  await review(12);
+  await signAndLose({arrives: true});
+  await browser.press('Back');
+  await browser.type('form.certificate [name=number]', 'IN-0000900');
+  await browser.press('Continue');
+  await browser.see(recorded);
+  assert.deepEqual((await numbersWith(12)).map((number) => `/certificate/${number}`), [await path()]);
+  await browser.visit(`${proxy.address}/new`);
+  await browser.press('Start again');
+});
+
+test('an envelope that may still arrive holds up other signatures, and can be sent again', async () => {
+  await review(13);
+  await signAndLose({arrives: false});
+  await browser.signIn(node, officeKey);
+  await browser.visit(`${proxy.address}/new`);
+  await browser.see(unknown);
+  await browser.press('Resume');
+  await browser.press('Continue');
+  await browser.click('.review button.primary');
+  await browser.see('This action has not been signed');
+  assert.deepEqual(await numbersWith(13), []);
+  await browser.press('Send again');
+  await browser.see(recorded);
+  await browser.see(consignee);
+  assert.equal((await numbersWith(13)).length, 1);
+  await browser.visit(`${proxy.address}/new`);
+  await browser.find('form.certificate');
+  if ((await browser.text()).includes('Resume')) await browser.press('Start again');
+});
+
+test('the user can knowingly sign another action, and learns that the first one is refused', async () => {
+  await review(14);
+  await signAndLose({arrives: false});
+  await browser.press('Back');
+  await fillCertificate(browser, {carats: '15'});
+  await browser.press('Continue');
+  await browser.click('.review .not-repeated input');
+  await browser.click('.review button.primary');
+  await browser.see('is signed and recorded');
+  await browser.press('Send again');
+  await browser.see('was not recorded');
+  await browser.see('has already been used');
+  assert.deepEqual([await numbersWith(14), await storedSignatures(browser)], [[], []]);
+});
+
+test('an expired envelope is reported only by a server that is up to date, and its form is offered', async () => {
+  await review(16);
+  await signAndLose({arrives: false});
+  const later = {clock: 'replay', ledger_time: new Date(Date.now() + 2 * 86_400_000).toISOString()};
+  for (const [progressing, text] of [[false, unknown], [true, 'Your signature expired']]) {
+    proxy.change = (asked, content) =>
+        asked === '/v1/status' ? JSON.stringify({...JSON.parse(content), ...later, progressing}) : undefined;
+    await browser.reload();
+    await browser.see(text);
+  }
+  await browser.press('Start again');
+  proxy.change = () => undefined;
+});
+
+test('a consignee that could not be saved is saved from a later page', async () => {
+  await review(17);
+  proxy.intercept = (asked, _, __, response) =>
+      asked.startsWith('/v1/office/foreign-parties') && (response.writeHead(502).end(), true);
+  await browser.click('.review button.primary');
+  await browser.see('This browser will try again');
+  proxy.intercept = () => false;
+  await browser.reload();
+  await browser.see(consignee);
+  assert.deepEqual(await storedSignatures(browser), []);
+});
+
+test('an approval is sent again only after the office has reserved its number again', async () => {
+  await browser.signIn(node, keyFile('IN', 'trader-IN-TRADER-01'));
+  await browser.visit(`${proxy.address}/apply`);
+  await fillCertificate(browser, goods(18));
+  await browser.press('Continue');
+  await browser.press('Submit application');
+  await browser.see('Application 1 has been sent');
+  await browser.signIn(node, officeKey);
+  await browser.visit(`${proxy.address}/application/1`);
+  await browser.press('Approve');
+  await signAndLose({arrives: false});
+
+  const refusal = JSON.stringify({reason: 'WRONG_STATE', field: 'id', message: 'the application has changed'});
+  proxy.intercept = (_, body, __, response) =>
+      body.includes('"reserve"') && (response.writeHead(400).end(refusal), true);
+  await browser.click('.review button.primary');
+  await browser.see('the application has changed');
+  await browser.reload();
+  await browser.press('Send again');
+  await browser.see('the application has changed');
+  assert.deepEqual(await numbersWith(18), []);
+  proxy.intercept = () => false;
+  await browser.press('Send again');
+  await assertSettled(18);
+});
+
+const registerRow = (serial, carats) => `IN-000${serial},EC,IN,${carats},7200,1,710231,IN-TRADER-01,EC-TRADER-01`;
+async function upload(rows) {
+  const file = join(network.home, 'register.csv');
+  const names = 'Certificate number,Destination,Country of origin,Carats,Value in US dollars,Parcels,HS code,' +
+      'Exporting trader,Importing trader';
+  writeFileSync(file, [names, ...rows].join('\n'));
+  await browser.visit(`${proxy.address}/import`);
+  await browser.chooseFile('#register', file);
+  await browser.find('.review table');
+}
+
+test('the rows of a register are sent again after a reload', async () => {
+  await upload([registerRow(1001, 21), registerRow(1002, 22)]);
+  await signAndLose({arrives: false});
+  await browser.reload();
+  await browser.press('Send again');
+  await browser.see(recorded);
+  assert.deepEqual([await numbersWith(21), await numbersWith(22)], [['IN-0001001'], ['IN-0001002']]);
+});
+
+test('a register warns of rows that repeat a certificate, or a row that is far above', async () => {
+  const others = Array.from({length: 250}, (_, at) => registerRow(2001 + at, 30 + at / 100));
+  await upload([registerRow(2000, 23), ...others, registerRow(3000, 23), registerRow(3001, 21)]);
+  assert.match(
+      await browser.text(),
+      /these 2 warnings[^]*IN-0003000.*The earlier row for IN-0002000[^]*IN-0003001.*Certificate IN-0001001 has the same/);
+});
+
+test('the console and the local console warn of a repeated certificate', async () => {
+  const warning = `Certificate ${(await numbersWith(11))[0]} has the same goods`;
+  await review(11);
+  await browser.see(warning);
+  const localConsole = await LocalConsole.start();
+  try {
+    await localConsole.enter(browser);
+    await selectKey(browser, 'IN · IN-AUTHORITY');
+    await review(11, localConsole.origin);
+    await browser.see(warning);
+  } finally {
+    await localConsole.end();
+  }
+});
+
+test('an envelope that release 0.4.0 left in the browser can be sent again', async () => {
+  const event = {action: 'cert.ship', number: 'IN-0001001', seals: ['S-1']};
+  const file = join(network.home, 'shipment');
+  kimberlite('send', JSON.stringify(event), '--as', 'IN', '--save', file);
+  const seed = Buffer.from(/^kimberlite-key-\S+\s+(\S+)/m.exec(readFileSync(officeKey, 'utf8'))[1], 'base64');
+  const nonce = randomBytes(12);
+  const cipher =
+      createCipheriv('aes-256-gcm', createHmac('sha256', seed).update('kimberlite/v1/drafts').digest(), nonce);
+  const fields = JSON.stringify({[JSON.stringify(Object.entries(event))]: readFileSync(file, 'hex')});
+  const content = Buffer.concat([cipher.update(fields), cipher.final(), cipher.getAuthTag()]).toString('hex');
+  const {chain_id: chainId} = await (await fetch(`${proxy.address}/v1/status`)).json();
+  const [{public_key: publicKey}] = await rowsAt(network.nodes.IN, 'keys?holder=IN-AUTHORITY');
+
+  await browser.signIn(node, officeKey);
+  await browser.run(
+      'localStorage.setItem(arguments[0], arguments[1])', `kimberlite-typed ${chainId} ${publicKey} unanswered `,
+      JSON.stringify({time: new Date().toISOString(), nonce: nonce.toString('hex'), content}));
+  await browser.reload();
+  await browser.press('Send again');
+  await browser.see(recorded);
+  assert.equal((await rowsAt(network.nodes.IN, 'certificates?number=IN-0001001'))[0].state, 'shipped');
+});
