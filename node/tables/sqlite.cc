@@ -63,6 +63,12 @@ constexpr int kStepsBetweenCancelChecks = 10'000;
 /// The suffixes of the files that make up a database.
 constexpr const char* kFiles[] = {"", "-wal", "-shm"};
 
+/// Memory statistics cost a lock for each allocation. They can be disabled only before SQLite is first used.
+void disable_memory_statistics() {
+  static const int result = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+  static_cast<void>(result);
+}
+
 int call_should_cancel(void* should_cancel) {
   return (*static_cast<std::function<bool()>*>(should_cancel))() ? 1 : 0;
 }
@@ -224,9 +230,7 @@ Result<void> Database::attach(const std::filesystem::path& file, const std::stri
 
 Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
   const std::shared_lock lock(removal_mutex());
-  // Memory statistics cost a lock for each allocation. They can be disabled only before SQLite is first used.
-  static const int without_statistics = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
-  static_cast<void>(without_statistics);
+  disable_memory_statistics();
   // SQLite would treat a file that was truncated to zero bytes as a new database, which would hide the data loss.
   std::error_code none;
   if (mode == Mode::kWrite && std::filesystem::file_size(file, none) == 0 && !none)
@@ -331,6 +335,16 @@ bool is_damaged(const std::filesystem::path& file, std::function<bool()> cancel)
   auto check = database->prepare("PRAGMA integrity_check(1)");
   const Result<bool> found = check ? check->step() : std::unexpected(check.error());
   return found ? *found && check->text(0) != "ok" : found.error().reason == Reason::STORE_CORRUPT;
+}
+
+bool is_locked(const std::filesystem::path& file, std::chrono::milliseconds wait) {
+  disable_memory_statistics();
+  sqlite3* opened = nullptr;
+  int code = sqlite3_open_v2(file.c_str(), &opened, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, nullptr);
+  if (code == SQLITE_OK) code = sqlite3_busy_timeout(opened, static_cast<int>(wait.count()));
+  if (code == SQLITE_OK) code = sqlite3_exec(opened, "PRAGMA schema_version", nullptr, nullptr, nullptr);
+  sqlite3_close(opened);
+  return code == SQLITE_BUSY;
 }
 
 void remove_database(const std::filesystem::path& file) {

@@ -126,6 +126,9 @@ bool is_inaccessible(const std::filesystem::path& file);
 /// if the check is inconclusive, such as for a locked file, or if `cancel` interrupts it.
 bool is_damaged(const std::filesystem::path& file, std::function<bool()> cancel);
 
+/// Returns true if another connection's lock keeps readers out of the database for all of `wait`.
+bool is_locked(const std::filesystem::path& file, std::chrono::milliseconds wait);
+
 /// Deletes the database with its WAL and shared-memory files. REQUIRES: this process has closed it.
 void remove_database(const std::filesystem::path& file);
 

@@ -1,9 +1,12 @@
 #include "node/api/http/company_names.h"
 
 #include <algorithm>
+#include <atomic>
+#include <chrono>
 
 #include "node/api/http/http_office.h"
 #include "node/office/companies.h"
+#include "node/tables/sqlite.h"
 #include "proto/base/text_normalization.h"
 
 namespace kimberlite::api {
@@ -11,6 +14,9 @@ namespace {
 
 /// The minimum size of the search key for a part of a name. One Chinese character is enough, but one letter is not.
 constexpr std::size_t kNamePartBytesMin = 2;
+
+/// Far longer than one of the node's own transactions locks the office's file.
+constexpr std::chrono::milliseconds kOfficeLockWait{1'000};
 
 /// A column that names a trader.
 struct TraderColumn {
@@ -38,6 +44,15 @@ bool has_trader_column(const tables::Query& query, const tables::QueryResult& re
 
 }  // namespace
 
+Result<office::Store> open_office_unless_locked(const HttpBackend& backend) {
+  static std::atomic<bool> was_locked;
+  const bool is_locked =
+      tables::is_locked(backend.office(), was_locked ? std::chrono::milliseconds() : kOfficeLockWait);
+  was_locked = is_locked;
+  if (is_locked) return fail(Reason::STORE_IO, "office", "another program has locked the office's records");
+  return office::Store::open(backend.office());
+}
+
 Result<tables::NameMatches> match_company_names(const HttpBackend& backend, const access::Reader& reader,
                                                 const tables::Query& query) {
   const std::string* text = tables::search_text(query);
@@ -46,7 +61,7 @@ Result<tables::NameMatches> match_company_names(const HttpBackend& backend, cons
   const office::User user = office_user(backend, reader);
   if (!user.is_officer() && !user.is_trader()) return tables::NameMatches{};
   tables::NameMatches matches{.participant = backend.participant, .only_trader = user.is_trader() ? user.code : ""};
-  TRY_ASSIGN(auto store, office::Store::open(backend.office()));
+  TRY_ASSIGN(auto store, open_office_unless_locked(backend));
   TRY_ASSIGN(const auto names, names_in(store));
   for (const auto& [trader, name] : names)
     if ((user.is_officer() || trader == user.code) && search_key(name).contains(key)) matches.traders.push_back(trader);
@@ -59,7 +74,7 @@ Result<tables::NameMatches> match_company_names(const HttpBackend& backend, cons
 
 Result<NamesOfCompanies> company_names_for(const HttpBackend& backend, const access::Reader& reader) {
   if (!office_user(backend, reader).is_officer()) return NamesOfCompanies{};
-  TRY_ASSIGN(auto store, office::Store::open(backend.office()));
+  TRY_ASSIGN(auto store, open_office_unless_locked(backend));
   return names_in(store);
 }
 
@@ -67,7 +82,7 @@ Result<std::optional<CompanyColumns>> CompanyColumns::open(const HttpBackend& ba
                                                            const tables::Query& query) {
   const bool is_for_people = query.format == tables::Format::kSheet || query.format == tables::Format::kHtml;
   if (!is_for_people || !office_user(backend, reader).is_officer()) return std::nullopt;
-  TRY_ASSIGN(auto store, office::Store::open(backend.office()));
+  TRY_ASSIGN(auto store, open_office_unless_locked(backend));
   TRY_ASSIGN(auto names, names_in(store));
   TRY_ASSIGN(const auto has_foreign_party, store.number("SELECT 1 FROM foreign_parties LIMIT 1"));
   if (names.empty() && has_foreign_party == 0) return std::nullopt;

@@ -19,6 +19,11 @@ namespace kimberlite::api {
 /// Company names by pseudonym.
 using NamesOfCompanies = std::map<std::string, std::string, std::less<>>;
 
+/// Opens the office's records for a response that only adds them to the ledger's data. If the file is locked, it waits
+/// briefly and fails with STORE_IO. Later calls then fail without waiting, until the lock is gone. Also fails like
+/// office::Store.
+Result<office::Store> open_office_unless_locked(const HttpBackend& backend);
+
 /// Returns the companies and foreign parties that the query's search text matches, among those that the reader may see.
 /// Fails like office::Store.
 Result<tables::NameMatches> match_company_names(const HttpBackend& backend, const access::Reader& reader,

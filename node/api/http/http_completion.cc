@@ -8,7 +8,6 @@
 #include "node/access/refusal.h"
 #include "node/api/http/http_concerns.h"
 #include "node/api/http/http_values.h"
-#include "node/api/http/respond_blocking.h"
 #include "node/guidance/completion_request.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
@@ -75,12 +74,12 @@ ApiResponse handle_completion(const HttpBackend& backend, const ApiRequest& requ
       request.caller, [&](const access::Reader& caller_identity) { return access::may_dry_run(caller_identity, key); });
   if (!reader) return error_response(reader.error());
   if (!parsed) return error_response(parsed.error());
-  return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
-    const auto snapshot = backend.snapshot();
-    const auto result = guidance::complete_events(completion_context(backend, *snapshot, status, *reader), *parsed);
-    if (!result) return error_response(result.error());
-    return ApiResponse{200, "application/json", kCacheRevalidate, false, boost::json::serialize(*result) + "\n"};
-  });
+  const auto status = backend.status();
+  if (!status) return error_response(status.error());
+  const auto snapshot = backend.snapshot();
+  const auto result = guidance::complete_events(completion_context(backend, *snapshot, *status, *reader), *parsed);
+  if (!result) return error_response(result.error());
+  return ApiResponse{200, "application/json", kCacheRevalidate, false, boost::json::serialize(*result) + "\n"};
 }
 
 }  // namespace kimberlite::api

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "node/api/http/company_names.h"
 #include "node/api/http/http_office.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
@@ -27,7 +28,7 @@ namespace {
 constexpr std::string_view kLicenceIdPrefix = "licence/";
 
 Result<std::vector<office::Remark>> load_open_discrepancies(const HttpBackend& backend) {
-  TRY_ASSIGN(auto store, office::Store::open(backend.office()));
+  TRY_ASSIGN(auto store, open_office_unless_locked(backend));
   return office::open_discrepancies(store);
 }
 

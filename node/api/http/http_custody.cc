@@ -6,7 +6,6 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/http_tables.h"
-#include "node/api/http/respond_blocking.h"
 #include "node/api/ledger_messages.h"
 #include "node/custody/evidence.h"
 #include "node/guidance/concerns/related_records.h"
@@ -75,9 +74,8 @@ ApiResponse handle_custody(const HttpBackend& backend, const ApiRequest& request
         {Reason::BAD_REQUEST, "number", "expected a certificate's number or id, as in /v1/custody/BW-0002601"});
   const Result<bool> with_related = wants_related_records(request);
   if (!with_related) return error_response(with_related.error());
-  return respond_blocking<kEvidenceRequestsMax>(
-      [&] { return evidence_response(backend, std::string(number), *with_related); },
-      [](const ApiResponse& response) { return response; });
+  auto response = evidence_response(backend, std::string(number), *with_related);
+  return response ? *std::move(response) : error_response(response.error());
 }
 
 }  // namespace kimberlite::api

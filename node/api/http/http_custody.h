@@ -9,8 +9,6 @@
 namespace kimberlite::api {
 
 inline constexpr std::string_view kCustodyPrefix = "/v1/custody/";
-/// The most evidence files that a node builds at a time. The largest take seconds of processor time.
-inline constexpr int kEvidenceRequestsMax = 2;
 
 /// Returns true if a request for a proof or an evidence file has "?related=1". Other parameters are ignored, as they
 /// were in earlier releases. Fails with BAD_REQUEST if `related` is neither 0 nor 1.

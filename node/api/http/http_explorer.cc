@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 #include <charconv>
 #include <limits>
+#include <optional>
 #include <ranges>
 #include <set>
 #include <string>
@@ -257,24 +258,35 @@ Result<json::object> list_misbehaviour(const HttpBackend& backend, const access:
       {"evidence", std::move(evidence)}, {"recovery_conflicts", backend.recovery_conflicts().size()}, {"more", more}};
 }
 
+std::string_view query_string_of(const ApiRequest& request) {
+  const std::size_t mark = request.target.find('?');
+  return mark == std::string::npos ? std::string_view() : std::string_view(request.target).substr(mark + 1);
+}
+
+ApiResponse explorer_response(const Result<json::object>& result) {
+  return result ? json_response(*result) : error_response(result.error());
+}
+
 }  // namespace
 
-std::optional<ApiResponse> handle_explorer_request(const HttpBackend& backend, const ApiRequest& request,
-                                                   std::string_view path) {
-  constexpr std::string_view kBlockPrefix = "/v1/block/";
-  constexpr std::string_view kEpochPrefix = "/v1/epoch/";
-  const std::string_view target = request.target;
-  const std::string_view query = target.substr(std::min(target.size(), path.size() + 1));
-  const auto respond = [](const Result<json::object>& result) {
-    return result ? json_response(*result) : error_response(result.error());
-  };
-  if (path == "/v1/blocks") return respond(list_blocks(backend, request.caller, query));
-  if (path.starts_with(kBlockPrefix))
-    return respond(find_block(backend, request.caller, path.substr(kBlockPrefix.size()), query));
-  if (path == "/v1/epochs") return respond(list_epochs(backend, query));
-  if (path.starts_with(kEpochPrefix)) return respond(find_epoch(backend, path.substr(kEpochPrefix.size()), query));
-  if (path == "/v1/misbehaviour") return respond(list_misbehaviour(backend, request.caller, query));
-  return std::nullopt;
+ApiResponse handle_block_list(const HttpBackend& backend, const ApiRequest& request) {
+  return explorer_response(list_blocks(backend, request.caller, query_string_of(request)));
+}
+
+ApiResponse handle_block(const HttpBackend& backend, const ApiRequest& request, std::string_view name) {
+  return explorer_response(find_block(backend, request.caller, name, query_string_of(request)));
+}
+
+ApiResponse handle_epoch_list(const HttpBackend& backend, const ApiRequest& request) {
+  return explorer_response(list_epochs(backend, query_string_of(request)));
+}
+
+ApiResponse handle_epoch(const HttpBackend& backend, const ApiRequest& request, std::string_view number) {
+  return explorer_response(find_epoch(backend, number, query_string_of(request)));
+}
+
+ApiResponse handle_misbehaviour(const HttpBackend& backend, const ApiRequest& request) {
+  return explorer_response(list_misbehaviour(backend, request.caller, query_string_of(request)));
 }
 
 }  // namespace kimberlite::api

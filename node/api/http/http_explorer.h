@@ -14,7 +14,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string_view>
 
 #include "node/api/http/http_handler.h"
@@ -26,10 +25,12 @@ inline constexpr std::uint64_t kExplorerPageDefault = 20;
 /// The maximum number of blocks, epochs or entries of evidence in one response.
 inline constexpr std::uint64_t kExplorerPageMax = 100;
 
-/// Handles a request for one of the endpoints listed in this file. Returns nullopt for any other path. The response is
-/// 400 for an invalid or unknown parameter, 403 if the reader may not read blocks, and 404 for a block or epoch that
-/// this node does not have.
-std::optional<ApiResponse> handle_explorer_request(const HttpBackend& backend, const ApiRequest& request,
-                                                   std::string_view path);
+// The response is 400 for an invalid or unknown parameter, 403 if the reader may not read blocks, and 404 for a block
+// or epoch that this node does not have.
+ApiResponse handle_block_list(const HttpBackend& backend, const ApiRequest& request);
+ApiResponse handle_block(const HttpBackend& backend, const ApiRequest& request, std::string_view name);
+ApiResponse handle_epoch_list(const HttpBackend& backend, const ApiRequest& request);
+ApiResponse handle_epoch(const HttpBackend& backend, const ApiRequest& request, std::string_view number);
+ApiResponse handle_misbehaviour(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

@@ -12,7 +12,6 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/http_concerns.h"
 #include "node/api/http/http_values.h"
-#include "node/api/http/respond_blocking.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/next_block.h"
 #include "node/guidance/verdicts/certificate_ids.h"
@@ -253,21 +252,19 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
       next.push_back(json::object{{"event", step.event->name}, {"participant", step.party}, {"duty", step.duty}});
   ValueOpener open;
   if (certificate.has_declared_value() && access::may_open_values(*reader, certificate)) open = node_opener(backend);
-  // Each call site of respond_blocking() has its own concurrency limit, so these read requests cannot block
-  // submissions.
-  return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
-    const auto place =
-        guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
-    json::array actions;
-    if (key)
-      for (guidance::Action& action : guidance::actions_on(*snapshot, place, record, *key, open))
-        actions.push_back(json::object{{"event", action.event->name},
-                                       {"values", std::move(action.values)},
-                                       {"missing", json::array(action.missing.begin(), action.missing.end())},
-                                       {"decided", action.is_decided}});
-    const json::object response{{"record", record}, {"next", std::move(next)}, {"actions", std::move(actions)}};
-    return ApiResponse{200, "application/json", kCacheRevalidate, false, json::serialize(response) + "\n"};
-  });
+  const auto status = backend.status();
+  if (!status) return error_response(status.error());
+  const auto place =
+      guidance::next_block(TimeMs{status->ledger_time_ms()}, TimeMs{status->block_time_ms()}, Epoch{status->epoch()});
+  json::array actions;
+  if (key)
+    for (guidance::Action& action : guidance::actions_on(*snapshot, place, record, *key, open))
+      actions.push_back(json::object{{"event", action.event->name},
+                                     {"values", std::move(action.values)},
+                                     {"missing", json::array(action.missing.begin(), action.missing.end())},
+                                     {"decided", action.is_decided}});
+  const json::object response{{"record", record}, {"next", std::move(next)}, {"actions", std::move(actions)}};
+  return ApiResponse{200, "application/json", kCacheRevalidate, false, json::serialize(response) + "\n"};
 }
 
 }  // namespace kimberlite::api

@@ -1,17 +1,29 @@
 #include "node/api/http/http_handler.h"
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <limits>
 #include <utility>
+#include <variant>
 
 #include "kimberlite/v1/proof.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/epoch_links.h"
 #include "node/api/http/html_page.h"
+#include "node/api/http/http_completion.h"
+#include "node/api/http/http_concerns.h"
+#include "node/api/http/http_custody.h"
 #include "node/api/http/http_documents.h"
 #include "node/api/http/http_explorer.h"
+#include "node/api/http/http_guidance.h"
 #include "node/api/http/http_ledger.h"
+#include "node/api/http/http_notes.h"
+#include "node/api/http/http_office.h"
+#include "node/api/http/http_register.h"
 #include "node/api/http/http_tables.h"
+#include "node/api/http/http_trade_draft.h"
+#include "node/api/http/http_values.h"
+#include "node/api/openapi/openapi.h"
 #include "node/console/pages.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/rules.h"
@@ -69,8 +81,12 @@ bool has_private_responses(const storage::Snapshot& snapshot) {
   return network.log_readers() != v1::LOG_READERS_PUBLIC || ledger::has_confidential_values(network);
 }
 
-ApiResponse handle_tile(const HttpBackend& backend, const ApiRequest& request, std::string_view path) {
-  const auto tile = parse_tile_path(path);
+std::string_view path_of(const ApiRequest& request) {
+  return std::string_view(request.target).substr(0, request.target.find('?'));
+}
+
+ApiResponse handle_tile(const HttpBackend& backend, const ApiRequest& request) {
+  const auto tile = parse_tile_path(path_of(request));
   if (!tile)
     return text_response(400, "invalid tile path: expected /tile/<L>/<N>[.p/<W>] or /tile/entries/<N>[.p/<W>]");
   if (tile->entries) {
@@ -97,38 +113,136 @@ ApiResponse handle_tile(const HttpBackend& backend, const ApiRequest& request, s
 // is served checkpoints without them.
 constexpr std::string_view kLegacyUserAgent = "kimberlite";
 
-ApiResponse handle_checkpoint(const HttpBackend& backend, std::string_view user_agent) {
+ApiResponse handle_checkpoint(const HttpBackend& backend, const ApiRequest& request) {
   auto [note, cosigned, validators] = backend.checkpoint();
   if (note.empty()) return text_response(404, "no checkpoint has been published yet");
-  return {200,         kText, kCacheRevalidate, true, std::move(user_agent == kLegacyUserAgent ? note : cosigned),
-          "User-Agent"};
+  std::string& served = request.user_agent == kLegacyUserAgent ? note : cosigned;
+  return {200, kText, kCacheRevalidate, true, std::move(served), "User-Agent"};
 }
 
-ApiResponse handle_log_keys(const HttpBackend& backend) {
+ApiResponse handle_log_keys(const HttpBackend& backend, const ApiRequest& /*request*/) {
   const std::string origin = network_record(*backend.snapshot()).network_name();
   std::string lines;
   for (const NoteVerifier& key : log_keys(backend.checkpoint().validators, origin)) lines += key.to_string() + "\n";
   return {200, kText, kCacheRevalidate, true, std::move(lines)};
 }
 
-ApiResponse handle_log_policy(const HttpBackend& backend) {
+ApiResponse handle_log_policy(const HttpBackend& backend, const ApiRequest& /*request*/) {
   const std::string origin = network_record(*backend.snapshot()).network_name();
   return {200, kText, kCacheRevalidate, true, log_policy(backend.checkpoint().validators, origin)};
 }
 
-ApiResponse handle_epochs(const HttpBackend& backend) {
+ApiResponse handle_epochs(const HttpBackend& backend, const ApiRequest& /*request*/) {
   v1::EpochChain chain;
   add_epoch_links(*backend.snapshot(), LogSize{std::numeric_limits<std::uint64_t>::max()}, *chain.mutable_links());
   return {200, kBytes, kCacheRevalidate, true, serialize_canonical(chain)};
 }
 
-ApiResponse handle_readiness(const HttpBackend& backend) {
+ApiResponse handle_readiness(const HttpBackend& backend, const ApiRequest& /*request*/) {
   const auto readiness = backend.readiness();
   std::string text = readiness.ready ? "ready" : readiness.why;
   for (const std::string& warning : readiness.warnings)
     if (warning != readiness.why) text += "\n" + printable(warning);
   if (!readiness.tables_stale_reason.empty()) text += "\n" + readiness.tables_stale_reason;
   return text_response(readiness.ready ? 200 : 503, std::move(text));
+}
+
+ApiResponse handle_liveness(const HttpBackend& /*backend*/, const ApiRequest& /*request*/) {
+  return text_response(200, "alive");
+}
+
+ApiResponse handle_metrics(const HttpBackend& backend, const ApiRequest& /*request*/) {
+  return {200, "text/plain; version=0.0.4; charset=utf-8", kCacheRevalidate, false, backend.metrics()};
+}
+
+ApiResponse handle_genesis(const HttpBackend& backend, const ApiRequest& /*request*/) {
+  return {200, kJson, kCacheRevalidate, true, backend.genesis()};
+}
+
+ApiResponse handle_document(const HttpBackend& backend, const ApiRequest& request, std::string_view id) {
+  ApiResponse response = handle_document_download(backend, request, id);
+  // Caches must keep neither a file nor a refusal, because a document's party can change who may read it.
+  response.cache_control = kCacheNoStore;
+  return response;
+}
+
+ApiResponse handle_page(const HttpBackend& backend, const ApiRequest& request) {
+  const auto snapshot = backend.snapshot();
+  auto page = console::page_at(path_of(request), index_html(network_record(*snapshot).network_name(), snapshot->tip()));
+  if (!page) return text_response(404, "no such path; the page at / lists the available paths");
+  ApiResponse response{200, page->content_type, page->is_mutable ? kCacheRevalidate : kCacheImmutable, false,
+                       std::move(page->body)};
+  response.policy = page->policy;
+  return response;
+}
+
+bool is_post_request(const ApiRequest& request) {
+  return request.is_post;
+}
+
+using RouteHandler = ApiResponse (*)(const HttpBackend&, const ApiRequest&);
+/// A handler that also takes the part of the path after the route's prefix.
+using SubpathHandler = ApiResponse (*)(const HttpBackend&, const ApiRequest&, std::string_view);
+
+struct Route {
+  std::string_view path;    ///< a whole path, or a prefix if it ends with "/"
+  const RouteLimit& limit;  ///< a reference, so that a route without a limit does not compile
+  std::variant<RouteHandler, SubpathHandler> handler;
+  bool (*only_if)(const ApiRequest&) = nullptr;
+};
+
+/// The first route that matches a request handles it. HttpSession itself streams the uploads of documents, within the
+/// limit of their route, and the events of kLogPath, within the limit of the log.
+constexpr Route kRoutes[] = {
+    {"/livez", limits::kLiveness, handle_liveness},
+    {"/readyz", limits::kReadiness, handle_readiness},
+    {"/metrics", limits::kMetrics, handle_metrics},
+    {"/tile/", limits::kLogAndPages, handle_tile},
+    {"/checkpoint", limits::kLogAndPages, handle_checkpoint},
+    {"/log-keys", limits::kLogAndPages, handle_log_keys},
+    {"/log-policy", limits::kLogAndPages, handle_log_policy},
+    {"/genesis", limits::kLogAndPages, handle_genesis},
+    {"/epochs", limits::kLogAndPages, handle_epochs},
+    {"/v1/schema", limits::kLogAndPages, handle_schema},
+    {kOpenApiPath, limits::kLogAndPages, handle_openapi},
+    {"/v1/code", limits::kLogAndPages, handle_qr_code},
+    {"/v1/record/", limits::kRecords, handle_record},
+    {kOpeningPrefix, limits::kRecords, handle_opening},
+    {"/v1/blocks", limits::kRecords, handle_block_list},
+    {"/v1/block/", limits::kRecords, handle_block},
+    {"/v1/epochs", limits::kRecords, handle_epoch_list},
+    {"/v1/epoch/", limits::kRecords, handle_epoch},
+    {"/v1/misbehaviour", limits::kRecords, handle_misbehaviour},
+    {"/v1/status", limits::kStatus, handle_status},
+    {kEnvelopePath, limits::kSubmissions, handle_envelope},
+    {kEnvelopesPath, limits::kSubmissions, handle_envelopes, is_post_request},
+    {"/v1/envelope/", limits::kStatus, handle_envelope},
+    {"/v1/proof/", limits::kProofs, handle_proof},
+    {kDryRunPath, limits::kGuidance, handle_dry_run, is_post_request},
+    {kDryRunAliasPath, limits::kGuidance, handle_dry_run, is_post_request},
+    {kCompletePath, limits::kGuidance, handle_completion, is_post_request},
+    {kActionsPath, limits::kGuidance, handle_actions},
+    {kConcernsPath, limits::kGuidance, handle_concerns},
+    {kCustodyPrefix, limits::kEvidenceFiles, handle_custody},
+    {kTradeDraftPath, limits::kTradeDrafts, handle_trade_draft},
+    {kOfficePrefix, limits::kOfficeWrites, handle_office, is_post_request},
+    {kOfficePrefix, limits::kOfficeReads, handle_office},
+    {kNotesPath, limits::kNotes, handle_notes},
+    {kDocumentPathPrefix, limits::kDocuments, handle_document},
+    {kRegisterPath, limits::kRegisters, handle_register, is_post_request},
+    {"/v1/check", limits::kChecks, handle_table_query},
+    {kApiPrefix, limits::kWaitingQueries, handle_table_query, waits_for_height},
+    {kApiPrefix, limits::kTableQueries, handle_table_query},
+};
+constexpr Route kOtherPaths{"/", limits::kLogAndPages, handle_page};
+
+const Route& route_of(const ApiRequest& request) {
+  const std::string_view path = path_of(request);
+  const auto* found = std::ranges::find_if(kRoutes, [&](const Route& route) {
+    return (route.path.ends_with('/') ? path.starts_with(route.path) : path == route.path) &&
+           (route.only_if == nullptr || route.only_if(request));
+  });
+  return found == std::end(kRoutes) ? kOtherPaths : *found;
 }
 
 }  // namespace
@@ -157,39 +271,31 @@ ApiResponse error_response(const Error& error) {
 }
 
 ApiResponse handle_request(const HttpBackend& backend, const ApiRequest& request) {
-  const std::string_view path = std::string_view(request.target).substr(0, request.target.find('?'));
-  if (path.starts_with(kDocumentPathPrefix)) {
-    ApiResponse response = handle_document_download(backend, request, path.substr(kDocumentPathPrefix.size()));
-    // Caches must keep neither a file nor a refusal, because a document's party can change who may read it.
+  const Route& route = route_of(request);
+  const std::string_view path = path_of(request);
+  const auto* handler = std::get_if<RouteHandler>(&route.handler);
+  ApiResponse response =
+      handler != nullptr ? (*handler)(backend, request)
+                         : std::get<SubpathHandler>(route.handler)(backend, request, path.substr(route.path.size()));
+  if (path.starts_with(kApiPrefix) && response.cache_control == kCacheRevalidate &&
+      has_private_responses(*backend.snapshot()))
     response.cache_control = kCacheNoStore;
-    return response;
-  }
-  if (path.starts_with(kApiPrefix)) {
-    auto special = handle_ledger_request(backend, request, path);
-    if (!special) special = handle_explorer_request(backend, request, path);
-    ApiResponse response = special ? *std::move(special) : handle_table_query(backend, request);
-    if (response.cache_control == kCacheRevalidate && has_private_responses(*backend.snapshot()))
-      response.cache_control = kCacheNoStore;
-    return response;
-  }
-  if (path.starts_with("/tile/")) return handle_tile(backend, request, path);
-  if (path == "/checkpoint") return handle_checkpoint(backend, request.user_agent);
-  if (path == "/log-keys") return handle_log_keys(backend);
-  if (path == "/log-policy") return handle_log_policy(backend);
-  if (path == "/genesis") return {200, kJson, kCacheRevalidate, true, backend.genesis()};
-  if (path == "/epochs") return handle_epochs(backend);
-  if (path == "/metrics")
-    return {200, "text/plain; version=0.0.4; charset=utf-8", kCacheRevalidate, false, backend.metrics()};
-  if (path == "/livez") return text_response(200, "alive");
-  if (path == "/readyz") return handle_readiness(backend);
-  const auto snapshot = backend.snapshot();
-  if (auto page = console::page_at(path, index_html(network_record(*snapshot).network_name(), snapshot->tip()))) {
-    ApiResponse response{200, page->content_type, page->is_mutable ? kCacheRevalidate : kCacheImmutable, false,
-                         std::move(page->body)};
-    response.policy = page->policy;
-    return response;
-  }
-  return text_response(404, "no such path; the page at / lists the available paths");
+  return response;
+}
+
+const RouteLimit& limit_of(const ApiRequest& request) {
+  return route_of(request).limit;
+}
+
+std::set<const RouteLimit*> all_route_limits() {
+  std::set<const RouteLimit*> all{&kOtherPaths.limit};
+  for (const Route& route : kRoutes) all.insert(&route.limit);
+  return all;
+}
+
+bool accepts_post(std::string_view path) {
+  return path == kEnvelopePath || path == kEnvelopesPath || path == kDryRunPath || path == kDryRunAliasPath ||
+         path == kCompletePath || path == kRegisterPath || path == kNotesPath || is_office_post_path(path);
 }
 
 }  // namespace kimberlite::api

@@ -5,12 +5,14 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "node/api/http/http_server.h"
+#include "node/api/http/route_limits.h"
 
 namespace kimberlite::api {
 
@@ -63,6 +65,13 @@ struct ApiRequest {
 /// - 500: the store cannot be read.
 /// - 503: the node is not ready (/readyz), the tables are being rebuilt, or the request timed out.
 ApiResponse handle_request(const HttpBackend& backend, const ApiRequest& request);
+
+/// Returns the limit within which the caller of handle_request() must run `request`.
+const RouteLimit& limit_of(const ApiRequest& request);
+/// Returns every limit that limit_of() can return.
+std::set<const RouteLimit*> all_route_limits();
+/// Returns true if `path` accepts POST requests.
+bool accepts_post(std::string_view path);
 
 /// Returns true if the network's log is members-only, and false if it is public.
 bool is_for_members(const storage::Snapshot& snapshot);

@@ -6,7 +6,6 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/company_names.h"
-#include "node/api/http/respond_blocking.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/json_object.h"
 
@@ -44,16 +43,14 @@ std::optional<ApiResponse> check_register_upload(const HttpBackend& backend, con
   const auto reader = uploader(backend, caller);
   if (!reader) return error_response(reader.error());
   if (reader->is_local) return std::nullopt;
-  return respond_blocking(backend.status, [&](const v1::GetStatusResponse& status) {
-    const std::string name = participant_name(*backend.snapshot(), status.participant());
-    ApiResponse response = error_response(
-        {Reason::WRONG_PARTY, "participant",
-         "this node belongs to " + name +
-             ", and accepts registers (spreadsheets of certificates) only from that participant's offices. Open the "
-             "web console of your own node, or run `kimberlite console`."});
-    response.status = kForbidden;
-    return response;
-  });
+  const std::string name = participant_name(*backend.snapshot(), backend.participant);
+  ApiResponse response = error_response(
+      {Reason::WRONG_PARTY, "participant",
+       "this node belongs to " + name +
+           ", and accepts registers (spreadsheets of certificates) only from that participant's offices. Open the "
+           "web console of your own node, or run `kimberlite console`."});
+  response.status = kForbidden;
+  return response;
 }
 
 ApiResponse handle_register(const HttpBackend& backend, const ApiRequest& request) {

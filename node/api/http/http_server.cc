@@ -5,11 +5,14 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
+#include <cstddef>
 #include <thread>
 #include <utility>
 #include <vector>
 
+#include "node/api/http/http_handler.h"
 #include "node/api/http/internal/http_session.h"
+#include "node/api/http/route_limits.h"
 #include "node/api/tcp_listener.h"
 #include "node/runtime/platform/thread_priority.h"
 #include "proto/base/host_port.h"
@@ -21,11 +24,15 @@ namespace asio = boost::asio;
 using asio::ip::tcp;
 using boost::system::error_code;
 
+/// Threads that no route can take. They accept connections, and read and write their bytes.
+constexpr std::size_t kConnectionThreads = 2;
+
 class BeastServer final : public HttpServer {
  public:
   BeastServer(HttpBackend backend, std::shared_ptr<ServerCertificate> certificate)
-      : certificate_(std::move(certificate)), context_(kHttpThreads), listener_(context_) {
+      : certificate_(std::move(certificate)), listener_(context_) {
     shared_.backend = std::move(backend);
+    for (const RouteLimit* limit : all_route_limits()) shared_.queues.try_emplace(limit, *limit);
   }
   BeastServer(const BeastServer&) = delete;
   BeastServer& operator=(const BeastServer&) = delete;
@@ -55,7 +62,9 @@ class BeastServer final : public HttpServer {
 
   void run() {
     listener_.start([this](tcp::socket socket) { serve(std::move(socket)); });
-    for (int i = 0; i < kHttpThreads; ++i) {
+    std::size_t count = kConnectionThreads;
+    for (const auto& [limit, queue] : shared_.queues) count += limit->running_max;
+    for (std::size_t i = 0; i < count; ++i) {
       threads_.emplace_back([this] {
         pthread_setname_np(pthread_self(), "kimberlite-http");
         runtime::lower_thread_priority();

@@ -1,5 +1,6 @@
 // The HTTP server: C2SP tlog-tiles (/checkpoint, /tile/...), /log-keys, /log-policy, /genesis, /epochs, /metrics,
-// /livez, /readyz, and the ledger API (/v1/). The server owns its threads.
+// /livez, /readyz, and the ledger API (/v1/). The server owns its threads, and route_limits.h divides them among the
+// routes.
 #pragma once
 
 #include <cstddef>
@@ -9,7 +10,6 @@
 
 #include "node/api/http/http_backend.h"
 #include "node/api/server_certificate.h"
-#include "node/registers/process/reader_process.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::api {
@@ -31,16 +31,9 @@ inline constexpr std::size_t kHttpResponseBytesMax = 128 * 1024 * 1024;
 /// Maximum number of documents that are being sent to clients. Each takes an open file and one piece of memory.
 inline constexpr int kDocumentDownloadsMax = 32;
 
-/// Number of HTTP threads. It exceeds the combined limits on table queries, table downloads, blocking requests, uploads
-/// of documents and register parsing, so that a thread remains free for tiles and health checks.
-inline constexpr int kHttpThreads = 22;
 inline constexpr int kDocumentUploadsMax = 4;
-inline constexpr int kTableQueriesMax = 6;    // concurrent table queries; as many as one browser sends
-inline constexpr int kTableDownloadsMax = 3;  // concurrent streamed downloads of all rows of a query
-inline constexpr int kBlockingRequestsMax = 4;
-static_assert(kTableQueriesMax + kTableDownloadsMax + kBlockingRequestsMax + kDocumentUploadsMax +
-                  registers::kReadersMax <
-              kHttpThreads);
+/// Maximum number of streamed downloads of all rows of a query.
+inline constexpr int kTableDownloadsMax = 3;
 
 class HttpServer {
  public:

@@ -1,13 +1,10 @@
 #include "node/api/http/http_tables.h"
 
-#include <absl/cleanup/cleanup.h>
-
 #include <algorithm>
 #include <chrono>
 #include <map>
 #include <memory>
 #include <optional>
-#include <semaphore>
 #include <string>
 #include <thread>
 #include <utility>
@@ -21,7 +18,6 @@
 #include "node/api/http/html_page.h"
 #include "node/api/http/http_concerns.h"
 #include "node/api/http/http_guidance.h"
-#include "node/api/http/respond_blocking.h"
 #include "node/guidance/encryption.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
@@ -246,10 +242,6 @@ std::uint64_t block_being_written(const HttpBackend& backend, const access::Read
 }
 
 ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& reader, const Query& query) {
-  static std::counting_semaphore<kTableQueriesMax> permits(kTableQueriesMax);
-  if (!permits.try_acquire())
-    return error_response({Reason::OVERLOADED, "tables", "too many queries are running on this node"});
-  const absl::Cleanup release_permit = [] { permits.release(); };
   const auto failed = [&](const Error& why) {
     if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) backend.report_table_error(why);
     return error_response(why);
@@ -293,16 +285,10 @@ ApiResponse run_after_waiting(const HttpBackend& backend, const access::Reader& 
   const bool must_wait = query.wait_for != 0;
   const std::uint64_t height =
       must_wait || preferred_wait_ms == 0 ? query.wait_for : block_being_written(backend, reader);
-  if (height == 0) return run_table_query(backend, reader, query);
-  bool has_waited = false;
-  const auto wait = [&]() -> Result<bool> {
-    has_waited = true;
+  if (height != 0) {
     const auto reached = wait_for_table_height(backend, reader, height, must_wait ? kHttpWaitMs : preferred_wait_ms);
-    return reached || !must_wait ? Result<bool>(true) : std::unexpected(reached.error());
-  };
-  ApiResponse response = respond_blocking(wait, [&](bool) { return run_table_query(backend, reader, query); });
-  if (has_waited || must_wait) return response;
-  // Too many other requests are waiting.
+    if (!reached && must_wait) return error_response(reached.error());
+  }
   return run_table_query(backend, reader, query);
 }
 
@@ -323,6 +309,11 @@ Result<void> wait_for_table_height(const HttpBackend& backend, const access::Rea
                   "the query tables are at block " + std::to_string(found) + " and have not yet reached block " +
                       std::to_string(height));
   }
+}
+
+bool waits_for_height(const ApiRequest& request) {
+  const auto query = tables::parse_query(request.target);
+  return query && query->wait_for != 0;
 }
 
 ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& request) {

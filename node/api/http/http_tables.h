@@ -7,13 +7,16 @@
 
 namespace kimberlite::api {
 
-/// The prefix of the ledger API. It is followed by a table query or by one of the paths in http_ledger.h.
+/// The prefix of the ledger API. It is followed by a table query or by another path of the routing table.
 inline constexpr std::string_view kApiPrefix = "/v1/";
 
 /// Rows per chunk of a streamed CSV download.
 inline constexpr std::size_t kChunkRows = 1'000;
 /// Time limit for a streamed download. While its read transaction is open, SQLite's write-ahead log keeps growing.
 inline constexpr std::int64_t kTableDownloadTimeoutMs = 600'000;
+
+/// Returns true if the request is a query with the parameter `wait_for`.
+bool waits_for_height(const ApiRequest& request);
 
 ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& request);
 

@@ -5,7 +5,6 @@
 
 #include "node/api/http/http_tables.h"
 #include "node/api/http/http_values.h"
-#include "node/api/http/respond_blocking.h"
 #include "node/guidance/totals/trade_draft.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
@@ -72,11 +71,10 @@ ApiResponse handle_trade_draft(const HttpBackend& backend, const ApiRequest& req
     return access::values_denied("period");
   });
   if (!reader) return error_response(reader.error());
-  return respond_blocking([&] { return draft_at_node(backend, request.target); },
-                          [](const guidance::TradeDraft& draft) {
-                            return ApiResponse{200, "application/json", kCacheNoStore, false,
-                                               boost::json::serialize(guidance::trade_draft_to_json(draft)) + "\n"};
-                          });
+  const auto draft = draft_at_node(backend, request.target);
+  if (!draft) return error_response(draft.error());
+  return {200, "application/json", kCacheNoStore, false,
+          boost::json::serialize(guidance::trade_draft_to_json(*draft)) + "\n"};
 }
 
 }  // namespace kimberlite::api

@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "node/api/caller.h"
-#include "node/api/http/http_ledger.h"
+#include "node/api/http/http_handler.h"
 #include "node/tables/query_result.h"
 #include "proto/base/http_url.h"
 #include "proto/base/percent_encoding.h"

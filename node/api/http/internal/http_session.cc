@@ -4,6 +4,7 @@
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 
+#include <algorithm>
 #include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/string.hpp>
@@ -210,15 +211,34 @@ void HttpSession::on_request(const error_code& error) {
   auto api_request = parse_request(parser_->get());
   if (api_request) api_request->caller.address = client_;
   if (api_request && api_request->is_post) return start_body(*std::move(api_request));
-  if (api_request && api_request->is_put) return start_upload(*api_request);
+  if (api_request && api_request->is_put)
+    return admit(limit_of(*api_request), parser_->get(), false, [this, put = *api_request] { start_upload(put); });
   const HttpRequest request = parser_->release();
   if (has_body && is_read_only(request.method()))
     return start_response(text_response(400, "a GET or HEAD request must not have a body"), request, false);
   const bool keep_alive = request.keep_alive() && !has_body;
   if (!api_request) return start_response(std::move(api_request.error()), request, keep_alive);
   if (api_request->target.substr(0, api_request->target.find('?')) == kLogPath)
-    return start_events(*api_request, request);
-  respond(*api_request, request, keep_alive);
+    return admit(limits::kLogAndPages, request, keep_alive,
+                 [this, get = *api_request, request] { start_events(get, request); });
+  respond_in_turn(*std::move(api_request), request, keep_alive);
+}
+
+// Runs the first step of a request when `limit` allows it, or responds with OVERLOADED. Keeps the session alive.
+void HttpSession::admit(const RouteLimit& limit, const HttpRequest& request, bool keep_alive,
+                        RequestQueue::Callback work) {
+  queue_ = &shared_.queues.at(&limit);
+  queue_->run(stream_.get_executor(), std::move(work), [self = shared_from_this(), request, keep_alive] {
+    ApiResponse response = error_response({Reason::OVERLOADED, "node", "too many requests are waiting on this node"});
+    response.cache_control = kCacheNoStore;
+    self->start_response(std::move(response), request, keep_alive);
+  });
+}
+
+// Runs a further step of the admitted request within the same limit. It is never refused, because the transfer has
+// begun and holds a slot. Keeps the session alive.
+void HttpSession::proceed(RequestQueue::Callback work) {
+  queue_->run(stream_.get_executor(), [self = shared_from_this(), work = std::move(work)]() mutable { work(); });
 }
 
 // Starts reading a POST body, after checking its declared size. For a spreadsheet upload to /v1/register, first checks
@@ -268,8 +288,22 @@ void HttpSession::read_body(ApiRequest api_request, registers::ReaderSlot reader
                        return self->start_response(text_response(refused_status(error), error.message()), request,
                                                    false);
                      pending.body = std::move(posted.body());
-                     self->respond(pending, request, request.keep_alive());
+                     self->respond_in_turn(std::move(pending), request, request.keep_alive(), std::move(slot));
                    });
+}
+
+// `reader_slot` stays taken until the request has been handled.
+void HttpSession::respond_in_turn(ApiRequest api_request, const HttpRequest& request, bool keep_alive,
+                                  registers::ReaderSlot reader_slot) {
+  const RouteLimit& limit = limit_of(api_request);
+  admit(limit, request, keep_alive,
+        [this, pending = std::move(api_request), request, keep_alive, slot = std::move(reader_slot),
+         arrived = std::chrono::steady_clock::now()]() mutable {
+          // The tables were catching up while the request was queued.
+          const auto queued = std::chrono::floor<std::chrono::milliseconds>(std::chrono::steady_clock::now() - arrived);
+          pending.table_wait_ms = std::max<std::int64_t>(0, pending.table_wait_ms - queued.count());
+          respond(pending, request, keep_alive);
+        });
 }
 
 void HttpSession::respond(const ApiRequest& api_request, const HttpRequest& request, bool keep_alive) {
@@ -346,12 +380,16 @@ void HttpSession::write_file_piece(std::string text) {
                              if (error) return self->stream_.tcp().close();
                              self->record_progress();
                              if (!self->next_chunk_) return self->finish_response();
-                             const auto piece = self->next_chunk_();
-                             // Reset without sending the final chunk, so that the client detects the truncation.
-                             if (!piece) return self->reset_connection();
-                             if (piece->empty()) self->next_chunk_ = nullptr;
-                             self->write_file_piece(chunk_of(*piece, self->response_.chunked()));
+                             self->proceed([self] { self->write_next_chunk(); });
                            });
+}
+
+void HttpSession::write_next_chunk() {
+  const auto piece = next_chunk_();
+  // Reset without sending the final chunk, so that the client detects the truncation.
+  if (!piece) return reset_connection();
+  if (piece->empty()) next_chunk_ = nullptr;
+  write_file_piece(chunk_of(*piece, response_.chunked()));
 }
 
 void HttpSession::finish_response() {
@@ -394,7 +432,7 @@ void HttpSession::write_events() {
   if (!text->empty()) return write_event_text(*std::move(text));
   event_timer_.expires_after(kEventPollInterval);
   event_timer_.async_wait([self = shared_from_this()](const error_code& error) {
-    if (!error) self->write_events();
+    if (!error) self->proceed([self] { self->write_events(); });
   });
 }
 
@@ -415,7 +453,7 @@ void HttpSession::write_event_text(std::string text) {
                              if (!self->events_) return self->stream_.tcp().close();
                              self->stream_.tcp().expires_never();
                              self->record_progress();
-                             self->write_events();
+                             self->proceed([self] { self->write_events(); });
                            });
 }
 

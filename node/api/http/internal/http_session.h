@@ -1,6 +1,6 @@
 // One HTTP connection: reads requests and sends responses for as long as the client keeps the connection alive. A
 // session runs on its own strand and is owned by its pending operation. Timeouts disconnect clients that send or read
-// too slowly.
+// too slowly. Everything that may block runs through admit() or proceed(), within the limit of the request's route.
 #pragma once
 
 #include <boost/asio/steady_timer.hpp>
@@ -12,6 +12,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -20,7 +21,9 @@
 #include "node/api/http/http_server.h"
 #include "node/api/http/internal/http_request.h"
 #include "node/api/http/internal/http_stream.h"
+#include "node/api/http/internal/request_queue.h"
 #include "node/api/http/log_events.h"
+#include "node/api/http/route_limits.h"
 #include "node/api/slot_pool.h"
 #include "node/api/stream_authorizer.h"
 #include "node/registers/process/reader_process.h"
@@ -31,6 +34,7 @@ namespace kimberlite::api {
 /// State shared by all sessions of a server. It must outlive the sessions.
 struct HttpShared {
   HttpBackend backend;
+  std::map<const RouteLimit*, RequestQueue> queues;  ///< one for each of all_route_limits()
   SlotPool connections{kHttpConnectionsMax};
   SlotPool bodies{kHttpResponseBytesMax};  ///< bytes of the responses being sent
   SlotPool files{kTableDownloadsMax};      ///< streamed downloads of tables
@@ -57,18 +61,23 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
 
   void read_request();
   void on_request(const boost::system::error_code& error);
+  void admit(const RouteLimit& limit, const HttpRequest& request, bool keep_alive, RequestQueue::Callback work);
+  void proceed(RequestQueue::Callback work);
   void start_body(ApiRequest api_request);
   void send_continue(std::move_only_function<void()> read);
   void start_upload(const ApiRequest& api_request);
   void add_upload_piece(std::size_t size, std::uint64_t remaining);
   void end_upload(ApiResponse response);
   void read_body(ApiRequest api_request, registers::ReaderSlot reader_slot, std::size_t bytes_max);
+  void respond_in_turn(ApiRequest api_request, const HttpRequest& request, bool keep_alive,
+                       registers::ReaderSlot reader_slot = {});
   void respond(const ApiRequest& api_request, const HttpRequest& request, bool keep_alive);
   void start_response(ApiResponse response, const HttpRequest& request, bool keep_alive);
   void write_piece();
   void finish_response();
   void start_file(ApiResponse response, bool has_body);
   void write_file_piece(std::string text);
+  void write_next_chunk();
   void start_events(const ApiRequest& api_request, const HttpRequest& request);
   void write_events();
   void end_events(const Error& why);
@@ -81,6 +90,7 @@ class HttpSession : public std::enable_shared_from_this<HttpSession> {
   void reset_connection();
 
   HttpShared& shared_;
+  RequestQueue* queue_{};  ///< the queue of the current request's route
   HttpStream stream_;
   boost::beast::flat_buffer buffer_;
   std::optional<boost::beast::http::request_parser<boost::beast::http::empty_body>> parser_;

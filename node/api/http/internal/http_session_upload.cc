@@ -24,7 +24,7 @@ void HttpSession::start_upload(const ApiRequest& api_request) {
     // The parser may have read the beginning of the body together with the header.
     const std::size_t buffered = std::min<std::uint64_t>(self->buffer_.size(), self->upload_->bytes());
     self->file_piece_.assign(static_cast<const char*>(self->buffer_.data().data()), buffered);
-    self->add_upload_piece(buffered, self->upload_->bytes());
+    self->proceed([self, buffered] { self->add_upload_piece(buffered, self->upload_->bytes()); });
   });
 }
 
@@ -40,7 +40,8 @@ void HttpSession::add_upload_piece(std::size_t size, std::uint64_t remaining) {
   stream_.async_read_some(
       boost::asio::buffer(file_piece_),
       [self = shared_from_this(), remaining](const boost::system::error_code& error, std::size_t bytes) {
-        error ? self->stream_.tcp().close() : self->add_upload_piece(bytes, remaining);
+        if (error) return self->stream_.tcp().close();
+        self->proceed([self, bytes, remaining] { self->add_upload_piece(bytes, remaining); });
       });
 }
 
