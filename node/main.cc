@@ -16,6 +16,7 @@
 
 #include "node/api/grpc_server.h"
 #include "node/api/http/http_server.h"
+#include "node/commands/accept_loss_command.h"
 #include "node/commands/backup_commands.h"
 #include "node/commands/doctor.h"
 #include "node/commands/folder_owner.h"
@@ -232,6 +233,7 @@ int main_with(int argc, char** argv) {
     command->add_option("--config", file, "Path of the configuration file")->type_name("FILE")->capture_default_str();
   std::function<Result<void>()> chosen_command;
   add_backup_commands(app, file, chosen_command);
+  add_accept_loss_command(app, file, chosen_command);
   add_recovery_commands(app, file, chosen_command);
   try {
     app.parse(argc, argv);

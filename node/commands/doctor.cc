@@ -1,5 +1,7 @@
 #include "node/commands/doctor.h"
 
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_split.h>
 #include <sys/timex.h>
 #include <unistd.h>
 
@@ -19,12 +21,13 @@
 #include <cstdio>
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/commands/service_user.h"
-#include "node/office/store.h"
+#include "node/office/counts.h"
 #include "node/runtime/daemon/client_certificate.h"
 #include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/snapshot_start.h"
@@ -32,6 +35,8 @@
 #include "node/runtime/daemon/viewing_key_check.h"
 #include "node/runtime/mail/sendmail.h"
 #include "node/runtime/platform/clock.h"
+#include "node/runtime/private_data/inventory.h"
+#include "proto/base/files.h"
 #include "proto/base/host_port.h"
 #include "proto/base/printable.h"
 #include "proto/genesis/genesis_copy.h"
@@ -49,20 +54,20 @@ class Report {
   /// Reports something that needs no fix if the operator intended it.
   void note(const char* subject, const std::string& what) const { print("note", subject, what); }
   void problem(const char* subject, const std::string& what) {
-    healthy_ = false;
-    print("MEND", subject, what);
+    // A running node warns of some problems that the checks have already found.
+    if (problems_.insert(what).second) print("MEND", subject, what);
   }
   /// Reports a problem if `warning` is not empty. If it is empty, reports a passed check with the text `otherwise`.
   void check(const char* subject, const std::string& warning, const std::string& otherwise) {
     warning.empty() ? ok(subject, otherwise) : problem(subject, warning);
   }
-  [[nodiscard]] bool healthy() const { return healthy_; }
+  [[nodiscard]] bool healthy() const { return problems_.empty(); }
 
  private:
   static void print(const char* verdict, const char* subject, const std::string& what) {
     std::printf("%-5s %-12s %s\n", verdict, subject, printable(what).c_str());
   }
-  bool healthy_{true};
+  std::set<std::string> problems_;
 };
 
 /// A response of the local node. The body is empty if the node does not respond.
@@ -276,12 +281,26 @@ void examine_disk(const runtime::Configuration& configuration, Report& report) {
   report.check("disk", runtime::disk_warning(free, 0, {}, {}), std::to_string(*free >> 20) + " MiB free");
 }
 
-/// Checks the office's private records of a stopped node. A running node checks them itself, and reports a warning.
-void examine_office_records(const runtime::Configuration& configuration, Report& report) {
-  const std::filesystem::path file = configuration.data_dir / office::kStoreFileName;
-  // The check would create a missing file, possibly with the wrong owner.
-  if (std::error_code ignored; !std::filesystem::exists(file, ignored)) return;
-  report.check("office", office::store_file_warning(file), "the records of companies and applications are intact");
+/// Returns a text such as "the notes are intact (notes: 3)".
+std::string describe_intact_store(const std::filesystem::path& file, office::StoreKind kind) {
+  std::string counts;
+  for (const auto& [label, count] : office::count_records(file, kind).value_or(office::RecordCounts{}))
+    absl::StrAppend(&counts, counts.empty() ? "" : ", ", label, ": ", count);
+  return absl::StrCat(kind == office::StoreKind::kOffice ? "the records of companies and applications" : "the notes",
+                      " are intact (", counts, ")");
+}
+
+void examine_private_data(const runtime::private_data::Places& places, Report& report) {
+  namespace private_data = runtime::private_data;
+  for (const private_data::Finding& finding : private_data::inspect(places)) {
+    const std::string subject(finding.part);
+    if (!finding.problem.empty()) report.problem(subject.c_str(), finding.problem);
+    for (const office::StoreKind kind : private_data::kStoreKinds)
+      if (finding.problem.empty() && finding.part == private_data::part_of(kind))
+        report.ok(subject.c_str(), describe_intact_store(finding.file, kind));
+  }
+  const std::string losses = read_file(private_data::accepted_losses_file(places.data_dir)).value_or("");
+  for (const auto line : absl::StrSplit(losses, '\n', absl::SkipEmpty())) report.note("past loss", std::string(line));
 }
 
 }  // namespace
@@ -291,9 +310,10 @@ bool run_doctor(const std::filesystem::path& file, const runtime::Configuration&
   const std::string node_response = fetch_from_node(configuration, "/readyz").body;
   examine_permissions(file, configuration, report);
   const bool running = !node_response.empty();
-  if (const auto genesis = examine_identity_and_store(configuration, running, report))
-    examine_viewing_keys(configuration, *genesis, running, report);
-  if (!running) examine_office_records(configuration, report);
+  const auto genesis = examine_identity_and_store(configuration, running, report);
+  if (genesis) examine_viewing_keys(configuration, *genesis, running, report);
+  examine_private_data({configuration.data_dir, configuration.viewing_keys_dir, genesis ? genesis->chain_id : Digest{}},
+                       report);
   report.check("clock", clock_warning(), "the system clock is synchronized");
   examine_disk(configuration, report);
   examine_mail(configuration, report);

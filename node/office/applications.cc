@@ -1,9 +1,11 @@
 #include "node/office/applications.h"
 
 #include <boost/json.hpp>
+#include <map>
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/state_key.h"
 #include "node/office/companies.h"
 #include "node/office/invitations.h"
 #include "proto/base/encoding.h"
@@ -13,6 +15,12 @@ namespace kimberlite::office {
 namespace {
 
 constexpr std::string_view kApplicationTag = "kimberlite/v1/application";
+/// The number of hex digits that the digests of all revisions of one application have in common. They identify the
+/// application even if a restore has lost the revision that was approved.
+constexpr std::size_t kMarkDigits = 16;
+constexpr std::string_view kLaterRevisionApproved =
+    "The office approved a later version of this application, which was lost when its records were restored from a "
+    "backup. Check the details on the certificate, and the consignee.";
 
 Application application_of_row(const tables::Statement& row) {
   return {row.number(0), row.number(1),         row.text(2),
@@ -34,10 +42,13 @@ Reservation reservation_of_row(const tables::Statement& row) {
 }
 
 /// The salt keeps the price and the consignee from being guessed from the digest, which is on the ledger.
-std::string content_digest(const std::string& salt, const ApplicationContent& content) {
+/// `earlier_digest` is that of any earlier revision, or empty.
+std::string content_digest(const std::string& salt, const ApplicationContent& content,
+                           std::string_view earlier_digest) {
   const boost::json::array parts{salt, content.event, content.consignee.name, content.consignee.address,
                                  content.remark};
-  return tagged_digest(kApplicationTag, boost::json::serialize(parts)).hex();
+  const std::string_view mark = earlier_digest.substr(0, kMarkDigits);
+  return tagged_digest(kApplicationTag, boost::json::serialize(parts)).hex().replace(0, mark.size(), mark);
 }
 
 Result<Application> load_application(Session& session, std::int64_t id) {
@@ -113,7 +124,8 @@ Result<std::optional<Application>> find_earlier_attempt(Session& session, const 
                               {session.user.code, request_id}));
   if (!found) return std::nullopt;
   TRY_ASSIGN(auto application, load_application(session, found->first));
-  if (application.private_digest == content_digest(found->second, content)) return application;
+  if (application.private_digest == content_digest(found->second, content, application.private_digest))
+    return application;
   return fail(Reason::WRONG_STATE, "request_id",
               "you have already submitted this form, with different answers, as application " +
                   std::to_string(application.id) + ". Open that application to change it, or start a new form.");
@@ -123,6 +135,10 @@ Result<void> check_reservation(Session& session, const Application& application,
   if (application.state != state::kSubmitted)
     return fail(Reason::WRONG_STATE, "id",
                 "the office has asked for changes to this application. Wait until the trader submits it again.");
+  if (!session.is_ledger_current)
+    return fail(Reason::UNAVAILABLE, "node",
+                "this node may be behind the network, so it cannot tell whether the application has already become a "
+                "certificate. Try again when the node is ready.");
   if (find_certificate(session, number))
     return fail(Reason::DUPLICATE_NUMBER, "number",
                 "another certificate already has the number " + number + ". Use the next free number.");
@@ -156,6 +172,55 @@ Result<void> release_reserved(Store& store, const Reservation& reservation) {
                        {reservation.application, reservation.number});
 }
 
+Result<std::vector<Reservation>> all_reservations(Store& store) {
+  return store.rows(reservation_of_row,
+                    "SELECT rowid, application, number, private_digest, consignee_name, consignee_address, "
+                    "reserved_ms FROM reservations ORDER BY rowid");
+}
+
+Result<void> settle_reservations(Session& session) {
+  Store& store = session.store;
+  TRY_ASSIGN(const auto reservations, all_reservations(store));
+  for (const Reservation& reservation : reservations) {
+    const auto certificate = find_certificate(session, reservation.number);
+    if (!certificate && reservation.reserved.value > session.now.value - kLateSignatureMs) continue;
+    const bool is_issued = certificate && certificate->exporter() == session.participant &&
+                           to_hex(certificate->private_digest()) == reservation.private_digest;
+    TRY(is_issued ? approve_reserved(store, reservation) : release_reserved(store, reservation));
+    TRY(store.execute("DELETE FROM reservations WHERE rowid = ?", {reservation.row_id}));
+  }
+  return {};
+}
+
+/// Approves an application as a certificate for which the store has no reservation.
+Result<void> approve_unreserved(Store& store, std::int64_t id, const v1::CertificateRecord& certificate) {
+  TRY_ASSIGN(const auto consignee,
+             store.first_row(+[](const tables::Statement& row) { return ForeignParty{row.text(0), row.text(1)}; },
+                             "UPDATE applications SET revision = revision + 1, state = 'approved', number = ?, "
+                             "reason = iif(private_digest = ?, '', ?) WHERE id = ? AND state != 'approved' "
+                             "RETURNING consignee_name, consignee_address",
+                             {certificate.number(), to_hex(certificate.private_digest()), kLaterRevisionApproved, id}));
+  TRY_ASSIGN(const auto known, find_foreign_party(store, certificate.number()));
+  return consignee && !known ? put_foreign_party(store, certificate.number(), *consignee) : Result<void>();
+}
+
+/// Finds the certificates of open applications whose reservations were lost in a restore, or were never made.
+Result<void> match_certificates(Session& session) {
+  std::map<std::string, std::int64_t> ids_by_mark;
+  TRY(session.store.for_each_row(
+      "SELECT private_digest, id FROM applications WHERE state IN ('submitted', 'changes_needed')", {},
+      [&](const tables::Statement& row) { ids_by_mark.emplace(row.text(0).substr(0, kMarkDigits), row.number(1)); }));
+  if (ids_by_mark.empty()) return {};
+  v1::CertificateRecord certificate;
+  return session.visit_new_records(ledger::key_of<v1::CertificateRecord>(), [&](const std::string& value) {
+    const bool may_match = certificate.ParseFromString(value) && certificate.exporter() == session.participant &&
+                           !certificate.private_digest().empty();
+    const auto found =
+        may_match ? ids_by_mark.find(to_hex(certificate.private_digest()).substr(0, kMarkDigits)) : ids_by_mark.end();
+    return found == ids_by_mark.end() ? Result<void>() : approve_unreserved(session.store, found->second, certificate);
+  });
+}
+
 }  // namespace
 
 Result<std::vector<Application>> list_applications(Session& session, const ApplicationFilter& filter) {
@@ -179,20 +244,17 @@ Result<Application> submit_application(Session& session, const ApplicationConten
   TRY(require_trader(session, "apply for a certificate"));
   TRY_ASSIGN(auto repeated, find_earlier_attempt(session, content, request_id));
   if (repeated) return std::move(*repeated);
-  if (earlier)
-    TRY(load_changeable_application(session, *earlier));
-  else
-    TRY(check_room_for_application(session));
+  if (!earlier) TRY(check_room_for_application(session));
+  TRY_ASSIGN(const auto replaced, earlier ? load_changeable_application(session, *earlier) : Application{});
   TRY(count_daily_use(session, "applications", kSubmissionsPerDayMax));
-  const Revision replaced = earlier.value_or(Revision{});
   const std::string salt = random_hex(kSaltBytes);
-  TRY_ASSIGN(
-      const auto id,
-      session.store.number(
-          "REPLACE INTO applications VALUES (nullif(?, 0), ?, 'submitted', ?, ?, '', '', ?, ?, ?, ?, ?, ?, ?) "
-          "RETURNING id",
-          {replaced.id, replaced.revision + 1, session.user.code, session.now.value, content_digest(salt, content),
-           salt, content.event, content.consignee.name, content.consignee.address, content.remark, request_id}));
+  TRY_ASSIGN(const auto id,
+             session.store.number(
+                 "REPLACE INTO applications VALUES (nullif(?, 0), ?, 'submitted', ?, ?, '', '', ?, ?, ?, ?, ?, ?, ?) "
+                 "RETURNING id",
+                 {replaced.id, replaced.revision + 1, session.user.code, session.now.value,
+                  content_digest(salt, content, replaced.private_digest), salt, content.event, content.consignee.name,
+                  content.consignee.address, content.remark, request_id}));
   TRY(add_notice(session, Notice::Kind::kApplicationSubmitted, session.user.code, id));
   return load_application(session, id);
 }
@@ -227,20 +289,8 @@ Result<Application> reserve_number(Session& session, Revision seen, const std::s
 }
 
 Result<void> update_applications(Session& session) {
-  Store& store = session.store;
-  TRY_ASSIGN(const auto reservations,
-             store.rows(reservation_of_row,
-                        "SELECT rowid, application, number, private_digest, consignee_name, consignee_address, "
-                        "reserved_ms FROM reservations ORDER BY rowid"));
-  for (const Reservation& reservation : reservations) {
-    const auto certificate = find_certificate(session, reservation.number);
-    if (!certificate && reservation.reserved.value > session.now.value - kLateSignatureMs) continue;
-    const bool is_issued = certificate && certificate->exporter() == session.participant &&
-                           to_hex(certificate->private_digest()) == reservation.private_digest;
-    TRY(is_issued ? approve_reserved(store, reservation) : release_reserved(store, reservation));
-    TRY(store.execute("DELETE FROM reservations WHERE rowid = ?", {reservation.row_id}));
-  }
-  return {};
+  TRY(settle_reservations(session));
+  return match_certificates(session);
 }
 
 }  // namespace kimberlite::office

@@ -1,8 +1,10 @@
 #include "node/office/invitations.h"
 
+#include <map>
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/state_key.h"
 #include "node/office/companies.h"
 #include "proto/base/encoding.h"
 #include "proto/crypto/digest.h"
@@ -73,6 +75,53 @@ Result<void> check_new_key(Session& session, const Invitation& invitation) {
   if (submissions == 0 && !find_key(session, invitation.public_key)) return {};
   return fail(Reason::KEY_EXISTS, "public_key",
               "this key has already been registered or submitted, and a key can be used only once. Create a new key.");
+}
+
+/// Finds the registered keys whose submissions were lost in a restore. The link may have accepted another key since.
+Result<void> match_keys(Session& session) {
+  TRY_ASSIGN(const auto unused,
+             session.store.rows(invitation_of_row, select_invitations("state IN ('open', 'expired', 'submitted')")));
+  if (unused.empty()) return {};
+  std::multimap<std::string_view, const Invitation*> by_trader;
+  for (const Invitation& invitation : unused) by_trader.emplace(invitation.trader, &invitation);
+  v1::KeyRecord key;
+  return session.visit_new_records(ledger::key_of<v1::KeyRecord>(), [&](const std::string& value) -> Result<void> {
+    if (!key.ParseFromString(value) || key.kind() != v1::KEY_KIND_TRADER || key.party() != session.participant)
+      return {};
+    for (auto [at, end] = by_trader.equal_range(key.holder()); at != end; ++at)
+      if (name_digest(*at->second) == to_hex(key.private_digest()))
+        return session.store.execute(
+            "UPDATE invitations SET state = ?1, proof = iif(public_key = ?2, proof, ''), public_key = ?2, "
+            "is_name_registered = 1 WHERE id = ?3",
+            {state_of_registered(key), to_hex(key.public_key()), at->second->id});
+    return {};
+  });
+}
+
+Result<void> expire_invitations(Session& session) {
+  const std::string is_due = " WHERE state = 'open' AND expires_ms <= ?";
+  // An UPDATE takes the write lock even if it matches no row.
+  TRY_ASSIGN(const auto due, session.store.number("SELECT count(*) FROM invitations" + is_due, {session.now.value}));
+  if (due == 0) return {};
+  return session.store.execute("UPDATE invitations SET state = 'expired'" + is_due, {session.now.value});
+}
+
+Result<void> settle_submitted_keys(Session& session) {
+  Store& store = session.store;
+  // One officer may register a key while another cancels its invitation. The ledger then decides.
+  TRY_ASSIGN(const auto waiting,
+             store.rows(invitation_of_row,
+                        select_invitations("state IN ('submitted', 'needs_second_approval') OR "
+                                           "(state = 'cancelled' AND public_key != '' AND expires_ms > ?)"),
+                        {session.now.value - kLateSignatureMs}));
+  for (const Invitation& invitation : waiting) {
+    const auto key = find_trader_key(session, invitation.trader, invitation.public_key);
+    if (!key || state_of_registered(*key) == invitation.state) continue;
+    const bool is_name_registered = to_hex(key->private_digest()) == name_digest(invitation);
+    TRY(store.execute("UPDATE invitations SET state = ?, is_name_registered = ? WHERE id = ?",
+                      {state_of_registered(*key), std::int64_t{is_name_registered}, invitation.id}));
+  }
+  return {};
 }
 
 }  // namespace
@@ -165,23 +214,9 @@ Result<std::vector<RegisteredName>> visible_registered_names(Session& session) {
 }
 
 Result<void> update_invitations(Session& session) {
-  Store& store = session.store;
-  TRY(store.execute("UPDATE invitations SET state = 'expired' WHERE state = 'open' AND expires_ms <= ?",
-                    {session.now.value}));
-  // One officer may register a key while another cancels its invitation. The ledger then decides.
-  TRY_ASSIGN(const auto waiting,
-             store.rows(invitation_of_row,
-                        select_invitations("state IN ('submitted', 'needs_second_approval') OR "
-                                           "(state = 'cancelled' AND public_key != '' AND expires_ms > ?)"),
-                        {session.now.value - kLateSignatureMs}));
-  for (const Invitation& invitation : waiting) {
-    const auto key = find_trader_key(session, invitation.trader, invitation.public_key);
-    if (!key || state_of_registered(*key) == invitation.state) continue;
-    const bool is_name_registered = to_hex(key->private_digest()) == name_digest(invitation);
-    TRY(store.execute("UPDATE invitations SET state = ?, is_name_registered = ? WHERE id = ?",
-                      {state_of_registered(*key), std::int64_t{is_name_registered}, invitation.id}));
-  }
-  return {};
+  TRY(match_keys(session));
+  TRY(expire_invitations(session));
+  return settle_submitted_keys(session);
 }
 
 }  // namespace kimberlite::office

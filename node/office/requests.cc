@@ -311,12 +311,13 @@ Result<json::object> respond(Session& session, const Request& request, const Sen
                 "this path does not exist for this method. See /v1/openapi for the paths under /v1/office/.");
   TRY_ASSIGN(const auto fields, fields_of_request(request));
   json::object response;
-  session.notices.clear();
-  TRY(session.store.transact([&]() -> Result<void> {
+  const auto answer = [&]() -> Result<void> {
+    session.notices.clear();
     TRY(follow_ledger(session));
     TRY_ASSIGN(response, route->handle(session, RequestFields(fields)));
     return {};
-  }));
+  };
+  TRY(request.is_post ? session.store.transact(answer) : session.store.read(answer));
   send_notices(session, send_notice, response);
   return response;
 }

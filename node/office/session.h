@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -36,18 +37,27 @@ struct User {
   [[nodiscard]] bool is_trader() const { return role == Role::kTrader; }
 };
 
+/// Calls `visit` with the value of each ledger record whose key starts with `prefix`, and that may have changed since
+/// follow_ledger() last succeeded on this store. On a store that has just been opened by the node, these are all.
+using VisitNewRecords =
+    std::function<Result<void>(std::string_view prefix, const std::function<Result<void>(const std::string&)>& visit)>;
+
 struct Session {
   Store& store;
   const StateReader& ledger;  ///< the final state
   std::string participant;    ///< the code of the node's participant
   TimeMs now;                 ///< the machine's time, because the ledger's clock may be simulated
   User user = {};
-  std::string chain_id = {};         ///< the network's 32-byte id, which a new key's proof covers
+  std::string chain_id = {};  ///< the network's 32-byte id, which a new key's proof covers
+  VisitNewRecords visit_new_records = [](std::string_view, const auto&) { return Result<void>(); };
+  bool is_ledger_current = true;     ///< false if `ledger` may lack blocks that are final elsewhere
   std::vector<Notice> notices = {};  ///< to be sent once the transaction has been committed
 };
 
 /// Brings the states of invitations and applications up to date with the ledger and the time, and stores the consignees
-/// of newly approved applications as foreign parties. Call it inside Store::transact(), before reading either.
+/// of newly approved applications as foreign parties. It recognizes both by their digests, so it also corrects a store
+/// that was restored from a backup. It writes only if something changes. Call it in a transaction, before reading
+/// either.
 Result<void> follow_ledger(Session& session);
 
 /// Fail with NOT_A_PARTICIPANT unless the user has that role. `action` completes the sentence "only an officer can".

@@ -1,8 +1,8 @@
 #include "node/office/store.h"
 
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
+#include <algorithm>
+
+#include "proto/base/files.h"
 
 namespace kimberlite::office {
 namespace {
@@ -42,6 +42,16 @@ CREATE TABLE daily_uses (things TEXT NOT NULL, user TEXT NOT NULL, at_ms INTEGER
 CREATE INDEX daily_uses_by_user ON daily_uses (things, user);
 )";
 
+constexpr const char* kNotesTables = R"(
+CREATE TABLE notes (id INTEGER PRIMARY KEY AUTOINCREMENT, about TEXT, at TEXT, public_key TEXT, text TEXT, picture TEXT);
+CREATE INDEX notes_by_about ON notes (about);
+)";
+
+/// A restored file cannot know which ids were assigned after its backup, but the clock bounds them: no office creates
+/// a record in each interval, on average, from this time on.
+constexpr TimeMs kIdClockStart{1'767'225'600'000};  // 2026-01-01T00:00:00Z
+constexpr std::int64_t kIdClockIntervalMs = 100;
+
 /// SQLite reports a missing table or column as an error of the statement. The statements here are fixed, so it means
 /// that the file is not the office's store.
 template <typename Value>
@@ -50,54 +60,111 @@ Result<Value> with_store_error(Result<Value> result) {
   return result;
 }
 
-/// Creates a missing file before SQLite does, which would let the umask decide who reads it. SQLite gives the journal
-/// the same mode.
-void create_private_file(const std::filesystem::path& file) {
-  const int descriptor = ::open(file.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
-  if (descriptor >= 0) ::close(descriptor);
-}
-
-Result<void> check_all_pages(const std::filesystem::path& file) {
-  TRY_ASSIGN(auto store, Store::open(file));
-  TRY_ASSIGN(const auto is_intact, store.number("SELECT quick_check = 'ok' FROM pragma_quick_check LIMIT 1"));
-  if (is_intact == 0) return fail(Reason::STORE_CORRUPT, file.string(), "the file is damaged");
-  return store.execute("SELECT 1 FROM companies LIMIT 1");
+std::unexpected<Error> other_kind_of_database() {
+  return fail(Reason::STORE_CORRUPT, "sqlite", "the file is a database of another kind");
 }
 
 }  // namespace
 
-Result<Store> Store::open(const std::filesystem::path& file) {
-  create_private_file(file);
-  TRY_ASSIGN(auto database, with_store_error(tables::Database::open(file, tables::Database::Mode::kWriteAllowEmpty)));
-  Store store(std::move(database));
-  // With the default rollback journal, a commit is durable only if the journal's removal is synced too.
+Result<Store> Store::connect(const std::filesystem::path& file, StoreKind kind, tables::Database::Mode mode) {
+  TRY_ASSIGN(auto database, with_store_error(tables::Database::open(file, mode)));
+  Store store(std::move(database), kind);
+  // With a rollback journal, a commit is durable only if the journal's removal is synced too.
   TRY(store.execute("PRAGMA synchronous = EXTRA"));
   TRY_ASSIGN(const auto format, store.number("PRAGMA user_version"));
-  if (format > kStoreFormat)
-    return fail(Reason::STORE_NEWER_FORMAT, file.string(),
-                "the file has format " + std::to_string(format) + ", but this release reads only format " +
-                    std::to_string(kStoreFormat));
-  if (format == 0) TRY(store.transact([&] { return store.create_tables(); }));
+  if (format <= kStoreFormat) return store;
+  return fail(Reason::STORE_NEWER_FORMAT, file.string(),
+              "the file has format " + std::to_string(format) + ", but this release reads only format " +
+                  std::to_string(kStoreFormat));
+}
+
+Result<Store> Store::open(const std::filesystem::path& file, StoreKind kind) {
+  if (std::error_code status; !std::filesystem::exists(file, status) && !status)
+    return fail(Reason::STORE_CORRUPT, file.string(), "the file is missing");
+  TRY_ASSIGN(auto store, connect(file, kind, tables::Database::Mode::kWrite));
+  TRY_ASSIGN(const bool is_complete, store.has_tables());
+  if (!is_complete) return other_kind_of_database();
   return store;
 }
 
+Result<Store> Store::create(const std::filesystem::path& file, StoreKind kind) {
+  // SQLite would let the umask decide who reads a new file. It gives its journals the mode of the file.
+  if (std::error_code ignored; !file.empty() && !std::filesystem::exists(file, ignored))
+    TRY(write_new_file(file, "", kSecretMode));
+  TRY_ASSIGN(auto store, connect(file, kind, tables::Database::Mode::kWriteAllowEmpty));
+  TRY(store.read([&] { return store.create_tables(); }));
+  TRY(store.set_journal_mode());
+  return store;
+}
+
+// The notes have photographs, so a backup reads them for a long time. With a write-ahead log, that blocks no writer.
+Result<void> Store::set_journal_mode() {
+  return kind_ == StoreKind::kNotes ? execute("PRAGMA journal_mode = WAL") : Result<void>();
+}
+
+Result<bool> Store::has_tables() {
+  const std::string_view table = kind_ == StoreKind::kOffice ? "companies" : "notes";
+  TRY_ASSIGN(const auto found, number("SELECT count(*) FROM sqlite_schema WHERE name = ?", {table}));
+  return found != 0;
+}
+
 Result<void> Store::create_tables() {
-  // Another thread may have created the tables while this one waited for the lock.
-  TRY_ASSIGN(const auto format, number("PRAGMA user_version"));
-  if (format != 0) return {};
+  TRY_ASSIGN(const bool is_complete, has_tables());
+  if (is_complete) return {};
   TRY_ASSIGN(const auto objects, number("SELECT count(*) FROM sqlite_schema"));
-  if (objects != 0) return fail(Reason::STORE_CORRUPT, "sqlite", "the file is a database of another kind");
+  if (objects != 0) return other_kind_of_database();
+  if (kind_ == StoreKind::kNotes) return with_store_error(database_.run(kNotesTables));
   TRY(with_store_error(database_.run(kOfficeTables)));
   return execute("PRAGMA user_version = " + std::to_string(kStoreFormat));
 }
 
-Result<void> Store::transact(const std::function<Result<void>()>& work) {
-  TRY(execute("BEGIN IMMEDIATE"));
-  Result<void> result = work();
+Result<void> Store::transact(const Work& work) {
+  return run_transaction("BEGIN IMMEDIATE", work);
+}
+
+Result<void> Store::read(const Work& work) {
+  const auto result = run_transaction("BEGIN", work);
+  // A reader that starts to write cannot wait for another writer, so SQLite fails it at once.
+  return result || result.error().reason != Reason::STORE_IO ? result : transact(work);
+}
+
+Result<void> Store::run_transaction(std::string_view begin, const Work& work) {
+  TRY(execute(begin));
+  Result<void> result = run_and_count(work);
   if (result) result = execute("COMMIT");
   // The rollback fails only if SQLite has already undone the transaction.
   if (!result) static_cast<void>(execute("ROLLBACK"));
   return result;
+}
+
+// The count has its own table, which earlier releases ignore, so it needs no new format.
+Result<void> Store::run_and_count(const Work& work) {
+  TRY_ASSIGN(const auto before, number("SELECT total_changes()"));
+  TRY(work());
+  TRY_ASSIGN(const auto after, number("SELECT total_changes()"));
+  if (after == before) return {};
+  TRY(execute("CREATE TABLE IF NOT EXISTS write_count (id INTEGER PRIMARY KEY, count INTEGER NOT NULL)"));
+  return execute("INSERT INTO write_count VALUES (1, 1) ON CONFLICT DO UPDATE SET count = count + 1");
+}
+
+Result<std::int64_t> Store::write_count() {
+  TRY_ASSIGN(const auto has_count, number("SELECT count(*) FROM sqlite_schema WHERE name = 'write_count'"));
+  return has_count == 0 ? 0 : number("SELECT count FROM write_count");
+}
+
+Result<void> Store::check_integrity() {
+  TRY_ASSIGN(const auto is_intact, number("SELECT integrity_check = 'ok' FROM pragma_integrity_check LIMIT 1"));
+  return is_intact != 0 ? Result<void>() : fail(Reason::STORE_CORRUPT, "sqlite", "the file is damaged");
+}
+
+Result<void> Store::skip_ids(TimeMs now) {
+  const std::int64_t last_id = std::max<std::int64_t>(now.value - kIdClockStart.value, 0) / kIdClockIntervalMs;
+  return transact([&]() -> Result<void> {
+    TRY(
+        execute("INSERT INTO sqlite_sequence SELECT name, 0 FROM sqlite_schema WHERE sql LIKE '%AUTOINCREMENT%' "
+                "AND name NOT IN (SELECT name FROM sqlite_sequence)"));
+    return execute("UPDATE sqlite_sequence SET seq = max(seq, ?)", {last_id});
+  });
 }
 
 Result<void> Store::execute(std::string_view sql, Parameters parameters) {
@@ -121,28 +188,15 @@ Result<void> Store::for_each_row(std::string_view sql, Parameters parameters,
   return {};
 }
 
-std::string store_file_warning(const std::filesystem::path& file) {
-  const std::string subject = "the office's records of companies and applications in " + file.string();
-  if (tables::is_inaccessible(file))
-    return subject + " cannot be opened: make sure that it is a regular file that the node's user can read and write";
-  // A file that was restored from a backup may have a wider mode.
-  std::error_code ignored;
-  std::filesystem::permissions(file, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write, ignored);
-  const auto checked = check_all_pages(file);
-  if (checked) return {};
-  const std::string problem = subject + " cannot be opened (" + checked.error().message + "): ";
-  if (checked.error().reason == Reason::STORE_NEWER_FORMAT) return problem + "install the release that wrote it";
-  if (checked.error().reason != Reason::STORE_CORRUPT) return problem + "check the disk";
-  return problem + "restore the file from a backup, because it cannot be rebuilt from the ledger";
-}
-
-Error error_for_user(const Error& error) {
+Error error_for_user(const Error& error, StoreKind kind) {
   if (error.reason != Reason::STORE_IO && error.reason != Reason::STORE_CORRUPT &&
       error.reason != Reason::STORE_NEWER_FORMAT)
     return error;
-  return {Reason::UNAVAILABLE, "office",
-          "this node cannot read or write the office's records of companies and applications. Ask its operator to run "
-          "`kimberlited doctor`."};
+  const bool is_office = kind == StoreKind::kOffice;
+  return {Reason::UNAVAILABLE, is_office ? "office" : "notes",
+          std::string("this node cannot read or write ") +
+              (is_office ? "the office's records of companies and applications" : "its notes file") +
+              ". Ask its operator to run `kimberlited doctor`."};
 }
 
 }  // namespace kimberlite::office

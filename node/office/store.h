@@ -1,6 +1,6 @@
-// The SQLite file with an office's private records: companies, invitations, applications and remarks. They are not on
-// the ledger and no other node has them, so only a backup can restore them. Not thread-safe: each thread opens its own
-// Store, and SQLite's locks keep their transactions apart.
+// The two SQLite files with an office's private data. One has its records: companies, invitations, applications and
+// remarks. The other has its notes. They are not on the ledger and no other node has them, so only a backup can restore
+// them. Not thread-safe: each thread opens its own Store, and SQLite's locks keep their transactions apart.
 #pragma once
 
 #include <cstdint>
@@ -16,12 +16,19 @@
 
 #include "node/tables/sqlite.h"
 #include "proto/base/error.h"
+#include "proto/base/types.h"
 
 namespace kimberlite::office {
 
-/// The file's name in the node's data folder.
+enum class StoreKind : std::uint8_t { kOffice, kNotes };
+
+/// The files' names in the node's data folder.
 inline constexpr std::string_view kStoreFileName = "office.sqlite";
-/// The format that this release writes, which is stored as SQLite's `user_version`.
+inline constexpr std::string_view kNotesFileName = "notes.sqlite";
+constexpr std::string_view file_name(StoreKind kind) {
+  return kind == StoreKind::kOffice ? kStoreFileName : kNotesFileName;
+}
+/// The format of the office's records that this release writes, which is stored as SQLite's `user_version`.
 inline constexpr std::int64_t kStoreFormat = 1;
 
 /// The values of a statement's parameters, in order.
@@ -30,13 +37,29 @@ using Parameters = std::initializer_list<std::variant<std::int64_t, std::string_
 /// Every function fails with STORE_CORRUPT or STORE_IO if the file is damaged or cannot be accessed.
 class Store {
  public:
-  /// Opens the file, and creates it with mode 0600 if it is missing or empty. Fails with STORE_NEWER_FORMAT if a later
-  /// release wrote it.
-  static Result<Store> open(const std::filesystem::path& file);
+  using Work = std::function<Result<void>()>;
+
+  /// Opens an existing file. A missing or empty one is an error, because its records may have been lost. Fails with
+  /// STORE_NEWER_FORMAT if a later release wrote it.
+  static Result<Store> open(const std::filesystem::path& file, StoreKind kind = StoreKind::kOffice);
+  /// Like open(), but first creates a missing or empty file, with mode 0600.
+  static Result<Store> create(const std::filesystem::path& file, StoreKind kind = StoreKind::kOffice);
 
   /// Runs `work` with the write lock. Its changes are on disk if this call succeeds, and are undone otherwise.
   /// Transactions cannot be nested.
-  Result<void> transact(const std::function<Result<void>()>& work);
+  Result<void> transact(const Work& work);
+  /// Like transact(), for work that seldom changes anything. It takes the write lock only if the work does, and may
+  /// then run the work a second time.
+  Result<void> read(const Work& work);
+
+  /// Returns the number of transactions that have changed the file. An older copy of the file has a lower number.
+  Result<std::int64_t> write_count();
+  /// Reads the whole file, and checks its pages and indexes.
+  Result<void> check_integrity();
+  /// Gives the file the kind of journal with which a node uses it. A backup's copy may have another.
+  Result<void> set_journal_mode();
+  /// Makes all later ids higher than any that another copy of this file can have assigned before `now`.
+  Result<void> skip_ids(TimeMs now);
 
   Result<void> execute(std::string_view sql, Parameters parameters = {});
   /// Returns the first column of the statement's last row, or 0 if it has no rows.
@@ -60,18 +83,19 @@ class Store {
   }
 
  private:
-  explicit Store(tables::Database database) : database_(std::move(database)) {}
+  Store(tables::Database database, StoreKind kind) : database_(std::move(database)), kind_(kind) {}
+  static Result<Store> connect(const std::filesystem::path& file, StoreKind kind, tables::Database::Mode mode);
+  Result<bool> has_tables();
   Result<void> create_tables();
+  Result<void> run_transaction(std::string_view begin, const Work& work);
+  Result<void> run_and_count(const Work& work);
 
   tables::Database database_;
+  StoreKind kind_;
 };
-
-/// Opens the store, which creates its file if necessary, and checks all of its pages. Returns a warning for the
-/// operator if that fails, and an empty string otherwise. Thread-safe.
-std::string store_file_warning(const std::filesystem::path& file);
 
 /// Replaces an error of the store with one that refers the user to the node's operator, and names no file. Returns
 /// other errors unchanged. Thread-safe.
-Error error_for_user(const Error& error);
+Error error_for_user(const Error& error, StoreKind kind = StoreKind::kOffice);
 
 }  // namespace kimberlite::office

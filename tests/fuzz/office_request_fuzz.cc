@@ -29,7 +29,7 @@ User user_of(char digit) {
 
 /// Returns a store with the company of a trader who makes no requests. SQLite makes a temporary one for an empty path.
 Store store_with_private_company() {
-  Store store = Store::open({}).value();
+  Store store = Store::create({}).value();
   store.execute("INSERT INTO companies VALUES ('BW-TRADER-02', ?, '', '', '', 0)", {kPrivateName}).value();
   return store;
 }

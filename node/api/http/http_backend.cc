@@ -11,6 +11,7 @@
 #include "node/runtime/daemon/node.h"
 #include "node/runtime/mail/mailer.h"
 #include "node/runtime/platform/clock.h"
+#include "node/runtime/private_data/keeper.h"
 #include "proto/messages/envelope.h"
 
 namespace kimberlite::api {
@@ -129,7 +130,11 @@ HttpBackend make_http_backend(runtime::Node& node) {
       .report_table_error = [&node](const Error& why) { node.report_table_error(why); },
       .participant = node.participant(),
       .keyring = [&node] { return node.keyring(); },
-      .notes = [&node] { return node.notes(); },
+      .use_notes =
+          [&node](bool is_write, const auto& work) {
+            return node.private_data().use_store(office::StoreKind::kNotes, is_write, work);
+          },
+      .use_office = [&node](bool is_write, const auto& work) { return node.private_data().use_office(is_write, work); },
       .office = [&node] { return node.office(); },
       .send_notice = notice_sender(node.mailer()),
       .documents = &node.documents(),

@@ -19,7 +19,9 @@
 
 namespace kimberlite::office {
 struct Notice;
-}
+struct Session;
+class Store;
+}  // namespace kimberlite::office
 
 namespace kimberlite::runtime {
 class Node;
@@ -79,8 +81,9 @@ struct HttpBackend {
   std::string participant = {};
   /// Returns the keys with which this node opens confidential values. The result is never null.
   std::function<std::shared_ptr<const Keyring>()> keyring = [] { return std::make_shared<const Keyring>(Digest{}); };
-  /// Returns the path of the SQLite file with the private notes that officers attach to certificates and keys.
-  std::function<std::filesystem::path()> notes;
+  /// Run `work` on the officers' notes and on the office's records, like `runtime::private_data::Keeper`.
+  std::function<Result<void>(bool is_write, const std::function<Result<void>(office::Store&)>& work)> use_notes;
+  std::function<Result<void>(bool is_write, const std::function<Result<void>(office::Session&)>& work)> use_office = {};
   /// Returns the path of the SQLite file with the office's private records (node/office/).
   std::function<std::filesystem::path()> office = {};
   /// Queues an e-mail about a change of those records, like `office::SendNotice`. Null if the node sends no e-mail.

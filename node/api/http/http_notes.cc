@@ -68,13 +68,13 @@ json::object to_json(const Note& note) {
   return object;
 }
 
-Result<json::object> apply_notes_request(office::Notes& notes, const ApiRequest& request, const PublicKey& key) {
+Result<json::object> apply_notes_request(office::Store& notes, const ApiRequest& request, const PublicKey& key) {
   if (!request.is_post) {
     TRY_ASSIGN(const auto query,
                tables::parse_query(std::string_view(request.target).substr(std::string_view("/v1/").size())));
     const std::string about = query.conditions.empty() ? "" : query.conditions.front().value;
     TRY(check_about(about));
-    TRY_ASSIGN(const auto found, notes.about(about));
+    TRY_ASSIGN(const auto found, office::notes_about(notes, about));
     json::array list;
     for (const Note& note : found) list.push_back(to_json(note));
     return json::object{{"notes", std::move(list)}};
@@ -83,21 +83,13 @@ Result<json::object> apply_notes_request(office::Notes& notes, const ApiRequest&
   if (const auto* removed = posted.if_contains("remove")) {
     if (!removed->is_int64())
       return fail(Reason::BAD_REQUEST, "remove", "expected the numeric id of a note, without quotes");
-    TRY(notes.remove(removed->get_int64()));
+    TRY(office::remove_note(notes, removed->get_int64()));
     return json::object{};
   }
   TRY_ASSIGN(auto note, read_note(posted));
   note.public_key = key.hex();
-  const auto id = notes.add(note);
+  const auto id = office::add_note(notes, note);
   return id ? Result<json::object>(json::object{{"id", *id}}) : std::unexpected(id.error());
-}
-
-/// Replaces a storage error with one that refers the user to the node's operator. error_response() would report that
-/// the tables are being rebuilt, which is wrong for notes because they cannot be rebuilt.
-Error error_for_client(const Error& error) {
-  if (error.reason != Reason::STORE_IO && error.reason != Reason::STORE_CORRUPT) return error;
-  return {Reason::UNAVAILABLE, "notes",
-          "this node cannot read or write its notes file. Ask its operator to run `kimberlited doctor`."};
 }
 
 }  // namespace
@@ -110,10 +102,13 @@ ApiResponse handle_notes(const HttpBackend& backend, const ApiRequest& request) 
                                           "office of that participant, or connect to your own node.");
   });
   if (!reader) return error_response(reader.error());
-  auto notes = office::Notes::open(backend.notes());
-  const auto result = notes ? apply_notes_request(*notes, request, *reader->key) : std::unexpected(notes.error());
-  if (!result) return error_response(error_for_client(result.error()));
-  return {200, "application/json", kCacheNoStore, false, json::serialize(*result) + "\n"};
+  json::object response;
+  const auto done = backend.use_notes(request.is_post, [&](office::Store& notes) -> Result<void> {
+    TRY_ASSIGN(response, apply_notes_request(notes, request, *reader->key));
+    return {};
+  });
+  if (!done) return error_response(office::error_for_user(done.error(), office::StoreKind::kNotes));
+  return {200, "application/json", kCacheNoStore, false, json::serialize(response) + "\n"};
 }
 
 }  // namespace kimberlite::api

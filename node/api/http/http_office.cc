@@ -1,7 +1,6 @@
 #include "node/api/http/http_office.h"
 
 #include <boost/json.hpp>
-#include <chrono>
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/caller.h"
@@ -11,11 +10,6 @@
 
 namespace kimberlite::api {
 namespace {
-
-TimeMs office_time() {
-  const auto time = std::chrono::system_clock::now().time_since_epoch();
-  return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(time).count()};
-}
 
 Result<office::User> admit_to_enrolment(const ApiRequest& request) {
   static CheckRateLimiter rate_limiter;
@@ -36,15 +30,13 @@ Result<boost::json::object> apply_office_request(const HttpBackend& backend, con
   const std::string_view target = std::string_view(request.target).substr(kOfficePrefix.size());
   const bool needs_key = !office::check_signed_in({}, target);
   TRY_ASSIGN(const auto user, needs_key ? admit_to_records(backend, request, target) : admit_to_enrolment(request));
-  TRY_ASSIGN(auto store, office::Store::open(backend.office()));
-  const auto snapshot = backend.snapshot();
-  office::Session session{.store = store,
-                          .ledger = *snapshot,
-                          .participant = backend.participant,
-                          .now = office_time(),
-                          .user = user,
-                          .chain_id = std::string(backend.chain_id.view())};
-  return office::respond(session, {target, request.is_post, request.body}, backend.send_notice);
+  boost::json::object response;
+  TRY(backend.use_office(request.is_post, [&](office::Session& session) -> Result<void> {
+    session.user = user;
+    TRY_ASSIGN(response, office::respond(session, {target, request.is_post, request.body}, backend.send_notice));
+    return {};
+  }));
+  return response;
 }
 
 }  // namespace

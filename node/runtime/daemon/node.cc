@@ -19,7 +19,6 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/net/hello.h"
-#include "node/office/notes.h"
 #include "node/office/store.h"
 #include "node/runtime/core/engine.h"
 #include "node/runtime/daemon/client_certificate.h"
@@ -39,6 +38,7 @@
 #include "node/runtime/platform/log.h"
 #include "node/runtime/platform/thread_priority.h"
 #include "node/runtime/platform/timer.h"
+#include "node/runtime/private_data/keeper.h"
 #include "node/runtime/sync/validator_discovery.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/host_port.h"
@@ -131,11 +131,15 @@ class RunningNode final : public Node {
     const auto& genesis = *startup_.genesis.genesis;
     snapshot_ = startup_.store->snapshot();
     TRY(restore_evidence(*startup_.store, configuration_.data_dir / "evidence"));
-    tables_ = std::make_unique<TableWriter>(configuration_.data_dir / "tables" / "ledger.sqlite", startup_.genesis,
-                                            [this] { return snapshot(); });
+    const private_data::Places places{configuration_.data_dir, configuration_.viewing_keys_dir,
+                                      startup_.genesis.chain_id};
+    tables_ = std::make_unique<TableWriter>(
+        configuration_.data_dir / "tables" / "ledger.sqlite", startup_.genesis, [this] { return snapshot(); }, nullptr,
+        [places] { return private_data::record_missing_refusals(places); });
     opened_tables_ =
         std::make_unique<OpenedTables>(configuration_.viewing_keys_dir, tables_->file().parent_path() / "opened",
                                        startup_.genesis, [this] { return snapshot(); });
+    start_keeper(places);
     mailer_ = start_mailer(configuration_, *this);
     engine_ = std::make_unique<Engine>(
         NodeParts{.genesis = startup_.genesis,
@@ -259,7 +263,7 @@ class RunningNode final : public Node {
     tables_->report_read_error(why);
     opened_tables_->report_read_error(why);
   }
-  std::filesystem::path notes() const override { return configuration_.data_dir / office::kNotesFileName; }
+  private_data::Keeper& private_data() override { return *keeper_; }
   std::filesystem::path office() const override { return configuration_.data_dir / office::kStoreFileName; }
   mail::Mailer* mailer() override { return mailer_.get(); }
   documents::DocumentService& documents() override { return documents_; }
@@ -296,6 +300,20 @@ class RunningNode final : public Node {
 
  private:
   Core& core() { return engine_->core(); }
+
+  void start_keeper(const private_data::Places& places) {
+    const PublicKey key = startup_.key.public_key();
+    std::vector<std::filesystem::path> startup_files{configuration_.key_file};
+    if (startup_.journal) startup_files.push_back(journal_path(configuration_.data_dir, key));
+    keeper_ = std::make_unique<private_data::Keeper>(
+        private_data::Keeper::Parts{.places = places,
+                                    .participant = configuration_.participant,
+                                    .node_key = key,
+                                    .startup_files = std::move(startup_files),
+                                    .snapshot = [this] { return snapshot(); },
+                                    .keyring = [this] { return keyring(); },
+                                    .is_key_retired = [this, key] { return startup_.store->key_retired(key); }});
+  }
 
   void pass_on_blocks(const std::vector<ExecutedPtr>& blocks) {
     for (const ExecutedPtr& block : blocks) documents_.state_changed(block->state->changes());
@@ -385,7 +403,7 @@ class RunningNode final : public Node {
     certificate_expiry_ms_ = end ? end->value : 0;
   }
 
-  // Checks the TLS certificate, the disk and the office's private files, and backs up evidence. Runs on a worker
+  // Checks the TLS certificate and the disk, and backs up evidence. Runs on a worker
   // because it does I/O.
   void check_host() {
     read_certificate();
@@ -395,14 +413,7 @@ class RunningNode final : public Node {
     const TimeMs began = header ? header->time_ms : wall_now_ms();
     auto warning = disk_warning(free_bytes(configuration_.data_dir), startup_.store->statistics().bytes_on_disk, began,
                                 wall_now_ms());
-    // These checks also create the files if they are missing. Doing so at startup keeps a backup that runs as root from
-    // creating them first.
-    boost::asio::post(context_, [this, disk = std::move(warning), notes_file = office::notes_file_warning(notes()),
-                                 office_file = office::store_file_warning(office())] {
-      disk_warning_ = disk;
-      notes_warning_ = notes_file;
-      office_warning_ = office_file;
-    });
+    boost::asio::post(context_, [this, disk = std::move(warning)] { disk_warning_ = disk; });
   }
 
   void check_readiness() {
@@ -462,8 +473,10 @@ class RunningNode final : public Node {
     out.warnings = out.core.warnings;
     out.tables_stale_reason = describe_table_lag(*now);
     if (!disk_warning_.empty()) out.warnings.push_back(disk_warning_);
-    if (!notes_warning_.empty()) out.warnings.push_back(notes_warning_);
-    if (!office_warning_.empty()) out.warnings.push_back(office_warning_);
+    keeper_->set_status(out.core.progressing, out.core.votes);
+    const std::vector<std::string> losses = keeper_->warnings();
+    out.warnings.insert(out.warnings.end(), losses.begin(), losses.end());
+    out.private_data_lost = losses.size();
     if (auto why = opened_tables_->warning(); !why.empty()) out.warnings.push_back(std::move(why));
     if (auto why = mailer_ ? mailer_->warning() : ""; !why.empty()) out.warnings.push_back(std::move(why));
     if (auto why = documents_.warning(); !why.empty()) out.warnings.push_back(std::move(why));
@@ -502,14 +515,13 @@ class RunningNode final : public Node {
   std::uint64_t readiness_ticks_{};  // the number of readiness checks so far; core thread only
   std::vector<std::string> warned_;  // the warnings at the last readiness check
   std::string disk_warning_;         // core thread only
-  std::string notes_warning_;        // core thread only
-  std::string office_warning_;       // core thread only
   std::atomic<std::int64_t> certificate_expiry_ms_{};
   std::map<std::uint64_t, std::function<void()>> listeners_;
   std::uint64_t listener_{};
-  std::unique_ptr<TableWriter> tables_;          // its thread reads `snapshot_`, so it must be destroyed first
-  std::unique_ptr<OpenedTables> opened_tables_;  // so do its threads
-  std::unique_ptr<mail::Mailer> mailer_;         // and this one's
+  std::unique_ptr<TableWriter> tables_;           // its thread reads `snapshot_`, so it must be destroyed first
+  std::unique_ptr<OpenedTables> opened_tables_;   // so do its threads
+  std::unique_ptr<private_data::Keeper> keeper_;  // and this one's
+  std::unique_ptr<mail::Mailer> mailer_;          // and this one's
   documents::DocumentService documents_{configuration_.data_dir / "documents", configuration_.documents,
                                         [this] { return snapshot(); }};
   std::unique_ptr<Engine> engine_;

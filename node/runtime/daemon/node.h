@@ -30,6 +30,9 @@ class Mailer;
 namespace documents {
 class DocumentService;
 }
+namespace private_data {
+class Keeper;
+}
 
 /// Maximum length of each queue of client calls for the core thread. submit() and find() share one queue, and
 /// status(callback) has another. Each queue posts one call at a time, so a flood of calls cannot delay votes.
@@ -59,6 +62,7 @@ struct NodeStatus {
   std::string tables_stale_reason;    ///< why the query tables are stale; empty if they are current
   TimeMs certificate_expiry;          ///< the expiry of the client ports' TLS certificate; 0 if there is none
   documents::Counts documents;
+  std::size_t private_data_lost{};  ///< the number of warnings about data that no peer can supply
 };
 
 class Node {
@@ -129,8 +133,8 @@ class Node {
   virtual std::filesystem::path refusals() const = 0;
   /// Reports an error from reading the tables or refusals file. If a file turns out to be corrupt, it is rebuilt.
   virtual void report_table_error(const Error& why) = 0;
-  /// Returns the path of the SQLite file with the offices' private notes (node/office/notes.h).
-  virtual std::filesystem::path notes() const = 0;
+  /// Returns the way to the office's records and notes.
+  virtual private_data::Keeper& private_data() = 0;
   /// Returns the path of the SQLite file with the office's private records (node/office/store.h).
   virtual std::filesystem::path office() const = 0;
   /// Returns the sender of e-mail notifications, or null if the node sends none.

@@ -91,11 +91,12 @@ Error stopping_error() {
 }  // namespace
 
 TableWriter::TableWriter(std::filesystem::path file, const GenesisDocument& genesis, Newest newest,
-                         std::shared_ptr<const Keyring> keyring)
+                         std::shared_ptr<const Keyring> keyring, std::function<Result<void>()> before_new_refusals)
     : file_(std::move(file)),
       genesis_(genesis),
       newest_(std::move(newest)),
       keyring_(std::move(keyring)),
+      before_new_refusals_(std::move(before_new_refusals)),
       thread_([this] { run(); }) {}
 
 TableWriter::~TableWriter() {
@@ -175,6 +176,7 @@ Result<void> TableWriter::write_refusals() {
     refused = refused_;
   }
   if (refused.empty()) return {};
+  if (is_missing_or_empty(refusals_file())) TRY(before_new_refusals_());
   TRY_ASSIGN(auto file, tables::Refusals::open(refusals_file()));
   TRY(file.add(refused));
   const std::lock_guard lock(mutex_);

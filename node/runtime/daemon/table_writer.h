@@ -39,9 +39,12 @@ class TableWriter {
   using Newest = std::function<std::shared_ptr<const storage::Snapshot>()>;
   /// Starts the thread. `file` must be in a folder of its own, which is made private to this account. The callback
   /// `newest` returns the current final state. `genesis` must outlive this object. With a keyring, the tables have the
-  /// confidential values that it opens. REQUIRES: no other keyring has written to the folder.
-  TableWriter(std::filesystem::path file, const GenesisDocument& genesis, Newest newest,
-              std::shared_ptr<const Keyring> keyring = {});
+  /// confidential values that it opens. The writer calls `before_new_refusals` before it creates the file of refusals,
+  /// and tries again later if that fails. REQUIRES: no other keyring has written to the folder.
+  TableWriter(
+      std::filesystem::path file, const GenesisDocument& genesis, Newest newest,
+      std::shared_ptr<const Keyring> keyring = {},
+      std::function<Result<void>()> before_new_refusals = [] { return Result<void>(); });
   ~TableWriter();
   TableWriter(const TableWriter&) = delete;
   TableWriter& operator=(const TableWriter&) = delete;
@@ -80,6 +83,7 @@ class TableWriter {
   const GenesisDocument& genesis_;
   const Newest newest_;
   const std::shared_ptr<const Keyring> keyring_;
+  const std::function<Result<void>()> before_new_refusals_;
   std::optional<tables::LedgerTables> tables_;  // writer thread only
   Epoch next_link_{1};  // the first epoch that add_recoveries() has not read; writer thread only
   std::atomic<std::uint64_t> height_{0};

@@ -84,22 +84,13 @@ TEST_F(HttpNotesTest, LimitsNotesPerCertificate) {
   EXPECT_THAT(post(note).body, HasSubstr("Remove a note first"));
 }
 
-TEST_F(HttpNotesTest, AnEmptyFileIsANewDatabase) {
-  std::ofstream(backend_.notes()).close();
-  EXPECT_EQ(post(R"({"about":"BW-0002601","text":"seen at the counter"})").status, 200U);
-  EXPECT_THAT(get("BW-0002601").body, HasSubstr("seen at the counter"));
-}
-
 TEST_F(HttpNotesTest, ReportsAndKeepsACorruptFile) {
-  EXPECT_EQ(office::notes_file_warning(backend_.notes()), "");
-  EXPECT_GT(std::filesystem::file_size(backend_.notes()), 0U);
   const std::string damaged(4'096, 'x');
-  std::ofstream(backend_.notes()) << damaged;
+  std::ofstream(log_.notes_file()) << damaged;
   const ApiResponse response = get("BW-0002601");
   EXPECT_EQ(response.status, 503U);
   EXPECT_THAT(response.body, HasSubstr("notes file"));
-  EXPECT_THAT(office::notes_file_warning(backend_.notes()), HasSubstr("restore the file from a backup"));
-  EXPECT_EQ(std::filesystem::file_size(backend_.notes()), damaged.size());
+  EXPECT_EQ(std::filesystem::file_size(log_.notes_file()), damaged.size());
 }
 
 }  // namespace

@@ -46,7 +46,10 @@ HttpBackend LogFixture::backend() const {
           .tables = [this] { return folder_.path() / "tables.sqlite"; },
           .refusals = [this] { return folder_.path() / "refusals.sqlite"; },
           .report_table_error = [](const Error&) {},
-          .notes = [this] { return folder_.path() / "notes.sqlite"; }};
+          .use_notes = [this](bool /*is_write*/, const auto& work) -> Result<void> {
+            TRY_ASSIGN(auto notes, office::Store::create(notes_file(), office::StoreKind::kNotes));
+            return work(notes);
+          }};
 }
 
 }  // namespace kimberlite::api

@@ -8,6 +8,7 @@
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/api/http/http_server.h"
+#include "node/office/store.h"
 #include "storage/store.h"
 #include "tests/unit/storage/test_chain.h"
 
@@ -23,6 +24,7 @@ class LogFixture {
   /// Returns a backend over this store. It is always ready, and serves fixed texts: checkpoint "note\n" ("note,
   /// cosigned\n" with cosignatures), metrics "figures\n" and genesis "{}".
   [[nodiscard]] HttpBackend backend() const;
+  [[nodiscard]] std::filesystem::path notes_file() const { return folder_.path() / office::kNotesFileName; }
   [[nodiscard]] const std::vector<std::string>& leaves() const { return leaves_; }
 
  private:

@@ -196,6 +196,47 @@ TEST_F(Applications, ALateSignatureRestoresTheSignedRevision) {
                                                        {"revision", 3}}));
 }
 
+TEST_F(Applications, StayApprovedAfterARestore) {
+  const json::object application = applied();
+  const json::object other = applied();
+  back_up();
+  EXPECT_EQ(reserve(application, "BW-0000001"), "ok");
+  issue("BW-0000001", application.at("private_digest"));
+  const json::object approved = current(application);
+  restore();
+  EXPECT_EQ(reserve(application, "BW-0000002"), "WRONG_STATE id");
+  EXPECT_EQ(current(application), approved);
+  EXPECT_EQ(find_foreign_party(store_, "BW-0000001").value().value().name, "Sample Cutters Ltd");
+  EXPECT_EQ(current(other), other) << "it has the same goods, but another digest";
+}
+
+TEST_F(Applications, StayApprovedIfTheRestoreLosesTheApprovedRevision) {
+  const json::object returned = applied(kOfficer, action_on(applied(), "request_changes"));
+  back_up();
+  const json::object second = applied(kTrader, action_on(returned, "submit", {{"remark", "Invoice 7"}}));
+  const json::object third = applied(kTrader, action_on(second, "submit", {{"remark", "Invoice 8"}}));
+  issue("BW-0000001", third.at("private_digest"));
+  restore();
+  EXPECT_EQ(act(kTrader, returned, "submit"), "WRONG_STATE id");
+  EXPECT_EQ(current(returned).at("state"), "approved");
+  EXPECT_EQ(current(returned).at("number"), "BW-0000001");
+  EXPECT_TRUE(text_at(current(returned), "reason").contains("a later version"));
+}
+
+TEST_F(Applications, AreNotApprovedByAnotherExportersCertificate) {
+  const json::object application = applied();
+  const auto copied =
+      test::with(test::production(world_, "GH-0000001", "IN"), {{"private_digest", application.at("private_digest")}});
+  test::accept(world_, test::office_key("GH"), copied);
+  EXPECT_EQ(current(application), application);
+}
+
+TEST_F(Applications, GetNoNumberFromANodeThatIsBehind) {
+  is_ledger_current_ = false;
+  const json::object application = applied();
+  EXPECT_EQ(reserve(application, "BW-0000001"), "UNAVAILABLE node");
+}
+
 TEST_F(Applications, HaveALimitedNumberOfReservations) {
   const json::object application = applied();
   for (std::int64_t count = 1; count <= kReservationsMax; ++count) {

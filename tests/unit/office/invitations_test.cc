@@ -184,6 +184,34 @@ TEST_F(Invitations, FollowTheLedgerIfACancelledKeyIsRegistered) {
   EXPECT_EQ(registered_names(), json::array()) << "the key commits to something else";
 }
 
+TEST_F(Invitations, StayUsedAfterARestoreAndStillProveTheName) {
+  const std::string token = invited();
+  back_up();
+  EXPECT_EQ(submit(token, key_), "ok");
+  register_key(test::office_key("BW"), opened(token));
+  const json::array names = registered_names();
+  for (const std::int64_t wait_ms : {std::int64_t{0}, kInvitationLifetimeMs}) {
+    advance_ms(wait_ms);
+    restore();
+    EXPECT_EQ(submit(token, other_key_), "EXISTS_ALREADY token");
+    EXPECT_EQ(opened(token).at("state"), "approved");
+    EXPECT_EQ(registered_names(), names);
+  }
+}
+
+TEST_F(Invitations, NameTheRegisteredKeyIfARestoredLinkHasAcceptedAnother) {
+  const std::string token = invited();
+  back_up();
+  EXPECT_EQ(submit(token, key_), "ok");
+  const json::object being_signed = opened(token);
+  restore();
+  EXPECT_EQ(submit(token, other_key_), "ok");
+  register_key(test::office_key("BW"), being_signed);
+  EXPECT_EQ(opened(token).at("state"), "approved");
+  EXPECT_EQ(opened(token).at("public_key"), being_signed.at("public_key"));
+  EXPECT_FALSE(opened(token).contains("proof"));
+}
+
 TEST_F(Invitations, AreNotApprovedByAnotherParticipantsRegistration) {
   world_ = test::new_world(1);
   const std::string token = invited();

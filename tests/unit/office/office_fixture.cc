@@ -1,6 +1,7 @@
 #include "tests/unit/office/office_fixture.h"
 
 #include <atomic>
+#include <filesystem>
 #include <latch>
 #include <stdexcept>
 #include <thread>
@@ -28,6 +29,12 @@ OfficeFixture::OfficeFixture() {
 
 Result<json::object> OfficeFixture::request(Store& store, const User& user, const Request& sent) {
   Session session{store, world_.state(), "BW", now_, user, std::string(test::world_chain_id().view())};
+  session.is_ledger_current = is_ledger_current_;
+  session.visit_new_records = [this](std::string_view prefix, const auto& visit) -> Result<void> {
+    for (const auto& [key, value] : world_.state().records())
+      if (key.starts_with(prefix)) TRY(visit(value));
+    return {};
+  };
   return respond(session, sent, send_notice_);
 }
 
@@ -65,6 +72,16 @@ std::size_t OfficeFixture::post_concurrently(const User& user, const std::string
 void OfficeFixture::insert_rows(std::int64_t count, const std::string& insertion) {
   const std::string numbers = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?) ";
   store_.execute(numbers + "INSERT INTO " + insertion + " FROM n", {count}).value();
+}
+
+void OfficeFixture::back_up() {
+  store_.execute("VACUUM INTO ?", {(folder_.path() / "backup").native()}).value();
+}
+
+void OfficeFixture::restore() {
+  std::filesystem::copy_file(folder_.path() / "backup", folder_.path() / "restored");
+  std::filesystem::rename(folder_.path() / "restored", file());
+  store_ = Store::open(file()).value();
 }
 
 void OfficeFixture::save_sample_company(const std::string& trader, const std::string& name) {

@@ -53,13 +53,17 @@ class OfficeFixture : public testing::Test {
   std::size_t post_concurrently(const User& user, const std::string& resource, const std::vector<json::object>& bodies);
   /// Runs "INSERT INTO `insertion`" for `count` rows. The row's number is `i`, from 1.
   void insert_rows(std::int64_t count, const std::string& insertion);
+  /// Copy the store, and put that copy in its place. The ledger stays as it is.
+  void back_up();
+  void restore();
   void save_sample_company(const std::string& trader, const std::string& name = "Sample Gems NV");
   void advance_ms(std::int64_t time_ms) { now_.value += time_ms; }
 
   test::TemporaryFolder folder_;
-  Store store_ = Store::open(file()).value();
+  Store store_ = Store::create(file()).value();
   test::World world_ = test::new_world();
   TimeMs now_ = parse_time("2027-01-04T09:00:00Z").value();
+  bool is_ledger_current_ = true;
   std::vector<Notice> notices_;
   SendNotice send_notice_ = [this](const Notice& notice) {
     notices_.push_back(notice);

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "node/office/invitations.h"
 #include "node/office/notes.h"
 #include "tests/unit/office/office_fixture.h"
 
@@ -31,9 +32,51 @@ TEST_F(OfficeStore, IsPrivateDurableAndVersioned) {
   EXPECT_EQ(reopened.number("PRAGMA user_version").value(), 1);
   EXPECT_EQ(reopened.number("PRAGMA synchronous").value(), kSynchronousExtra);
   EXPECT_EQ(reopened.number("SELECT count(*) FROM companies").value(), 1);
-  fs::permissions(file(), fs::perms::others_read, fs::perm_options::add);
-  EXPECT_EQ(store_file_warning(file()), "");
-  EXPECT_EQ(fs::status(file()).permissions(), kPrivate);
+}
+
+TEST_F(OfficeStore, TakesNeitherAMissingNorAnEmptyFileForANewOne) {
+  const fs::path other = folder_.path() / "other.sqlite";
+  for (const StoreKind kind : {StoreKind::kOffice, StoreKind::kNotes}) {
+    EXPECT_EQ(Store::open(other, kind).error().message, "the file is missing");
+    EXPECT_FALSE(fs::exists(other));
+    std::ofstream(other).close();
+    EXPECT_EQ(Store::open(other, kind).error().message, "the file is empty");
+    EXPECT_TRUE(Store::create(other, kind));
+    EXPECT_TRUE(Store::open(other, kind));
+    fs::remove(other);
+  }
+}
+
+TEST_F(OfficeStore, CountsOnlyTheTransactionsThatChangeIt) {
+  EXPECT_EQ(store_.write_count().value(), 0);
+  save_sample_company("BW-TRADER-01");
+  save_sample_company("BW-TRADER-02");
+  list(kOfficer, "companies");
+  EXPECT_EQ(outcome(post(kOfficer, "invitations", {{"trader", "BW-TRADER-03"}})), "NOT_FOUND trader");
+  EXPECT_EQ(store_.write_count().value(), 2);
+}
+
+TEST_F(OfficeStore, IsReadWhileAnotherProgramHasTheWriteLock) {
+  save_sample_company("BW-TRADER-01");
+  accepted(post(kOfficer, "invitations", {{"trader", "BW-TRADER-01"}}));
+  Store other = Store::open(file()).value();
+  other.execute("BEGIN IMMEDIATE").value();
+  for (const char* resource : {"companies", "invitations"}) EXPECT_EQ(list(kOfficer, resource).size(), 1U);
+}
+
+TEST_F(OfficeStore, SkipsTheIdsThatAnotherCopyMayHaveAssigned) {
+  save_sample_company("BW-TRADER-01");
+  const auto next_id = [this] {
+    return accepted(post(kOfficer, "invitations", {{"trader", "BW-TRADER-01"}})).at("invitation").at("id").as_int64();
+  };
+  store_.skip_ids(now_).value();
+  const std::int64_t first = next_id();
+  EXPECT_GT(first, 1'000'000) << "this table had no row yet";
+  store_.skip_ids(TimeMs{}).value();
+  EXPECT_EQ(next_id(), first + 1) << "a wrong clock turns no id back";
+  advance_ms(kDayMs);
+  store_.skip_ids(now_).value();
+  EXPECT_GT(next_id(), first + kInvitationsPerDayMax);
 }
 
 TEST_F(OfficeStore, UndoesAFailedTransaction) {
@@ -49,7 +92,7 @@ TEST_F(OfficeStore, UndoesAFailedTransaction) {
 TEST_F(OfficeStore, RefusesANewerFormat) {
   store_.execute("PRAGMA user_version = 2").value();
   EXPECT_EQ(Store::open(file()).error().reason, Reason::STORE_NEWER_FORMAT);
-  EXPECT_THAT(store_file_warning(file()), HasSubstr("install the release that wrote it"));
+  EXPECT_EQ(Store::create(file()).error().reason, Reason::STORE_NEWER_FORMAT);
 }
 
 TEST_F(OfficeStore, ReportsAndKeepsADamagedFile) {
@@ -60,7 +103,8 @@ TEST_F(OfficeStore, ReportsAndKeepsADamagedFile) {
   for (const std::string& damaged :
        {intact.substr(0, intact.size() - kPageBytes) + garbage, intact.substr(0, 2 * kPageBytes), garbage}) {
     std::ofstream(copy, std::ios::binary) << damaged;
-    EXPECT_THAT(store_file_warning(copy), HasSubstr("restore the file from a backup"));
+    const auto checked = Store::open(copy).and_then([](Store store) { return store.check_integrity(); });
+    EXPECT_EQ(checked.error().reason, Reason::STORE_CORRUPT);
     EXPECT_EQ(bytes_in(copy), damaged);
   }
   const Error shown = error_for_user(Store::open(copy).error());
@@ -82,15 +126,15 @@ TEST_F(OfficeStore, LeavesTheNotesAndDraftsOfEarlierReleasesUnchanged) {
       .value();
   const std::string before = bytes_in(notes_file);
   save_sample_company("BW-TRADER-01");
-  EXPECT_EQ(store_file_warning(file()), "");
+  EXPECT_EQ(Store::create(notes_file).error().reason, Reason::STORE_CORRUPT);
   EXPECT_EQ(Store::open(notes_file).error().reason, Reason::STORE_CORRUPT) << "the store adopts no other database";
   EXPECT_EQ(bytes_in(notes_file), before);
 
-  Notes notes = Notes::open(notes_file).value();
-  const Note note = notes.about("BW-0000001").value().at(0);
+  Store notes = Store::create(notes_file, StoreKind::kNotes).value();
+  const Note note = notes_about(notes, "BW-0000001").value().at(0);
   EXPECT_EQ(note.text, "Seal S1 was checked.");
   EXPECT_EQ(note.picture, "/9j/");
-  EXPECT_EQ(notes.about("draft").value().at(0).text, R"([{"action":"cert.ship"}])");
+  EXPECT_EQ(notes_about(notes, "draft").value().at(0).text, R"([{"action":"cert.ship"}])");
 }
 
 TEST_F(OfficeStore, AnswersOnlyKnownRequestsOfSignedInUsers) {

@@ -50,6 +50,7 @@ add_layers(
         "node/runtime/peers": {"storage", "consensus", "node/ledger", "node/net"},
         "node/runtime/mail": {"node/guidance", "node/tables", "node/office"},
         "node/runtime/documents": {"storage", "node/ledger", "node/net", "node/access"},
+        "node/runtime/private_data": {"storage", "node/ledger", "node/tables", "node/office"},
     },
     {"node/runtime/sync": {"storage", "consensus", "node/ledger", "node/net"}},
     {"node/runtime/core": {"storage", "consensus", "node/ledger", "node/net", "node/access"}},
@@ -82,6 +83,7 @@ MAY_INCLUDE["node/api"] = TEXTS | {
     "node/runtime/mail",
     "node/runtime/documents",
     "node/runtime/peers",
+    "node/runtime/private_data",
     "node/runtime/daemon",
 }
 MAY_INCLUDE["node/commands"] = TEXTS | {
@@ -90,6 +92,7 @@ MAY_INCLUDE["node/commands"] = TEXTS | {
     "node/registers",
     "node/runtime/platform",
     "node/runtime/mail",
+    "node/runtime/private_data",
     "node/runtime/daemon",
     "node/runtime/backup",
 }

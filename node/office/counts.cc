@@ -1,0 +1,37 @@
+#include "node/office/counts.h"
+
+#include <array>
+#include <string_view>
+
+namespace kimberlite::office {
+namespace {
+
+struct CountedTable {
+  StoreKind kind{};
+  std::string_view table;
+  std::string_view label;
+};
+
+constexpr std::array kCountedTables{
+    CountedTable{StoreKind::kOffice, "companies", "companies"},
+    CountedTable{StoreKind::kOffice, "invitations", "invitations"},
+    CountedTable{StoreKind::kOffice, "applications", "applications"},
+    CountedTable{StoreKind::kOffice, "foreign_parties", "foreign parties"},
+    CountedTable{StoreKind::kOffice, "remarks", "remarks"},
+    CountedTable{StoreKind::kNotes, "notes", "notes"},
+};
+
+}  // namespace
+
+Result<RecordCounts> count_records(const std::filesystem::path& file, StoreKind kind) {
+  TRY_ASSIGN(auto store, Store::open(file, kind));
+  RecordCounts counts;
+  for (const CountedTable& counted : kCountedTables) {
+    if (counted.kind != kind) continue;
+    TRY_ASSIGN(const auto count, store.number("SELECT count(*) FROM " + std::string(counted.table)));
+    counts.emplace_back(counted.label, count);
+  }
+  return counts;
+}
+
+}  // namespace kimberlite::office

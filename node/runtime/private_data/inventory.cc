@@ -1,0 +1,151 @@
+#include "node/runtime/private_data/inventory.h"
+
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
+#include <utility>
+
+#include "proto/base/encoding.h"
+#include "proto/confidential/keyring.h"
+
+namespace kimberlite::runtime::private_data {
+namespace {
+
+bool has_content(const std::filesystem::path& file) {
+  std::error_code status;
+  const auto bytes = std::filesystem::file_size(file, status);
+  // A file that cannot be examined may well have content.
+  return status ? status != std::errc::no_such_file_or_directory : bytes > 0;
+}
+
+std::string how_to_accept(std::string_view part) {
+  return absl::StrCat("accept the loss with `kimberlited accept-loss ", std::string(part),
+                      "`. See manual/operations/private-data.md.");
+}
+
+std::optional<Finding> inspect_store(const Places& places, office::StoreKind kind) {
+  if (!read_database_record(places.data_dir, part_of(kind)) && !has_content(places.file(kind))) return std::nullopt;
+  const auto store = open_and_check(places, kind);
+  return Finding{part_of(kind), places.file(kind), store ? "" : store_problem(places, kind, store.error())};
+}
+
+std::optional<Finding> inspect_viewing_keys(const Places& places) {
+  const KeysRecord record = read_keys_record(places.data_dir);
+  if (record.empty()) return std::nullopt;
+  Keyring keyring(places.chain_id);
+  const auto added = keyring.add_folder(places.viewing_keys_dir);
+  std::string problem = keys_problem(places, missing_keys(places, record, keyring));
+  if (problem.empty() && !added) problem = added.error().field + ": " + added.error().message;
+  return Finding{kViewingKeysPart, places.viewing_keys_dir, std::move(problem)};
+}
+
+}  // namespace
+
+std::vector<Finding> inspect(const Places& places) {
+  std::vector<Finding> findings;
+  for (auto finding :
+       {inspect_store(places, office::StoreKind::kOffice), inspect_store(places, office::StoreKind::kNotes),
+        inspect_refusals(places), inspect_viewing_keys(places)})
+    if (finding) findings.push_back(*std::move(finding));
+  return findings;
+}
+
+Result<office::Store> open_recorded(const Places& places, office::StoreKind kind) {
+  // The record is written after each commit. Read in this order, it is never ahead of an intact file.
+  const DatabaseRecord record = read_database_record(places.data_dir, part_of(kind)).value_or(DatabaseRecord{});
+  TRY_ASSIGN(auto store, office::Store::open(places.file(kind), kind));
+  if (record.is_replaced)
+    return fail(Reason::STORE_CORRUPT, places.file(kind).string(),
+                "the node started with an empty data folder although its key had voted before, so a disk may not be "
+                "mounted");
+  TRY_ASSIGN(const auto count, store.write_count());
+  if (count >= record.write_count) return store;
+  return fail(Reason::STORE_CORRUPT, places.file(kind).string(),
+              absl::StrCat("the file is an older copy, which has ", count, " of the ", record.write_count,
+                           " changes that the node made"));
+}
+
+Result<office::Store> open_and_check(const Places& places, office::StoreKind kind) {
+  TRY_ASSIGN(auto store, open_recorded(places, kind));
+  TRY(store.check_integrity());
+  return store;
+}
+
+std::string store_problem(const Places& places, office::StoreKind kind, const Error& error) {
+  const std::string subject = absl::StrCat(
+      kind == office::StoreKind::kOffice ? "the office's records of companies and applications" : "the offices' notes",
+      " in ", places.file(kind).string(), " cannot be opened");
+  if (tables::is_inaccessible(places.file(kind)))
+    return subject + ": make sure that it is a regular file that the node's user can read and write";
+  const std::string problem = absl::StrCat(subject, " (", error.message, "): ");
+  if (error.reason == Reason::STORE_NEWER_FORMAT) return problem + "install the release that wrote it";
+  if (error.reason != Reason::STORE_CORRUPT)
+    return problem + "close any other program that has the file open, and check the disk";
+  return absl::StrCat(problem, "no other node has them, so restore the file from a backup, or ",
+                      how_to_accept(part_of(kind)));
+}
+
+std::optional<Finding> inspect_refusals(const Places& places) {
+  const std::filesystem::path file = places.refusals_file();
+  const auto record = read_database_record(places.data_dir, kRefusalsPart);
+  if (!record && !has_content(file)) return std::nullopt;
+  const bool is_lost = (record && record->is_replaced) || !has_content(file) ||
+                       (!tables::is_inaccessible(file) && tables::is_damaged(file, [] { return false; }));
+  if (!is_lost) return Finding{kRefusalsPart, file, ""};
+  return Finding{kRefusalsPart, file,
+                 absl::StrCat("the list of events that this node rejected, in ", file.string(),
+                              ", was deleted or damaged, so the anomaly indicators miss the earlier rejections: ",
+                              how_to_accept(kRefusalsPart))};
+}
+
+Result<void> record_missing_refusals(const Places& places) {
+  const auto record = read_database_record(places.data_dir, kRefusalsPart);
+  if (!record || record->is_replaced) return {};
+  return write_database_record(places.data_dir, kRefusalsPart, {.is_replaced = true});
+}
+
+std::set<std::string> exports_in_folder(const Places& places) {
+  std::set<std::string> names;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(places.viewing_keys_dir, error), end;
+       !error && entry != end && names.size() < kKeyringFilesMax; entry.increment(error)) {
+    std::string name = entry->path().filename().string();
+    if (entry->path().extension() == kValueExportExtension && !name.contains('\n') && has_content(entry->path()))
+      names.insert(std::move(name));
+  }
+  return names;
+}
+
+KeysRecord missing_keys(const Places& places, const KeysRecord& record, const Keyring& keyring) {
+  KeysRecord missing = record;
+  std::erase_if(missing.keys, [&](const auto& key) { return keyring.has_key(from_hex(key.second).value_or("")); });
+  for (const std::string& name : exports_in_folder(places)) missing.exports.erase(name);
+  return missing;
+}
+
+std::string describe_keys(const KeysRecord& record) {
+  std::vector<std::string> names;
+  names.reserve(record.keys.size() + record.exports.size());
+  for (const auto& [number, key] : record.keys) names.push_back(absl::StrCat("viewing key ", number));
+  for (const std::string& name : record.exports) names.push_back("the export " + name);
+  return absl::StrJoin(names, ", ");
+}
+
+std::string keys_problem(const Places& places, const KeysRecord& missing) {
+  if (missing.empty()) return {};
+  return absl::StrCat(places.viewing_keys_dir.string(), " no longer has ", describe_keys(missing),
+                      ", so the node cannot open all of your values: copy the files there from your home folder or a "
+                      "backup. If they are gone for good, ",
+                      how_to_accept(kViewingKeysPart));
+}
+
+Result<void> adopt_restored(const std::filesystem::path& copy, office::StoreKind kind,
+                            const std::filesystem::path& data_dir, TimeMs now) {
+  TRY_ASSIGN(auto store, office::Store::open(copy, kind));
+  TRY(store.skip_ids(now));
+  // On a new machine the node makes the first record itself, so that the folder of records belongs to its account.
+  return read_database_record(data_dir, part_of(kind)) ? write_database_record(data_dir, part_of(kind), {})
+                                                       : Result<void>();
+}
+
+}  // namespace kimberlite::runtime::private_data

@@ -1,0 +1,83 @@
+// Checks the data that only this node has, and that its peers therefore cannot supply. The node, `doctor` and `backup`
+// all use these judgements. A part is lost only if the node's records show that it existed. Thread-safe.
+#pragma once
+
+#include <array>
+#include <filesystem>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/office/store.h"
+#include "node/runtime/private_data/records.h"
+#include "proto/crypto/digest.h"
+
+namespace kimberlite {
+class Keyring;
+}
+
+namespace kimberlite::runtime::private_data {
+
+/// The names of the parts, as the operator types them.
+inline constexpr std::string_view kOfficePart = "office";
+inline constexpr std::string_view kNotesPart = "notes";
+inline constexpr std::string_view kRefusalsPart = "refusals";
+inline constexpr std::string_view kViewingKeysPart = "viewing-keys";
+inline constexpr std::array kParts{kOfficePart, kNotesPart, kRefusalsPart, kViewingKeysPart};
+
+inline constexpr std::array kStoreKinds{office::StoreKind::kOffice, office::StoreKind::kNotes};
+constexpr std::string_view part_of(office::StoreKind kind) {
+  return kind == office::StoreKind::kOffice ? kOfficePart : kNotesPart;
+}
+
+/// Where a node keeps its private data.
+struct Places {
+  std::filesystem::path data_dir;
+  std::filesystem::path viewing_keys_dir;
+  Digest chain_id;
+
+  [[nodiscard]] std::filesystem::path file(office::StoreKind kind) const { return data_dir / office::file_name(kind); }
+  [[nodiscard]] std::filesystem::path refusals_file() const { return data_dir / "tables" / "refusals.sqlite"; }
+};
+
+struct Finding {
+  std::string_view part;
+  std::filesystem::path file;  ///< the part's file or folder
+  std::string problem;         ///< a warning that names the fix; empty if the part is usable
+};
+
+/// Checks every part that exists or has existed, and reads the databases whole. The node may be running. Creates no
+/// file, and changes no record.
+std::vector<Finding> inspect(const Places& places);
+
+/// Opens a store, unless the node's record shows that the file lacks records. Fails as office::Store::open() does, and
+/// with STORE_CORRUPT for such a file.
+Result<office::Store> open_recorded(const Places& places, office::StoreKind kind);
+/// Like open_recorded(), but also checks the whole file.
+Result<office::Store> open_and_check(const Places& places, office::StoreKind kind);
+/// Returns the operator's warning for an error of those functions.
+std::string store_problem(const Places& places, office::StoreKind kind, const Error& error);
+
+/// Returns nullopt if the node has never rejected an event.
+std::optional<Finding> inspect_refusals(const Places& places);
+/// Records the loss of the list of rejected events, if the node had one. Call it before creating a new list, which
+/// would hide the loss. Fails with STORE_IO.
+Result<void> record_missing_refusals(const Places& places);
+
+/// Returns the names of the partners' exports that are in the folder of viewing keys, and are not empty.
+std::set<std::string> exports_in_folder(const Places& places);
+/// Returns the keys and exports of `record` that the node no longer has.
+KeysRecord missing_keys(const Places& places, const KeysRecord& record, const Keyring& keyring);
+/// Returns a list such as "viewing key 1, the export from-IN.values".
+std::string describe_keys(const KeysRecord& record);
+/// Returns the operator's warning for the result of missing_keys(), or an empty string if nothing is missing.
+std::string keys_problem(const Places& places, const KeysRecord& missing);
+
+/// Prepares `copy`, which comes from a backup, to take the place of a store in `data_dir`. Its ids skip ahead, and the
+/// node's record allows an older file. Fails as office::Store::open() does. REQUIRES: the node is stopped.
+Result<void> adopt_restored(const std::filesystem::path& copy, office::StoreKind kind,
+                            const std::filesystem::path& data_dir, TimeMs now);
+
+}  // namespace kimberlite::runtime::private_data

@@ -1,0 +1,267 @@
+#include "node/runtime/private_data/keeper.h"
+
+#include <absl/strings/str_cat.h>
+#include <pthread.h>
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <ctime>
+#include <utility>
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/transaction.h"
+#include "node/office/ownership.h"
+#include "node/runtime/platform/clock.h"
+#include "node/runtime/private_data/new_records.h"
+#include "proto/base/encoding.h"
+#include "proto/confidential/keyring.h"
+
+namespace kimberlite::runtime::private_data {
+namespace {
+
+/// The pause after a look is at least this many times the processor time that it took, however large the files are.
+constexpr int kPauseFactor = 20;
+
+std::chrono::nanoseconds thread_processor_time() {
+  timespec time{};
+  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+  return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
+}
+
+bool is_file_present(const std::filesystem::path& file) {
+  std::error_code status;
+  return std::filesystem::exists(file, status) || status;
+}
+
+/// A file that was copied into place may have a wider mode.
+void make_private(const std::filesystem::path& file) {
+  namespace fs = std::filesystem;
+  constexpr fs::perms kPrivate = fs::perms::owner_read | fs::perms::owner_write;
+  std::error_code ignored;
+  if (fs::status(file, ignored).permissions() != kPrivate) fs::permissions(file, kPrivate, ignored);
+}
+
+std::unexpected<Error> not_current_node(office::StoreKind kind, const std::string& participant) {
+  return fail(Reason::UNAVAILABLE, std::string(part_of(kind)),
+              "this node is not the current node of " + participant +
+                  ", so it does not change the office's records or notes. It has been replaced, or its new key is not "
+                  "in use yet. Use the current node, or ask your administrator.");
+}
+
+}  // namespace
+
+bool Keeper::Reread::is_due(const std::filesystem::path& file) {
+  struct stat status{};
+  const int result = ::stat(file.c_str(), &status);
+  std::string seen = absl::StrCat(result, " ", status.st_ino, " ", status.st_size, " ", status.st_ctim.tv_sec, " ",
+                                  status.st_ctim.tv_nsec);
+  const auto now = std::chrono::steady_clock::now();
+  if (seen == stamp && now < at) return false;
+  stamp = std::move(seen);
+  at = now + kRereadInterval;
+  return true;
+}
+
+Keeper::Keeper(Parts parts) : parts_(std::move(parts)) {
+  began_empty_ = !parts_.is_key_retired() && std::ranges::none_of(kStoreKinds, [this](office::StoreKind kind) {
+    return is_file_present(places().file(kind)) || read_database_record(places().data_dir, part_of(kind));
+  });
+  // The thread repeats these steps, and reports their failures. They must precede the first request and backup.
+  for (const office::StoreKind kind : kStoreKinds) static_cast<void>(create_if_new(kind));
+  look_at_viewing_keys();
+  thread_ = std::thread([this] { run(); });
+}
+
+Keeper::~Keeper() {
+  {
+    const std::lock_guard lock(mutex_);
+    is_stopping_ = true;
+  }
+  stopping_.notify_one();
+  thread_.join();
+  look_for_emptied_folder();
+}
+
+void Keeper::set_status(bool is_progressing, bool votes) {
+  is_progressing_ = is_progressing;
+  if (votes) has_voted_ = true;
+}
+
+std::vector<std::string> Keeper::warnings() const {
+  const std::lock_guard lock(mutex_);
+  std::vector<std::string> all;
+  for (const StoreState& store : stores_)
+    if (store.error) all.push_back(store.warning);
+  all.insert(all.end(), other_warnings_.begin(), other_warnings_.end());
+  return all;
+}
+
+Result<void> Keeper::use_store(office::StoreKind kind, bool is_write,
+                               const std::function<Result<void>(office::Store&)>& work) {
+  if (is_write && !office::is_current_node(*parts_.snapshot(), parts_.participant, parts_.node_key))
+    return not_current_node(kind, parts_.participant);
+  StoreState& state = state_of(kind);
+  {
+    // SQLite would write to the intact pages of a damaged file.
+    const std::lock_guard lock(mutex_);
+    if (state.error && state.error->reason == Reason::STORE_CORRUPT) return std::unexpected(*state.error);
+  }
+  auto store = open_recorded(places(), kind);
+  auto done = store ? work(*store) : std::unexpected(store.error());
+  if (done) record_write_count(kind, *store);
+  if (!done && done.error().reason == Reason::STORE_CORRUPT) state.is_suspect = true;
+  return done;
+}
+
+Result<void> Keeper::use_office(bool is_write, const std::function<Result<void>(office::Session&)>& work) {
+  return use_store(office::StoreKind::kOffice, is_write, [&](office::Store& store) -> Result<void> {
+    std::unique_lock lock(mutex_);
+    const std::optional<Height> since = followed_;
+    lock.unlock();
+    // The status is read first, so that the snapshot is at least as new as the one that it describes.
+    const bool is_current = is_progressing_;
+    const auto state = parts_.snapshot();
+    office::Session session{.store = store,
+                            .ledger = *state,
+                            .participant = parts_.participant,
+                            .now = wall_now_ms(),
+                            .chain_id = std::string(places().chain_id.view()),
+                            .visit_new_records = records_changed_since(*state, since),
+                            .is_ledger_current = is_current};
+    TRY(work(session));
+    lock.lock();
+    if (followed_ == since) followed_ = state->tip().height;
+    return {};
+  });
+}
+
+// A record that cannot be written stays too low, which refuses nothing. The next use of the store tries again.
+void Keeper::record_write_count(office::StoreKind kind, office::Store& store) {
+  const auto count = store.write_count();
+  const std::lock_guard lock(state_of(kind).record_mutex);
+  const auto record = read_database_record(places().data_dir, part_of(kind));
+  if (count && (!record || (!record->is_replaced && record->write_count < *count)))
+    static_cast<void>(write_database_record(places().data_dir, part_of(kind), {*count}));
+}
+
+void Keeper::run() {
+  pthread_setname_np(pthread_self(), "kimberlite-priv");
+  std::unique_lock lock(mutex_);
+  while (!is_stopping_) {
+    lock.unlock();
+    const auto began = thread_processor_time();
+    look();
+    const auto pause =
+        std::max<std::chrono::nanoseconds>(kLookInterval, (thread_processor_time() - began) * kPauseFactor);
+    lock.lock();
+    stopping_.wait_for(lock, pause, [this] { return is_stopping_; });
+  }
+}
+
+void Keeper::look() {
+  look_for_emptied_folder();
+  look_at_refusals();
+  std::vector<std::string> warnings{refusals_problem_, look_at_viewing_keys()};
+  std::erase(warnings, "");
+  for (const std::filesystem::path& file : parts_.startup_files)
+    if (!is_file_present(file))
+      warnings.push_back(file.string() +
+                         " has been deleted or moved, so the node will not vote after its next start. Put back that "
+                         "very file, or replace the node key. See manual/operations/keys.md.");
+  {
+    const std::lock_guard lock(mutex_);
+    other_warnings_ = std::move(warnings);
+  }
+  for (const office::StoreKind kind : kStoreKinds) look_at_store(kind);
+  follow_ledger();
+}
+
+Result<void> Keeper::create_if_new(office::StoreKind kind) {
+  StoreState& state = state_of(kind);
+  state.has_existed = state.has_existed || read_database_record(places().data_dir, part_of(kind));
+  if (state.has_existed) return {};
+  auto store = office::Store::create(places().file(kind), kind);
+  // A full disk can leave an empty file, which never had records. A damaged file of an earlier release did.
+  if (!store && store.error().reason == Reason::STORE_IO) return std::unexpected(store.error());
+  state.has_existed = true;
+  if (!store) return write_database_record(places().data_dir, part_of(kind), {});
+  record_write_count(kind, *store);
+  return {};
+}
+
+Result<void> Keeper::check_store(office::StoreKind kind) {
+  TRY(create_if_new(kind));
+  TRY_ASSIGN(auto store, open_and_check(places(), kind));
+  make_private(places().file(kind));
+  TRY(store.set_journal_mode());
+  record_write_count(kind, store);
+  return {};
+}
+
+void Keeper::look_at_store(office::StoreKind kind) {
+  StoreState& state = state_of(kind);
+  const bool is_suspect = state.is_suspect.exchange(false);
+  if (!state.reread.is_due(places().file(kind)) && !is_suspect) return;
+  const auto checked = check_store(kind);
+  std::string warning = checked ? "" : store_problem(places(), kind, checked.error());
+  const std::lock_guard lock(mutex_);
+  state.warning = std::move(warning);
+  state.error = checked ? std::nullopt : std::optional(checked.error());
+  if (checked) return;
+  state.is_suspect = true;
+  // Another copy of the file may take this one's place.
+  if (kind == office::StoreKind::kOffice && checked.error().reason == Reason::STORE_CORRUPT) followed_.reset();
+}
+
+// An emptied data folder has lost the records too. But if the key has voted before, the log shows that it existed.
+void Keeper::look_for_emptied_folder() {
+  if (!began_empty_ || has_voted_ || !parts_.is_key_retired()) return;
+  began_empty_ = false;
+  for (const office::StoreKind kind : kStoreKinds) {
+    const std::lock_guard lock(state_of(kind).record_mutex);
+    if (!write_database_record(places().data_dir, part_of(kind), {.is_replaced = true})) began_empty_ = true;
+    state_of(kind).is_suspect = true;
+  }
+}
+
+void Keeper::look_at_refusals() {
+  if (!refusals_reread_.is_due(places().refusals_file())) return;
+  const auto finding = inspect_refusals(places());
+  refusals_problem_ = finding ? finding->problem : "";
+  const bool is_new = finding && !read_database_record(places().data_dir, kRefusalsPart);
+  if (is_new && !write_database_record(places().data_dir, kRefusalsPart, {})) refusals_reread_ = {};
+}
+
+std::string Keeper::look_at_viewing_keys() const {
+  const auto state = parts_.snapshot();
+  const auto registered = ledger::Transaction(*state).find<v1::ViewingKeyRecord>(parts_.participant);
+  const auto keyring = parts_.keyring();
+  const KeysRecord recorded = read_keys_record(places().data_dir);
+  KeysRecord record = recorded;
+  const auto add = [&](const auto& key) {
+    if (keyring->has_key(key.public_key())) record.keys.emplace(key.serial(), to_hex(key.public_key()));
+  };
+  if (registered) {
+    add(*registered);
+    std::ranges::for_each(registered->earlier(), add);
+    record.exports.merge(exports_in_folder(places()));
+  }
+  // After a failure, the next look finds the same difference.
+  if (record != recorded) static_cast<void>(write_keys_record(places().data_dir, record));
+  return keys_problem(places(), missing_keys(places(), record, *keyring));
+}
+
+// Each request follows the ledger too. Doing it here keeps that work small, and updates the records that the mail
+// reads.
+void Keeper::follow_ledger() {
+  const Height height = parts_.snapshot()->tip().height;
+  {
+    const std::lock_guard lock(mutex_);
+    if (followed_ == height || state_of(office::StoreKind::kOffice).error) return;
+  }
+  static_cast<void>(use_office(false, [](office::Session& session) {
+    return session.store.read([&] { return office::follow_ledger(session); });
+  }));
+}
+
+}  // namespace kimberlite::runtime::private_data

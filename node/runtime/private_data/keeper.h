@@ -1,0 +1,109 @@
+// Looks after a running node's private data. It creates the stores on a new node, records what exists, and checks it on
+// its own thread, so that a slow or locked file delays nothing else. Requests reach the stores through it, and it
+// refuses those that would build on lost data. Thread-safe.
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <chrono>
+#include <condition_variable>
+#include <cstddef>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "node/office/session.h"
+#include "node/runtime/private_data/inventory.h"
+#include "proto/crypto/ed25519.h"
+#include "storage/store.h"
+
+namespace kimberlite::runtime::private_data {
+
+/// The shortest pause between two looks at the files. A file that has changed is then read whole.
+inline constexpr std::chrono::seconds kLookInterval{2};
+/// A file that has not changed is read again after this time, because a disk can damage it silently.
+inline constexpr std::chrono::hours kRereadInterval{1};
+
+class Keeper {
+ public:
+  /// The callbacks must be thread-safe.
+  struct Parts {
+    Places places;
+    std::string participant;
+    PublicKey node_key;
+    /// The node's key file and vote journal. It has read them, but needs them again for its next start.
+    std::vector<std::filesystem::path> startup_files;
+    std::function<std::shared_ptr<const storage::Snapshot>()> snapshot;
+    std::function<std::shared_ptr<const Keyring>()> keyring;
+    /// Returns true if the key has cast votes that are missing from this machine's journal.
+    std::function<bool()> is_key_retired;
+  };
+  /// Creates the stores that the node has never had, and starts the thread.
+  explicit Keeper(Parts parts);
+  ~Keeper();
+  Keeper(const Keeper&) = delete;
+  Keeper& operator=(const Keeper&) = delete;
+
+  [[nodiscard]] const Places& places() const { return parts_.places; }
+  /// Tells the keeper the state of consensus. Never blocks.
+  void set_status(bool is_progressing, bool votes);
+  /// Returns one warning for each part that is lost or unusable. Does no I/O.
+  [[nodiscard]] std::vector<std::string> warnings() const;
+
+  /// Runs `work` on a store. Fails with the error of `work`, with that of open_and_check() if the store is unusable,
+  /// and with UNAVAILABLE if `is_write` is set but this is not the participant's current node.
+  Result<void> use_store(office::StoreKind kind, bool is_write,
+                         const std::function<Result<void>(office::Store&)>& work);
+  /// Like use_store(), for the office's records. The session has an anonymous user. REQUIRES: `work` succeeds only if
+  /// it has committed a transaction that calls office::follow_ledger().
+  Result<void> use_office(bool is_write, const std::function<Result<void>(office::Session&)>& work);
+
+ private:
+  /// Tells when a file must be read again. Only the keeper's thread uses it.
+  struct Reread {
+    std::string stamp;
+    std::chrono::steady_clock::time_point at;
+    bool is_due(const std::filesystem::path& file);
+  };
+  struct StoreState {
+    std::optional<Error> error;  // guarded by mutex_
+    std::string warning;         // guarded by mutex_
+    std::atomic<bool> is_suspect{};
+    bool has_existed{};  // like `reread`, only for the constructor and the keeper's thread
+    Reread reread;
+    std::mutex record_mutex;
+  };
+
+  StoreState& state_of(office::StoreKind kind) { return stores_.at(static_cast<std::size_t>(kind)); }
+  void run();
+  void look();
+  Result<void> create_if_new(office::StoreKind kind);
+  Result<void> check_store(office::StoreKind kind);
+  void look_at_store(office::StoreKind kind);
+  void look_for_emptied_folder();
+  void look_at_refusals();
+  std::string look_at_viewing_keys() const;
+  void follow_ledger();
+  void record_write_count(office::StoreKind kind, office::Store& store);
+
+  const Parts parts_;
+  std::atomic<bool> is_progressing_{};
+  std::atomic<bool> has_voted_{};
+  bool began_empty_{};  // like the next two members, only for the constructor and the keeper's thread
+  Reread refusals_reread_;
+  std::string refusals_problem_;
+  mutable std::mutex mutex_;
+  std::array<StoreState, kStoreKinds.size()> stores_;
+  std::vector<std::string> other_warnings_;  // guarded by mutex_, like the next two members
+  std::optional<Height> followed_;           // the office's records agree with the ledger up to this height
+  bool is_stopping_{};
+  std::condition_variable stopping_;
+  std::thread thread_;
+};
+
+}  // namespace kimberlite::runtime::private_data
