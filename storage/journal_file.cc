@@ -6,10 +6,10 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <cstdio>
 #include <system_error>
 #include <utility>
 
+#include "proto/base/files.h"
 #include "storage/vote_journal.h"
 
 namespace kimberlite::storage {
@@ -90,13 +90,6 @@ Result<void> lock(const Descriptor& file, const std::filesystem::path& path) {
   return system_error(path, "flock");
 }
 
-Result<void> sync_folder(const std::filesystem::path& path) {
-  const std::filesystem::path folder = path.has_parent_path() ? path.parent_path() : ".";
-  const Descriptor descriptor(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!descriptor.is_open() || ::fsync(descriptor.number()) != 0) return system_error(folder, "fsync");
-  return {};
-}
-
 }  // namespace
 
 Result<std::unique_ptr<JournalFile>> create_journal_file(const std::filesystem::path& path, std::uint64_t bytes) {
@@ -129,8 +122,7 @@ Result<std::unique_ptr<JournalFile>> create_journal_file(const std::filesystem::
     TRY(file->write(offset, std::string_view(zeros).substr(0, count)));
   }
   TRY(file->sync());
-  if (::rename(unfinished.c_str(), path.c_str()) != 0) return system_error(path, "rename");
-  TRY(sync_folder(path));
+  TRY(move_file(unfinished, path, IfExists::kFail));
   return file;
 }
 

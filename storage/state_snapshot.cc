@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "proto/base/assert.h"
+#include "proto/base/files.h"
 #include "storage/internal/database.h"
 #include "storage/internal/private_folder.h"
 #include "storage/internal/records.h"
@@ -206,8 +207,8 @@ Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path&
   const fs::path whole = folder / file_name(state.tip().height.value);
   const fs::path unfinished = whole.string() + std::string(kUnfinished);
   fs::remove_all(unfinished, error);
-  if (!fs::create_directories(unfinished, error))
-    return fail(Reason::STORE_IO, unfinished.string(), "the folder cannot be created: " + error.message());
+  if (error) return fail(Reason::STORE_IO, unfinished.string(), "the folder cannot be removed: " + error.message());
+  TRY(make_folder(unfinished));
   ChunkWriter writer(unfinished);
   if (auto read =
           for_each_item(state, pace, [&](const StateItem& item) { writer.add(chunk_of(item.key, depth), item); });
@@ -221,8 +222,7 @@ Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path&
     return fail(Reason::STORE_IO, unfinished.string(), "the state snapshot cannot be written");
   }
   fs::remove_all(whole, error);
-  fs::rename(unfinished, whole, error);
-  if (error) return fail(Reason::STORE_IO, whole.string(), error.message());
+  TRY(move_file(unfinished, whole, IfExists::kReplace));
   for (const auto& one : older)
     if (one != whole) fs::remove_all(one, error);
   auto taken = open(whole);

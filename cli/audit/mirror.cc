@@ -227,7 +227,7 @@ class TileCopier {
     if (present ? *present != bytes : present.error().reason != Reason::NOT_FOUND) ++report_.repaired;
     count(report_.fetched);
     TRY(make_folder(path.parent_path()));
-    return replace_file(path, bytes);
+    return replace_output_file(path, bytes);
   }
 
   void count(std::uint64_t& tiles) {
@@ -281,10 +281,10 @@ Result<MirrorReport> mirror_log(TileSource& source, const GenesisDocument& genes
   TRY(check_extends_mirror(folder, genesis, presented));
   TRY(check_genesis(source, genesis, report.size, folder));
   TRY(make_folder(folder));
-  TRY(replace_file(folder / "genesis.json", genesis.bytes));
-  if (chain && !chain->empty()) TRY(replace_file(folder / kEpochsFile, *chain));
+  TRY(replace_output_file(folder / "genesis.json", genesis.bytes));
+  if (chain && !chain->empty()) TRY(replace_output_file(folder / kEpochsFile, *chain));
   TRY(TileCopier(source, folder, verified.checkpoint, report, progress).copy_all());
-  TRY(replace_file(folder / "checkpoint", note));
+  TRY(replace_output_file(folder / "checkpoint", note));
   for (const auto& tile : all_tiles(report.size))
     if (tile.width == kTileWidth) report.removed += remove_partial_tiles(folder, tile);
   return report;

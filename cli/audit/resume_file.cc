@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <cstring>
 #include <system_error>
-#include <utility>
 
 namespace kimberlite::cli {
 namespace {
@@ -34,15 +33,9 @@ std::uint64_t decode_little_endian(std::string_view bytes) {
 
 }  // namespace
 
-ResumeFileWriter::ResumeFileWriter(std::filesystem::path file)
-    : file_(std::move(file)), new_file_(file_.string() + ".new"), stream_(new_file_, std::ios::binary) {
-  stream_ << kFirstLine;
-}
-
-ResumeFileWriter::~ResumeFileWriter() {
-  std::error_code ignored;
-  std::filesystem::remove(new_file_, ignored);
-}
+ResumeFileWriter::ResumeFileWriter(const std::filesystem::path& file)
+    : file_(UnfinishedFile::create(file, kPublicMode)),
+      written_(file_ ? file_->append(kFirstLine) : std::unexpected(file_.error())) {}
 
 void ResumeFileWriter::put(std::string_view text) {
   put(text.size());
@@ -56,19 +49,16 @@ void ResumeFileWriter::put(std::uint64_t number) {
 
 void ResumeFileWriter::write_chunk() {
   digest_ = sha256(digest_.view(), chunk_);
-  stream_ << encode_little_endian(chunk_.size()) << chunk_ << digest_.view();
+  if (written_) written_ = file_->append(encode_little_endian(chunk_.size()).append(chunk_).append(digest_.view()));
   chunk_.clear();
 }
 
-// An empty chunk marks the end of the file. A file truncated by a crash lacks that marker, so no fsync is needed.
+// An empty chunk marks the end of the file.
 Result<void> ResumeFileWriter::finish() {
   if (!chunk_.empty()) write_chunk();
   write_chunk();
-  stream_.close();
-  std::error_code error;
-  if (stream_) std::filesystem::rename(new_file_, file_, error);
-  if (!stream_ || error) return fail(Reason::STORE_IO, file_.string(), "cannot write the file");
-  return {};
+  TRY(written_);
+  return file_->publish(IfExists::kReplace);
 }
 
 Result<ResumeFileReader> ResumeFileReader::open(const std::filesystem::path& file) {

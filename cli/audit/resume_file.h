@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "proto/base/error.h"
+#include "proto/base/files.h"
 #include "proto/crypto/digest.h"
 
 namespace kimberlite::cli {
@@ -21,10 +22,7 @@ inline constexpr std::string_view kDamagedFileMessage =
 class ResumeFileWriter {
  public:
   /// Starts writing a temporary file next to `file`. An existing `file` is unchanged until finish().
-  explicit ResumeFileWriter(std::filesystem::path file);
-  ~ResumeFileWriter();
-  ResumeFileWriter(const ResumeFileWriter&) = delete;
-  ResumeFileWriter& operator=(const ResumeFileWriter&) = delete;
+  explicit ResumeFileWriter(const std::filesystem::path& file);
 
   void put(std::string_view text);
   void put(std::uint64_t number);
@@ -34,9 +32,8 @@ class ResumeFileWriter {
  private:
   void write_chunk();
 
-  std::filesystem::path file_;
-  std::filesystem::path new_file_;
-  std::ofstream stream_;
+  Result<UnfinishedFile> file_;
+  Result<void> written_;  ///< the first error, after which nothing more is written
   std::string chunk_;
   Digest digest_;
 };

@@ -1,16 +1,12 @@
 #include "cli/audit/table_file.h"
 
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
-#include <cerrno>
 #include <string>
 #include <system_error>
 #include <utility>
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/genesis_state.h"
+#include "proto/base/files.h"
 
 namespace kimberlite::cli {
 
@@ -20,14 +16,7 @@ Result<std::unique_ptr<TableFile>> TableFile::make(const std::filesystem::path& 
   if (std::filesystem::exists(file, status))
     return fail(Reason::BAD_REQUEST, file.string(),
                 "the file already exists and will not be overwritten. Choose another file name.");
-  if (keyring) {
-    const int descriptor = ::open(file.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
-    if (descriptor < 0)
-      return fail(Reason::STORE_IO, file.string(),
-                  "the file cannot be created (" + std::generic_category().message(errno) +
-                      "). Choose a folder that you may write to.");
-    ::close(descriptor);
-  }
+  if (keyring) TRY(write_new_file(file, "", kSecretMode));  // SQLite would create the file with a public mode.
   TRY_ASSIGN(auto tables, tables::LedgerTables::create_for_bulk_load(file, genesis.chain_id));
   tables.use_keyring(std::move(keyring));
   const TimeMs begin{genesis.genesis->genesis_time_ms()};
@@ -43,13 +32,14 @@ TableFile::~TableFile() {
 }
 
 void TableFile::write() {
+  tables::LedgerTables tables = std::move(tables_);  // closed when this thread ends, so that finish() can sync the file
   Result<void> written =
-      tables_.catch_up([this] { return dequeue(blocks_, Phase::kBlocks); },
-                       [this] { return dequeue(records_, Phase::kRecords); }, tables::LedgerTables::Records::kAll);
+      tables.catch_up([this] { return dequeue(blocks_, Phase::kBlocks); },
+                      [this] { return dequeue(records_, Phase::kRecords); }, tables::LedgerTables::Records::kAll);
   if (written)
     for (const Recovery& recovery : recoveries_)
-      if (written) written = tables_.add_recovery(recovery);
-  if (written) written = tables_.close();
+      if (written) written = tables.add_recovery(recovery);
+  if (written) written = tables.close();
   const std::lock_guard lock(mutex_);
   written_ = std::move(written);
   ended_ = true;
@@ -107,7 +97,10 @@ Result<void> TableFile::finish() {
   const bool complete = phase_ == Phase::kComplete;
   if (!complete) enter_phase(Phase::kAborted);
   thread_.join();
-  if (complete && written_) return {};
+  if (complete && written_) {
+    TRY(sync_to_disk(file_));
+    return sync_parent_folder(file_);
+  }
   std::error_code ignored;
   std::filesystem::remove(file_, ignored);
   return complete ? written_ : Result<void>();

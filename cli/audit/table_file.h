@@ -51,7 +51,7 @@ class TableFile : public AuditSink {
   Result<Queue> dequeue(Queue& queue, Phase phase);
 
   std::filesystem::path file_;
-  tables::LedgerTables tables_;  ///< used only by the writer thread while it runs
+  tables::LedgerTables tables_;  ///< until the writer thread takes it
 
   std::mutex mutex_;  // guards the members below
   std::condition_variable changed_;

@@ -18,7 +18,7 @@ constexpr std::size_t kRootShown = 16;
 Result<fs::path> save_checkpoint(const ObservedCheckpoint& observed, const fs::path& folder) {
   fs::path file = folder / (std::to_string(observed.checkpoint.size.value) + "-" +
                             observed.checkpoint.root.hex().substr(0, kRootShown));
-  TRY(replace_file(file, observed.note));
+  TRY(replace_output_file(file, observed.note));
   return file;
 }
 

@@ -86,7 +86,7 @@ Result<void> sign_proposal(const Context& context, const RecoveryArguments& opti
   signature.set_validator(index);
   signature.set_signature(std::string(root.key->sign_tagged(kRecoveryTag, payload).view()));
   std::ranges::sort(signatures, {}, &v1::RootSignature::validator);
-  return replace_file(options.file, serialize_canonical(proposal));
+  return replace_output_file(options.file, serialize_canonical(proposal));
 }
 
 std::string closing_line(const RecoveryArguments& options, const RecoveryPlan& plan) {

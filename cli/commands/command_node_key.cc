@@ -175,10 +175,9 @@ Result<std::string> install_new_key(const Context& context, const std::filesyste
   std::string backup = file.string() + ".replaced-" + old_key.hex().substr(0, kBackupNameDigits);
   // An interrupted run may have written the backup already.
   if (const auto kept = plain_key_in(context, backup); !kept || *kept != old_key) TRY(save_new_key(backup, key));
-  std::error_code error;
-  const bool owned = copy_owner_and_mode(file, backup) && copy_owner_and_mode(file, next);
-  if (owned) std::filesystem::rename(next, file, error);
-  if (owned && !error) return backup;
+  if (copy_owner_and_mode(file, backup) && copy_owner_and_mode(file, next) && sync_to_disk(next) &&
+      move_file(next, file, IfExists::kReplace))
+    return backup;
   return fail(Reason::STORE_IO, file.string(),
               "cannot replace this file with the new key in " + next.string() +
                   ". Run the command again as the owner of the file, or as root.");

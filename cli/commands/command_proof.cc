@@ -222,7 +222,7 @@ TrustedNetwork trusted_network(const Context& context, const VerifyOptions& opti
 }
 
 ExitCode write_proof(const Context& context, const std::string& file, const std::string& bytes) {
-  if (auto written = replace_file(file, bytes); !written) return context.report(written.error());
+  if (auto written = replace_output_file(file, bytes); !written) return context.report(written.error());
   context.err << "Wrote " << file << " (" << format_count(bytes.size())
               << " bytes). To check it offline, run `kimberlite verify " << file << "`.\n";
   return ExitCode::kOk;

@@ -316,7 +316,7 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
     // Offline, no node has confirmed the chain id for which the event was signed.
     if (const std::string layout = genesis_layout_warning(genesis_); !status_ && !layout.empty())
       context_.err << "warning: " << layout << '\n';
-    TRY(replace_file(save_, envelope.bytes));
+    TRY(replace_output_file(save_, envelope.bytes));
     saved_ = true;
     return fail(Reason::BAD_REQUEST, "",
                 "the event was not sent, because --save writes it to a file instead. To send it, run the command "

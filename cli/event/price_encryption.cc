@@ -60,7 +60,7 @@ Result<std::optional<std::string>> PriceEncryption::fetch_record(const std::stri
   TRY(record);
   // The cache only helps offline, so a read-only home folder is no error.
   if (const auto file = cache_file(key); !key.starts_with(kCertificateRecords) && make_folder(file.parent_path()))
-    (void)replace_file(file, record->proof);
+    (void)replace_output_file(file, record->proof);
   return std::move(record->value);
 }
 
@@ -126,7 +126,7 @@ Result<guidance::Encrypted> PriceEncryption::encrypt(const EncryptionRequest& re
 Result<void> PriceEncryption::keep_for_retry() const {
   if (retry_file_.empty()) return {};
   TRY(make_folder(retry_file_.parent_path()));
-  return replace_file(retry_file_, encrypted_event_);
+  return replace_output_file(retry_file_, encrypted_event_);
 }
 
 void PriceEncryption::forget_retry() const {

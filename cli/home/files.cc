@@ -39,7 +39,7 @@ Result<void> check_replaceable(const std::filesystem::path& path) {
   return {};
 }
 
-Result<void> replace_file(const std::filesystem::path& path, std::string_view bytes) {
+Result<void> replace_output_file(const std::filesystem::path& path, std::string_view bytes) {
   TRY(check_replaceable(path));
   std::error_code ignored;
   if (std::filesystem::is_symlink(path, ignored)) {
@@ -47,15 +47,9 @@ Result<void> replace_file(const std::filesystem::path& path, std::string_view by
       return fail(
           Reason::BAD_REQUEST, path.string(),
           "this symbolic link points to a file that does not exist. Remove the link or choose another file name.");
-    return replace_file(std::filesystem::canonical(path), bytes);
+    return replace_output_file(std::filesystem::canonical(path), bytes);
   }
-  const std::filesystem::path beside = path.string() + ".new";
-  std::filesystem::remove(beside, ignored);
-  TRY(write_new_file(beside, bytes));
-  std::error_code status;
-  std::filesystem::rename(beside, path, status);
-  if (status) return fail(Reason::STORE_IO, path.string(), "cannot replace: " + status.message());
-  return {};
+  return replace_file(path, bytes);
 }
 
 }  // namespace kimberlite::cli

@@ -5,27 +5,13 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstdio>
 #include <cstdlib>
-#include <cstring>
 #include <limits>
 #include <system_error>
 
 #include "cli/home/files.h"
 
 namespace kimberlite::cli {
-namespace {
-
-/// Renames a file. Unless `may_replace` is set, it fails if `to` exists, on file systems that can check this.
-int rename_file(const std::string& from, const std::filesystem::path& to, bool may_replace) {
-  if (!may_replace) {
-    const int status = ::renameat2(AT_FDCWD, from.c_str(), AT_FDCWD, to.c_str(), RENAME_NOREPLACE);
-    if (status == 0 || errno != EINVAL) return status;
-  }
-  return ::rename(from.c_str(), to.c_str());
-}
-
-}  // namespace
 
 Result<OpenFile> OpenFile::open(const std::filesystem::path& path) {
   if (const auto checked = check_file(path, std::numeric_limits<std::size_t>::max()); !checked)
@@ -35,20 +21,15 @@ Result<OpenFile> OpenFile::open(const std::filesystem::path& path) {
   return OpenFile(descriptor, path.string());
 }
 
-Result<OpenFile> OpenFile::create_unique(const std::string& prefix) {
-  std::string name = prefix + "XXXXXX";
-  const int descriptor = ::mkostemp(name.data(), O_CLOEXEC);
-  if (descriptor < 0) return io_failure(name, "cannot create", errno);
-  return OpenFile(descriptor, std::move(name));
-}
-
 Result<OpenFile> OpenFile::temporary() {
   std::error_code status;
   const std::filesystem::path folder = std::filesystem::temp_directory_path(status);
   if (status) return io_failure("TMPDIR", "cannot use the temporary folder", status.value());
-  auto file = create_unique((folder / "kimberlite-").string());
-  if (file) ::unlink(file->name_.c_str());
-  return file;
+  std::string name = (folder / "kimberlite-XXXXXX").string();
+  const int descriptor = ::mkostemp(name.data(), O_CLOEXEC);
+  if (descriptor < 0) return io_failure(name, "cannot create", errno);
+  ::unlink(name.c_str());
+  return OpenFile(descriptor, std::move(name));
 }
 
 OpenFile::OpenFile(OpenFile&& other) noexcept
@@ -104,14 +85,11 @@ Result<void> OpenFile::append(std::string_view bytes) {
 
 Result<void> OpenFile::copy_to(const std::filesystem::path& path, mode_t mode, bool may_replace) const {
   TRY(check_copy_target(path, may_replace));
-  TRY_ASSIGN(OpenFile copy, create_unique((path.parent_path() / ".kimberlite-").string()));
-  auto copied = for_each_piece([&](std::string_view piece) { return copy.append(piece); });
+  TRY_ASSIGN(UnfinishedFile copy, UnfinishedFile::create(path, kSecretMode));
+  TRY(for_each_piece([&](std::string_view piece) { return copy.append(piece); }));
   // Some file systems have no modes. The file then keeps the private mode with which it was created.
-  ::fchmod(copy.descriptor_, mode);
-  if (copied && ::fsync(copy.descriptor_) != 0) copied = io_failure(path, "cannot sync", errno);
-  if (copied && rename_file(copy.name_, path, may_replace) != 0) copied = io_failure(path, "cannot create", errno);
-  if (!copied) ::unlink(copy.name_.c_str());
-  return copied;
+  ::fchmod(copy.descriptor(), mode);
+  return copy.publish(may_replace ? IfExists::kReplace : IfExists::kFail);
 }
 
 Result<void> check_copy_target(const std::filesystem::path& path, bool may_replace) {

@@ -44,8 +44,6 @@ class OpenFile {
 
  private:
   OpenFile(int descriptor, std::string name) : descriptor_(descriptor), name_(std::move(name)) {}
-  /// Creates a file whose path is `prefix` followed by random characters.
-  static Result<OpenFile> create_unique(const std::string& prefix);
   Result<void> for_each_piece(const std::function<Result<void>(std::string_view piece)>& use) const;
 
   int descriptor_;

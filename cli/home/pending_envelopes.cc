@@ -29,7 +29,7 @@ std::optional<SignedBytes> PendingEnvelopes::find_equivalent(const SignedBytes& 
 
 Result<void> PendingEnvelopes::add(const SignedBytes& envelope) const {
   TRY(make_folder(folder_));
-  return replace_file(file_of(envelope), envelope.bytes);
+  return replace_output_file(file_of(envelope), envelope.bytes);
 }
 
 void PendingEnvelopes::remove(const SignedBytes& envelope) const {

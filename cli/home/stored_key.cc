@@ -177,22 +177,17 @@ Result<void> rewrite_key(const std::filesystem::path& path, const SecretKey& key
         "the key in this file was replaced while the command ran, so the file was not changed. Run the command again.");
   const auto before = read_key_text(file, kKeyFileBytesMax);
   if (!before) return fail(Reason::STORE_IO, path.string(), "the file cannot be read");
-  const std::filesystem::path beside = file.string() + ".rewritten";
-  std::filesystem::remove(beside, status);  // An interrupted attempt may have left this file.
   const SecretText lines = key_lines(key, passphrase);
   const std::string comments = user_comments(before->text.view());
   std::string text;
   text.reserve(lines.view().size() + comments.size());  // Reallocation would leave copies of the secret in memory.
   const SecretText whole(std::move(text.append(lines.view()).append(comments)));
-  TRY(write_new_file(beside, whole.view(), kSecretMode));
+  TRY_ASSIGN(UnfinishedFile rewritten, UnfinishedFile::create(file, kSecretMode));
+  TRY(rewritten.append(whole.view()));
   // Preserve the owner when root rewrites another user's file.
-  const bool others = old.st_uid != ::geteuid();
-  if ((others && ::chown(beside.c_str(), old.st_uid, old.st_gid) != 0) || ::rename(beside.c_str(), file.c_str()) != 0) {
-    const int error = errno;
-    ::unlink(beside.c_str());
-    return key_file_io_error(path, "cannot replace the file, so it is unchanged", error);
-  }
-  return {};
+  if (old.st_uid != ::geteuid() && ::fchown(rewritten.descriptor(), old.st_uid, old.st_gid) != 0)
+    return key_file_io_error(path, "cannot replace the file, so it is unchanged", errno);
+  return rewritten.publish(IfExists::kReplace);
 }
 
 }  // namespace kimberlite::cli

@@ -1,48 +1,15 @@
 #include "cli/home/viewing_keys.h"
 
-#include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstdio>
-#include <cstring>
 #include <system_error>
 
 #include "cli/home/files.h"
 #include "cli/home/stored_key.h"
 
 namespace kimberlite::cli {
-namespace {
-
-std::unexpected<Error> viewing_key_io_error(const std::filesystem::path& path, const std::string& what) {
-  return fail(Reason::STORE_IO, path.string(),
-              what + " (" + std::strerror(errno) + "). Check the folder's permissions and free space.");
-}
-
-Result<void> sync_key_folder(const std::filesystem::path& folder) {
-  const int descriptor = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (descriptor < 0) return viewing_key_io_error(folder, "cannot open the folder");
-  const Result<void> synced =
-      ::fsync(descriptor) == 0 ? Result<void>() : viewing_key_io_error(folder, "cannot sync the folder");
-  ::close(descriptor);
-  return synced;
-}
-
-/// Creates the missing parts of an absolute path as private folders.
-Result<void> make_secret_folder(const std::filesystem::path& folder) {
-  std::filesystem::path at;
-  for (const std::filesystem::path& part : folder) {
-    at /= part;
-    if (std::error_code status; std::filesystem::exists(at, status)) continue;
-    if (::mkdir(at.c_str(), kSecretFolderMode) != 0 && errno != EEXIST)
-      return viewing_key_io_error(at, "cannot create the folder");
-    TRY(sync_key_folder(at.parent_path()));
-  }
-  return {};
-}
-
-}  // namespace
 
 std::filesystem::path home_viewing_keys(const std::filesystem::path& home) {
   return home / kViewingKeysFolder;
@@ -89,25 +56,19 @@ Result<void> save_viewing_key(const std::filesystem::path& file, const ViewingKe
   const std::filesystem::path folder = std::filesystem::absolute(file, status).parent_path();
   if (std::filesystem::exists(file, status)) {
     if (const auto there = load_viewing_key(file); there && there->public_key() == key.public_key())
-      return sync_key_folder(folder);
+      return sync_to_disk(folder);
     return fail(Reason::BAD_REQUEST, file.string(),
                 "the file already exists with other content, and will not be overwritten. Rename it, because it may "
                 "open earlier values, and run the command again.");
   }
-  TRY(make_secret_folder(folder));
-  // A node that reloads the folder ignores this name, so it never reads half a key.
-  const std::filesystem::path partial = file.string() + ".partial";
-  std::filesystem::remove(partial, status);
-  TRY(write_new_file(partial, key.file_text().view(), kSecretMode));
+  TRY(make_folder(folder, kSecretFolderMode));
+  TRY_ASSIGN(UnfinishedFile saved, UnfinishedFile::create(file, kSecretMode));
+  TRY(saved.append(key.file_text().view()));
   struct stat owner{};
   if (::geteuid() == 0 &&
-      (::stat(folder.c_str(), &owner) != 0 || ::lchown(partial.c_str(), owner.st_uid, owner.st_gid) != 0))
-    return viewing_key_io_error(partial, "cannot give the file to the owner of its folder");
-  // Some file systems cannot refuse to replace a file. There, the check above must suffice.
-  if (::renameat2(AT_FDCWD, partial.c_str(), AT_FDCWD, file.c_str(), RENAME_NOREPLACE) != 0 &&
-      (errno != EINVAL || ::rename(partial.c_str(), file.c_str()) != 0))
-    return viewing_key_io_error(file, "cannot create the file");
-  return sync_key_folder(folder);
+      (::stat(folder.c_str(), &owner) != 0 || ::fchown(saved.descriptor(), owner.st_uid, owner.st_gid) != 0))
+    return io_failure(file, "cannot give the file to the owner of its folder", errno);
+  return saved.publish(IfExists::kFail);
 }
 
 Result<ViewingKey> find_or_create_viewing_key(const std::filesystem::path& file) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "proto/base/files.h"
+
 namespace kimberlite::cli {
 
 namespace {
@@ -52,16 +54,12 @@ Result<void> Wallet::promote_recovery_key(const std::string& party) {
   const auto folder = keys_ / party;
   const std::string key_file = top_level_key_file(party);
   std::error_code status;
-  for (int number = 0; number < kReplacedMax && !status; ++number) {
-    const auto kept = folder / ("replaced-" + std::to_string(number) + ".key");
-    if (std::filesystem::exists(kept, status)) continue;
-    if (std::filesystem::exists(folder / key_file, status)) std::filesystem::rename(folder / key_file, kept, status);
-    break;
-  }
-  if (!status) std::filesystem::rename(folder / "next.key", folder / key_file, status);
   cache_.clear();
-  return status ? fail(Reason::STORE_IO, (folder / "next.key").string(), "cannot rename the file: " + status.message())
-                : Result<void>();
+  for (int number = 0; number < kReplacedMax && std::filesystem::exists(folder / key_file, status); ++number) {
+    const auto kept = folder / ("replaced-" + std::to_string(number) + ".key");
+    if (!std::filesystem::exists(kept, status)) TRY(move_file(folder / key_file, kept, IfExists::kFail));
+  }
+  return move_file(folder / "next.key", folder / key_file, IfExists::kFail);
 }
 
 Result<Signer> Wallet::only_key_of_kind(const std::string& party, const std::string& kind) {

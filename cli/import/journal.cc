@@ -11,6 +11,7 @@
 #include <cstring>
 #include <functional>
 #include <sstream>
+#include <utility>
 
 #include "cli/home/files.h"
 #include "proto/base/encoding.h"
@@ -123,6 +124,7 @@ Result<ImportJournal> ImportJournal::open(const std::filesystem::path& path, con
   journal.out_.open(path, (fresh ? std::ios::trunc : std::ios::app) | std::ios::out | std::ios::binary);
   if (fresh) TRY(journal.append(header(file, chain_id)));
   TRY(journal.flush());
+  TRY(sync_parent_folder(path));
   return journal;
 }
 
@@ -230,7 +232,13 @@ Result<void> ImportJournal::append(const std::string& record) {
 Result<void> ImportJournal::flush() {
   if (!writable_) return {};
   out_ << std::flush;
-  return check_stream();
+  TRY(check_stream());
+  if (std::exchange(needs_sync_, false) && ::fdatasync(*lock_) != 0) {
+    const int error = errno;
+    out_.setstate(std::ios::badbit);  // A second sync could succeed although the records are lost.
+    return io_failure(path_, "cannot sync the import journal", error);
+  }
+  return {};
 }
 
 Result<void> ImportJournal::check_stream() const {
@@ -258,6 +266,7 @@ Result<void> ImportJournal::record_envelope(std::uint64_t line, ImportStep step,
   if (!writable_) return {};
   json::object record{{"line", line}, {"step", step_name(step)}, {"envelope", to_base64(envelope)}};
   if (!seed.empty()) record["seed"] = to_hex(seed);
+  needs_sync_ = true;
   return append(json::serialize(record));
 }
 

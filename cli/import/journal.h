@@ -71,7 +71,8 @@ class ImportJournal {
   /// Lets only the file's owner read it. Call it before recording a seed. Fails with STORE_IO.
   Result<void> make_private();
   Result<void> record_verdict(std::uint64_t line, ImportStep step, const Verdict& verdict);
-  /// Flushes all records to the operating system, so that they survive a crash of this process. Fails with STORE_IO.
+  /// Makes all recorded envelopes survive a power cut, with one sync for all that are new. Verdicts survive only a
+  /// crash of this process, because a node repeats a lost one. Fails with STORE_IO.
   Result<void> flush();
   /// Drops a finished line's entries from memory. Its records stay in the file.
   void evict(std::uint64_t line);
@@ -94,7 +95,8 @@ class ImportJournal {
   std::filesystem::path path_;
   std::unique_ptr<int, CloseDescriptor> lock_;
   std::ofstream out_;
-  bool writable_ = true;  ///< false for a journal from open_read_only()
+  bool writable_ = true;    ///< false for a journal from open_read_only()
+  bool needs_sync_ = true;  ///< set at first, because an interrupted run may not have synced its last envelopes
   Entries entries_;
 };
 

@@ -67,7 +67,7 @@ Result<void> RegisterLayouts::save(const registers::SheetReading& reading) {
                                  : reading.kind == registers::SheetKind::kEvents;
   if (file_.empty() || (is_current && !has_questions)) return {};
   TRY(make_folder(file_.parent_path()));
-  return replace_file(file_, registers::format_register_map(reading.map, reading.questions));
+  return replace_output_file(file_, registers::format_register_map(reading.map, reading.questions));
 }
 
 ExitCode write_template(const Context& context, const std::string& file) {

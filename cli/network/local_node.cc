@@ -4,6 +4,8 @@
 #include <toml++/toml.h>
 #include <unistd.h>
 
+#include <system_error>
+
 #include "cli/home/files.h"
 #include "cli/home/home.h"
 #include "cli/home/viewing_keys.h"
@@ -51,8 +53,9 @@ std::optional<LocalNode> find_local_node(const std::filesystem::path& home, cons
 Result<std::filesystem::path> install_viewing_key(const LocalNode& node, const std::string& file_name,
                                                   const ViewingKey& key) {
   struct stat owner{};
+  std::error_code ignored;
   if (::geteuid() == 0 && ::stat(node.key_file.c_str(), &owner) == 0 &&
-      ::mkdir(node.viewing_keys.c_str(), kSecretFolderMode) == 0 &&
+      !std::filesystem::exists(node.viewing_keys, ignored) && make_folder(node.viewing_keys, kSecretFolderMode) &&
       ::lchown(node.viewing_keys.c_str(), owner.st_uid, owner.st_gid) != 0)
     return fail(Reason::STORE_IO, node.viewing_keys.string(),
                 "cannot give the folder to the account that runs the node. Change its owner with `chown`.");

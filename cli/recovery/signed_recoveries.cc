@@ -55,10 +55,7 @@ Result<void> record_signature(const std::filesystem::path& home, const RecoveryP
   if (::flock(folder, LOCK_EX) != 0)
     return fail(Reason::STORE_IO, file.parent_path().string(), "this folder cannot be locked");
   TRY_ASSIGN(const auto text, read_checked(file, plan, superseded));
-  TRY(replace_file(file, text + plan.block.hex() + " " + party + "\n"));
-  if (::fsync(folder) != 0)
-    return fail(Reason::STORE_IO, file.parent_path().string(), "the changes to this folder cannot be flushed to disk");
-  return {};
+  return replace_output_file(file, text + plan.block.hex() + " " + party + "\n");
 }
 
 }  // namespace kimberlite::cli

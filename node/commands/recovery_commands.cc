@@ -20,6 +20,7 @@
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/platform/clock.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/files.h"
 #include "proto/base/printable.h"
 #include "proto/messages/binary_file.h"
 #include "proto/recovery/lower_bound.h"
@@ -68,17 +69,6 @@ Result<void> check_writable(const std::string& file) {
   if (::access(folder.c_str(), W_OK) != 0)
     return fail(Reason::BAD_REQUEST, file,
                 "the file's folder does not exist or is not writable. Choose another path with --out.");
-  return {};
-}
-
-Result<void> write(const std::string& file, const std::string& bytes) {
-  std::ofstream stream(file, std::ios::binary);
-  stream << bytes;
-  stream.close();
-  if (!stream)
-    return fail(
-        Reason::STORE_IO, file,
-        "cannot write the file. Check the free disk space and the folder's permissions, then run the command again.");
   return {};
 }
 
@@ -142,7 +132,7 @@ Result<void> write_statement(const runtime::Configuration& configuration, const 
     return statement ? Result<void>() : std::unexpected(statement.error());
   }));
   if (!confirms) std::cout << describe(*statement);
-  TRY(write(arguments.out, statement->bytes));
+  TRY(write_new_file(arguments.out, statement->bytes));
   std::cout << "The network runs rules version " << statement->rules
             << ". Sign the registrations of new nodes with --rules " << statement->rules << ".\n";
   std::cout << "Wrote " << printable(arguments.out) << ". "
@@ -179,7 +169,7 @@ Result<void> propose(const runtime::Configuration& configuration, const Argument
   TRY_ASSIGN(const auto bounds, read_lower_bounds(arguments.bounds, read_whole, *genesis, plan.epochs));
   if (!bounds.empty())
     TRY(with_stopped_node(configuration, [&](const auto& node) { return check_bounds(node, plan, bounds); }));
-  TRY(write(arguments.out, proposal->bytes));
+  TRY(write_new_file(arguments.out, proposal->bytes));
   const std::string out = printable(arguments.out);
   std::cout << "The recovery keeps the log up to block " << plan.newest_kept().height.value << ", dated "
             << format_time(plan.newest_kept().time_ms) << ".\n";

@@ -1,8 +1,5 @@
 #include "node/runtime/daemon/conflict_files.h"
 
-#include <fcntl.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <fstream>
 #include <iterator>
@@ -12,6 +9,7 @@
 #include "kimberlite/v1/rescue.pb.h"
 #include "node/runtime/platform/log.h"
 #include "proto/base/encoding.h"
+#include "proto/base/files.h"
 #include "proto/crypto/digest.h"
 
 namespace kimberlite::runtime {
@@ -34,22 +32,8 @@ std::filesystem::path dismissal_file(const std::filesystem::path& data_dir, std:
   return data_dir / kConflictsFolder / std::string(fingerprint).append(kDismissedExtension);
 }
 
-bool sync_path(const std::filesystem::path& path) {
-  const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (descriptor < 0) return false;
-  const bool synced = ::fsync(descriptor) == 0;
-  ::close(descriptor);
-  return synced;
-}
-
-Result<void> write_synced(const std::filesystem::path& file, const std::string& bytes) {
-  const auto folder = file.parent_path();
-  std::error_code ignored;
-  std::filesystem::create_directories(folder, ignored);
-  std::ofstream stream(file, std::ios::binary | std::ios::trunc);
-  stream << bytes;
-  stream.close();
-  if (stream && sync_path(file) && sync_path(folder) && sync_path(folder.parent_path())) return {};
+Result<void> write_with_folder(const std::filesystem::path& file, const std::string& bytes) {
+  if (make_folder(file.parent_path()) && replace_file(file, bytes)) return {};
   return fail(Reason::STORE_IO, file.string(),
               "cannot write the file. Check the free disk space and the permissions of node.data_dir.");
 }
@@ -75,7 +59,7 @@ std::vector<StoredConflict> read_conflicts(const std::filesystem::path& data_dir
 }
 
 Result<void> store_conflict(const std::filesystem::path& data_dir, const std::string& conflict) {
-  return write_synced(conflict_file(data_dir, conflict), conflict);
+  return write_with_folder(conflict_file(data_dir, conflict), conflict);
 }
 
 Result<void> dismiss_conflict(const std::filesystem::path& data_dir, std::string_view fingerprint) {
@@ -87,7 +71,7 @@ Result<void> dismiss_conflict(const std::filesystem::path& data_dir, std::string
                 "this node has no conflict with that recovery, so there is no warning to dismiss. Copy the 64 hex "
                 "digits that follow \"the recovery\" in "
                 "the node's warning.");
-  return write_synced(dismissal_file(data_dir, fingerprint), "");
+  return write_with_folder(dismissal_file(data_dir, fingerprint), "");
 }
 
 }  // namespace kimberlite::runtime

@@ -8,6 +8,7 @@
 
 #include "kimberlite/v1/consensus.pb.h"
 #include "node/runtime/platform/log.h"
+#include "proto/base/files.h"
 #include "proto/crypto/digest.h"
 #include "proto/messages/strict.h"
 
@@ -17,6 +18,7 @@ Result<void> restore_evidence(storage::Store& store, const std::filesystem::path
   const auto known = store.evidence();
   std::error_code none;
   for (const auto& file : std::filesystem::directory_iterator(folder, none)) {
+    if (UnfinishedFile::has_hidden_name(file.path())) continue;
     std::ifstream stream(file.path(), std::ios::binary);
     const std::string bytes(std::istreambuf_iterator<char>(stream), {});
     v1::EvidencePair pair;
@@ -33,14 +35,8 @@ void copy_evidence(const storage::Store& store, const std::filesystem::path& fol
     const auto file = folder / sha256(bytes).hex();
     std::error_code error;
     if (std::filesystem::exists(file, error)) continue;
-    std::filesystem::create_directories(folder, error);
-    auto unfinished = file;
-    unfinished += ".new";
-    std::ofstream stream(unfinished, std::ios::binary | std::ios::trunc);
-    stream << bytes;
-    stream.close();
-    if (stream) std::filesystem::rename(unfinished, file, error);
-    if (!stream || error) log_event(Level::kWarn, "evidence_not_copied", {{"file", file.string()}});
+    if (!make_folder(folder) || !replace_file(file, bytes))
+      log_event(Level::kWarn, "evidence_not_copied", {{"file", file.string()}});
   }
 }
 

@@ -12,6 +12,7 @@
 
 #include "node/runtime/platform/log.h"
 #include "node/tables/schema_objects.h"
+#include "proto/base/files.h"
 #include "proto/confidential/genesis_setting.h"
 #include "proto/confidential/keyring.h"
 
@@ -154,8 +155,7 @@ Result<void> OpenedTables::prepare_folder(const Keyring& keyring) const {
   tables::remove_database(folder_ / kOpenedTablesFile);
   std::filesystem::remove_all(folder_, error);
   if (!error && keyring.empty()) return {};
-  if (!error) std::filesystem::create_directories(folder_, error);
-  if (!error && (std::ofstream(folder_ / kOpenedTablesStamp) << stamp << '\n' << std::flush)) return {};
+  if (!error && make_folder(folder_) && replace_file(folder_ / kOpenedTablesStamp, stamp + "\n")) return {};
   return fail(Reason::STORE_IO, folder_.string(),
               absl::StrCat("the node cannot replace the tables with decrypted values in ", folder_.string(),
                            ". Check the free disk space, and the owner and permissions of that folder."));

@@ -14,6 +14,7 @@
 #include "node/runtime/daemon/restored_key.h"
 #include "node/runtime/platform/log.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/files.h"
 #include "proto/confidential/viewing_key.h"
 #include "proto/crypto/signature_rules.h"
 #include "proto/genesis/genesis_copy.h"
@@ -251,12 +252,10 @@ Result<Startup> prepare(const Configuration& configuration, TimeMs now) {
 Result<Startup> prepare(Identity identity, const Configuration& configuration, TimeMs now) {
   auto& [genesis, key] = identity;
 
-  std::error_code error;
-  std::filesystem::create_directories(configuration.data_dir, error);
-  if (error)
-    return fail(Reason::STORE_IO, configuration.data_dir.string(),
-                "cannot create the data folder: " + error.message() +
-                    ". Check node.data_dir, the permissions of its parent folder, and the free disk space.");
+  if (const auto made = make_folder(configuration.data_dir); !made)
+    return fail(
+        Reason::STORE_IO, configuration.data_dir.string(),
+        made.error().message + ". Check node.data_dir, the permissions of its parent folder, and the free disk space.");
   const auto directory = configuration.data_dir / "store";
   TRY_ASSIGN(auto store, open_store_of(configuration, genesis));
   if (const std::string warning = genesis_layout_warning(genesis);

@@ -16,6 +16,7 @@
 #include "node/runtime/platform/log.h"
 #include "node/runtime/platform/thread_priority.h"
 #include "proto/base/assert.h"
+#include "proto/base/files.h"
 
 namespace kimberlite::runtime {
 namespace {
@@ -258,9 +259,9 @@ Result<void> TableWriter::add_recoveries() {
 
 Result<void> TableWriter::open() {
   next_link_ = Epoch{1};
+  TRY(make_folder(file_.parent_path()));
   std::error_code problem;
-  std::filesystem::create_directories(file_.parent_path(), problem);
-  if (!problem) std::filesystem::permissions(file_.parent_path(), std::filesystem::perms::owner_all, problem);
+  std::filesystem::permissions(file_.parent_path(), std::filesystem::perms::owner_all, problem);
   if (problem) return fail(Reason::STORE_IO, file_.parent_path().string(), problem.message());
   auto found = tables::LedgerTables::open_and_migrate(file_, genesis_.chain_id, [this] { return stopping_.load(); });
   // Decrypting a value depends on the whole log before it, so tables with decrypted values are never refilled singly.
@@ -273,8 +274,8 @@ Result<void> TableWriter::open() {
     TRY(fill({}, Height{}));
     using std::filesystem::perms;
     if (keyring_) std::filesystem::permissions(filling_file(), perms::owner_read | perms::owner_write, problem);
-    if (!problem) std::filesystem::rename(filling_file(), file_, problem);
     if (problem) return fail(Reason::STORE_IO, file_.string(), problem.message());
+    TRY(move_file(filling_file(), file_, IfExists::kReplace));
     found = tables::LedgerTables::open(file_, genesis_.chain_id);
     TRY(found);
   }

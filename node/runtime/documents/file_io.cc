@@ -5,46 +5,38 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <system_error>
 #include <utility>
 
 #include "proto/base/assert.h"
+#include "proto/base/files.h"
 
 namespace kimberlite::runtime::documents {
 namespace {
 
-/// Converts errno to an error. The message has no path, because clients see it.
-std::unexpected<Error> disk_error(std::string_view step) {
-  const int code = errno;
-  const bool is_full = code == ENOSPC || code == EDQUOT || code == EFBIG;
-  return fail(is_full ? Reason::NO_SPACE : Reason::STORE_IO, "documents",
-              "the node could not " + std::string(step) + ": " + std::generic_category().message(code));
+/// Rewords an error of the file system without its path, because clients see it.
+std::unexpected<Error> disk_error(std::string_view step, const Error& cause) {
+  const std::string why = cause.message.substr(cause.message.rfind(':') + 1);
+  return fail(is_out_of_space(cause) ? Reason::NO_SPACE : Reason::STORE_IO, "documents",
+              "the node could not " + std::string(step) + ":" + why);
 }
 
-Result<void> sync_documents_folder(const std::filesystem::path& folder) {
-  const int descriptor = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (descriptor < 0) return disk_error("open a folder");
-  Result<void> synced;
-  if (::fsync(descriptor) != 0) synced = disk_error("sync a folder");
-  ::close(descriptor);
-  return synced;
+/// Converts errno to an error.
+std::unexpected<Error> disk_error(std::string_view step) {
+  const int code = errno;
+  return disk_error(step, io_failure({}, step, code).error());
+}
+
+Result<void> create_private_folder(const std::filesystem::path& folder) {
+  const auto made = make_folder(folder, S_IRWXU);
+  return made ? made : disk_error("create a folder", made.error());
 }
 
 }  // namespace
 
-Result<void> create_private_folder(const std::filesystem::path& folder) {
-  std::error_code ignored;
-  if (std::filesystem::is_directory(folder, ignored)) return {};
-  const std::filesystem::path parent = std::filesystem::absolute(folder, ignored).parent_path();
-  TRY(create_private_folder(parent));
-  if (::mkdir(folder.c_str(), S_IRWXU) != 0 && errno != EEXIST) return disk_error("create a folder");
-  return sync_documents_folder(parent);
-}
-
-Result<void> rename_durably(const std::filesystem::path& source, const std::filesystem::path& target) {
+Result<void> move_document_file(const std::filesystem::path& source, const std::filesystem::path& target) {
   TRY(create_private_folder(target.parent_path()));
-  if (::rename(source.c_str(), target.c_str()) != 0) return disk_error("rename the file");
-  return sync_documents_folder(target.parent_path());
+  const auto moved = move_file(source, target, IfExists::kReplace);
+  return moved ? moved : disk_error("rename the file", moved.error());
 }
 
 FileWriter::FileWriter(std::filesystem::path path, int descriptor, const Digest& digest, std::uint64_t bytes)
@@ -94,7 +86,7 @@ Result<void> FileWriter::finish() {
 
 Result<void> FileWriter::move_to(const std::filesystem::path& target) {
   KIMBERLITE_ASSERT(is_finished_, "only a complete and verified file gets its final name");
-  TRY(rename_durably(path_, target));
+  TRY(move_document_file(path_, target));
   path_.clear();
   return {};
 }

@@ -82,11 +82,8 @@ class FileReader {
   Sha256 hasher_;
 };
 
-/// Creates `folder` and its missing parents, so that only the node's user can open them and they survive a crash.
-/// Fails with NO_SPACE or STORE_IO.
-Result<void> create_private_folder(const std::filesystem::path& folder);
-/// Renames a file so that the new name survives a crash, and creates the target's folder. Fails with NO_SPACE or
-/// STORE_IO.
-Result<void> rename_durably(const std::filesystem::path& source, const std::filesystem::path& target);
+/// Like move_file(), but first creates the target's folder, which only the node's user can open. Fails with NO_SPACE or
+/// STORE_IO, without naming a path.
+Result<void> move_document_file(const std::filesystem::path& source, const std::filesystem::path& target);
 
 }  // namespace kimberlite::runtime::documents

@@ -94,7 +94,7 @@ FileState FileStore::settle(const DocumentId& id, std::uint64_t bytes) {
   const std::lock_guard lock(mutex_);
   std::error_code ignored;
   if (size_of_file(incoming_path(id)) == bytes) {
-    if (const auto moved = rename_durably(incoming_path(id), stored_path(id)); !moved)
+    if (const auto moved = move_document_file(incoming_path(id), stored_path(id)); !moved)
       log_event(Level::kWarn, "document_not_stored", {{"document", id.text()}, {"why", moved.error().message}});
   }
   const std::optional<std::uint64_t> stored = size_of_file(stored_path(id));
@@ -119,8 +119,7 @@ void FileStore::set_aside(const DocumentId& id, const FileReader& reader) {
 
 void FileStore::rename_to_damaged(const DocumentId& id) {
   log_event(Level::kWarn, "document_damaged", {{"document", id.text()}});
-  std::error_code ignored;
-  fs::rename(stored_path(id), damaged_path(id), ignored);
+  static_cast<void>(move_document_file(stored_path(id), damaged_path(id)));
 }
 
 bool FileStore::has_any_file(const DocumentId& id) const {

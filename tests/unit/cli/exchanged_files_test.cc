@@ -179,7 +179,7 @@ TEST_F(ExchangedFiles, ViewingKeySurvivesChangedCopiesAndIsNeverOverwritten) {
     EXPECT_EQ(load_viewing_key(file).value().public_key(), key.public_key()) << name;
     EXPECT_TRUE(save_viewing_key(file, key)) << name;
     EXPECT_FALSE(save_viewing_key(file, ViewingKey::generate())) << name;
-    EXPECT_FALSE(replace_file(file, "proof")) << name;
+    EXPECT_FALSE(replace_output_file(file, "proof")) << name;
     EXPECT_EQ(read_file(file).value(), copy) << name;
   }
 }

@@ -144,7 +144,8 @@ TEST_F(Passphrase, ProtectsKeyFileInPlace) {
   std::ofstream(file_, std::ios::app) << "# of the office in Gaborone\n";
   const std::filesystem::path link = folder_.path() / "link.key";
   std::filesystem::create_symlink(file_, link);
-  std::ofstream(file_ + ".rewritten") << "what an interrupted try left";
+  const auto leftover = std::filesystem::path(file_).replace_filename(".kimberlite-unfinished-0");
+  std::ofstream(leftover) << "what an interrupted try left";
   std::ostringstream out;
   std::ostringstream err;
   const auto run_with = [&](const std::string& lines, const std::string& name) {
@@ -152,7 +153,7 @@ TEST_F(Passphrase, ProtectsKeyFileInPlace) {
   };
   ASSERT_EQ(run_with("correct horse\n", "protect"), ExitCode::kOk) << err.str();
   EXPECT_TRUE(std::filesystem::is_symlink(link));
-  EXPECT_FALSE(std::filesystem::exists(file_ + ".rewritten"));
+  EXPECT_FALSE(std::filesystem::exists(leftover));
   struct stat status{};
   ASSERT_EQ(stat(file_.c_str(), &status), 0);
   EXPECT_EQ(status.st_mode & 0777U, 0600U);

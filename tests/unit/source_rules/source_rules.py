@@ -169,6 +169,25 @@ PURE_FORBIDDEN_WORDS = re.compile(
 NO_FLOAT_MODULES = {"proto", "consensus", "storage", "node/ledger", "node/custody"}
 FLOAT_WORDS = re.compile(r"\b(double|float)\b")
 
+# Only DURABLE_FILES names files and folders, so that every such change survives a power cut. Each entry has a pattern,
+# the replacement, and the other files that may use the pattern.
+DURABLE_FILES = "proto/base/files.cc"
+UNSAFE_FILE_CHANGES = [
+    (r"(?<![\w.>])rename(?:at2?)?\s*\(", "move_file() or replace_file()", ()),
+    # A backup shares files with an earlier one, and syncs all its folders before it gets its name.
+    (r"\b(?:linkat|create_hard_link)\s*\(|::link\s*\(", "move_file()", ("node/runtime/backup/backup_writer.cc",)),
+    # The import of a store goes through RocksDB's file system, in which the tests simulate power cuts.
+    (r"\bRenameFile\s*\(", "move_file()", ("storage/store_import.cc",)),
+    (r"(?<![\w.>])fsync\s*\(", "sync_to_disk() or sync_parent_folder()", ()),
+    (r"(?<![\w.>])(?:mkdir(?:at)?|create_director(?:y|ies))\s*\(", "make_folder()", ()),
+    # The exceptions append to a journal, write snapshots that are verified before use, and write to /proc.
+    (
+        r"(?<!<)\bo?fstream\b|\bO_TRUNC\b|(?<![\w.>])(?:creat|copy_file)\s*\(",
+        "replace_file(), write_new_file() or UnfinishedFile",
+        ("cli/import/journal.h", "storage/state_snapshot.cc", "node/registers/process/reader_process.cc"),
+    ),
+]
+
 LINES_MAX = 600
 # A folder must stay small enough for a developer to scan its file names.
 SOURCES_MAX = 45
@@ -302,6 +321,16 @@ def word_violations(path, text):
         if is_in(path, NO_FLOAT_MODULES):
             for found in FLOAT_WORDS.finditer(line):
                 yield number, "no-floating-point", f"{module} may not use {found.group()}"
+
+
+def durability_violations(path, text):
+    if module_of(path) is None or path == DURABLE_FILES:
+        return
+    code = without_comments_and_literals(text)
+    for pattern, replacement, exceptions in UNSAFE_FILE_CHANGES:
+        for found in re.finditer(pattern, code) if path not in exceptions else ():
+            name = found.group().strip(":( \n")
+            yield code.count("\n", 0, found.start()) + 1, "durable-files", f"instead of {name}, use {replacement}"
 
 
 def text_violations(path, lines):
@@ -453,6 +482,7 @@ def findings(root):
         found = list(text_violations(path, lines))
         if path.endswith(SOURCE_SUFFIXES):
             found += include_violations(path, lines)
+            found += durability_violations(path, text)
             includes += ledger_includes(path, lines)
         if path.endswith(SOURCE_SUFFIXES + (".sql", ".ts", ".mjs")):
             found += rules_version_violations(path, text)

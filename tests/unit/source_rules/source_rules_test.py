@@ -175,6 +175,30 @@ class BadTrees(unittest.TestCase):
             self.assert_breaks("no-floating-point", module + "/x.cc", "float carats = 0;\n")
         self.assert_breaks("no-floating-point", "proto/kimberlite/v1/x.proto", "message M { double d = 1; }\n")
 
+    def test_file_changes_that_a_power_cut_can_undo(self):
+        for call in (
+            "std::filesystem::rename(a, b, error)",
+            "fs::rename(a, b)",
+            "rename(a, b)",
+            "::renameat2(AT_FDCWD, a, AT_FDCWD, b, 0)",
+            "::link(a, b)",
+            "fs::create_hard_link(a, b)",
+            "env.RenameFile(a, b)",
+            "::fsync(folder)",
+            "::mkdir(a, 0700)",
+            "fs::create_directories(a)",
+            "std::ofstream(a) << b",
+            "::open(a, O_WRONLY | O_TRUNC)",
+            "fs::copy_file(a, b)",
+        ):
+            for path in ("cli/home/x.cc", "node/runtime/daemon/x.cc", "storage/x.cc", "proto/base/x.cc"):
+                with self.subTest(call=call, path=path):
+                    self.assert_breaks("durable-files", path, f"void f() {{ {call}; }}\n")
+            allowed = {path: f"void f() {{ {call}; }}\n" for path in (source_rules.DURABLE_FILES, "tests/world/x.cc")}
+            self.assertEqual(self.rules_broken_by(allowed), [])
+        harmless = '#include <fstream>\nstd::ifstream a; int b = link(c) + ::unlink(d) + e.rename(f);  // rename(g)\n'
+        self.assertEqual(self.rules_broken_by({"cli/home/x.cc": harmless}), [])
+
     def test_pragma_once(self):
         self.assert_breaks("pragma-once", "proto/x.h", "// What it is for.\n")
 
