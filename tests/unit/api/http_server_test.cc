@@ -174,11 +174,7 @@ HttpBackend with_reader(HttpBackend backend, std::function<Result<std::string>(s
   backend.authorize = [at_home](const auto&, const auto&) {
     return access::Reader{.scope = access::AccessScope::kEverything, .is_local = at_home};
   };
-  backend.status = [] {
-    v1::GetStatusResponse status;
-    status.set_participant("BW");
-    return status;
-  };
+  backend.participant = "BW";
   backend.read_register = std::move(read);
   return backend;
 }
