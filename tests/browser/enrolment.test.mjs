@@ -66,6 +66,9 @@ test('the invitation form lists all errors, and the link uses the public address
   await officer.press('Create link');
   for (const error of ['Enter the company name', 'Enter an e-mail address', 'Another trader has this ID'])
     await officer.see(error);
+  await officer.press('Back');
+  await officer.press('Invite a trader');
+  await officer.press('Start again');
 
   ({link, trader} = await invite(officer, node, company));
   assert.equal(trader, 'AE-TRADER-03');

@@ -27,7 +27,7 @@ const goods = (carats) => ({
   consignee_address: 'Antwerp',
   origin: 'IN',
   parcels: '1',
-  carats,
+  carats: String(carats),
   usd: '7200'
 });
 const [recorded, unknown] = ['is recorded. Do not sign it again.', 'It is not known whether what you signed'];
@@ -105,8 +105,8 @@ test('an envelope that may still arrive holds up other signatures, and can be se
   await browser.signIn(node, officeKey);
   await browser.visit(`${proxy.address}/new`);
   await browser.see(unknown);
-  await browser.press('Resume');
-  await browser.press('Continue');
+  assert.doesNotMatch(await browser.text(), /Resume/);
+  await review(13);
   await browser.click('.review button.primary');
   await browser.see('This action has not been signed');
   assert.deepEqual(await numbersWith(13), []);
@@ -115,8 +115,7 @@ test('an envelope that may still arrive holds up other signatures, and can be se
   await browser.see(consignee);
   assert.equal((await numbersWith(13)).length, 1);
   await browser.visit(`${proxy.address}/new`);
-  await browser.find('form.certificate');
-  if ((await browser.text()).includes('Resume')) await browser.press('Start again');
+  await browser.press('Start again');  // deletes the second form, which was typed after the signature
 });
 
 test('the user can knowingly sign another action, and learns that the first one is refused', async () => {

@@ -73,6 +73,14 @@ export function discardSavedInput(id: string, savedBeforeMs = Infinity): void {
   if (stored && Date.parse(stored.time) <= savedBeforeMs) localStorage.removeItem(id);
 }
 
+let withheld: string[] = [];
+
+/// Sets the records that no form may offer, because their signature may still be recorded.
+export function withholdSavedInput(ids: string[]): void {
+  withheld = ids;
+}
+export const isWithheld = (id: string) => withheld.includes(id);
+
 /// Deletes the oldest of these records until the others fit `keyCharactersMax`.
 function dropOldest(records: [string, Stored][]): void {
   let characters = 0;

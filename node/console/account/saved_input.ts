@@ -9,7 +9,7 @@ import {alertBox} from '../ui/status';
 import {moment, translate} from '../words/words';
 
 import {claim, claimedIds} from './input_claims';
-import {cipherOf, discardSavedInput, InputRecord, nameOfRecord, newRecordId, readRecord, recordIds, recordName, writeRecord} from './input_storage';
+import {cipherOf, discardSavedInput, InputRecord, isWithheld, nameOfRecord, newRecordId, readRecord, recordIds, recordName, writeRecord} from './input_storage';
 
 /// The saved field that holds the subject's `link`.
 const linkField = 'opened_from';
@@ -174,7 +174,7 @@ export class SavedInput implements InputKeeper {
     }));
     return recordIds().flatMap((id): [Part, string][] => {
       const part = byEarlierId.get(id) ?? byName.get(nameOfRecord(id));
-      return part ? [[part, id]] : [];
+      return part && !isWithheld(id) ? [[part, id]] : [];
     });
   }
 

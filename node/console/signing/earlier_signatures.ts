@@ -1,5 +1,6 @@
 // Tells the user, above the page, what became of signatures whose response did not arrive. Every page calls
 // reportEarlierSignatures() before it offers a form, and every review does so before it signs.
+import {withholdSavedInput} from '../account/input_storage';
 import {Outcome} from '../api/envelopes';
 import {Ledger, refusalMessage} from '../api/ledger';
 import {expiryMsOf} from '../proof/envelope';
@@ -82,7 +83,10 @@ function unansweredBox(ledger: Ledger, signature: Signature): HTMLElement {
     replace(problem);
     try {
       const settlement = await settleWith(ledger, signature, await resend(ledger, signature));
-      await report(ledger, [settlement], () => !signal.aborted);
+      // The page of a refused form is drawn again, so that it offers the form's input.
+      const reopensForm = signature.page === currentPage() && !isNewRecord(settlement);
+      await report(ledger, [settlement], () => !signal.aborted && !reopensForm);
+      if (reopensForm) redraw();
     } catch (error) {
       replace(problem, messageOf(error));
       button.disabled = false;
@@ -128,6 +132,7 @@ function report(ledger: Ledger, known: Settlement[], isWanted: () => boolean): P
       decided.push({publicKey: ledger.key?.publicKey, settlement, isShown: false});
     }
     const unanswered = all.filter(({outcomes}) => !outcomes);
+    withholdSavedInput(unanswered.flatMap(({signature}) => signature.followUp.savedInput ?? []));
     const ownForm = all.filter(isNewRecord).find(({signature}) => signature.page === currentPage());
     if (ownForm)
       leaveForm(ledger, ownForm.signature);

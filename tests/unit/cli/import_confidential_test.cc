@@ -449,7 +449,8 @@ TEST_F(ConfidentialImports, RepeatedRowsTakeNoRoundTripEach) {
 TEST_F(ConfidentialImports, AReportOnANumberThatWasReadAheadConcernsItsRow) {
   std::string text;
   for (int number = 1'000'000; number < 1'000'040; ++number)
-    text += absl::StrReplaceAll(issue(amounts("100.00")), {{"BW-0000001", absl::StrCat("BW-", number)}});
+    text += absl::StrReplaceAll(issue(amounts(absl::StrCat(100 + (number % 100), ".00"))),
+                                {{"BW-0000001", absl::StrCat("BW-", number)}});
   ASSERT_EQ(run_import(row("IN", "incident.report", R"("number":"BW-1000030","kind":"FORGED_CERTIFICATE")")),
             "1 accepted, 0 known");
   run_import(text);
