@@ -35,15 +35,15 @@ wait_until_all_vote() {
 
 crash_node() { kill -9 "$(cat "$folder/$1/run/kimberlited.pid")" && rm "$folder/$1/run/kimberlited.pid"; }
 
-# register_node_offline CODE: registers the key that the last step created. Signs on ZA's machine, which has no node
-# yet, and submits on BW's node.
+# register_node_offline CODE [OPTIONS]: registers the key that the last step created. Signs on ZA's machine, which needs
+# no node for that, and submits on BW's node.
 register_node_offline() {
   local offline="$folder/ZA/root/offline"
   mkdir -p "$offline/keys/$1"
   cp "$folder/$1/root/genesis.json" "$offline/"
   cp "$folder/$1/root/keys/$1/root.key" "$offline/keys/$1/"
   run_step ZA keys.md "Sign with an offline root key" 1 \
-    "s/\\bZA\\b/$1/g; s/node register PUBLIC_KEY/--home offline node register $(created_key)/; s/PROOF/$(created_proof)/"
+    "s/\\bZA\\b/$1/g; s/node register PUBLIC_KEY/--home offline node register $(created_key)/; s/PROOF/$(created_proof) ${2:-}/"
   rm -r "$offline"
   send "$1.registration" ZA BW
   run_step BW keys.md "Sign with an offline root key" 2 "s/BW.registration/$1.registration/"
@@ -162,9 +162,10 @@ test_node_keys() {
   wait_until_all_vote
 }
 
-# as_office CODE PATH [JSON]: sends a request to that ministry's node, with its office's key.
+# as_office CODE PATH [JSON]: sends a request to that ministry's node, with its office's key. Set $machine if the node
+# is not on the ministry's own machine.
 as_office() {
-  ip netns exec "$1" "$KIMBERLITE_ROOT/tests/cluster/operations/office_request.py" http://127.0.0.1:7300 \
+  ip netns exec "${machine:-$1}" "$KIMBERLITE_ROOT/tests/cluster/operations/office_request.py" http://127.0.0.1:7300 \
     "$folder/$1/root/keys/$1/body-$1-AUTHORITY.key" "${@:2}"
 }
 

@@ -22,7 +22,7 @@ make_machine() {
     --customize-hook="chroot \"\$1\" apt-get install --yes --quiet --quiet --no-install-recommends /kimberlite.deb" \
     --customize-hook="mkdir -p \"\$1/optional/partial\"" \
     --customize-hook="chroot \"\$1\" apt-get install --yes --quiet --quiet --no-install-recommends --download-only \
-      --option Dir::Cache::archives=/optional nginx curl ca-certificates exim4-daemon-light tinyproxy-bin" \
+      --option Dir::Cache::archives=/optional age nginx curl ca-certificates exim4-daemon-light tinyproxy-bin" \
     bookworm "$1" "${sources[@]}" >"$log" 2>&1 ||
     { tail -n 20 "$log" >&2 && die "the package could not be installed" "see the output of apt above"; }
   [ -z "$cache" ] || cp -aT "$1" "$cache"
@@ -98,7 +98,7 @@ run_step() {
 readonly BARE_MACHINE_SECTIONS=$'^install.md\t
 ^upgrade.md\t
 ^keys.md\tEncrypt the node key\t
-^backup.md\t(Back up every day|Mirror the log every hour)\t
+^backup.md\t(Encrypt a backup|Open a backup with age alone|Back up every day|Mirror the log every hour)\t
 ^monitor.md\t(Check your node|Set up health checks and alerts|Email overdue tasks|Read the log)\t'
 readonly ARTIFACTS_SECTIONS=$'^tarball-and-image.md\t'
 
