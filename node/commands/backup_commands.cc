@@ -2,18 +2,26 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <iomanip>
 #include <iostream>
 #include <memory>
+#include <optional>
+#include <utility>
 
+#include "node/commands/folder_owner.h"
 #include "node/commands/service_user.h"
 #include "node/runtime/backup/make_backup.h"
 #include "node/runtime/backup/restore.h"
 #include "node/runtime/backup/seeding.h"
+#include "node/runtime/backup/verification.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/platform/clock.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
+#include "proto/confidential/keyring.h"
 #include "proto/keys/key_claim.h"
 #include "proto/keys/key_file.h"
 
@@ -22,51 +30,108 @@ namespace {
 
 namespace backup = runtime::backup;
 
+constexpr std::size_t kKeptBackupsMax = 10'000;
+constexpr int kLabelWidth = 16;
+
 struct BackupArguments {
   std::string folder;
   std::string only;
+  std::string recipients_file;
+  std::string identity_file;
+  std::size_t keep{};
+  bool is_quick{};
 };
 
 backup::NodeFiles files_of_node(const runtime::Configuration& configuration) {
   const auto owner = service_account(configuration.data_dir);
-  return owner ? backup::NodeFiles({{owner->user, owner->group}}) : backup::NodeFiles();
+  if (!owner) return backup::NodeFiles();
+  return backup::NodeFiles(
+      backup::NodeFiles::Owner{owner->user, owner->group, std::bind_front(as_folder_owner, configuration.data_dir)});
 }
 
-void print_contents(const backup::Backup& verified) {
-  const auto has = [&verified](std::string_view file) { return verified.files.contains(file) ? "yes" : "none"; };
-  const auto viewing_keys = std::ranges::count_if(verified.files, [](const std::filesystem::path& file) {
-    return *file.begin() == backup::kViewingKeysFolder && file.extension() == ".key";
-  });
-  std::cout << "participant     " << printable(verified.manifest.participant) << "\nmade            "
-            << printable(verified.manifest.made) << "\nnotes           " << has(office::kNotesFileName)
-            << "\noffice records  " << has(office::kStoreFileName) << "\nviewing keys    " << viewing_keys
-            << "\nTLS key         " << has(backup::kCertificateKeyFile) << "\nlog entries     "
-            << (verified.log ? verified.log->checkpoint.size.value : 0) << '\n';
-  for (const std::string& part : verified.manifest.omitted) std::cout << "OMITTED         " << printable(part) << '\n';
+Result<std::optional<backup::AgeIdentity>> identity_of(const BackupArguments& arguments) {
+  if (arguments.identity_file.empty()) return std::nullopt;
+  TRY_ASSIGN(auto identity, backup::AgeIdentity::read(arguments.identity_file));
+  return identity;
 }
 
-Result<void> check_complete(const backup::Backup& verified) {
-  if (verified.manifest.omitted.empty()) return {};
-  return fail(Reason::STORE_IO, verified.folder.string(),
+Result<backup::Backup> open_backup(const BackupArguments& arguments) {
+  TRY_ASSIGN(auto identity, identity_of(arguments));
+  return backup::Backup::open(arguments.folder, std::move(identity));
+}
+
+template <typename Value>
+void print_row(const std::string& label, const Value& value) {
+  std::cout << std::left << std::setw(kLabelWidth - 1) << label << ' ' << value << '\n';
+}
+
+void print_counts(const backup::Backup& contents, office::StoreKind kind) {
+  for (const auto& [sort, count] : backup::record_counts(contents, kind)) print_row("  " + printable(sort), count);
+}
+
+void print_contents(const backup::Backup& contents, std::uint64_t log_entries) {
+  const backup::Manifest& manifest = contents.manifest();
+  const auto has = [&contents](std::string_view file) { return contents.files().contains(file) ? "yes" : "none"; };
+  const auto count = [&contents](std::string_view folder, std::string_view extension) {
+    return std::ranges::count_if(contents.files(), [&](const backup::Digests::value_type& file) {
+      return *file.first.begin() == folder && file.first.extension() == extension;
+    });
+  };
+  print_row("participant", printable(manifest.participant));
+  print_row("made", printable(manifest.made));
+  print_row("kind", manifest.is_quick ? "quick, without the log and the documents" : "full");
+  for (const std::string& recipient : manifest.recipients) print_row("encrypted to", printable(recipient));
+  print_row("notes", has(office::kNotesFileName));
+  print_counts(contents, office::StoreKind::kNotes);
+  print_row("office records", has(office::kStoreFileName));
+  print_counts(contents, office::StoreKind::kOffice);
+  print_row("viewing keys", count(backup::kViewingKeysFolder, kViewingKeyExtension));
+  print_row("value exports", count(backup::kViewingKeysFolder, kValueExportExtension));
+  print_row("TLS key", has(backup::kCertificateKeyFile));
+  print_row("documents", count(backup::kDocumentsFolder, ""));
+  print_row("log entries", log_entries);
+  for (const std::string& part : manifest.omitted) print_row("OMITTED", printable(part));
+}
+
+Result<void> check_complete(const backup::Backup& contents) {
+  if (contents.manifest().omitted.empty()) return {};
+  return fail(Reason::STORE_IO, contents.folder().string(),
               "the backup lacks the parts that are marked OMITTED, but its other parts can be restored. Keep your "
               "earlier backups, run `kimberlited doctor`, and make a new backup when you have fixed the cause.");
 }
 
 Result<void> run_backup(const std::string& file, const BackupArguments& arguments) {
   TRY_ASSIGN(const auto configuration, runtime::read_configuration(file));
-  TRY_ASSIGN(const auto made, backup::make_backup(file, configuration, arguments.folder, runtime::wall_now_ms()));
-  print_contents(made);
-  TRY(check_complete(made));
-  std::cout << "Wrote and verified " << printable(arguments.folder)
-            << ". It contains names, prices and secret keys, so keep it on encrypted storage on another machine.\n";
+  TRY_ASSIGN(auto recipients, arguments.recipients_file.empty() ? backup::Recipients()
+                                                                : backup::read_recipients(arguments.recipients_file));
+  const backup::BackupRequest request{arguments.folder, arguments.keep, arguments.is_quick, std::move(recipients)};
+  TRY_ASSIGN(const auto made,
+             backup::make_backup(file, configuration, request, files_of_node(configuration), runtime::wall_now_ms()));
+  print_contents(made.backup, made.backup.manifest().log_entries);
+  for (const std::string& warning : made.warnings) std::cout << "WARNING: " << printable(warning) << '\n';
+  TRY(check_complete(made.backup));
+  for (const std::filesystem::path& old : made.deleted) std::cout << "Deleted " << printable(old.string()) << ".\n";
+  const std::string folder = printable(arguments.keep > 0 ? made.backup.folder().string() : arguments.folder);
+  if (made.backup.is_encrypted())
+    std::cout << "Wrote " << folder
+              << ". Its contents were verified, and then encrypted. Only `kimberlited verify-backup --identity` shows "
+                 "that you can decrypt it.\n";
+  else
+    std::cout << "Wrote and verified " << folder
+              << ". It contains names, prices and secret keys, so keep it on encrypted storage on another machine.\n";
   return {};
 }
 
 Result<void> run_verification(const std::string& /*file*/, const BackupArguments& arguments) {
-  TRY_ASSIGN(const auto verified, backup::verify_backup(arguments.folder));
-  print_contents(verified);
-  TRY(check_complete(verified));
-  std::cout << "The backup is intact.\n";
+  TRY_ASSIGN(const auto contents, open_backup(arguments));
+  TRY_ASSIGN(const auto log_entries, backup::verify_backup(contents));
+  print_contents(contents, log_entries);
+  if (contents.is_locked())
+    std::cout << "Checked: every encrypted file is present, and unchanged since the backup was made.\n"
+                 "NOT checked: that you can decrypt the files, what they contain, and the log's signatures. Add "
+                 "--identity to check these.\n";
+  TRY(check_complete(contents));
+  if (!contents.is_locked()) std::cout << "The backup is intact.\n";
   return {};
 }
 
@@ -75,25 +140,39 @@ void print_tip(const storage::Tip& tip) {
             << ". The node fetches later blocks from its peers.\n";
 }
 
-Result<void> restore_one_database(const backup::Backup& verified, const runtime::Configuration& configuration,
+Result<void> restore_one_database(const backup::Backup& contents, const runtime::Configuration& configuration,
                                   const std::string& only) {
-  const std::string_view database = only == "notes" ? office::kNotesFileName : office::kStoreFileName;
-  TRY_ASSIGN(const auto replaced, backup::restore_database(verified, database, configuration,
+  const auto kind = only == "notes" ? office::StoreKind::kNotes : office::StoreKind::kOffice;
+  const std::string_view database = office::file_name(kind);
+  TRY_ASSIGN(const auto replaced, backup::restore_database(contents, database, configuration,
                                                            files_of_node(configuration), runtime::wall_now_ms()));
-  std::cout << "Restored " << database << " as of " << printable(verified.manifest.made) << ".\n";
+  std::cout << "Restored " << database << " as of " << printable(contents.manifest().made) << ".\n";
+  print_counts(contents, kind);
   if (!replaced.empty()) std::cout << "The file that it replaces is now " << printable(replaced.string()) << ".\n";
   return {};
 }
 
-Result<void> run_restore(const std::string& file, const BackupArguments& arguments) {
-  TRY_ASSIGN(const auto verified, backup::verify_backup(arguments.folder));
-  TRY_ASSIGN(const auto configuration, backup::configuration_for_restore(verified, file));
-  if (!arguments.only.empty()) return restore_one_database(verified, configuration, arguments.only);
-  TRY_ASSIGN(const auto restored, backup::restore_node(verified, file, configuration, files_of_node(configuration)));
-  print_contents(verified);
+void print_outcome(const backup::Restored& restored) {
   for (const std::filesystem::path& kept : restored.kept)
     std::cout << "Kept the existing " << printable(kept.string()) << ", which differs from the backup's.\n";
-  if (restored.tip) print_tip(*restored.tip);
+  for (const Error& why : restored.skipped)
+    std::cout << "WARNING: NOT RESTORED, but peers can supply it: " << printable(why.without_remedy()) << '\n';
+  if (restored.tip)
+    print_tip(*restored.tip);
+  else
+    std::cout << "No log was restored, so the node will fetch all of it from its peers. To save time, first run "
+                 "`kimberlited seed` with a full backup or a mirror.\n";
+}
+
+Result<void> run_restore(const std::string& file, const BackupArguments& arguments) {
+  TRY_ASSIGN(const auto contents, open_backup(arguments));
+  if (contents.is_locked()) return backup::identity_required(arguments.folder);
+  TRY_ASSIGN(const auto configuration, backup::configuration_for_restore(contents, file));
+  if (!arguments.only.empty()) return restore_one_database(contents, configuration, arguments.only);
+  TRY_ASSIGN(const auto restored,
+             backup::restore_node(contents, file, configuration, files_of_node(configuration), runtime::wall_now_ms()));
+  print_contents(contents, restored.tip ? restored.tip->log_size.value : 0);
+  print_outcome(restored);
   const Signature proof =
       restored.node_key.sign_tagged(kKeyClaimTag, key_claim({}, configuration.participant, kNodeKeyUse));
   std::cout << "Restored the node, with a new node key in " << printable(configuration.key_file.string())
@@ -105,15 +184,37 @@ Result<void> run_restore(const std::string& file, const BackupArguments& argumen
 Result<void> run_seed(const std::string& file, const BackupArguments& arguments) {
   TRY_ASSIGN(const auto configuration, runtime::read_configuration(file));
   TRY_ASSIGN(const auto identity, runtime::read_identity(configuration));
-  const std::filesystem::path folder = arguments.folder;
+  // The validators' signatures prove the log, so damage to a backup's other files does not matter here.
+  std::filesystem::path folder = arguments.folder;
   std::error_code ignored;
-  const bool is_backup = std::filesystem::is_directory(folder / backup::kLogFolder, ignored);
-  TRY_ASSIGN(const auto copy,
-             backup::open_log_copy(is_backup ? folder / backup::kLogFolder : folder, identity.genesis));
+  if (std::filesystem::is_directory(folder / backup::kLogFolder, ignored)) folder /= backup::kLogFolder;
+  std::optional<backup::AgeIdentity> key;
+  if (std::filesystem::exists(folder / backup::stored_name(backup::kCheckpointFile, true), ignored)) {
+    TRY_ASSIGN(key, identity_of(arguments));
+    if (!key) return backup::identity_required(arguments.folder);
+  }
+  TRY_ASSIGN(const auto copy, backup::verify_log_copy(backup::log_files_in(folder, key), identity.genesis));
   TRY_ASSIGN(const auto tip, backup::seed_store(configuration, identity.genesis, copy, identity.key.public_key(),
                                                 files_of_node(configuration)));
   print_tip(tip);
   return {};
+}
+
+void add_options_of_backup(CLI::App& command, BackupArguments& arguments) {
+  command.add_option("--out", arguments.folder, "New folder to write the backup to, or with --keep, its parent folder")
+      ->type_name("DIR")
+      ->required();
+  command
+      .add_option("--encrypt-to", arguments.recipients_file,
+                  "Encrypt the backup with the program age, to the public keys in this file, one on each line")
+      ->type_name("FILE");
+  command.add_flag("--quick", arguments.is_quick, "Leave out the log and the documents, which peers can supply");
+  command
+      .add_option("--keep", arguments.keep,
+                  "Name the backup after its time, and share unchanged files with the previous one in DIR. If it is "
+                  "complete, keep only this many of this node's complete backups of its kind, full or quick")
+      ->type_name("N")
+      ->check(CLI::Range(std::size_t{1}, kKeptBackupsMax));
 }
 
 }  // namespace
@@ -134,11 +235,11 @@ void add_backup_commands(CLI::App& app, std::string& configuration_file, std::fu
   auto* make =
       add("backup", "Back up a running or stopped node: its notes, office records, viewing keys, configuration and log",
           run_backup);
-  make->add_option("--out", arguments->folder, "New folder to write the backup to")->type_name("DIR")->required();
+  add_options_of_backup(*make, *arguments);
 
-  add("verify-backup", "Check that a backup is complete and undamaged, without changing any file", run_verification)
-      ->add_option("BACKUP", arguments->folder, "Folder written by `kimberlited backup`")
-      ->required();
+  auto* verify = add("verify-backup", "Check that a backup is complete and undamaged, without changing any file",
+                     run_verification);
+  verify->add_option("BACKUP", arguments->folder, "Folder written by `kimberlited backup`")->required();
 
   auto* restore =
       add("restore", "Restore a backup on a machine that has no node, and create a new node key", run_restore);
@@ -153,6 +254,9 @@ void add_backup_commands(CLI::App& app, std::string& configuration_file, std::fu
       add("seed", "Create a node's store from a mirror or a backup, instead of fetching the log from peers", run_seed);
   seed->add_option("FOLDER", arguments->folder, "Folder written by `kimberlite mirror` or `kimberlited backup`")
       ->required();
+  for (auto* command : {verify, restore, seed})
+    command->add_option("--identity", arguments->identity_file, "Identity file of age that decrypts the backup")
+        ->type_name("FILE");
   for (auto* command : {make, restore, seed})
     command->add_option("--config", configuration_file, "Path of the configuration file")
         ->type_name("FILE")

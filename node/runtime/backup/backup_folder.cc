@@ -1,36 +1,120 @@
 #include "node/runtime/backup/backup_folder.h"
 
-#include <absl/strings/str_split.h>
-
-#include <boost/json.hpp>
-#include <cerrno>
-#include <fstream>
 #include <utility>
 
-#include "node/tables/sqlite.h"
+#include "node/runtime/private_data/inventory.h"
 #include "proto/base/files.h"
-#include "proto/base/json_object.h"
-#include "proto/base/release.h"
 #include "proto/genesis/genesis_copy.h"
 
 namespace kimberlite::runtime::backup {
 namespace {
 
-constexpr std::string_view kManifestFile = "backup.json";
-constexpr std::string_view kDigestsFile = "SHA256SUMS";
-constexpr std::size_t kHashBufferBytes = 64UL * 1024;
-
-/// Returns a file's line in the list of digests, in the format of sha256sum(1).
-Result<std::string> digest_line(const std::filesystem::path& folder, const std::filesystem::path& file) {
-  std::ifstream stream(folder / file, std::ios::binary);
-  std::vector<char> buffer(kHashBufferBytes);
+/// Reads `source`, and compares it with the digest that `list` has for `file`. `path` is for errors.
+Result<void> read_checked(const Source& source, const Digests& list, const std::filesystem::path& file,
+                          const std::filesystem::path& path, const Sink& sink) {
+  const auto listed = list.find(file);
+  if (listed == list.end()) return damaged_backup(path, "the file's digest is not listed");
   Sha256 hasher;
-  while (stream) {
-    stream.read(buffer.data(), static_cast<std::streamsize>(buffer.size()));
-    hasher.add({buffer.data(), static_cast<std::size_t>(stream.gcount())});
+  const auto read = source([&](std::string_view piece) {
+    hasher.add(piece);
+    return sink(piece);
+  });
+  if (!read && read.error().reason == Reason::NOT_FOUND) return damaged_backup(path, "the file is missing");
+  TRY(read);
+  if (hasher.finish() != listed->second) return damaged_backup(path, "the file has changed");
+  return {};
+}
+
+void list_missing_databases(const Digests& files, Manifest& manifest) {
+  if (!manifest.omitted.empty()) return;
+  for (const std::string_view database : kDatabases)
+    if (store_kind_of(database) && !files.contains(database))
+      manifest.omitted.push_back(std::string(database) + ": the file was missing or empty when the backup was made");
+}
+
+}  // namespace
+
+std::optional<office::StoreKind> store_kind_of(std::string_view file) {
+  for (const office::StoreKind kind : private_data::kStoreKinds)
+    if (file == office::file_name(kind)) return kind;
+  return std::nullopt;
+}
+
+bool is_replicated(const std::filesystem::path& file) {
+  return *file.begin() == kLogFolder || *file.begin() == kDocumentsFolder;
+}
+
+Result<Backup> Backup::open(const std::filesystem::path& folder, std::optional<AgeIdentity> identity) {
+  const auto list = read_file(folder / kDigestsFile);
+  if (!list && list.error().reason == Reason::NOT_FOUND)
+    return fail(Reason::NOT_FOUND, folder.string(),
+                "this is not a backup, because it has no file " + std::string(kDigestsFile) +
+                    ". Give the folder of one backup that `kimberlited backup` wrote, and run the command as a user "
+                    "who can read it.");
+  TRY(list);
+  Backup backup;
+  backup.folder_ = folder;
+  backup.stored_ = parse_digests(*list);
+  TRY_ASSIGN(const auto manifest, backup.read_listed_file(kManifestFile));
+  TRY_ASSIGN(backup.manifest_, parse_manifest(manifest, folder / kManifestFile));
+  if (backup.is_encrypted()) {
+    TRY_ASSIGN(const auto plaintext_list, backup.read_listed_file(kPlaintextDigestsFile));
+    backup.files_ = parse_digests(plaintext_list);
+    backup.identity_ = std::move(identity);
+    // Report a wrong identity now, so that it is never taken for a damaged part.
+    if (backup.identity_) TRY(backup.genesis());
+  } else {
+    backup.files_ = backup.stored_;
+    backup.files_.erase(kManifestFile);
   }
-  if (!stream.eof()) return io_failure(folder / file, "cannot read", errno);
-  return hasher.finish().hex() + "  " + file.string();
+  if (backup.manifest_.lacks_inventory) list_missing_databases(backup.files_, backup.manifest_);
+  return backup;
+}
+
+std::filesystem::path Backup::path_of(const std::filesystem::path& file) const {
+  return folder_ / stored_name(file, is_encrypted());
+}
+
+Result<void> Backup::check_list() const {
+  if (stored_.size() != manifest_.files) return damaged_backup(folder_ / kDigestsFile, "the list is incomplete");
+  for (const std::string_view required : {kConfigurationFile, kGenesisFile})
+    if (!files_.contains(required)) return damaged_backup(path_of(required), "the file's digest is not listed");
+  return {};
+}
+
+Result<Digest> Backup::check_stored(const std::filesystem::path& file) const {
+  const std::filesystem::path stored = stored_name(file, is_encrypted());
+  TRY(check_listed_file(stored));
+  return stored_.at(stored);
+}
+
+Source Backup::source(const std::filesystem::path& file) const {
+  return [this, file](const Sink& sink) -> Result<void> {
+    if (is_locked()) return identity_required(folder_);
+    const std::filesystem::path path = path_of(file);
+    if (!identity_) return read_checked(file_source(path), files_, file, path, sink);
+    TRY(check_stored(file));
+    return read_checked(identity_->decrypted(path), files_, file, path, sink);
+  };
+}
+
+Result<GenesisDocument> Backup::genesis() const {
+  TRY_ASSIGN(const auto document, content_of(source(kGenesisFile)));
+  return parse_genesis_file(document);
+}
+
+Result<void> Backup::check_listed_file(const std::filesystem::path& stored) const {
+  return read_checked(file_source(folder_ / stored), stored_, stored, folder_ / stored,
+                      [](std::string_view) { return Result<void>(); });
+}
+
+Result<std::string> Backup::read_listed_file(const std::filesystem::path& stored) const {
+  TRY(check_listed_file(stored));
+  return read_file(folder_ / stored);
+}
+
+std::filesystem::path stored_name(const std::filesystem::path& file, bool is_encrypted) {
+  return is_encrypted ? std::filesystem::path(file).concat(kAgeExtension) : file;
 }
 
 std::unexpected<Error> damaged_backup(const std::filesystem::path& file, std::string_view problem) {
@@ -38,97 +122,8 @@ std::unexpected<Error> damaged_backup(const std::filesystem::path& file, std::st
               std::string(problem) + ", so the backup is damaged. Use another copy of it, or an earlier backup.");
 }
 
-/// Returns the files whose digests are listed. The paths come from the folder, so the list cannot name a file outside
-/// it.
-Result<std::set<std::filesystem::path>> verify_digests(const std::filesystem::path& folder) {
-  const auto list = read_file(folder / kDigestsFile);
-  if (!list && list.error().reason == Reason::NOT_FOUND)
-    return fail(Reason::NOT_FOUND, folder.string(),
-                "this is not a backup, because it has no file " + std::string(kDigestsFile) +
-                    ". Give a folder that `kimberlited backup` wrote, and run the command as a user who can read it.");
-  TRY(list);
-  std::set<std::string> unmatched = absl::StrSplit(*list, '\n', absl::SkipEmpty());
-  TRY_ASSIGN(const auto present, files_below(folder));
-  std::set<std::filesystem::path> listed;
-  for (const std::filesystem::path& file : present) {
-    TRY_ASSIGN(const auto line, digest_line(folder, file));
-    if (unmatched.erase(line) > 0) listed.insert(file);
-  }
-  if (!unmatched.empty()) {
-    const std::string& line = *unmatched.begin();
-    const std::string name = line.substr(line.find("  ") == std::string::npos ? 0 : line.find("  ") + 2);
-    return damaged_backup(folder / name, present.contains(name) ? "the file has changed" : "the file is missing");
-  }
-  for (const std::string_view required : {kManifestFile, kConfigurationFile, kGenesisFile})
-    if (!listed.contains(required)) return damaged_backup(folder / required, "the file's digest is not listed");
-  return listed;
-}
-
-/// Reads the manifest. `listed` is the number of files in the list of digests, which reveals a truncated list.
-Result<Manifest> read_manifest(const std::filesystem::path& file, std::size_t listed) {
-  TRY_ASSIGN(const auto text, read_file(file));
-  TRY_ASSIGN(auto fields, parse_object(text, file.string()));
-  if (fields["format"] != kBackupFormat)
-    return fail(Reason::STORE_NEWER_FORMAT, file.string(),
-                "this release reads only backups of format " + std::to_string(kBackupFormat) +
-                    ". Install the release that the file names, or a later one.");
-  if (fields["files"] != listed) return damaged_backup(file.parent_path() / kDigestsFile, "the list is incomplete");
-  const auto text_of = [](const boost::json::value& value) {
-    return value.is_string() ? std::string(value.get_string()) : std::string();
-  };
-  Manifest manifest;
-  manifest.participant = text_of(fields["participant"]);
-  manifest.made = text_of(fields["made"]);
-  if (const auto* omitted = fields["omitted"].if_array())
-    for (const auto& part : *omitted) manifest.omitted.push_back(text_of(part));
-  return manifest;
-}
-
-}  // namespace
-
-Result<std::set<std::filesystem::path>> files_below(const std::filesystem::path& folder) {
-  std::set<std::filesystem::path> files;
-  std::error_code status;
-  if (!std::filesystem::exists(folder, status) && !status) return files;
-  for (std::filesystem::recursive_directory_iterator at(folder, status), end; at != end; at.increment(status))
-    if (std::error_code ignored; at->is_regular_file(ignored)) files.insert(at->path().lexically_relative(folder));
-  if (status) return io_failure(folder, "cannot list the folder", status.value());
-  return files;
-}
-
-Result<void> finish_backup(const std::filesystem::path& folder, const Manifest& manifest) {
-  TRY_ASSIGN(auto files, files_below(folder));
-  files.emplace(kManifestFile);
-  const boost::json::object fields{{"format", kBackupFormat},
-                                   {"release", release_version()},
-                                   {"participant", manifest.participant},
-                                   {"made", manifest.made},
-                                   {"files", files.size()},
-                                   {"omitted", boost::json::value_from(manifest.omitted)}};
-  TRY(write_new_file(folder / kManifestFile, boost::json::serialize(fields) + "\n", kSecretMode));
-  std::string list;
-  for (const std::filesystem::path& file : files) {
-    TRY_ASSIGN(const auto line, digest_line(folder, file));
-    list.append(line).append("\n");
-  }
-  return write_new_file(folder / kDigestsFile, list, kSecretMode);
-}
-
-Result<Backup> verify_backup(const std::filesystem::path& folder) {
-  TRY_ASSIGN(auto files, verify_digests(folder));
-  TRY_ASSIGN(auto manifest, read_manifest(folder / kManifestFile, files.size()));
-  TRY_ASSIGN(const auto document, read_file(folder / kGenesisFile));
-  TRY_ASSIGN(auto genesis, parse_genesis_file(document));
-  for (const std::string_view database : kDatabases)
-    if (files.contains(database) && tables::is_damaged(folder / database, [] { return false; }))
-      return damaged_backup(folder / database, "the database fails its integrity check");
-  Backup backup{folder, std::move(manifest), std::move(genesis), std::move(files), std::nullopt};
-  if (backup.files.contains(std::filesystem::path(kLogFolder) / "checkpoint")) {
-    TRY_ASSIGN(auto log, open_log_copy(folder / kLogFolder, backup.genesis));
-    TRY(verify_entries(log));
-    backup.log = std::move(log);
-  }
-  return backup;
+std::unexpected<Error> identity_required(const std::filesystem::path& folder) {
+  return fail(Reason::BAD_REQUEST, folder.string(), "the backup is encrypted. Name its identity file with --identity.");
 }
 
 }  // namespace kimberlite::runtime::backup

@@ -1,26 +1,23 @@
-// The layout of a backup, and its verification. manual/reference/files.md describes the format. Thread-safe.
+// The layout of a backup, and how its files are read. manual/reference/files.md describes the format. Thread-safe.
 #pragma once
 
 #include <array>
-#include <cstdint>
 #include <filesystem>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
-#include <vector>
 
-#include "node/office/notes.h"
 #include "node/office/store.h"
-#include "node/runtime/backup/log_copy.h"
+#include "node/runtime/backup/age.h"
+#include "node/runtime/backup/file_pieces.h"
+#include "node/runtime/backup/manifest.h"
+#include "node/runtime/mail/outbox.h"
 #include "proto/base/error.h"
 #include "proto/genesis/genesis.h"
 
 namespace kimberlite::runtime::backup {
 
-inline constexpr std::int64_t kBackupFormat = 1;
-
-// The paths in a backup.
+// The paths in a backup. In an encrypted backup, each file's name also has kAgeExtension.
 inline constexpr std::string_view kConfigurationFile = "kimberlited.toml";
 inline constexpr std::string_view kGenesisFile = "genesis.json";
 inline constexpr std::string_view kViewingKeysFolder = "viewing-keys";
@@ -29,34 +26,63 @@ inline constexpr std::string_view kCertificateKeyFile = "tls/key.pem";
 inline constexpr std::string_view kLogFolder = "log";
 /// The SQLite files and the folders that a backup takes from the data folder, under the same paths. Only these are
 /// ever restored into a data folder, so a restore cannot bring back a vote journal.
-inline constexpr std::array<std::string_view, 3> kDatabases{office::kNotesFileName, office::kStoreFileName,
-                                                            "tables/refusals.sqlite"};
+inline constexpr std::array<std::string_view, 4> kDatabases{office::kNotesFileName, office::kStoreFileName,
+                                                            "tables/refusals.sqlite", mail::kOutboxFileName};
 inline constexpr std::array<std::string_view, 2> kEvidenceFolders{"evidence", "recovery-conflicts"};
+inline constexpr std::string_view kDocumentsFolder = "documents";
 
-struct Manifest {
-  std::string participant;
-  std::string made;                  ///< the time, in RFC 3339
-  std::vector<std::string> omitted;  ///< one error for each part that could not be copied
+/// Returns which of the office's two databases a file of a backup is, or nullopt for any other file.
+std::optional<office::StoreKind> store_kind_of(std::string_view file);
+/// Returns true for a file of the log or of a document. Peers can supply these, and their content never changes.
+bool is_replicated(const std::filesystem::path& file);
+
+/// A backup whose manifest has been read. Opening it checks no other file, but every read checks what it reads.
+class Backup {
+ public:
+  /// `identity` decrypts an encrypted backup. Fails with NOT_FOUND if the folder is not a backup, with
+  /// STORE_NEWER_FORMAT, with STORE_CORRUPT, or with STORE_IO if the identity does not fit.
+  static Result<Backup> open(const std::filesystem::path& folder, std::optional<AgeIdentity> identity = std::nullopt);
+
+  [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
+  /// For a backup of release 0.4.0, the omitted parts include the databases that it lacks.
+  [[nodiscard]] const Manifest& manifest() const { return manifest_; }
+  [[nodiscard]] const std::optional<AgeIdentity>& identity() const { return identity_; }
+  /// Returns the names and digests of the node's files as plaintext. Omits files that were added to the folder later.
+  [[nodiscard]] const Digests& files() const { return files_; }
+  [[nodiscard]] bool is_encrypted() const { return !manifest_.recipients.empty(); }
+  /// Returns true if the backup is encrypted, and was opened without an identity.
+  [[nodiscard]] bool is_locked() const { return is_encrypted() && !identity_; }
+  /// Returns where one of files() is stored.
+  [[nodiscard]] std::filesystem::path path_of(const std::filesystem::path& file) const;
+
+  /// Fails with STORE_CORRUPT if lines of the list of digests are missing.
+  [[nodiscard]] Result<void> check_list() const;
+  /// Checks and returns the digest of the file as it is stored, which needs no identity. Fails with STORE_CORRUPT or
+  /// STORE_IO.
+  [[nodiscard]] Result<Digest> check_stored(const std::filesystem::path& file) const;
+  /// Returns the plaintext of a file. The source refers to this object. It fails with BAD_REQUEST if the backup is
+  /// locked, with STORE_IO, or with STORE_CORRUPT, which may come after the last piece.
+  [[nodiscard]] Source source(const std::filesystem::path& file) const;
+  /// Fails like source() and parse_genesis_file().
+  [[nodiscard]] Result<GenesisDocument> genesis() const;
+
+ private:
+  Backup() = default;
+  [[nodiscard]] Result<void> check_listed_file(const std::filesystem::path& stored) const;
+  [[nodiscard]] Result<std::string> read_listed_file(const std::filesystem::path& stored) const;
+
+  std::filesystem::path folder_;
+  Manifest manifest_;
+  std::optional<AgeIdentity> identity_;
+  Digests stored_;
+  Digests files_;
 };
 
-/// Writes the manifest and the list of digests, which complete the backup in `folder`. Fails with STORE_IO.
-Result<void> finish_backup(const std::filesystem::path& folder, const Manifest& manifest);
-
-/// A backup that has passed verify_backup().
-struct Backup {
-  std::filesystem::path folder;
-  Manifest manifest;
-  GenesisDocument genesis;
-  std::set<std::filesystem::path> files;  ///< relative to `folder`; omits files that were added to the folder later
-  std::optional<LogCopy> log;
-};
-
-/// Checks every file's digest, the integrity of the databases, and the log against the validators' signatures. Changes
-/// no file. Fails with NOT_FOUND if the folder is not a backup, with STORE_NEWER_FORMAT, with STORE_CORRUPT if a file
-/// is missing or has changed, or with the errors of open_log_copy and read_entries.
-Result<Backup> verify_backup(const std::filesystem::path& folder);
-
-/// Returns the paths of all files below `folder`, relative to it, or none if it does not exist. Fails with STORE_IO.
-Result<std::set<std::filesystem::path>> files_below(const std::filesystem::path& folder);
+/// Returns the name under which a file is stored.
+std::filesystem::path stored_name(const std::filesystem::path& file, bool is_encrypted);
+/// Returns the error for a damaged file of a backup.
+std::unexpected<Error> damaged_backup(const std::filesystem::path& file, std::string_view problem);
+/// Returns the error for an encrypted backup that a command cannot read.
+std::unexpected<Error> identity_required(const std::filesystem::path& folder);
 
 }  // namespace kimberlite::runtime::backup

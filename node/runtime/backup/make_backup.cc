@@ -1,66 +1,29 @@
 #include "node/runtime/backup/make_backup.h"
 
+#include <absl/cleanup/cleanup.h>
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <optional>
+#include <system_error>
 #include <utility>
 
-#include "node/runtime/backup/node_files.h"
-#include "node/runtime/daemon/startup.h"
-#include "node/tables/sqlite.h"
+#include "node/runtime/backup/backup_writer.h"
+#include "node/runtime/backup/collection.h"
+#include "node/runtime/backup/series.h"
+#include "node/runtime/backup/verification.h"
+#include "node/runtime/daemon/backup_record.h"
 #include "proto/base/civil_time.h"
-#include "proto/base/files.h"
+#include "storage/store_import.h"
 
 namespace kimberlite::runtime::backup {
 namespace {
 
-/// Copies an SQLite file as of one transaction, so the node may be writing to it. Skips a missing or empty file.
-Result<void> copy_database(const std::filesystem::path& from, const std::filesystem::path& to) {
-  std::error_code status;
-  if ((!std::filesystem::exists(from, status) && !status) || std::filesystem::file_size(from, status) == 0) return {};
-  TRY(make_folder(to.parent_path()));
-  TRY(write_new_file(to, "", kSecretMode));  // SQLite would create the file with a public mode.
-  auto copied = [&]() -> Result<void> {
-    TRY_ASSIGN(auto database, tables::Database::open(from, tables::Database::Mode::kRead));
-    TRY_ASSIGN(auto vacuum, database.prepare("VACUUM INTO ?"));
-    return vacuum.bind(0, std::string_view(to.native())).run();
-  }();
-  if (copied) return {};
-  std::filesystem::remove(to, status);
-  return fail(copied.error().reason, from.string(), copied.error().message);
-}
-
-/// Copies the files below a folder, except for the node key, which an operator may have put there.
-Result<void> copy_files_below(const std::filesystem::path& from, const std::filesystem::path& to,
-                              const std::filesystem::path& key_file) {
-  TRY_ASSIGN(const auto files, files_below(from));
-  for (const std::filesystem::path& file : files)
-    if (std::error_code ignored; !std::filesystem::equivalent(from / file, key_file, ignored))
-      TRY(NodeFiles().copy(from / file, to / file, kSecretMode));
-  return {};
-}
-
-Result<void> fill_backup(const std::filesystem::path& configuration_file, const Configuration& configuration,
-                         const std::filesystem::path& folder, TimeMs now) {
-  TRY_ASSIGN(const auto configured, read_genesis(configuration));
-  TRY_ASSIGN(const auto stored, genesis_for_store(configuration, configured));
-  const NodeFiles files;
-  TRY(files.make_private_folder(folder));
-  TRY(files.copy(configuration_file, folder / kConfigurationFile, kSecretMode));
-  TRY(files.write(folder / kGenesisFile, stored.genesis.bytes));
-  Manifest manifest{configuration.participant, format_time(now), {}};
-  const auto attempt = [&manifest](const auto& copied) {
-    if (!copied) manifest.omitted.push_back(copied.error().field + ": " + copied.error().message);
-  };
-  attempt(copy_files_below(configuration.viewing_keys_dir, folder / kViewingKeysFolder, configuration.key_file));
-  if (!configuration.tls_certificate_file.empty()) {
-    attempt(files.copy(configuration.tls_certificate_file, folder / kCertificateFile, kSecretMode));
-    attempt(files.copy(configuration.tls_key_file, folder / kCertificateKeyFile, kSecretMode));
-  }
-  for (const std::string_view database : kDatabases)
-    attempt(copy_database(configuration.data_dir / database, folder / database));
-  for (const std::string_view evidence : kEvidenceFolders)
-    attempt(copy_files_below(configuration.data_dir / evidence, folder / evidence, configuration.key_file));
-  // The log comes last, so that it includes the events to which the office's records refer.
-  attempt(write_log_copy(configuration.data_dir / "store", stored.genesis, folder / kLogFolder));
-  return finish_backup(folder, manifest);
+std::filesystem::path resolved_folder(const std::filesystem::path& out) {
+  std::error_code ignored;
+  const auto folder = std::filesystem::weakly_canonical(std::filesystem::absolute(out, ignored), ignored);
+  return folder.has_filename() ? folder : folder.parent_path();
 }
 
 Result<void> check_backup_target(const std::filesystem::path& folder, const Configuration& configuration) {
@@ -78,23 +41,105 @@ Result<void> check_backup_target(const std::filesystem::path& folder, const Conf
   return {};
 }
 
+/// One call of make_backup().
+class BackupRun {
+ public:
+  BackupRun(const Configuration& configuration, const BackupRequest& request, const NodeFiles& files, TimeMs now)
+      : configuration_(configuration),
+        request_(request),
+        files_(files),
+        now_(now),
+        record_(read_backup_record(configuration.data_dir)) {
+    manifest_.participant = configuration.participant;
+    manifest_.made = format_time(now);
+    manifest_.is_quick = request.is_quick;
+  }
+
+  Result<MadeBackup> run(const std::filesystem::path& configuration_file) {
+    const std::filesystem::path out = resolved_folder(request_.out);
+    if (request_.keep > 0) series_.emplace(out, series_id());
+    const std::filesystem::path folder = series_ ? series_->enrol(manifest_) : out;
+    TRY(check_backup_target(folder, configuration_));
+    const auto unfinished = series_ ? series_->unfinished_folder() : std::filesystem::path(out).concat(".unfinished");
+    std::error_code ignored;
+    std::filesystem::remove_all(unfinished, ignored);  // An interrupted backup may have left it.
+    auto written = write(configuration_file, unfinished);
+    if (written) written = NodeFiles().publish(unfinished, folder);
+    if (!written) std::filesystem::remove_all(unfinished, ignored);
+    TRY(written);
+    TRY_ASSIGN(auto backup, Backup::open(folder));
+    if (manifest_.omitted.empty()) conclude();
+    return MadeBackup{std::move(backup), std::move(deleted_), std::move(warnings_)};
+  }
+
+ private:
+  std::string series_id() {
+    if (record_.series.empty()) {
+      record_.series = Series::new_id();
+      // Nothing is written to a folder without a store, which may be the mount point of a missing disk.
+      if (storage::store_exists(configuration_.data_dir / "store")) save_record();
+    }
+    return record_.series;
+  }
+
+  Result<void> write(const std::filesystem::path& configuration_file, const std::filesystem::path& folder) {
+    TRY(NodeFiles().make_private_folder(folder));
+    BackupWriter writer(folder, request_.recipients,
+                        series_ && !request_.is_quick ? series_->newest_with_log() : std::nullopt);
+    TRY(collect_files(configuration_file, configuration_, writer, manifest_));
+    TRY(writer.finish(manifest_));
+    for (const std::filesystem::path& file : writer.damaged_earlier())
+      warnings_.push_back(file.string() +
+                          " is damaged or missing, in that backup and perhaps in earlier ones, which share the file. "
+                          "The new backup has a good copy. Check the disk.");
+    TRY_ASSIGN(const auto backup, Backup::open(folder));
+    TRY(verify_backup(backup));
+    return {};
+  }
+
+  /// Records a complete backup, and deletes those that it makes superfluous.
+  void conclude() {
+    record_.last = now_;
+    if (!request_.is_quick) record_.last_full = now_;
+    save_record();
+    if (!series_) return;
+    if (auto deleted = series_->prune(manifest_, request_.keep))
+      deleted_ = *std::move(deleted);
+    else
+      warnings_.push_back("not all old backups were deleted: " + deleted.error().to_string());
+  }
+
+  void save_record() {
+    const auto saved = files_.write(backup_record_path(configuration_.data_dir), format_backup_record(record_));
+    if (saved) return;
+    warnings_.push_back(saved.error().field + ": " + saved.error().message +
+                        ". The node's metrics will not show this backup, and --keep may never delete it. Let this "
+                        "command write to the data folder.");
+  }
+
+  const Configuration& configuration_;
+  const BackupRequest& request_;
+  const NodeFiles& files_;
+  TimeMs now_;
+  BackupRecord record_;
+  Manifest manifest_;
+  std::optional<Series> series_;
+  std::vector<std::filesystem::path> deleted_;
+  std::vector<std::string> warnings_;
+};
+
 }  // namespace
 
-Result<Backup> make_backup(const std::filesystem::path& configuration_file, const Configuration& configuration,
-                           const std::filesystem::path& out, TimeMs now) {
-  std::error_code ignored;
-  auto folder = std::filesystem::weakly_canonical(std::filesystem::absolute(out, ignored), ignored);
-  if (!folder.has_filename()) folder = folder.parent_path();
-  TRY(check_backup_target(folder, configuration));
-  const std::filesystem::path unfinished = folder.string() + ".unfinished";
-  std::filesystem::remove_all(unfinished, ignored);  // An interrupted backup may have left it.
-  auto backup = [&]() -> Result<Backup> {
-    TRY(fill_backup(configuration_file, configuration, unfinished, now));
-    TRY(NodeFiles().publish(unfinished, folder));
-    return verify_backup(folder);
-  }();
-  if (!backup) std::filesystem::remove_all(unfinished, ignored);
-  return backup;
+Result<MadeBackup> make_backup(const std::filesystem::path& configuration_file, const Configuration& configuration,
+                               const BackupRequest& request, const NodeFiles& files, TimeMs now) {
+  // The hourly and the daily backup share the record, the scratch folder and their series. Without a data folder, there
+  // is nothing to share.
+  const int lock = ::open(configuration.data_dir.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  const absl::Cleanup unlock = [lock] {
+    if (lock >= 0) ::close(lock);
+  };
+  if (lock >= 0) ::flock(lock, LOCK_EX);
+  return BackupRun(configuration, request, files, now).run(configuration_file);
 }
 
 }  // namespace kimberlite::runtime::backup

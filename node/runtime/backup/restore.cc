@@ -1,13 +1,17 @@
 #include "node/runtime/backup/restore.h"
 
 #include <algorithm>
-#include <fstream>
-#include <iterator>
+#include <cstdint>
+#include <string>
+#include <system_error>
 #include <utility>
 
 #include "node/runtime/backup/seeding.h"
+#include "node/runtime/backup/verification.h"
 #include "node/runtime/daemon/restored_key.h"
 #include "node/runtime/daemon/startup.h"
+#include "node/runtime/private_data/inventory.h"
+#include "node/tables/sqlite.h"
 #include "proto/base/files.h"
 #include "proto/keys/key_file.h"
 #include "storage/read_only_store.h"
@@ -18,12 +22,14 @@ namespace {
 
 /// Where one file of the backup belongs.
 struct Placement {
-  enum class Kind {
+  enum class Kind : std::uint8_t {
     kSettings,     ///< belongs to this process's user, and the node only reads it; an existing file is kept
     kCertificate,  ///< an existing file is kept, because it may be newer
     kPrivateData,  ///< an existing file with other contents stops the restore
+    kDatabase,     ///< like kPrivateData, unless an earlier attempt at a restore wrote the existing file
+    kDocument,     ///< an existing file is kept, and a damaged one in the backup is skipped
   };
-  std::filesystem::path from;
+  std::filesystem::path file;  ///< its name in the backup
   std::filesystem::path to;
   Kind kind{};
 };
@@ -33,11 +39,10 @@ bool is_present(const std::filesystem::path& path) {
   return std::filesystem::exists(path, ignored);
 }
 
-bool has_other_contents(const Placement& file) {
-  if (!is_present(file.to)) return false;
-  std::ifstream one(file.from, std::ios::binary);
-  std::ifstream other(file.to, std::ios::binary);
-  return !std::equal(std::istreambuf_iterator<char>(one), {}, std::istreambuf_iterator<char>(other), {});
+bool has_other_contents(const Backup& backup, const Placement& placement) {
+  if (!is_present(placement.to)) return false;
+  const auto digest = digest_of(file_source(placement.to));
+  return !digest || *digest != backup.files().at(placement.file);
 }
 
 std::vector<Placement> place_files(const Backup& backup, const std::filesystem::path& configuration_file,
@@ -45,27 +50,47 @@ std::vector<Placement> place_files(const Backup& backup, const std::filesystem::
   using enum Placement::Kind;
   std::vector<Placement> all;
   const auto add = [&](const std::filesystem::path& file, const std::filesystem::path& to, Placement::Kind kind) {
-    if (backup.files.contains(file) && !to.empty()) all.push_back({backup.folder / file, to, kind});
+    if (backup.files().contains(file) && !to.empty()) all.push_back({file, to, kind});
   };
   add(kConfigurationFile, configuration_file, kSettings);
   add(kGenesisFile, configuration.genesis_file, kSettings);
   add(kCertificateFile, configuration.tls_certificate_file, kCertificate);
   add(kCertificateKeyFile, configuration.tls_key_file, kCertificate);
-  for (const std::string_view database : kDatabases) add(database, configuration.data_dir / database, kPrivateData);
-  for (const std::filesystem::path& file : backup.files) {
+  for (const std::string_view database : kDatabases) add(database, configuration.data_dir / database, kDatabase);
+  for (const auto& [file, digest] : backup.files()) {
     const std::string folder = file.begin()->string();
     if (folder == kViewingKeysFolder)
       add(file, configuration.viewing_keys_dir / file.lexically_relative(folder), kPrivateData);
     else if (std::ranges::find(kEvidenceFolders, folder) != kEvidenceFolders.end())
       add(file, configuration.data_dir / file, kPrivateData);
+    else if (folder == kDocumentsFolder && file.extension().empty())
+      add(file, configuration.data_dir / file, kDocument);
   }
   return all;
 }
 
-Result<void> check_same_network(const Backup& backup, const Configuration& configuration) {
+/// Returns the existing files that the restore keeps although they differ, or fails if one of them stops it.
+Result<std::vector<std::filesystem::path>> find_kept_files(const Backup& backup,
+                                                           const std::vector<Placement>& placements, bool is_repeated) {
+  using enum Placement::Kind;
+  std::vector<std::filesystem::path> kept;
+  for (const Placement& placement : placements) {
+    // A restored database differs from the backup's, because private_data::adopt_restored() has changed it.
+    if (placement.kind == kDocument || (placement.kind == kDatabase && is_repeated)) continue;
+    if (!has_other_contents(backup, placement)) continue;
+    if (placement.kind == kPrivateData || placement.kind == kDatabase)
+      return fail(Reason::BAD_REQUEST, placement.to.string(),
+                  "the file exists and differs from the backup's, so nothing was restored. Move it to another folder, "
+                  "and run the command again.");
+    kept.push_back(placement.to);
+  }
+  return kept;
+}
+
+Result<void> check_same_network(const GenesisDocument& of_backup, const Configuration& configuration) {
   if (!is_present(configuration.genesis_file)) return {};
   TRY_ASSIGN(const auto genesis, read_genesis(configuration));
-  if (genesis.chain_id == backup.genesis.chain_id) return {};
+  if (genesis.chain_id == of_backup.chain_id) return {};
   return fail(Reason::STORE_OTHER_NETWORK, configuration.genesis_file.string(),
               "this genesis document differs from that of the backup. Check that you chose the right backup and the "
               "right --config.");
@@ -104,79 +129,118 @@ Result<SecretKey> choose_node_key(const Configuration& configuration) {
               "record of the old key's votes is lost. Destroy this file with `shred -u`, and run the command again.");
 }
 
-Result<void> copy_into_place(const Placement& file, const NodeFiles& files) {
-  if (is_present(file.to)) return {};
-  if (file.kind == Placement::Kind::kSettings) return NodeFiles().copy(file.from, file.to, kPublicMode);
-  if (file.kind == Placement::Kind::kPrivateData) TRY(files.make_private_folder(file.to.parent_path()));
-  return files.copy(file.from, file.to, kSecretMode);
+/// Creates the folders that hold a private file, as many as its name in the backup has, so that the node owns them all.
+Result<void> make_private_parents(const std::filesystem::path& file, const std::filesystem::path& to,
+                                  const NodeFiles& files) {
+  if (!file.has_parent_path()) return {};
+  TRY(make_private_parents(file.parent_path(), to.parent_path(), files));
+  return files.make_private_folder(to.parent_path());
+}
+
+/// Returns the new path of the replaced file, or an empty path if there was none.
+Result<std::filesystem::path> replace_database(const Backup& backup, std::string_view database,
+                                               const std::filesystem::path& data_dir, const NodeFiles& files,
+                                               TimeMs now) {
+  const std::filesystem::path file = data_dir / database;
+  const std::filesystem::path copy = file.string() + ".restored";
+  const std::filesystem::path replaced = file.string() + ".replaced-" + std::to_string(now.value);
+  TRY(files.make_private_folder(data_dir));
+  TRY(make_private_parents(database, file, files));
+  tables::remove_database(copy);
+  TRY(files.write(copy, kSecretMode, backup.source(database)));
+  if (const auto kind = store_kind_of(database))
+    TRY(files.as_owner([&] { return private_data::adopt_restored(copy, *kind, data_dir, now); }));
+  const bool existed = is_present(file);
+  // The write-ahead log moves with its database. SQLite would otherwise apply it to the restored file.
+  for (const char* suffix : {"-wal", "-shm", "-journal", ""})
+    if (is_present(file.string() + suffix))
+      TRY(move_file(file.string() + suffix, replaced.string() + suffix, IfExists::kFail));
+  TRY(files.publish(copy, file));
+  return existed ? replaced : std::filesystem::path();
+}
+
+Result<void> copy_into_place(const Backup& backup, const Placement& placement, const NodeFiles& files) {
+  using enum Placement::Kind;
+  if (is_present(placement.to)) return {};
+  const Source source = backup.source(placement.file);
+  if (placement.kind == kSettings) return NodeFiles().write(placement.to, kPublicMode, source);
+  if (placement.kind != kCertificate) TRY(make_private_parents(placement.file, placement.to, files));
+  return files.write(placement.to, kSecretMode, source);
+}
+
+/// Makes the node report a database that the backup omitted as lost. It would otherwise start with an empty one.
+Result<void> record_omitted_databases(const Backup& backup, const std::filesystem::path& data_dir) {
+  if (backup.manifest().omitted.empty()) return {};
+  for (const office::StoreKind kind : private_data::kStoreKinds)
+    if (!backup.files().contains(office::file_name(kind)))
+      TRY(private_data::write_database_record(data_dir, private_data::part_of(kind), {}));
+  return {};
+}
+
+/// Returns the errors of the documents that it skips.
+Result<std::vector<Error>> restore_files(const Backup& backup, const std::vector<Placement>& placements,
+                                         const std::filesystem::path& data_dir, const NodeFiles& files, TimeMs now) {
+  std::vector<Error> skipped;
+  for (const Placement& placement : placements) {
+    if (placement.kind == Placement::Kind::kDatabase) {
+      TRY(replace_database(backup, placement.file.native(), data_dir, files, now));
+    } else if (const auto copied = copy_into_place(backup, placement, files); !copied) {
+      if (placement.kind != Placement::Kind::kDocument) return std::unexpected(copied.error());
+      skipped.push_back(copied.error());
+    }
+  }
+  return skipped;
 }
 
 }  // namespace
 
 Result<Configuration> configuration_for_restore(const Backup& backup, const std::filesystem::path& file) {
   if (!is_present(file)) {
-    TRY_ASSIGN(const auto text, read_file(backup.folder / kConfigurationFile));
+    TRY_ASSIGN(const auto text, content_of(backup.source(kConfigurationFile)));
     return parse_configuration(text, std::filesystem::absolute(file).parent_path());
   }
   auto configuration = read_configuration(file);
-  if (!configuration || configuration->participant == backup.manifest.participant) return configuration;
+  if (!configuration || configuration->participant == backup.manifest().participant) return configuration;
   return fail(Reason::BAD_REQUEST, file.string(),
               "this configuration is for the node of " + configuration->participant + ", but the backup is of " +
-                  backup.manifest.participant + ". Check that you chose the right backup and the right --config.");
+                  backup.manifest().participant + ". Check that you chose the right backup and the right --config.");
 }
 
 Result<Restored> restore_node(const Backup& backup, const std::filesystem::path& configuration_file,
-                              const Configuration& configuration, const NodeFiles& files) {
+                              const Configuration& configuration, const NodeFiles& files, TimeMs now) {
   TRY(check_no_node(configuration));
-  TRY(check_same_network(backup, configuration));
+  TRY(verify_private_files(backup));
+  TRY_ASSIGN(const auto genesis, backup.genesis());
+  TRY(check_same_network(genesis, configuration));
   TRY_ASSIGN(auto key, choose_node_key(configuration));
-  Restored restored{std::move(key), std::nullopt, {}};
+  Restored restored{std::move(key), std::nullopt, {}, {}};
   const std::vector<Placement> placements = place_files(backup, configuration_file, configuration);
-  for (const Placement& file : placements) {
-    if (!has_other_contents(file)) continue;
-    if (file.kind == Placement::Kind::kPrivateData)
-      return fail(Reason::BAD_REQUEST, file.to.string(),
-                  "the file exists and differs from the backup's, so nothing was restored. Move it to another folder, "
-                  "and run the command again.");
-    restored.kept.push_back(file.to);
-  }
+  TRY_ASSIGN(restored.kept, find_kept_files(backup, placements, is_present(configuration.key_file)));
   // The key is named before any other file exists, so that even an interrupted restore keeps other keys from voting.
   TRY(files.make_private_folder(configuration.data_dir));
   TRY(files.write(restored_key_path(configuration.data_dir), restored.node_key.public_key().hex() + "\n"));
   TRY(files.write(configuration.key_file, format_key(restored.node_key).view()));
-  for (const Placement& file : placements) TRY(copy_into_place(file, files));
-  if (backup.log) {
-    TRY_ASSIGN(const auto tip,
-               seed_store(configuration, backup.genesis, *backup.log, restored.node_key.public_key(), files));
-    restored.tip = tip;
-  }
+  TRY_ASSIGN(restored.skipped, restore_files(backup, placements, configuration.data_dir, files, now));
+  TRY(files.as_owner([&] { return record_omitted_databases(backup, configuration.data_dir); }));
+  const auto log = verify_log_of(backup);
+  if (!log) restored.skipped.push_back(log.error());
+  if (!log || !*log) return restored;
+  TRY_ASSIGN(restored.tip, seed_store(configuration, genesis, **log, restored.node_key.public_key(), files));
   return restored;
 }
 
 Result<std::filesystem::path> restore_database(const Backup& backup, std::string_view database,
                                                const Configuration& configuration, const NodeFiles& files, TimeMs now) {
-  TRY(check_same_network(backup, configuration));
+  TRY_ASSIGN(const auto genesis, backup.genesis());
+  TRY(check_same_network(genesis, configuration));
   if (storage::is_in_use(configuration.data_dir / "store"))
     return fail(Reason::STORE_LOCKED, configuration.data_dir.string(),
                 "the node is running. Stop it, and run the command again.");
-  if (!backup.files.contains(database))
-    return fail(Reason::NOT_FOUND, (backup.folder / database).string(),
+  if (!backup.files().contains(database))
+    return fail(Reason::NOT_FOUND, backup.path_of(database).string(),
                 "the backup does not contain this file. Use another backup.");
-  const std::filesystem::path file = configuration.data_dir / database;
-  const std::filesystem::path copy = file.string() + ".restored";
-  const std::filesystem::path replaced = file.string() + ".replaced-" + std::to_string(now.value);
-  TRY(files.make_private_folder(configuration.data_dir));
-  TRY(files.copy(backup.folder / database, copy, kSecretMode));
-  const bool existed = is_present(file);
-  // The write-ahead log moves with its database. SQLite would otherwise apply it to the restored file.
-  for (const char* suffix : {"-wal", "-shm", "-journal", ""}) {
-    std::error_code status;
-    if (is_present(file.string() + suffix))
-      std::filesystem::rename(file.string() + suffix, replaced.string() + suffix, status);
-    if (status) return io_failure(file.string() + suffix, "cannot rename", status.value());
-  }
-  TRY(files.publish(copy, file));
-  return existed ? replaced : std::filesystem::path();
+  TRY(verify_file(backup, database));
+  return replace_database(backup, database, configuration.data_dir, files, now);
 }
 
 }  // namespace kimberlite::runtime::backup

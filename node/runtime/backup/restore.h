@@ -1,4 +1,5 @@
-// Restores a node from a verified backup. Not thread-safe.
+// Restores a node, or one of its databases, from a backup. Each function verifies what it needs before it changes
+// anything. Not thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -15,24 +16,26 @@
 namespace kimberlite::runtime::backup {
 
 /// Returns the configuration that a restore uses: that in `file`, or the backup's if `file` does not exist. Fails with
-/// BAD_CONFIGURATION, or with BAD_REQUEST if the file is for another participant.
+/// BAD_CONFIGURATION, with BAD_REQUEST if the file is for another participant, or like Backup::source().
 Result<Configuration> configuration_for_restore(const Backup& backup, const std::filesystem::path& file);
 
 struct Restored {
   SecretKey node_key;
-  std::optional<storage::Tip> tip;          ///< nullopt if the backup has no log
+  std::optional<storage::Tip> tip;          ///< nullopt if no log was restored
   std::vector<std::filesystem::path> kept;  ///< existing settings and TLS files that differ from the backup's
+  std::vector<Error> skipped;               ///< why the log or a document was not restored; peers can supply both
 };
 
-/// Restores everything to a machine that has no node, and creates a new node key (restored_key.h). Replaces no file.
+/// Restores everything to a machine that has no node, and creates a new node key (restored_key.h). Destroys no file.
 /// If the call is interrupted, it can be repeated. Fails with BAD_REQUEST, before it changes anything, if the machine
-/// has a store, a vote journal, another node key, or other private data. Also fails like seed_store.
+/// has a store, a vote journal, another node key, or other private data. Also fails like verify_private_files() and
+/// seed_store().
 Result<Restored> restore_node(const Backup& backup, const std::filesystem::path& configuration_file,
-                              const Configuration& configuration, const NodeFiles& files);
+                              const Configuration& configuration, const NodeFiles& files, TimeMs now);
 
 /// Replaces one of kDatabases on a stopped node. Returns the new path of the replaced file, or an empty path if there
 /// was none. Fails with STORE_LOCKED if the node is running, with NOT_FOUND if the backup lacks the database, with
-/// STORE_OTHER_NETWORK or with STORE_IO.
+/// STORE_OTHER_NETWORK, or like verify_file().
 Result<std::filesystem::path> restore_database(const Backup& backup, std::string_view database,
                                                const Configuration& configuration, const NodeFiles& files, TimeMs now);
 

@@ -34,7 +34,7 @@ class LogExecutor {
     TRY_ASSIGN(const auto header, decode_block_leaf(leaf));
     if (header.parent != execution_.newest())
       return fail(
-          Reason::WRONG_NETWORK, copy_.folder.string(),
+          Reason::WRONG_NETWORK, copy_.files.folder.string(),
           "block " + std::to_string(header.height.value) +
               " does not continue this node's network. Check that the log belongs to the node's genesis document.");
     TRY_ASSIGN(auto block, execution_.execute_final(std::string(leaf), std::exchange(envelopes_, {})));
@@ -73,7 +73,7 @@ class LogExecutor {
     const std::uint64_t epoch = block.header.epoch.value;
     if (epoch <= copy_.epoch_links.size() && finalization_of_link(copy_.epoch_links[epoch - 1]).block == block.digest)
       return copy_.epoch_links[epoch - 1];
-    return fail(Reason::PROOF_INVALID, (copy_.folder / kEpochsFile).string(),
+    return fail(Reason::PROOF_INVALID, (copy_.files.folder / kEpochsFile).string(),
                 "the file does not prove how epoch " + std::to_string(epoch) +
                     " of this log ended. Use another copy, or repair a mirror by running `kimberlite mirror` again.");
   }
@@ -126,8 +126,6 @@ Result<void> check_no_store(const Configuration& configuration) {
 Result<storage::Tip> seed_store(const Configuration& configuration, const GenesisDocument& genesis, const LogCopy& copy,
                                 const PublicKey& node_key, const NodeFiles& files) {
   TRY(check_no_store(configuration));
-  // Verify first, so that a damaged file is reported as such and not as a failure of the rules.
-  TRY(verify_entries(copy));
   TRY(files.make_private_folder(configuration.data_dir));
   const auto unfinished = configuration.data_dir / "store.seeding";
   std::error_code ignored;

@@ -9,7 +9,7 @@
 
 namespace kimberlite::runtime::backup {
 
-/// Verifies the copy, and executes every block of it. The store gets its final name only when it is complete, so an
+/// Executes every block of the copy. The store gets its final name only when it is complete, so an
 /// interrupted call can be repeated. Returns the store's newest block.
 ///
 /// The new store retires each key with which this participant has been a validator, unless the data folder has that

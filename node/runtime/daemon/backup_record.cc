@@ -1,0 +1,45 @@
+#include "node/runtime/daemon/backup_record.h"
+
+#include <algorithm>
+#include <boost/json.hpp>
+#include <cstddef>
+#include <cstdint>
+
+#include "proto/base/files.h"
+#include "proto/base/json_object.h"
+
+namespace kimberlite::runtime {
+namespace {
+
+constexpr std::size_t kBackupRecordBytesMax = 4096;
+
+TimeMs recorded_backup_time(const boost::json::value& value) {
+  return TimeMs{value.is_int64() ? std::max<std::int64_t>(value.get_int64(), 0) : 0};
+}
+
+}  // namespace
+
+std::filesystem::path backup_record_path(const std::filesystem::path& data_dir) {
+  return data_dir / "last-backup.json";
+}
+
+BackupRecord read_backup_record(const std::filesystem::path& data_dir) {
+  auto fields = parse_object(read_file(backup_record_path(data_dir), kBackupRecordBytesMax).value_or(""), "");
+  BackupRecord record;
+  if (!fields) return record;
+  // The id becomes part of a path that root deletes, and the node's account can change this file.
+  const auto* series = (*fields)["series"].if_string();
+  if (series != nullptr && series->find_first_not_of("0123456789abcdef") == boost::json::string::npos)
+    record.series = std::string(*series);
+  record.last = recorded_backup_time((*fields)["last_ms"]);
+  record.last_full = recorded_backup_time((*fields)["last_full_ms"]);
+  return record;
+}
+
+std::string format_backup_record(const BackupRecord& record) {
+  const boost::json::object fields{
+      {"series", record.series}, {"last_ms", record.last.value}, {"last_full_ms", record.last_full.value}};
+  return boost::json::serialize(fields) + "\n";
+}
+
+}  // namespace kimberlite::runtime
