@@ -52,6 +52,7 @@ test('a batch prefills nothing, and lists all errors', async () => {
 test('a tenfold typo and an overweight are on the screen when the review opens, and are not signed', async () => {
   await browser.setWidth(1280, 720);
   await browser.reload();
+  await browser.press('Start again');
   await browser.see('Enter the weights of 10 arriving shipments');
   browser.clicks = 0;
   const weights = ['1500', '1499.78', '1500', '1400', '1500', '1500', '1500', '150.00', '1600', '1500'];
@@ -94,6 +95,7 @@ test('a tenfold typo and an overweight are on the screen when the review opens, 
 test('the officer holds goods with broken seals and records a shortfall from the review', async () => {
   const [short, broken] = arrivals.slice(7);
   await browser.visit(`http://${nodes.AE}/several/receipt.confirm`);
+  await browser.press('Start again');
   await weigh(short, '150');
   await weigh(broken, '1500');
   await browser.choose(`seals-${broken}`, 'no');

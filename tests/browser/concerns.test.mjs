@@ -360,6 +360,7 @@ test('a stop that arises during a review prevents the signature until the office
   const stateOf = (number) => JSON.parse(office.kimberlite('--json', 'show', number, '--read-as', 'EC')).record.state;
   const inBatch = numberWith('seals_corrected');
   await open(`/several/receipt.confirm?numbers=${inBatch}`, '.several');
+  await browser.press('Start again');
   await browser.type(`input[name="${inBatch}"]`, '100');
   await browser.click('#all-seals');
   await browser.press('Continue');

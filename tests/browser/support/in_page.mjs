@@ -1,7 +1,7 @@
 // Functions that run in the browser's page. Each is sent as its source text, so it cannot use other names of this file.
 
 /// Runs before the page's own scripts, and counts the page's unfinished work: requests, file reads, cryptography,
-/// IndexedDB, calls to the key worker, and short pauses. The endless log stream does not count. Defines
+/// IndexedDB, locks, calls to the key worker, and short pauses. The endless log stream does not count. Defines
 /// `window.untilIdle()`, which resolves when no such work is left. `paints` is true if the browser paints frames.
 export function trackWork(paints) {
   // The local console puts a node's pages in a sandbox, where no callback runs.
@@ -39,12 +39,23 @@ export function trackWork(paints) {
   const asynchronous = [
     [window, ['createImageBitmap']], [ReadableStreamDefaultReader.prototype, ['read']],
     [Response.prototype, ['arrayBuffer', 'json', 'text']], [Blob.prototype, ['arrayBuffer', 'text']],
-    ...isSecureContext ? [[SubtleCrypto.prototype, Object.keys(SubtleCrypto.prototype)]] : []
+    ...isSecureContext ?
+        [[SubtleCrypto.prototype, Object.keys(SubtleCrypto.prototype)], [LockManager.prototype, ['query']]] :
+        []
   ];
   for (const [owner, names] of asynchronous)
     for (const name of names) wrap(owner, name, track);
   wrap(IDBFactory.prototype, 'open', (opening) => (trackUntil(opening, 'success', 'error'), opening));
   wrap(IDBDatabase.prototype, 'transaction', (begun) => (trackUntil(begun, 'complete', 'abort'), begun));
+  if (isSecureContext) {
+    // A request for a lock is finished when it is answered, and not when the lock is released.
+    const {request} = LockManager.prototype;
+    LockManager.prototype.request = function(name, options, use) {
+      let answered;
+      track(new Promise((resolve) => answered = resolve));
+      return request.call(this, name, options, (lock) => (answered(), use(lock)));
+    };
+  }
   if (paints) wrap(ResizeObserver.prototype, 'observe', () => void track(new Promise(requestAnimationFrame)));
   wrap(window, 'setTimeout', (timer, _, ms = 0) => {
     if (ms <= pauseMsMax) track(new Promise((resolve) => setTimer(resolve, ms)));

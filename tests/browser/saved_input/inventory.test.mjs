@@ -1,0 +1,62 @@
+// Finds, in the console's source, any form or field whose input is not saved. Each exception needs a reason here.
+import assert from 'node:assert/strict';
+import {readdirSync, readFileSync} from 'node:fs';
+import {test} from 'node:test';
+
+const root = 'node/console';
+const sources = readdirSync(root, {recursive: true})
+                    .filter((path) => path.endsWith('.ts'))
+                    .map((path) => [path.replace(/\.ts$/, ''), readFileSync(`${root}/${path}`, 'utf8')]);
+const filesWith = (pattern) => sources.filter(([, text]) => pattern.test(text)).map(([name]) => name).sort();
+const saving = filesWith(/\bnew SavedInput\(/);
+
+/// The reason for each form that passes `unsaved` to formCard().
+const unsavedForms = {
+  'account/local_console': ['a sign-in code'],
+  'enrolment/enrol': ['a passphrase'],
+  'enrolment/own_key': ['a passphrase'],
+  'enrolment/sign_in_form': ['a passphrase', 'a passphrase', 'no fields'],
+  'enrolment/trader_page': ['no fields'],
+  'issuing/application_form': ['no fields', 'no fields'],
+  'library/document_forms': ['a file', 'a file'],
+  'trader/receipt_form': ['a number to look up'],
+};
+
+/// The files that create a form or a control, and have no saved input of their own.
+const others = {
+  'parts of a form whose saved input another file creates': [
+    'documents/audience', 'enrolment/company_form', 'forms/inputs', 'issuing/controls', 'issuing/goods_section',
+    'issuing/application_form', 'trader/report_forms', 'ui/fields'
+  ],
+  'searches, filters and checks, which record nothing': [
+    'checking/public_check', 'enrolment/trader_list', 'evidence/result_view', 'explorer/search_page', 'frame/search',
+    'front/check_form', 'governance/lists', 'governance/selection', 'issuing/stock_list', 'issuing/stock_picker',
+    'library/library_page', 'queue/certificate_filters', 'queue/task_list', 'trader/receipt_form'
+  ],
+  'settings, which are stored at each change':
+      ['frame/header', 'printing/layout_editor', 'printing/officer', 'verifier'],
+  'the choice of a file or its sheet': [
+    'bulk/register', 'documents/file_picker', 'evidence/verifier_view', 'governance/event_forms',
+    'signing/unpublished_texts'
+  ],
+  'consent, which must be given each time': ['confidential/trade_report', 'forms/price_warning', 'signing/review_step'],
+  'secrets': ['account/local_console', 'enrolment/passphrase', 'enrolment/sign_in_form'],
+};
+
+test('every form that is not saved has a reason', () => {
+  const uses = sources.map(([name, text]) => [name, text.match(/\bformCard\([^,]*\bunsaved,/g)?.length]);
+  assert.deepEqual(
+      Object.fromEntries(uses.filter(([, count]) => count)),
+      Object.fromEntries(Object.entries(unsavedForms).map(([name, reasons]) => [name, reasons.length])));
+});
+
+test('every other file that creates a form or a control saves its input, or has a reason', () => {
+  const creating = filesWith(/\bh\(\s*'(form|input|select|textarea)'/);
+  assert.deepEqual(creating.filter((name) => !saving.includes(name)), Object.values(others).flat().sort());
+});
+
+test('no file that handles a passphrase saves input', () => {
+  const secret = filesWith(/type: 'password'|\/passphrase';/);
+  assert.ok(secret.includes('enrolment/sign_in_form'));
+  assert.deepEqual(secret.filter((name) => saving.includes(name)), []);
+});
