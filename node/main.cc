@@ -16,6 +16,7 @@
 
 #include "node/api/grpc_server.h"
 #include "node/api/http/http_server.h"
+#include "node/api/server_certificate.h"
 #include "node/commands/accept_loss_command.h"
 #include "node/commands/backup_commands.h"
 #include "node/commands/doctor.h"
@@ -25,7 +26,6 @@
 #include "node/commands/reload.h"
 #include "node/commands/service_user.h"
 #include "node/registers/process/reader_process.h"
-#include "node/runtime/daemon/client_certificate.h"
 #include "node/runtime/daemon/configuration.h"
 #include "node/runtime/daemon/node.h"
 #include "node/runtime/daemon/snapshot_start.h"
@@ -44,7 +44,7 @@ namespace {
 /// The file descriptor limit to request. It is high, so that a flood of gRPC connections cannot starve the store.
 constexpr rlim_t kOpenFilesWanted = 65'536;
 constexpr rlim_t kOpenFilesWarningThreshold = 4'096;
-/// The interval between status reports to the service manager, and between attempts to start.
+/// The interval between status reports to the service manager, checks of the settings, and attempts to start.
 constexpr std::chrono::microseconds kStatusInterval = std::chrono::seconds(10);
 constexpr int kPingsPerWatchdogTimeout = 3;
 
@@ -82,8 +82,8 @@ void report_to_watchdog(runtime::Node& node) {
   });
 }
 
-/// Reports to the service manager until SIGTERM or SIGINT arrives, and returns that signal. Calls `reload` on SIGHUP.
-int wait_for_stop(const sigset_t& signals, runtime::Node& node, const std::function<void()>& reload) {
+/// Reports to the service manager until SIGTERM or SIGINT arrives, and returns that signal. Reloads on SIGHUP.
+int wait_for_stop(const sigset_t& signals, runtime::Node& node, RunningSettings& settings) {
   const auto watchdog = runtime::watchdog_timeout();
   const auto interval = watchdog ? std::min(*watchdog / kPingsPerWatchdogTimeout, kStatusInterval) : kStatusInterval;
   runtime::notify_service_manager("READY=1");
@@ -91,8 +91,10 @@ int wait_for_stop(const sigset_t& signals, runtime::Node& node, const std::funct
     if (runtime::is_supervised()) report_to_watchdog(node);
     const int received = wait_for_signal(signals, interval);
     if (received == SIGHUP)
-      reload();
-    else if (received != 0)
+      settings.reload(node);
+    else if (received == 0)
+      settings.check_files();
+    else
       return received;
   }
 }
@@ -118,11 +120,13 @@ struct Servers {
   std::unique_ptr<api::GrpcServer> grpc;
 };
 
-Result<Servers> start(const runtime::Configuration& configuration, const std::function<void(const Error&)>& ended) {
+Result<Servers> start(const runtime::Configuration& configuration, const RunningSettings& settings,
+                      const std::function<void(const Error&)>& ended) {
   Servers servers;
-  TRY_ASSIGN(auto node, runtime::Node::start(configuration, node_software(), ended));
+  TRY_ASSIGN(auto node,
+             runtime::Node::start(configuration, node_software(), ended, [&settings] { return settings.status(); }));
   servers.node = std::move(node);
-  const api::CertificateFiles certificate{configuration.tls_certificate_file, configuration.tls_key_file};
+  const auto& certificate = settings.certificate();
   TRY_ASSIGN(auto http,
              api::HttpServer::start(configuration.listen_http, api::make_http_backend(*servers.node), certificate));
   servers.http = std::move(http);
@@ -140,10 +144,11 @@ bool is_transient(const Error& why) {
 
 /// Starts the node. Under a service manager, retries after transient errors; otherwise returns the first error. Returns
 /// nullopt if a stop signal arrives between attempts.
-std::optional<Result<Servers>> start_with_retry(const runtime::Configuration& configuration, const sigset_t& signals,
+std::optional<Result<Servers>> start_with_retry(const runtime::Configuration& configuration,
+                                                const RunningSettings& settings, const sigset_t& signals,
                                                 const std::function<void(const Error&)>& ended) {
   while (true) {
-    auto servers = start(configuration, ended);
+    auto servers = start(configuration, settings, ended);
     if (servers || !runtime::is_supervised() || !is_transient(servers.error())) return servers;
     const std::string why = servers.error().to_string();
     runtime::log_event(runtime::Level::kWarn, "start_waits", {{"why", why}});
@@ -152,6 +157,12 @@ std::optional<Result<Servers>> start_with_retry(const runtime::Configuration& co
     sigdelset(&stop_signals, SIGHUP);  // A reload stays pending until the node has started.
     if (wait_for_signal(stop_signals, kStatusInterval) != 0) return std::nullopt;
   }
+}
+
+/// Returns null if TLS is off.
+Result<std::shared_ptr<api::ServerCertificate>> load_certificate(const runtime::Configuration& configuration) {
+  if (configuration.tls_certificate_file.empty()) return nullptr;
+  return api::ServerCertificate::load({configuration.tls_certificate_file, configuration.tls_key_file});
 }
 
 int run(const std::string& file) {
@@ -169,24 +180,25 @@ int run(const std::string& file) {
                        {{"why", "new files in node.data_dir will belong to root. Run the node as the folder's owner"}});
   raise_open_files();
   disable_core_dumps();
+  const auto certificate = load_certificate(*configuration);
+  if (!certificate) return report_fatal_error(certificate.error(), kExitRefused);
+  RunningSettings settings(file, *configuration, *certificate);
   if (configuration->sync_by_snapshot) {
     if (auto made = runtime::make_store_from_snapshot(*configuration, node_software()); !made)
       return report_fatal_error(made.error(), kExitRefused);
   }
   const sigset_t signals = block_signals();
   std::optional<Error> ended;  // the node's fatal error; set before SIGTERM wakes this thread
-  auto servers = start_with_retry(*configuration, signals, [&ended](const Error& why) {
+  auto servers = start_with_retry(*configuration, settings, signals, [&ended](const Error& why) {
     ended = why;
     kill(getpid(), SIGTERM);
   });
   if (!servers) return 0;
   if (!*servers) return report_fatal_error(servers->error(), kExitRefused);
-  Servers& running = **servers;
-  auto& [node, http, grpc] = running;
+  auto& [node, http, grpc] = **servers;
   runtime::log_event(runtime::Level::kInfo, "serving",
                      {{"grpc", configuration->listen_grpc}, {"http", configuration->listen_http}});
-  const int received =
-      wait_for_stop(signals, *node, [&] { reload_configuration(file, *configuration, *running.node, *running.http); });
+  const int received = wait_for_stop(signals, *node, settings);
   runtime::log_event(runtime::Level::kInfo, "stopping", {{"signal", static_cast<std::uint64_t>(received)}});
   // Shutdown order: respond to waiting clients, stop the servers, then stop consensus and flush the disk.
   node->drain();
@@ -200,12 +212,12 @@ int run(const std::string& file) {
 int check(const std::string& file) {
   const auto configuration = runtime::read_configuration(file);
   if (!configuration) return report_fatal_error(configuration.error(), kExitUsage);
+  const auto certificate = load_certificate(*configuration);
+  if (!certificate) return report_fatal_error(certificate.error(), kExitUsage);
   std::printf("%s: every setting is valid\n", file.c_str());
-  if (configuration->tls_certificate_file.empty()) return 0;
-  const auto end = runtime::read_certificate_expiry(configuration->tls_certificate_file);
-  const std::string warning =
-      end ? runtime::certificate_warning(*end, runtime::wall_now_ms()) : printable(end.error().to_string());
-  if (!warning.empty()) std::printf("WARNING: %s\n", warning.c_str());
+  if (!*certificate) return 0;
+  for (const std::string& warning : (*certificate)->warnings(runtime::wall_now_ms()))
+    std::printf("WARNING: %s\n", warning.c_str());
   return 0;
 }
 
@@ -219,7 +231,8 @@ int main_with(int argc, char** argv) {
   app.require_subcommand(1);
   std::string file = "kimberlited.toml";
   auto* run_command = app.add_subcommand("run", "Run the node until it receives SIGTERM");
-  auto* check_command = app.add_subcommand("check", "Validate the configuration file without starting the node");
+  auto* check_command =
+      app.add_subcommand("check", "Validate the configuration and TLS files without starting the node");
   auto* doctor_command =
       app.add_subcommand("doctor", "Diagnose a running or stopped node, and exit with status 1 if there is a problem");
   std::string service_user;

@@ -4,11 +4,11 @@
 #include <grpcpp/ext/proto_server_reflection_plugin.h>
 #include <grpcpp/grpcpp.h>
 #include <grpcpp/health_check_service_interface.h>
-#include <grpcpp/security/tls_certificate_provider.h>
-#include <grpcpp/security/tls_credentials_options.h>
 
 #include <chrono>
+#include <utility>
 
+#include "node/api/grpc_credentials.h"
 #include "node/api/grpc_listener.h"
 #include "node/api/ledger_service.h"
 #include "node/api/node_service.h"
@@ -20,21 +20,13 @@ namespace {
 
 constexpr auto kShutdownGrace = std::chrono::seconds(2);
 
-/// Returns the server's credentials. With TLS, gRPC reloads the certificate files when they change.
-std::shared_ptr<grpc::ServerCredentials> credentials_of(const CertificateFiles& files) {
-  if (!files.given()) return grpc::InsecureServerCredentials();
-  namespace tls = grpc::experimental;
-  tls::TlsServerCredentialsOptions options(
-      std::make_shared<tls::FileWatcherCertificateProvider>(files.key, files.certificate, kCertificatePollSeconds));
-  options.watch_identity_key_cert_pairs();
-  options.set_cert_request_type(GRPC_SSL_DONT_REQUEST_CLIENT_CERTIFICATE);
-  return tls::TlsServerCredentials(options);
-}
-
 class RunningServer final : public GrpcServer {
  public:
-  explicit RunningServer(runtime::Node& node)
-      : served_(node), ledger_(node, response_slots_), node_(node, response_slots_) {}
+  RunningServer(runtime::Node& node, std::shared_ptr<ServerCertificate> certificate)
+      : served_(node),
+        credentials_(grpc_credentials(std::move(certificate))),
+        ledger_(node, response_slots_),
+        node_(node, response_slots_) {}
 
   ~RunningServer() override {
     listener_.reset();
@@ -45,13 +37,13 @@ class RunningServer final : public GrpcServer {
     server_->Wait();
   }
 
-  Result<void> run(const std::string& listen, const CertificateFiles& files) {
+  Result<void> run(const std::string& listen) {
     TRY(listener_->listen(listen));
     grpc::EnableDefaultHealthCheckService(true);
     grpc::reflection::InitProtoReflectionServerBuilderPlugin();
     grpc::ServerBuilder builder;
     acceptor_ = builder.experimental().AddExternalConnectionAcceptor(
-        grpc::ServerBuilder::experimental_type::ExternalConnectionType::FROM_FD, credentials_of(files));
+        grpc::ServerBuilder::experimental_type::ExternalConnectionType::FROM_FD, credentials_);
     builder.SetMaxReceiveMessageSize(kRequestBytesMax);
     builder.SetResourceQuota(grpc::ResourceQuota("kimberlite").Resize(kGrpcBytesMax));
     builder.AddChannelArgument(GRPC_ARG_SERVER_HANDSHAKE_TIMEOUT_MS, kGrpcHandshakeTimeoutMs);
@@ -91,6 +83,7 @@ class RunningServer final : public GrpcServer {
   }
 
   runtime::Node& served_;
+  const std::shared_ptr<grpc::ServerCredentials> credentials_;
   SlotPool response_slots_{kGrpcResponseBytesMax};
   LedgerService ledger_;
   NodeService node_;
@@ -109,9 +102,9 @@ void redirect_grpc_log() {
 }
 
 Result<std::unique_ptr<GrpcServer>> GrpcServer::start(const std::string& listen, runtime::Node& node,
-                                                      const CertificateFiles& files) {
-  auto server = std::make_unique<RunningServer>(node);
-  TRY(server->run(listen, files));
+                                                      std::shared_ptr<ServerCertificate> certificate) {
+  auto server = std::make_unique<RunningServer>(node, std::move(certificate));
+  TRY(server->run(listen));
   return std::unique_ptr<GrpcServer>(std::move(server));
 }
 

@@ -40,9 +40,9 @@ void redirect_grpc_log();
 class GrpcServer {
  public:
   /// Starts a server for `node` on the address `listen` (host:port). The node must outlive the server. Uses TLS if
-  /// `files` names a certificate. Fails with BAD_CONFIGURATION if the address cannot be bound.
+  /// `certificate` is not null. Fails with BAD_CONFIGURATION if the address cannot be bound.
   static Result<std::unique_ptr<GrpcServer>> start(const std::string& listen, runtime::Node& node,
-                                                   const CertificateFiles& files = {});
+                                                   std::shared_ptr<ServerCertificate> certificate);
   /// Sets the health status to NOT_SERVING, ends the running calls and joins the threads. Call node.drain() first.
   virtual ~GrpcServer() = default;
   [[nodiscard]] virtual int port() const = 0;

@@ -1,50 +1,70 @@
-// Loads and reloads the TLS certificate that the node presents to clients. Thread-safe.
+// Loads and renews the TLS certificate that the node presents on both client ports. Thread-safe.
 #pragma once
 
 #include <boost/asio/ssl/context.hpp>
+#include <cstdint>
 #include <filesystem>
 #include <memory>
 #include <mutex>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "proto/base/error.h"
+#include "proto/base/types.h"
 
 namespace kimberlite::api {
 
-/// Paths of the certificate and its private key, in PEM format. If both are empty, TLS is off.
+/// The operator is warned this many days before the certificate expires.
+inline constexpr std::int64_t kCertificateWarningDays = 30;
+
+/// Paths of the certificate and its private key, in PEM format.
 struct CertificateFiles {
-  std::string certificate;  ///< includes the intermediate certificates
-  std::string key;
-  [[nodiscard]] bool given() const { return !certificate.empty(); }
+  std::filesystem::path certificate;  ///< includes the intermediate certificates
+  std::filesystem::path key;
 };
 
-/// How often gRPC checks the certificate files for changes.
-inline constexpr unsigned kCertificatePollSeconds = 5;
+/// A certificate with its matching private key.
+struct TlsPair {
+  std::string certificate_pem;
+  std::string key_pem;
+  std::string fingerprint;  ///< see fingerprint_of()
+  TimeMs expiry;
+  std::shared_ptr<boost::asio::ssl::context> context;  ///< for a server that presents this pair
+};
+
+/// Fails with BAD_CONFIGURATION if a file is unreadable or invalid, or if the key does not match the certificate.
+Result<TlsPair> load_tls_pair(const CertificateFiles& files);
+/// Returns the SHA-256 digest of a certificate, or an empty string if `certificate` is null.
+std::string fingerprint_of(const X509* certificate);
+/// Returns a warning if the certificate has expired or expires soon, and an empty string otherwise.
+std::string expiry_warning(TimeMs expiry, TimeMs now);
 
 class ServerCertificate {
  public:
-  /// Loads the files. Fails with BAD_CONFIGURATION if they are unreadable or the key does not match the certificate.
+  /// Fails like load_tls_pair().
   static Result<std::shared_ptr<ServerCertificate>> load(const CertificateFiles& files);
 
-  /// Returns the TLS context for a new connection, reloading the files if they have changed. If the new files are
-  /// unusable, the previous certificate stays in use.
-  std::shared_ptr<boost::asio::ssl::context> current();
-  /// Loads the files again, even if their modification time is unchanged. Fails like load(), and then keeps the
-  /// previous certificate.
-  Result<void> reload();
+  /// Reads the files, and uses their pair from now on. Fails like load_tls_pair(), and then keeps the previous pair.
+  Result<void> renew();
+  /// Tries to renew, and returns the pair for a new connection. The pointer changes only when the pair does.
+  std::shared_ptr<const TlsPair> for_new_connection();
+
+  /// Returns the pair in use. Like warnings(), it never waits for the disk.
+  [[nodiscard]] std::shared_ptr<const TlsPair> in_use() const;
+  /// Returns the operator's warnings: that the pair in use expires soon, and that the last renewal failed.
+  [[nodiscard]] std::vector<std::string> warnings(TimeMs now) const;
 
  private:
-  explicit ServerCertificate(CertificateFiles files) : files_(std::move(files)) {}
-  [[nodiscard]] std::filesystem::file_time_type last_modified() const;
-  [[nodiscard]] Result<std::shared_ptr<boost::asio::ssl::context>> read() const;
+  ServerCertificate(CertificateFiles files, TlsPair pair)
+      : files_(std::move(files)), pair_(std::make_shared<const TlsPair>(std::move(pair))) {}
+  Result<void> replace_pair_if_changed();
 
   const CertificateFiles files_;
-  std::mutex mutex_;
-  std::shared_ptr<boost::asio::ssl::context> context_;
-  std::filesystem::file_time_type read_at_;  ///< modification time of the files that `context_` was loaded from
-  /// Modification time of the last unusable files, so that the warning is logged once. Loading is still retried,
-  /// because the second file may be replaced within the same timestamp.
-  std::filesystem::file_time_type refused_at_;
+  std::mutex renewal_mutex_;  ///< held while the files are read
+  mutable std::mutex mutex_;  ///< guards the following members
+  std::shared_ptr<const TlsPair> pair_;
+  std::string problem_;  ///< why the last renewal failed; empty if it succeeded
 };
 
 }  // namespace kimberlite::api

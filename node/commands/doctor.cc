@@ -2,6 +2,7 @@
 
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_split.h>
+#include <openssl/ssl.h>
 #include <sys/timex.h>
 #include <unistd.h>
 
@@ -26,13 +27,14 @@
 #include <string_view>
 
 #include "kimberlite/v1/genesis.pb.h"
+#include "node/api/server_certificate.h"
 #include "node/commands/service_user.h"
 #include "node/office/counts.h"
-#include "node/runtime/daemon/client_certificate.h"
 #include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/snapshot_start.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/daemon/viewing_key_check.h"
+#include "node/runtime/mail/outbox.h"
 #include "node/runtime/mail/sendmail.h"
 #include "node/runtime/platform/clock.h"
 #include "node/runtime/private_data/inventory.h"
@@ -74,6 +76,7 @@ class Report {
 struct LocalResponse {
   http::status status{};
   std::string body = {};
+  std::string certificate = {};  ///< the fingerprint of the TLS certificate that the node presented, if any
 };
 
 template <typename Stream>
@@ -113,7 +116,10 @@ LocalResponse fetch_from_node(const runtime::Configuration& configuration, const
   if (error) return {};
   if (configuration.tls_certificate_file.empty()) return get_path(path, connection, connection, context);
   stream.handshake(asio::ssl::stream_base::client, error);
-  return error ? LocalResponse() : get_path(path, stream, connection, context);
+  if (error) return {};
+  LocalResponse response = get_path(path, stream, connection, context);
+  response.certificate = api::fingerprint_of(SSL_get0_peer_certificate(stream.native_handle()));
+  return response;
 }
 
 /// Returns a warning if the kernel reports that the clock is not synchronised, and otherwise an empty string.
@@ -258,12 +264,13 @@ void examine_viewing_keys(const runtime::Configuration& configuration, const Gen
       report.problem(kSubject, text);
 }
 
-/// Sends no message. A running node reports failed deliveries as a warning.
+/// Sends no message, so it can report only the failures that the node has had.
 void examine_mail(const runtime::Configuration& configuration, Report& report) {
   const runtime::mail::Settings& mail = configuration.mail;
   if (mail.sendmail.empty()) return;
-  report.check("mail", runtime::mail::sendmail_problem(mail.sendmail),
-               "notifications are sent from " + mail.from + " through " + mail.sendmail.string());
+  std::string problem = runtime::mail::sendmail_problem(mail.sendmail);
+  if (problem.empty()) problem = runtime::mail::outbox_problem(configuration.data_dir / runtime::mail::kOutboxFileName);
+  report.check("mail", problem, "the node can run " + mail.sendmail.string() + ", and no failed message is waiting");
   if (runtime::mail::needs_privileges(mail.sendmail))
     report.note("mail", mail.sendmail.string() +
                             " uses setuid or setgid, which has no effect in the sandbox of kimberlited.service. If "
@@ -271,6 +278,20 @@ void examine_mail(const runtime::Configuration& configuration, Report& report) {
   if (configuration.public_address.empty())
     report.note("mail",
                 "messages have no links, and invitations are not sent. To change that, set listen.public_address.");
+}
+
+/// `served` is the fingerprint of the running node's certificate, or empty. The node itself warns before that expires.
+void examine_certificate(const runtime::Configuration& configuration, const std::string& served, Report& report) {
+  constexpr const char* kSubject = "certificate";
+  if (configuration.tls_certificate_file.empty()) return;
+  const auto pair = api::load_tls_pair({configuration.tls_certificate_file, configuration.tls_key_file});
+  if (!pair) return report.problem(kSubject, pair.error().to_string());
+  if (!served.empty() && served != pair->fingerprint)
+    return report.problem(kSubject, "the node serves another TLS certificate than the one in " +
+                                        configuration.tls_certificate_file.string() +
+                                        ". Restart the node to use that file.");
+  report.check(kSubject, api::expiry_warning(pair->expiry, runtime::wall_now_ms()),
+               "the TLS certificate is valid for more than " + std::to_string(api::kCertificateWarningDays) + " days");
 }
 
 void examine_disk(const runtime::Configuration& configuration, Report& report) {
@@ -307,7 +328,8 @@ void examine_private_data(const runtime::private_data::Places& places, Report& r
 
 bool run_doctor(const std::filesystem::path& file, const runtime::Configuration& configuration) {
   Report report;
-  const std::string node_response = fetch_from_node(configuration, "/readyz").body;
+  const LocalResponse readiness = fetch_from_node(configuration, "/readyz");
+  const std::string& node_response = readiness.body;
   examine_permissions(file, configuration, report);
   const bool running = !node_response.empty();
   const auto genesis = examine_identity_and_store(configuration, running, report);
@@ -317,12 +339,7 @@ bool run_doctor(const std::filesystem::path& file, const runtime::Configuration&
   report.check("clock", clock_warning(), "the system clock is synchronized");
   examine_disk(configuration, report);
   examine_mail(configuration, report);
-  if (!configuration.tls_certificate_file.empty()) {
-    const auto end = runtime::read_certificate_expiry(configuration.tls_certificate_file);
-    report.check(
-        "certificate", end ? runtime::certificate_warning(*end, runtime::wall_now_ms()) : end.error().to_string(),
-        "the TLS certificate is valid for more than " + std::to_string(runtime::kCertificateWarningDays) + " days");
-  }
+  examine_certificate(configuration, readiness.certificate, report);
   examine_node(configuration, node_response, report);
   return report.healthy();
 }

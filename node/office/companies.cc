@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "node/office/invitations.h"
+
 namespace kimberlite::office {
 namespace {
 
@@ -69,12 +71,18 @@ Result<std::vector<Company>> visible_companies(Session& session) {
   return own ? std::vector{*own} : std::vector<Company>();
 }
 
-Result<void> save_company(Session& session, const Company& company, bool is_new) {
+Result<std::int64_t> save_company(Session& session, const Company& company, bool is_new) {
   TRY(session.user.is_officer() ? check_change_by_officer(session, company, is_new)
                                 : check_change_by_trader(session, company));
-  return session.store.execute(
+  TRY_ASSIGN(const auto earlier, find_company(session.store, company.trader));
+  TRY(session.store.execute(
       "REPLACE INTO companies VALUES (?, ?, ?, ?, ?, ?)",
-      {company.trader, company.name, company.address, company.email, company.phone, std::int64_t{company.wants_mail}});
+      {company.trader, company.name, company.address, company.email, company.phone, std::int64_t{company.wants_mail}}));
+  if (!earlier || earlier->email.empty()) return 0;
+  if (earlier->email != company.email || (earlier->wants_mail && !company.wants_mail))
+    session.notices.push_back({.kind = Notice::Kind::kAddressRetired, .company = *earlier});
+  // An officer may have sent the link by hand, so it does not matter whether the company wants mail.
+  return earlier->email == company.email ? 0 : cancel_pending_invitations(session.store, company.trader);
 }
 
 Result<std::map<std::string, ForeignParty>> visible_foreign_parties(Session& session,

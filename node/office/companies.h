@@ -29,8 +29,10 @@ Result<void> put_foreign_party(Store& store, std::string_view number, const Fore
 /// Returns all companies to an officer, and its own company to a trader.
 Result<std::vector<Company>> visible_companies(Session& session);
 /// Adds or changes a company. Fails with EXISTS_ALREADY if `is_new` and the pseudonym has a company, with RECORD_FULL
-/// at kCompaniesMax, and with NOT_A_PARTICIPANT if a trader changes more than its own contact details.
-Result<void> save_company(Session& session, const Company& company, bool is_new);
+/// at kCompaniesMax, and with NOT_A_PARTICIPANT if a trader changes more than its own contact details. If it
+/// changes or removes an e-mail address, it cancels the company's invitations whose keys are not on the ledger, because
+/// their links may have reached a stranger. Returns the number of those invitations.
+Result<std::int64_t> save_company(Session& session, const Company& company, bool is_new);
 
 /// Returns the known foreign parties of these certificates. A trader gets only those of certificates that name it.
 Result<std::map<std::string, ForeignParty>> visible_foreign_parties(Session& session,

@@ -140,8 +140,7 @@ Result<NewInvitation> invite(Session& session, const std::string& trader, const 
     return fail(Reason::UNKNOWN_KEY, "replaces",
                 "the lost key must be a registered key of " + trader + ". Choose one of that trader's keys.");
   TRY(count_daily_use(session, "invitations", kInvitationsPerDayMax));
-  TRY(store.execute("UPDATE invitations SET state = 'cancelled' WHERE trader = ? AND state IN ('open', 'submitted')",
-                    {trader}));
+  TRY(cancel_pending_invitations(store, trader));
   const std::string token = random_hex(kTokenBytes);
   TRY(store.execute(
       "INSERT INTO invitations (state, office, trader, name, salt, replaces, created_ms, expires_ms, token_digest) "
@@ -152,6 +151,12 @@ Result<NewInvitation> invite(Session& session, const std::string& trader, const 
   session.notices.push_back(
       {.kind = Notice::Kind::kInvitation, .company = *company, .id = invitation.id, .token = token});
   return NewInvitation{std::move(invitation), token};
+}
+
+Result<std::int64_t> cancel_pending_invitations(Store& store, const std::string& trader) {
+  TRY(store.execute("UPDATE invitations SET state = 'cancelled' WHERE trader = ? AND state IN ('open', 'submitted')",
+                    {trader}));
+  return store.number("SELECT changes()");
 }
 
 Result<void> cancel_invitation(Session& session, std::int64_t id) {

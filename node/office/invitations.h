@@ -31,6 +31,9 @@ struct NewInvitation {
 /// Invites a saved company, and cancels its other invitations whose keys are not on the ledger. `replaces` is empty or
 /// one of the trader's keys, in hex. Only for officers. Fails with NOT_FOUND, UNKNOWN_KEY or RECORD_FULL.
 Result<NewInvitation> invite(Session& session, const std::string& trader, const std::string& replaces);
+/// Cancels the trader's invitations whose keys are not on the ledger, and returns their number. Does not check who
+/// asks.
+Result<std::int64_t> cancel_pending_invitations(Store& store, const std::string& trader);
 /// Only for officers. Fails with NOT_FOUND, or with WRONG_STATE if the invitation's key is on the ledger.
 Result<void> cancel_invitation(Session& session, std::int64_t id);
 /// Returns all unfinished invitations and the newest finished ones, newest first. Only for officers.

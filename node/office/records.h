@@ -103,7 +103,8 @@ struct Notice {
     kApplicationRejected,
     kChangesRequested,
     kDiscrepancyClosed,
-    kKeySubmitted,  ///< This kind and the following ones are for the office.
+    kAddressRetired,  ///< The company no longer gets mail at `company.email`. Waiting messages must not be sent.
+    kKeySubmitted,    ///< This kind and the following ones are for the office.
     kApplicationSubmitted,
     kDiscrepancyReported,
   };

@@ -73,6 +73,12 @@ json::object to_json(const Remark& remark) {
   return object;
 }
 
+/// Returns a company or an invitation, with `mail_failing` if e-mail to the company is not getting through.
+json::object with_mail_state(const Session& session, const std::string& trader, json::object record) {
+  if (session.is_mail_failing && session.is_mail_failing(trader)) record["mail_failing"] = true;
+  return record;
+}
+
 Response get_companies(Session& session, const RequestFields& /*fields*/) {
   TRY_ASSIGN(const auto names, visible_registered_names(session));
   std::map<std::string, json::array> names_by_trader;
@@ -82,21 +88,22 @@ Response get_companies(Session& session, const RequestFields& /*fields*/) {
   TRY_ASSIGN(const auto companies, visible_companies(session));
   json::array list;
   for (const Company& company : companies)
-    list.push_back(json::object{{"trader", company.trader},
-                                {"name", company.name},
-                                {"address", company.address},
-                                {"email", company.email},
-                                {"phone", company.phone},
-                                {"wants_mail", company.wants_mail},
-                                {"registered_names", std::move(names_by_trader[company.trader])}});
+    list.push_back(with_mail_state(session, company.trader,
+                                   {{"trader", company.trader},
+                                    {"name", company.name},
+                                    {"address", company.address},
+                                    {"email", company.email},
+                                    {"phone", company.phone},
+                                    {"wants_mail", company.wants_mail},
+                                    {"registered_names", std::move(names_by_trader[company.trader])}}));
   return json::object{{"companies", std::move(list)}, {"sends_mail", false}};
 }
 
 Response post_company(Session& session, const RequestFields& fields) {
   TRY_ASSIGN(const auto company, fields.company());
   TRY_ASSIGN(const bool is_new, fields.flag("is_new"));
-  TRY(save_company(session, company, is_new));
-  return json::object{};
+  TRY_ASSIGN(const auto cancelled, save_company(session, company, is_new));
+  return cancelled == 0 ? json::object{} : json::object{{"cancelled_invitations", cancelled}};
 }
 
 Response get_foreign_parties(Session& session, const RequestFields& fields) {
@@ -122,7 +129,8 @@ Response post_foreign_party(Session& session, const RequestFields& fields) {
 Response get_invitations(Session& session, const RequestFields& /*fields*/) {
   TRY_ASSIGN(const auto invitations, list_invitations(session));
   json::array list;
-  for (const Invitation& invitation : invitations) list.push_back(to_json(invitation, session.participant));
+  for (const Invitation& invitation : invitations)
+    list.push_back(with_mail_state(session, invitation.trader, to_json(invitation, session.participant)));
   return json::object{{"invitations", std::move(list)}};
 }
 

@@ -21,7 +21,8 @@ struct Request {
   std::string_view body = {};
 };
 
-/// Queues an e-mail about a notice, and returns false if it sends none. It is null on a node that sends no e-mail.
+/// Queues an e-mail about a notice, and returns false if it sends none or knows that it cannot be sent now. It is null
+/// on a node that sends no e-mail.
 using SendNotice = std::function<bool(const Notice&)>;
 
 /// Returns true if the resource, such as "companies", accepts POST requests. Thread-safe.

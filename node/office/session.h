@@ -52,6 +52,8 @@ struct Session {
   VisitNewRecords visit_new_records = [](std::string_view, const auto&) { return Result<void>(); };
   bool is_ledger_current = true;     ///< false if `ledger` may lack blocks that are final elsewhere
   std::vector<Notice> notices = {};  ///< to be sent once the transaction has been committed
+  /// Returns true if e-mail to this trader is waiting after a failure. It may be null.
+  std::function<bool(std::string_view trader)> is_mail_failing = {};
 };
 
 /// Brings the states of invitations and applications up to date with the ledger and the time, and stores the consignees

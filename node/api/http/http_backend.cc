@@ -137,6 +137,8 @@ HttpBackend make_http_backend(runtime::Node& node) {
       .use_office = [&node](bool is_write, const auto& work) { return node.private_data().use_office(is_write, work); },
       .office = [&node] { return node.office(); },
       .send_notice = notice_sender(node.mailer()),
+      .is_mail_failing = [mailer = node.mailer()](
+                             std::string_view trader) { return mailer != nullptr && mailer->is_failing_for(trader); },
       .documents = &node.documents(),
       .chain_id = node.genesis().chain_id,
       .genesis_validators = node.genesis().validators,

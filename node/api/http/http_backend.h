@@ -88,6 +88,7 @@ struct HttpBackend {
   std::function<std::filesystem::path()> office = {};
   /// Queues an e-mail about a change of those records, like `office::SendNotice`. Null if the node sends no e-mail.
   std::function<bool(const office::Notice&)> send_notice = {};
+  std::function<bool(std::string_view trader)> is_mail_failing = {};  ///< like that of `office::Session`
   /// The node's documents. Only the requests below kDocumentPathPrefix need them.
   runtime::documents::DocumentService* documents = nullptr;
   Digest chain_id = {};

@@ -33,6 +33,7 @@ Result<boost::json::object> apply_office_request(const HttpBackend& backend, con
   boost::json::object response;
   TRY(backend.use_office(request.is_post, [&](office::Session& session) -> Result<void> {
     session.user = user;
+    session.is_mail_failing = backend.is_mail_failing;
     TRY_ASSIGN(response, office::respond(session, {target, request.is_post, request.body}, backend.send_notice));
     return {};
   }));

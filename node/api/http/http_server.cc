@@ -37,8 +37,6 @@ class BeastServer final : public HttpServer {
   BeastServer(const BeastServer&) = delete;
   BeastServer& operator=(const BeastServer&) = delete;
 
-  Result<void> reload_certificate() override { return certificate_ ? certificate_->reload() : Result<void>(); }
-
   ~BeastServer() override {
     context_.stop();
     for (std::thread& thread : threads_) thread.join();
@@ -78,8 +76,8 @@ class BeastServer final : public HttpServer {
  private:
   void serve(tcp::socket socket) {
     const auto executor = socket.get_executor();
-    const auto session =
-        std::make_shared<HttpSession>(std::move(socket), certificate_ ? certificate_->current() : nullptr, shared_);
+    const auto session = std::make_shared<HttpSession>(
+        std::move(socket), certificate_ ? certificate_->for_new_connection()->context : nullptr, shared_);
     asio::post(executor, [session] { session->run(); });
   }
 
@@ -93,12 +91,7 @@ class BeastServer final : public HttpServer {
 }  // namespace
 
 Result<std::unique_ptr<HttpServer>> HttpServer::start(const std::string& listen, HttpBackend backend,
-                                                      const CertificateFiles& files) {
-  std::shared_ptr<ServerCertificate> certificate;
-  if (files.given()) {
-    TRY_ASSIGN(auto loaded, ServerCertificate::load(files));
-    certificate = std::move(loaded);
-  }
+                                                      std::shared_ptr<ServerCertificate> certificate) {
   auto server = std::make_unique<BeastServer>(std::move(backend), std::move(certificate));
   TRY(server->listen(listen));
   server->run();

@@ -37,14 +37,12 @@ inline constexpr int kTableDownloadsMax = 3;
 
 class HttpServer {
  public:
-  /// Starts a server on the address `listen` (host:port), with TLS if `files` names a certificate. Fails with
-  /// BAD_CONFIGURATION if the address cannot be bound or the files are unusable.
+  /// Starts a server on the address `listen` (host:port), with TLS if `certificate` is not null. Fails with
+  /// BAD_CONFIGURATION if the address cannot be bound.
   static Result<std::unique_ptr<HttpServer>> start(const std::string& listen, HttpBackend backend,
-                                                   const CertificateFiles& files = {});
+                                                   std::shared_ptr<ServerCertificate> certificate = nullptr);
   virtual ~HttpServer() = default;
   [[nodiscard]] virtual std::uint16_t port() const = 0;
-  /// Makes new connections use the current contents of the certificate files. Fails like ServerCertificate::reload().
-  virtual Result<void> reload_certificate() = 0;
 };
 
 }  // namespace kimberlite::api

@@ -3,7 +3,6 @@
 #include <pthread.h>
 
 #include <algorithm>
-#include <atomic>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
@@ -21,7 +20,6 @@
 #include "node/net/hello.h"
 #include "node/office/store.h"
 #include "node/runtime/core/engine.h"
-#include "node/runtime/daemon/client_certificate.h"
 #include "node/runtime/daemon/conflict_files.h"
 #include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/evidence_files.h"
@@ -52,7 +50,7 @@ constexpr std::int64_t kDeltaDefaultMs = 1'000;
 constexpr std::int64_t kHeartbeatDefaultMs = 600'000;
 /// The query tables count as stale if they lack a final block that is older than this.
 constexpr std::int64_t kTablesLateMs = 5'000;
-/// The disk and the TLS certificate are checked once per this many readiness checks, which is once a minute.
+/// The disk is checked once per this many readiness checks, which is once a minute.
 constexpr std::uint64_t kHostCheckEveryTicks = 60'000 / kReadinessEveryMs;
 
 // The queues for client calls. Lookups share a queue with submissions, so a lookup never overtakes its submission.
@@ -88,11 +86,12 @@ void add(const net::PeerState& peer, PeerTotals& totals) {
 class RunningNode final : public Node {
  public:
   RunningNode(Startup startup, const Configuration& configuration, std::string software,
-              std::function<void(const Error&)> ended)
+              std::function<void(const Error&)> ended, std::function<SettingsStatus()> settings_status)
       : startup_(std::move(startup)),
         configuration_(configuration),
         software_(std::move(software)),
         ended_(std::move(ended)),
+        settings_status_(std::move(settings_status)),
         read_access_({startup_.genesis.genesis->log_readers() == v1::LOG_READERS_PUBLIC, startup_.genesis.chain_id,
                       configuration.participant, configuration.readers, own_names(configuration)}),
         workers_(0),
@@ -140,7 +139,7 @@ class RunningNode final : public Node {
         std::make_unique<OpenedTables>(configuration_.viewing_keys_dir, tables_->file().parent_path() / "opened",
                                        startup_.genesis, [this] { return snapshot(); });
     start_keeper(places);
-    mailer_ = start_mailer(configuration_, *this);
+    mailer_ = start_mailer(configuration_, *this, startup_.key.public_key());
     engine_ = std::make_unique<Engine>(
         NodeParts{.genesis = startup_.genesis,
                   .key = startup_.key,
@@ -194,7 +193,6 @@ class RunningNode final : public Node {
     boost::asio::post(context_, [this, addresses = configuration.peers, keys = configuration.peer_keys] {
       core().configure_peers(addresses, keys);
     });
-    read_certificate();
   }
 
   void submit(EnvelopePtr envelope, SteadyTime deadline, SubmitCallback callback) override {
@@ -397,16 +395,9 @@ class RunningNode final : public Node {
                   ledger::ledger_time(*now, std::max(now->tip().block_time_ms, wall_now_ms()))});
   }
 
-  void read_certificate() {
-    if (configuration_.tls_certificate_file.empty()) return;
-    const auto end = read_certificate_expiry(configuration_.tls_certificate_file);
-    certificate_expiry_ms_ = end ? end->value : 0;
-  }
-
-  // Checks the TLS certificate and the disk, and backs up evidence. Runs on a worker
+  // Checks the disk, and backs up evidence. Runs on a worker
   // because it does I/O.
   void check_host() {
-    read_certificate();
     copy_evidence(*startup_.store, configuration_.data_dir / "evidence");
     const auto first = snapshot()->record_leaf(Height{1});
     const auto header = first ? decode_block_leaf(*first) : std::unexpected(Error{});
@@ -478,7 +469,10 @@ class RunningNode final : public Node {
     out.warnings.insert(out.warnings.end(), losses.begin(), losses.end());
     out.private_data_lost = losses.size();
     if (auto why = opened_tables_->warning(); !why.empty()) out.warnings.push_back(std::move(why));
-    if (auto why = mailer_ ? mailer_->warning() : ""; !why.empty()) out.warnings.push_back(std::move(why));
+    if (mailer_) {
+      mailer_->set_caught_up(out.core.progressing && out.tables_stale_reason.empty(), out.tip.height);
+      for (std::string& why : mailer_->warnings()) out.warnings.push_back(std::move(why));
+    }
     if (auto why = documents_.warning(); !why.empty()) out.warnings.push_back(std::move(why));
     out.documents = documents_.counts();
     if (!store.damage.empty())
@@ -486,10 +480,9 @@ class RunningNode final : public Node {
                              store.damage +
                              "). Stop the node, move that folder away, and start the node to fetch the ledger from its "
                              "peers. See manual/operations/recover.md.");
-    out.certificate_expiry = TimeMs{certificate_expiry_ms_};
-    if (out.certificate_expiry.value != 0)
-      if (auto why = certificate_warning(out.certificate_expiry, wall_now_ms()); !why.empty())
-        out.warnings.push_back(std::move(why));
+    SettingsStatus settings = settings_status_ ? settings_status_() : SettingsStatus();
+    out.certificate_expiry = settings.certificate_expiry;
+    for (std::string& why : settings.warnings) out.warnings.push_back(std::move(why));
     return out;
   }
 
@@ -497,6 +490,7 @@ class RunningNode final : public Node {
   Configuration configuration_;
   std::string software_;
   std::function<void(const Error&)> ended_;
+  std::function<SettingsStatus()> settings_status_;
   access::ReadAccess read_access_;
   boost::asio::io_context context_{1};
   boost::asio::thread_pool workers_;  // runs on `worker_threads_`, which have a lowered priority
@@ -515,7 +509,6 @@ class RunningNode final : public Node {
   std::uint64_t readiness_ticks_{};  // the number of readiness checks so far; core thread only
   std::vector<std::string> warned_;  // the warnings at the last readiness check
   std::string disk_warning_;         // core thread only
-  std::atomic<std::int64_t> certificate_expiry_ms_{};
   std::map<std::uint64_t, std::function<void()>> listeners_;
   std::uint64_t listener_{};
   std::unique_ptr<TableWriter> tables_;           // its thread reads `snapshot_`, so it must be destroyed first
@@ -543,9 +536,11 @@ class RunningNode final : public Node {
 }  // namespace
 
 Result<std::unique_ptr<Node>> Node::start(const Configuration& configuration, const std::string& software,
-                                          std::function<void(const Error&)> ended) {
+                                          std::function<void(const Error&)> ended,
+                                          std::function<SettingsStatus()> settings_status) {
   TRY_ASSIGN(auto startup, prepare(configuration, wall_now_ms()));
-  auto node = std::make_unique<RunningNode>(std::move(startup), configuration, software, std::move(ended));
+  auto node = std::make_unique<RunningNode>(std::move(startup), configuration, software, std::move(ended),
+                                            std::move(settings_status));
   TRY(node->run());
   return std::unique_ptr<Node>(std::move(node));
 }

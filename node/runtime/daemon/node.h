@@ -50,6 +50,12 @@ struct PeerTotals {
   std::uint64_t faults{};
 };
 
+/// The state of the settings that the program around the node manages.
+struct SettingsStatus {
+  TimeMs certificate_expiry;  ///< the expiry of the TLS certificate that the client ports use; 0 if there is none
+  std::vector<std::string> warnings;
+};
+
 struct NodeStatus {
   CoreStatus core;
   storage::Tip tip;
@@ -79,8 +85,11 @@ class Node {
   ///
   /// If an unsupported rules version is activated while the node runs, `ended` is called once, on the core thread. The
   /// node then finalizes no more blocks, and the caller should destroy it.
+  ///
+  /// `settings_status` is called on the core thread for each status, and must not block.
   static Result<std::unique_ptr<Node>> start(const Configuration& configuration, const std::string& software,
-                                             std::function<void(const Error&)> ended = {});
+                                             std::function<void(const Error&)> ended = {},
+                                             std::function<SettingsStatus()> settings_status = {});
   virtual ~Node() = default;
 
   virtual const GenesisDocument& genesis() const = 0;

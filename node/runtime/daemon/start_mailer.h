@@ -5,11 +5,12 @@
 
 #include "node/runtime/daemon/node.h"
 #include "node/runtime/mail/mailer.h"
+#include "proto/crypto/ed25519.h"
 
 namespace kimberlite::runtime {
 
 /// Returns null if mail is turned off. It then deletes the outbox, so that turning mail on again sends nothing about
 /// the time in between. `node` must outlive the mailer.
-std::unique_ptr<mail::Mailer> start_mailer(const Configuration& configuration, const Node& node);
+std::unique_ptr<mail::Mailer> start_mailer(const Configuration& configuration, Node& node, const PublicKey& node_key);
 
 }  // namespace kimberlite::runtime

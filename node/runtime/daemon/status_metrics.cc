@@ -35,6 +35,7 @@ MetricsSnapshot metrics_of(const NodeStatus& now, const mail::MailCounts& mails)
   out.mail_failures = mails.failures;
   out.mail_dropped = mails.dropped;
   out.mail_waiting = mails.waiting;
+  out.mail_failing = mails.failing;
   out.private_data_lost = now.private_data_lost;
   out.documents_stored = now.documents.stored;
   out.documents_missing = now.documents.missing;

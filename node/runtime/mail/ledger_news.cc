@@ -1,7 +1,8 @@
 #include "node/runtime/mail/ledger_news.h"
 
 #include <algorithm>
-#include <set>
+#include <iterator>
+#include <map>
 #include <string_view>
 #include <utility>
 
@@ -12,30 +13,22 @@ namespace {
 
 using NewsKind = LedgerNews::Kind;
 
-/// Selects the events in the log entries from ?2 to before ?3 that concern a trader of participant ?1. Depending on the
-/// receipt policy, several events can confirm or hold an import, so their topic is the certificate's present state.
+/// Selects the events in the log entries from ?2 to before ?3 that may concern a trader of participant ?1. An event can
+/// change the certificate that it names, the records of that printed number, and the certificate that it replaces.
 constexpr std::string_view kNewsQuery = R"(
-WITH recent AS NOT MATERIALIZED (SELECT * FROM events WHERE log_index >= ?2 AND log_index < ?3)
-SELECT CASE action WHEN 'cert.ship' THEN 'shipped' WHEN 'cert.arrive' THEN 'arrived' WHEN 'receipt.hold' THEN 'held'
-                   WHEN 'receipt.withdraw' THEN 'withdrawn' ELSE state END AS topic,
-       importer_trader, c.key, NULL, height, log_index, position
-FROM recent e CROSS JOIN certificates c ON c.key = e.number
-WHERE importer = ?1
-  AND (action IN ('cert.ship', 'cert.arrive', 'receipt.hold', 'receipt.withdraw')
-       OR (action IN ('receipt.acknowledge', 'receipt.confirm', 'receipt.supplement')
-           AND state IN ('held', 'confirmed', 'confirmed_short')))
-UNION ALL
-SELECT iif(state = 'held', state, 'arrived'), importer_trader, c.key, NULL, height, log_index, position
-FROM recent e CROSS JOIN certificates c ON printed_number = e.number
-WHERE action = 'cert.record' AND party = ?1 AND +importer = ?1 AND state IN ('arrived', 'held')
+WITH recent AS NOT MATERIALIZED (SELECT * FROM events WHERE log_index >= ?2 AND log_index < ?3),
+touched AS (
+  SELECT c.replaces AS id, e.* FROM recent e CROSS JOIN certificates c ON c.key = e.number WHERE action = 'cert.replace'
+  UNION ALL SELECT number, * FROM recent WHERE number IS NOT NULL
+  UNION ALL SELECT c.key, e.* FROM recent e CROSS JOIN certificates c ON printed_number = e.number)
+SELECT action AS topic, iif(importer = ?1, importer_trader, exporter_trader), c.key, e.envelope_id, height, log_index,
+       position
+FROM touched e CROSS JOIN certificates c ON c.key = e.id
+WHERE ?1 IN (+importer, +exporter)
 UNION ALL
 SELECT 'issued', exporter_trader, c.key, private_digest, height, log_index, position
 FROM recent e CROSS JOIN certificates c ON c.key = e.number
 WHERE action = 'cert.issue' AND exporter = ?1 AND private_digest IS NOT NULL
-UNION ALL
-SELECT 'voided', exporter_trader, c.key, NULL, height, log_index, position
-FROM recent e CROSS JOIN certificates c ON c.key = e.number
-WHERE action = 'cert.void' AND exporter = ?1
 UNION ALL
 SELECT iif(EXISTS (SELECT 1 FROM keys o WHERE o.key <> k.key AND o.party = k.party AND o.kind = k.kind
                      AND o.holder = k.holder AND o.awaits_approval IS NOT 1), 'further key', 'key'),
@@ -47,25 +40,23 @@ WHERE k.party = ?1 AND k.kind = 'trader'
   AND (action = 'key.approve' OR (action = 'key.register' AND awaits_approval IS NOT 1 AND approved_by IS NULL))
 ORDER BY 6, 7)";
 
-constexpr std::pair<std::string_view, NewsKind> kTopics[] = {{"shipped", NewsKind::kShipped},
-                                                             {"arrived", NewsKind::kArrived},
-                                                             {"held", NewsKind::kHeld},
-                                                             {"confirmed", NewsKind::kConfirmed},
-                                                             {"confirmed_short", NewsKind::kShort},
-                                                             {"issued", NewsKind::kApplicationApproved},
-                                                             {"withdrawn", NewsKind::kWithdrawn},
-                                                             {"voided", NewsKind::kVoided},
+/// The topics that are not the name of an event about a certificate.
+constexpr std::pair<std::string_view, NewsKind> kTopics[] = {{"issued", NewsKind::kApplicationApproved},
                                                              {"key", NewsKind::kKeyApproved},
                                                              {"further key", NewsKind::kKeyReplaced}};
 
 /// Selects the certificates and duties for which an event in the log entries from ?1 to before ?2 may have started a
-/// task. Its conditions only spare the slower kTasksQuery after ordinary events.
+/// task of participant ?3, unless one of its offices signed the event. kTasksQuery decides whether the task exists, and
+/// the conditions on the certificate only spare that slower query after ordinary events.
 constexpr std::string_view kTaskCausesQuery = R"(
-WITH recent AS NOT MATERIALIZED (SELECT * FROM events WHERE log_index >= ?1 AND log_index < ?2),
+WITH recent AS NOT MATERIALIZED (
+  SELECT * FROM events e WHERE log_index >= ?1 AND log_index < ?2
+    AND (party <> ?3 OR EXISTS (SELECT 1 FROM keys k WHERE k.key = e.public_key AND k.kind = 'trader'))),
 causes(action, duty_id) AS (
-  VALUES ('receipt.acknowledge', 'discrepancy'), ('cert.correct', 'discrepancy'), ('receipt.dispute', 'dispute'),
-         ('cert.second_paper', 'incident_to_answer'), ('cert.second_paper', 'duplicate_reported'),
-         ('cert.ship', 'duplicate_reported'), ('cert.contest', 'contest_to_answer'))
+  VALUES ('receipt.acknowledge', 'discrepancy'), ('cert.correct', 'discrepancy'), ('cert.replace', 'discrepancy'),
+         ('receipt.dispute', 'dispute'), ('cert.second_paper', 'incident_to_answer'),
+         ('cert.second_paper', 'duplicate_reported'), ('cert.ship', 'duplicate_reported'),
+         ('cert.contest', 'contest_to_answer'))
 SELECT c.key, duty_id, height FROM recent e CROSS JOIN causes USING (action) CROSS JOIN certificates c ON c.key = e.number
 WHERE CASE duty_id WHEN 'discrepancy' THEN c.key IN (SELECT number FROM importer_reports)
                    WHEN 'duplicate_reported' THEN second_papers > 0 ELSE 1 END
@@ -91,14 +82,33 @@ Result<std::int64_t> application_of(office::Store& store, const LedgerNews& news
       {news.company.trader, news.number, digest});
 }
 
+/// Fills in the change of a certificate's state. Returns false if the event made none that is worth a message.
+bool describe_change(const NewsSources& sources, const std::string& envelope_id, LedgerNews& news) {
+  const auto certificate = sources.certificate(news.number);
+  auto change = certificate ? state_change_of(*certificate, news.event, envelope_id) : std::nullopt;
+  // The message about the application announces a new certificate.
+  if (!change || (news.event == "cert.issue" && change->state == v1::CERTIFICATE_STATE_ISSUED)) return false;
+  news.change = *std::move(change);
+  news.is_importer = certificate->importer() == sources.participant;
+  return true;
+}
+
 /// Adds the news in a row of kNewsQuery, unless the office does not know the company or the application.
-Result<void> add_news(office::Store& store, const tables::Statement& row, std::vector<LedgerNews>& all) {
-  TRY_ASSIGN(auto company, office::find_company(store, row.text(1)));
+Result<void> add_news(const NewsSources& sources, const tables::Statement& row, Height height,
+                      std::vector<LedgerNews>& all) {
+  TRY_ASSIGN(auto company, office::find_company(sources.store, row.text(1)));
   if (!company) return {};
+  LedgerNews news{
+      .kind = NewsKind::kStateChanged, .company = *std::move(company), .number = row.text(2), .height = height};
   const auto* topic = std::ranges::find(kTopics, row.text(0), &std::pair<std::string_view, NewsKind>::first);
-  LedgerNews news{.kind = topic->second, .company = *std::move(company), .number = row.text(2)};
+  if (topic != std::end(kTopics)) {
+    news.kind = topic->second;
+  } else {
+    news.event = row.text(0);
+    if (!describe_change(sources, row.text(3), news)) return {};
+  }
   if (news.kind == NewsKind::kApplicationApproved) {
-    TRY_ASSIGN(const auto application, application_of(store, news, row.text(3)));
+    TRY_ASSIGN(const auto application, application_of(sources.store, news, row.text(3)));
     if (application == 0) return {};
     news.application = application;
   }
@@ -107,22 +117,29 @@ Result<void> add_news(office::Store& store, const tables::Statement& row, std::v
 }
 
 /// Adds the participant's open tasks that the log entries from `first_index` to the end of the batch have started.
-Result<void> add_task_news(tables::Database& ledger, const std::string& participant, std::uint64_t first_index,
+Result<void> add_task_news(const NewsSources& sources, std::uint64_t first_index,
                            const std::function<bool(Height)>& is_recent, NewsBatch& batch) {
-  TRY_ASSIGN(auto causes, ledger.prepare_cached(kTaskCausesQuery));
+  const std::string_view participant = sources.participant;
+  TRY_ASSIGN(auto causes, sources.ledger.prepare_cached(kTaskCausesQuery));
   causes.bind(0, static_cast<std::int64_t>(first_index)).bind(1, static_cast<std::int64_t>(batch.next_index));
-  std::set<std::pair<std::string, std::string>> started;
+  causes.bind(2, participant);
+  std::map<std::pair<std::string, std::string>, Height> started;
   auto more = causes.step();
   for (; more && *more; more = causes.step())
-    if (is_recent(Height{static_cast<std::uint64_t>(causes.number(2))}))
-      started.emplace(causes.text(0), causes.text(1));
+    if (const Height height{static_cast<std::uint64_t>(causes.number(2))}; is_recent(height))
+      started[{causes.text(0), causes.text(1)}] = height;
   TRY(more);
   if (started.empty()) return {};
-  TRY_ASSIGN(auto tasks, ledger.prepare_cached(kTasksQuery));
-  for (more = tasks.bind(0, std::string_view(participant)).step(); more && *more; more = tasks.step()) {
-    if (started.erase({tasks.text(0), tasks.text(1)}) == 0) continue;
+  TRY_ASSIGN(auto tasks, sources.ledger.prepare_cached(kTasksQuery));
+  for (more = tasks.bind(0, participant).step(); more && *more; more = tasks.step()) {
+    const auto cause = started.extract({tasks.text(0), tasks.text(1)});
+    if (!cause) continue;
     const auto* duty = std::ranges::find(kMailedDuties, tasks.text(1), &std::pair<std::string_view, NewsKind>::first);
-    batch.news.push_back({.kind = duty->second, .company = {}, .number = tasks.text(0), .page = tasks.text(2)});
+    batch.news.push_back({.kind = duty->second,
+                          .company = {},
+                          .number = tasks.text(0),
+                          .height = cause.mapped(),
+                          .page = tasks.text(2)});
   }
   TRY(more);
   return {};
@@ -130,21 +147,21 @@ Result<void> add_task_news(tables::Database& ledger, const std::string& particip
 
 }  // namespace
 
-Result<NewsBatch> read_news(tables::Database& ledger, office::Store& store, const std::string& participant,
-                            std::uint64_t first_index, std::uint64_t end_index,
+Result<NewsBatch> read_news(const NewsSources& sources, std::uint64_t first_index, std::uint64_t end_index,
                             const std::function<bool(Height)>& is_recent) {
   // While this statement is unfinished, the next one reads the same snapshot.
-  TRY_ASSIGN(auto position, ledger.prepare("SELECT log_size FROM tables"));
+  TRY_ASSIGN(auto position, sources.ledger.prepare("SELECT log_size FROM tables"));
   TRY_ASSIGN(const bool is_built, position.step());
   const auto log_size = static_cast<std::uint64_t>(is_built ? position.number(0) : 0);
   NewsBatch batch{{}, std::clamp(std::min(log_size, end_index), first_index, first_index + kNewsEntriesMax)};
-  TRY_ASSIGN(auto rows, ledger.prepare(kNewsQuery));
-  rows.bind(0, std::string_view(participant)).bind(1, static_cast<std::int64_t>(first_index));
+  TRY_ASSIGN(auto rows, sources.ledger.prepare_cached(kNewsQuery));
+  rows.bind(0, std::string_view(sources.participant)).bind(1, static_cast<std::int64_t>(first_index));
   auto more = rows.bind(2, static_cast<std::int64_t>(batch.next_index)).step();
   for (; more && *more; more = rows.step())
-    if (is_recent(Height{static_cast<std::uint64_t>(rows.number(4))})) TRY(add_news(store, rows, batch.news));
+    if (const Height height{static_cast<std::uint64_t>(rows.number(4))}; is_recent(height))
+      TRY(add_news(sources, rows, height, batch.news));
   TRY(more);
-  TRY(add_task_news(ledger, participant, first_index, is_recent, batch));
+  TRY(add_task_news(sources, first_index, is_recent, batch));
   return batch;
 }
 

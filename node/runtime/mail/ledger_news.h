@@ -3,9 +3,11 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "kimberlite/v1/state.pb.h"
 #include "node/office/store.h"
 #include "node/runtime/mail/notifications.h"
 #include "node/tables/sqlite.h"
@@ -17,16 +19,25 @@ namespace kimberlite::runtime::mail {
 /// One call of read_news() covers at most this many log entries.
 inline constexpr std::uint64_t kNewsEntriesMax = 1'000;
 
+/// Returns the final record of the certificate with this id, which must be at least as new as the tables.
+using CertificateLookup = std::function<std::optional<v1::CertificateRecord>(const std::string& id)>;
+
+struct NewsSources {
+  tables::Database& ledger;
+  office::Store& store;
+  std::string participant;  ///< the participant's code
+  CertificateLookup certificate;
+};
+
 struct NewsBatch {
   std::vector<LedgerNews> news;  ///< the traders' news in the order of the log, and then the office's
   std::uint64_t next_index{};    ///< the first log entry that the batch does not cover
 };
 
 /// Returns the news from log entry `first_index` to before `end_index`, for the office and for the companies that
-/// `store` knows. It stops at the end of the tables, and skips the blocks for which `is_recent` returns false. Fails
+/// the store knows. It stops at the end of the tables, and skips the blocks for which `is_recent` returns false. Fails
 /// like tables::Statement::step() and office::Store.
-Result<NewsBatch> read_news(tables::Database& ledger, office::Store& store, const std::string& participant,
-                            std::uint64_t first_index, std::uint64_t end_index,
+Result<NewsBatch> read_news(const NewsSources& sources, std::uint64_t first_index, std::uint64_t end_index,
                             const std::function<bool(Height)>& is_recent);
 
 }  // namespace kimberlite::runtime::mail

@@ -21,13 +21,23 @@ constexpr std::chrono::seconds kIdleInterval{1};
 constexpr std::int64_t kBlockTimeSlackMs = 60'000;
 constexpr std::size_t kMessageIdBytes = 16;
 
+/// Returns the topic of a change of state, on which a newer message outdates the earlier ones. Other news has none.
+std::string topic_of(const LedgerNews& news) {
+  return news.kind == LedgerNews::Kind::kStateChanged ? news.number + " for " + news.company.trader : "";
+}
+
 /// Returns false if the recipient has had this news already. A trader hears of each change of a shipment once. The
 /// office hears of a task at most once a day, so that repeated reports cannot fill the outbox.
 Result<bool> is_unannounced(Outbox& outbox, const LedgerNews& news) {
-  if (news.number.empty() || news.kind == LedgerNews::Kind::kApplicationApproved) return true;
   const TimeMs now = wall_now_ms();
-  if (news.page.empty()) return outbox.announce(news.number, std::to_underlying(news.kind), now);
-  return outbox.announce(news.number + " " + std::to_string(std::to_underlying(news.kind)), day_of(now), now);
+  if (news.kind == LedgerNews::Kind::kStateChanged) {
+    TRY_ASSIGN(const auto told, outbox.announce(topic_of(news), news.change.state, now));
+    return is_news(news.change, told ? std::optional(static_cast<v1::CertificateState>(*told)) : std::nullopt);
+  }
+  if (news.page.empty()) return true;
+  const std::string task = news.number + " " + std::to_string(std::to_underlying(news.kind));
+  TRY_ASSIGN(const auto day, outbox.announce(task, day_of(now), now));
+  return day != day_of(now);
 }
 
 }  // namespace
@@ -49,9 +59,23 @@ Mailer::~Mailer() {
 }
 
 bool Mailer::send(const office::Notice& notice) {
+  if (notice.kind == office::Notice::Kind::kAddressRetired) {
+    // A failure raises the warning about the outbox.
+    (void)with_outbox([&](Outbox& outbox) {
+      ++retired_addresses_;
+      return outbox.remove_to(notice.company.trader, notice.company.email);
+    });
+    return false;
+  }
   const std::optional<Mail> mail = mail_about(notice, sender(), parts_.concerns);
   if (!mail) return false;
-  const Result<void> stored = with_outbox([&](Outbox& outbox) { return store(outbox, *mail); });
+  // A new invitation cancels the link of the previous one.
+  const std::string topic = notice.kind == office::Notice::Kind::kInvitation ? "invitation for " + mail->trader : "";
+  const bool is_delayed = [&] {
+    const std::lock_guard lock(state_mutex_);
+    return state_.is_channel_failing || state_.failed_traders.contains(mail->trader);
+  }();
+  const Result<void> stored = with_outbox([&](Outbox& outbox) { return store(outbox, *mail, topic); });
   if (!stored) {
     drop(1, stored.error().message);
     return false;
@@ -59,16 +83,52 @@ bool Mailer::send(const office::Notice& notice) {
   const std::lock_guard lock(wake_mutex_);
   has_new_mail_ = true;
   wake_.notify_one();
-  return true;
+  return !is_delayed;
 }
 
-std::string Mailer::warning() const {
-  if (is_outbox_failing_)
-    return "the node cannot use its outbox for e-mail. Check the disk, and see mail_paused in the node's log.";
-  if (is_sendmail_failing_ && waiting_ > 0)
-    return "the node cannot send e-mail, and will try again. Check mail.sendmail, and see mail_failed in the node's "
-           "log.";
-  return {};
+void Mailer::set_caught_up(bool is_caught_up, Height height) {
+  if (std::uint64_t unset = 0; is_caught_up) first_live_height_.compare_exchange_strong(unset, height.value + 1);
+  is_caught_up_ = is_caught_up;
+}
+
+bool Mailer::is_failing_for(std::string_view trader) const {
+  const std::lock_guard lock(state_mutex_);
+  return state_.failed_traders.contains(trader);
+}
+
+MailCounts Mailer::counts() const {
+  const std::lock_guard lock(state_mutex_);
+  return {sent_, failures_, dropped_, static_cast<std::uint64_t>(state_.waiting),
+          static_cast<std::uint64_t>(state_.failed)};
+}
+
+std::vector<std::string> Mailer::warnings() const {
+  std::vector<std::string> all;
+  const auto warn_if = [&all](bool applies, const char* text) {
+    if (applies) all.emplace_back(text);
+  };
+  warn_if(is_outbox_failing_,
+          "the node cannot use its outbox for e-mail. Check the disk, and see mail_paused in the node's log.");
+  warn_if(is_news_unreadable_,
+          "e-mail about new events is waiting, because the node cannot read its tables or the office's records. See "
+          "mail_paused in the node's log.");
+  const std::lock_guard lock(state_mutex_);
+  warn_if(is_replaced_ && state_.waiting > 0,
+          "the node holds back its waiting e-mail, because its key is not the participant's node key. To discard the "
+          "messages, remove mail.sendmail.");
+  warn_if(state_.is_channel_failing,
+          "the node cannot send e-mail, and will try again. Check mail.sendmail and the mail server, and see "
+          "mail_failed in the node's log.");
+  warn_if(state_.failed > 0 && !state_.is_channel_failing,
+          "some e-mail is waiting after a failure, although later messages were sent. See mail_failed in the node's "
+          "log, and ask your officers to correct any wrong address.");
+  warn_if(state_.has_dropped,
+          "the node has given up e-mail in the last 24 hours. See mail_dropped in the node's log, and ask your "
+          "officers to send any open invitations again.");
+  warn_if(state_.was_lost,
+          "the outbox with waiting e-mail was lost or damaged in the last 24 hours. Check the disk, and ask your "
+          "officers to send any open invitations again.");
+  return all;
 }
 
 void Mailer::run() {
@@ -89,7 +149,9 @@ void Mailer::run() {
 
 // Returns true if more work may be waiting. Delivery goes on while the tables or the office's records are unreadable.
 Result<bool> Mailer::work() {
+  is_replaced_ = !parts_.is_current_node();
   const Result<bool> has_read = follow_log();
+  is_news_unreadable_ = !has_read && !is_outbox_failing_;
   TRY_ASSIGN(const bool has_tried, deliver_next());
   return has_tried ? Result<bool>(true) : has_read;
 }
@@ -104,43 +166,66 @@ Result<bool> Mailer::follow_log() {
   }));
   const std::uint64_t log_size = parts_.log_size().value;
   std::error_code ignored;
-  if (cursor.next_index >= log_size || !std::filesystem::exists(parts_.tables_file, ignored)) return false;
-  TRY_ASSIGN(const auto ledger, tables_.borrow(parts_.tables_file, {}, {.scope = access::AccessScope::kEverything}));
-  TRY_ASSIGN(auto records, office::Store::open(parts_.office_file));
-  // A node that downloads the log sees old events for the first time, so the cursor alone does not exclude them.
-  const std::int64_t oldest_ms =
-      std::max(cursor.enabled.value - kBlockTimeSlackMs, wall_now_ms().value - kMailLifetimeMs);
-  const auto is_recent = [&](Height height) { return parts_.block_time(height).value >= oldest_ms; };
-  TRY_ASSIGN(const NewsBatch batch,
-             read_news(*ledger, records, parts_.participant, cursor.next_index, log_size, is_recent));
+  if (!is_caught_up_ || cursor.next_index >= log_size || !std::filesystem::exists(parts_.tables_file, ignored))
+    return false;
+  const std::uint64_t retired_before = retired_addresses_;
+  TRY_ASSIGN(const NewsBatch batch, read_batch(cursor, log_size));
   if (batch.next_index == cursor.next_index) return false;
-  TRY(with_outbox([&](Outbox& outbox) { return outbox.transact([&] { return store_news(outbox, batch); }); }));
+  const Sender office = sender();
+  const auto store_batch = [&](Outbox& outbox) -> Result<void> {
+    // The batch may contain an address that has just been corrected, so it must be read again.
+    if (retired_addresses_ != retired_before) return {};
+    for (const LedgerNews& news : batch.news) TRY(store_news(outbox, news, office));
+    return outbox.advance(batch.next_index);
+  };
+  TRY(with_outbox([&](Outbox& outbox) { return outbox.transact([&] { return store_batch(outbox); }); }));
   return batch.next_index == cursor.next_index + kNewsEntriesMax;
 }
 
-Result<void> Mailer::store_news(Outbox& outbox, const NewsBatch& batch) {
-  const Sender office = sender();
-  for (const LedgerNews& news : batch.news) {
-    const std::optional<Mail> mail = mail_about(news, office, parts_.concerns);
-    if (!mail) continue;
-    TRY_ASSIGN(const bool is_new, is_unannounced(outbox, news));
-    if (!is_new) continue;
-    const Result<void> stored = store(outbox, *mail);
-    if (!stored && stored.error().reason != Reason::RECORD_FULL) return stored;
-    if (!stored) drop(1, stored.error().message);
-  }
-  return outbox.advance(batch.next_index);
+Result<NewsBatch> Mailer::read_batch(const LogCursor& cursor, std::uint64_t end_index) {
+  // The node's key is checked after the end was chosen, so that the check covers all of these entries.
+  if (!parts_.is_current_node()) return NewsBatch{{}, end_index};
+  TRY_ASSIGN(const auto ledger, tables_.borrow(parts_.tables_file, {}, {.scope = access::AccessScope::kEverything}));
+  // A node that downloads the log sees old events for the first time, so the cursor alone does not exclude them.
+  const auto is_recent = [&](Height height) {
+    const std::int64_t slack_ms = height.value >= first_live_height_ ? kBlockTimeSlackMs : 0;
+    return parts_.block_time(height).value >= cursor.enabled.value - slack_ms;
+  };
+  NewsBatch batch;
+  TRY(parts_.use_office([&](office::Store& records) -> Result<void> {
+    const NewsSources sources{*ledger, records, parts_.participant, parts_.certificate};
+    TRY_ASSIGN(batch, read_news(sources, cursor.next_index, end_index, is_recent));
+    return {};
+  }));
+  return batch;
 }
 
-Result<void> Mailer::store(Outbox& outbox, const Mail& mail) {
+Result<void> Mailer::store_news(Outbox& outbox, const LedgerNews& news, const Sender& office) {
+  // Of the changes that the node missed while it was stopped, only the latest is still true.
+  if (news.change.is_superseded && news.height.value < first_live_height_) return {};
+  TRY_ASSIGN(const bool is_new, is_unannounced(outbox, news));
+  const std::optional<Mail> mail = is_new ? mail_about(news, office, parts_.concerns) : std::nullopt;
+  if (!mail) return {};
+  if (parts_.block_time(news.height).value < wall_now_ms().value - kMailLifetimeMs) {
+    drop(1, "the event is too old to be announced");
+    return {};
+  }
+  Result<void> stored = store(outbox, *mail, topic_of(news));
+  if (stored || stored.error().reason != Reason::RECORD_FULL) return stored;
+  drop(1, stored.error().message);
+  return {};
+}
+
+Result<void> Mailer::store(Outbox& outbox, const Mail& mail, const std::string& topic) {
   const TimeMs now = wall_now_ms();
-  return outbox.add(mail.to, format_message(mail, parts_.settings.from, now, office::random_hex(kMessageIdBytes)), now);
+  const std::string id = office::random_hex(kMessageIdBytes);
+  return outbox.add({mail.to, format_message(mail, parts_.settings.from, now, id), mail.trader, topic}, now);
 }
 
 // Returns true if a message was due. If the disk is full, `finished_` keeps a sent message from being sent again.
 Result<bool> Mailer::deliver_next() {
   const auto remove_finished = [this](Outbox& outbox) -> Result<void> {
-    if (finished_) TRY(outbox.remove(*finished_));
+    if (finished_) TRY(outbox.remove_sent(*finished_));
     finished_.reset();
     return {};
   };
@@ -153,23 +238,22 @@ Result<bool> Mailer::deliver_next() {
     mail = std::move(due);
     return {};
   }));
-  if (!mail) return false;
+  if (!mail || is_replaced_) return false;
 
   const Delivery delivery = run_sendmail(parts_.settings, mail->to, mail->message);
-  is_sendmail_failing_ = delivery.outcome == Delivery::Outcome::kFailed;
-  if (delivery.outcome == Delivery::Outcome::kSent) {
-    ++sent_;
-  } else {
+  if (delivery.outcome != Delivery::Outcome::kSent) {
+    log_event(Level::kWarn, "mail_failed", {{"trader", mail->trader}, {"why", delivery.why}});
+    const bool blames_message = delivery.outcome == Delivery::Outcome::kRejected;
+    const Result<void> postponed =
+        with_outbox([&](Outbox& outbox) { return outbox.postpone(*mail, blames_message, wall_now_ms()); });
     ++failures_;
-    log_event(Level::kWarn, "mail_failed", {{"why", delivery.why}});
-  }
-  if (delivery.outcome == Delivery::Outcome::kFailed) {
-    TRY(with_outbox([&](Outbox& outbox) { return outbox.postpone(*mail, wall_now_ms()); }));
+    TRY(postponed);
     return true;
   }
-  if (delivery.outcome == Delivery::Outcome::kRejected) drop(1, "sendmail rejected the recipient or the message");
   finished_ = std::move(mail);
-  TRY(with_outbox(remove_finished));
+  const Result<void> removed = with_outbox(remove_finished);
+  ++sent_;
+  TRY(removed);
   return true;
 }
 
@@ -177,13 +261,20 @@ Result<bool> Mailer::deliver_next() {
 Result<void> Mailer::with_outbox(const std::function<Result<void>(Outbox&)>& use) {
   const std::lock_guard lock(outbox_mutex_);
   Result<void> done = [&]() -> Result<void> {
+    // SQLite would go on reading a deleted file.
+    if (std::error_code error; !std::filesystem::exists(parts_.outbox_file, error) && !error) outbox_.reset();
     if (!outbox_) {
       TRY_ASSIGN(auto opened, Outbox::open(parts_.outbox_file, {parts_.log_size().value, wall_now_ms()}));
       outbox_ = std::move(opened);
     }
     TRY(use(*outbox_));
-    TRY_ASSIGN(const auto waiting, outbox_->size());
-    waiting_ = static_cast<std::uint64_t>(waiting);
+    if (const std::uint64_t dropped = dropped_; dropped != recorded_drops_) {
+      TRY(outbox_->record_drop(wall_now_ms()));
+      recorded_drops_ = dropped;
+    }
+    TRY_ASSIGN(auto state, outbox_->update_state(wall_now_ms()));
+    const std::lock_guard state_lock(state_mutex_);
+    state_ = std::move(state);
     return {};
   }();
   is_outbox_failing_ = !done && done.error().reason != Reason::RECORD_FULL;

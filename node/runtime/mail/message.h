@@ -13,7 +13,8 @@ struct Mail {
   std::string to;       ///< REQUIRES: passes office::is_email_address().
   std::string to_name;  ///< may be empty
   std::string subject;
-  std::string body;  ///< with a line feed after each line
+  std::string body;         ///< with a line feed after each line
+  std::string trader = {};  ///< the pseudonym of the company that gets it; empty for the office
 };
 
 /// Returns the message in ASCII, with line feeds as sendmail expects them. No text can end a header or add another.

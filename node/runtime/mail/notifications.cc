@@ -3,6 +3,8 @@
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_replace.h>
 
+#include <algorithm>
+#include <iterator>
 #include <string_view>
 #include <utility>
 
@@ -18,9 +20,9 @@ namespace {
 struct Wording {
   const char* subject;
   const char* text;
-  const char* page;  ///< the path of the page to link
+  const char* page = "/certificate/{number}";  ///< the path of the page to link
   bool is_for_office = false;
-  const char* instruction = "";  ///< what to do with the goods, unless a concern stops them
+  const char* instruction = "";  ///< what the importer is to do with the goods, unless a concern stops them
 };
 
 Wording wording_of(office::Notice::Kind kind) {
@@ -54,64 +56,130 @@ Wording wording_of(office::Notice::Kind kind) {
     case kDiscrepancyReported:
       return {"Discrepancy reported for {number}", "{company} has reported a discrepancy in shipment {number}.",
               "/certificate/{number}", true};
+    case kAddressRetired:
+      break;
   }
   std::unreachable();
 }
 
-Wording wording_of(LedgerNews::Kind kind) {
+constexpr const char* kConfirmDelivery = " Confirm the delivery when you have received and checked the goods.";
+
+/// An event that has its own wording, because the state that it leads to would not explain what happened.
+struct EventWording {
+  std::string_view event;
+  Wording wording;
+};
+
+constexpr EventWording kEventWordings[] = {
+    {"receipt.withdraw",
+     {"The import of {number} is no longer confirmed",
+      "The importing office has withdrawn its confirmation of shipment {number}, so the import receipt no longer "
+      "stands."}},
+    {"seizure.release", {"Shipment {number} was released", "The seizure of shipment {number} has ended."}},
+    {"cert.void_record",
+     {"The record of {number} is void", "The importing office has voided its record of certificate {number}."}}};
+
+/// The wording of a state. Texts are the same for both companies.
+struct StateWording {
+  v1::CertificateState state;
+  Wording wording;
+  bool is_shipped = true;  ///< false if the importer has not been told of the certificate
+};
+
+constexpr StateWording kStateWordings[] = {
+    {v1::CERTIFICATE_STATE_PENDING_COAPPROVAL,
+     {"Certificate {number} needs an expert's approval",
+      "The goods of certificate {number} may not leave until an expert has approved the export."},
+     false},
+    {v1::CERTIFICATE_STATE_ISSUED,
+     {"Certificate {number} was approved by an expert", "An expert has approved the export with certificate {number}."},
+     false},
+    {v1::CERTIFICATE_STATE_VOIDED,
+     {"Certificate {number} is void", "The office has voided certificate {number}, so no goods may travel with it."},
+     false},
+    {v1::CERTIFICATE_STATE_EXPIRED,
+     {"Certificate {number} has expired", "Certificate {number} has expired, so no goods may travel with it."},
+     false},
+    {v1::CERTIFICATE_STATE_SHIPPED, {"Shipment {number} is on its way", "Shipment {number} has been sent.", "/my"}},
+    {v1::CERTIFICATE_STATE_ARRIVED,
+     {"Shipment {number} has arrived", "Shipment {number} has arrived.", "/my", false, kConfirmDelivery}},
+    {v1::CERTIFICATE_STATE_HELD,
+     {"Shipment {number} is on hold", "Shipment {number} is on hold. Contact the office for the next steps."}},
+    {v1::CERTIFICATE_STATE_CONFIRMED,
+     {"The import of {number} is confirmed", "The import of shipment {number} has been confirmed."}},
+    {v1::CERTIFICATE_STATE_CONFIRMED_SHORT,
+     {"The import of {number} is partly confirmed",
+      "The import of shipment {number} has been confirmed in part, because some of the goods are missing."}},
+    {v1::CERTIFICATE_STATE_REFUSED,
+     {"The import of {number} was refused",
+      "The importing office has refused shipment {number}, so it will not be delivered."}},
+    {v1::CERTIFICATE_STATE_RETURNING,
+     {"Shipment {number} is being returned", "Shipment {number} is on its way back to the exporting country."}},
+    {v1::CERTIFICATE_STATE_RETURNED,
+     {"Shipment {number} was returned", "Shipment {number} is back in the exporting country."}},
+    {v1::CERTIFICATE_STATE_LOST,
+     {"Shipment {number} was reported as lost",
+      "Shipment {number} or its certificate has been reported as lost. Contact the office for the next steps."}},
+    {v1::CERTIFICATE_STATE_REPLACED,
+     {"Certificate {number} was replaced",
+      "A new certificate has replaced certificate {number}, so no goods may travel with the old one."}},
+    {v1::CERTIFICATE_STATE_SEIZED,
+     {"Shipment {number} was seized",
+      "Shipment {number} has been seized, and cannot be delivered. Contact the office for the next steps."}},
+    {v1::CERTIFICATE_STATE_FORFEITED,
+     {"Shipment {number} was forfeited",
+      "The seized shipment {number} has been declared forfeited, so it will not be delivered."}},
+    {v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW,
+     {"Certificate {number} is closed",
+      "The exporting and importing offices have closed certificate {number}, so its goods will not be delivered."}}};
+
+std::optional<Wording> wording_of_change(const LedgerNews& news) {
+  if (news.change.signer == news.company.trader) return std::nullopt;
+  const auto* event = std::ranges::find(kEventWordings, news.event, &EventWording::event);
+  if (event != std::end(kEventWordings)) return event->wording;
+  const auto* state = std::ranges::find(kStateWordings, news.change.state, &StateWording::state);
+  if (state == std::end(kStateWordings) || (news.is_importer && !state->is_shipped)) return std::nullopt;
+  Wording wording = state->wording;
+  if (!news.is_importer) wording.instruction = "";
+  return wording;
+}
+
+std::optional<Wording> wording_of(const LedgerNews& news) {
   using enum LedgerNews::Kind;
-  switch (kind) {
+  switch (news.kind) {
     case kKeyApproved:
-      return {"Your key has been approved",
-              "The office has approved your company's key, so you can now sign in. If you did not create this key, "
-              "contact the office immediately.",
-              "/signin"};
+      return Wording{
+          "Your key has been approved",
+          "The office has approved your company's key, so you can now sign in. If you did not create this key, "
+          "contact the office immediately.",
+          "/signin"};
     case kKeyReplaced:
-      return {"Your company has a new key",
-              "The office has approved a new key for your company. If you did not ask for a new key, contact the "
-              "office immediately.",
-              "/signin"};
+      return Wording{
+          "Your company has a new key",
+          "The office has approved a new key for your company. If you did not ask for a new key, contact the "
+          "office immediately.",
+          "/signin"};
     case kApplicationApproved:
-      return {"Application {id} was approved",
-              "The office has approved your application {id}. The certificate's number is {number}.",
-              "/application/{id}"};
-    case kShipped:
-      return {"Shipment {number} is on its way", "Shipment {number} has been sent to your company.", "/my"};
-    case kArrived:
-      return {"Shipment {number} has arrived", "Shipment {number} has arrived.", "/my", false,
-              " Confirm the delivery when you have received and checked the goods."};
-    case kHeld:
-      return {"Shipment {number} is on hold", "Shipment {number} is on hold. Contact the office for the next steps.",
-              "/certificate/{number}"};
-    case kConfirmed:
-      return {"The import of {number} is confirmed", "The import of shipment {number} has been confirmed.",
-              "/certificate/{number}"};
-    case kShort:
-      return {"The import of {number} is partly confirmed",
-              "The import of shipment {number} has been confirmed in part, because some of the goods are missing.",
-              "/certificate/{number}"};
-    case kWithdrawn:
-      return {"The import of {number} is no longer confirmed",
-              "The office has withdrawn its confirmation of shipment {number}, so the import receipt no longer stands.",
-              "/certificate/{number}"};
-    case kVoided:
-      return {"Certificate {number} is void",
-              "The office has voided certificate {number}, so no goods may travel with it.", "/certificate/{number}"};
+      return Wording{"Application {id} was approved",
+                     "The office has approved your application {id}. The certificate's number is {number}.",
+                     "/application/{id}"};
+    case kStateChanged:
+      return wording_of_change(news);
     case kImporterReport:
-      return {"Discrepancy reported for {number}",
-              "The importing trader's report on shipment {number} needs your attention.", "{page}", true};
+      return Wording{"Discrepancy reported for {number}",
+                     "The importing trader's report on shipment {number} needs your attention.", "{page}", true};
     case kDispute:
-      return {"The receipt of {number} is disputed", "The importing trader disputes the receipt of shipment {number}.",
-              "{page}", true};
+      return Wording{"The receipt of {number} is disputed",
+                     "The importing trader disputes the receipt of shipment {number}.", "{page}", true};
     case kDuplicate:
-      return {"A duplicate of {number} was reported",
-              "A second printed certificate with the number {number} was reported.", "{page}", true};
+      return Wording{"A duplicate of {number} was reported",
+                     "A second printed certificate with the number {number} was reported.", "{page}", true};
     case kPresentedTwice:
-      return {"The number of {number} was presented twice",
-              "Another certificate with the same number as {number} has been presented.", "{page}", true};
+      return Wording{"The number of {number} was presented twice",
+                     "Another certificate with the same number as {number} has been presented.", "{page}", true};
     case kContested:
-      return {"The exporter contests {number}", "The exporter contests certificate {number}, which you recorded.",
-              "{page}", true};
+      return Wording{"The exporter contests {number}",
+                     "The exporter contests certificate {number}, which you recorded.", "{page}", true};
   }
   std::unreachable();
 }
@@ -157,19 +225,22 @@ std::optional<Mail> compose(const Wording& wording, const office::Notice& facts,
   absl::StrAppend(&body, "Kimberley Process office, ", sender.participant, "\n");
   if (!wording.is_for_office) body += "To stop these messages, sign in and open Company details, or ask the office.\n";
   return Mail{to, wording.is_for_office ? "" : company.name, (is_stopped ? "STOP: " : "") + filled(wording.subject),
-              std::move(body)};
+              std::move(body), wording.is_for_office ? "" : company.trader};
 }
 
 }  // namespace
 
 std::optional<Mail> mail_about(const office::Notice& notice, const Sender& sender, const ConcernLookup& concerns_of) {
+  if (notice.kind == office::Notice::Kind::kAddressRetired) return std::nullopt;
   if (notice.kind == office::Notice::Kind::kInvitation && sender.site.empty()) return std::nullopt;
   return compose(wording_of(notice.kind), notice, "", sender, concerns_of);
 }
 
 std::optional<Mail> mail_about(const LedgerNews& news, const Sender& sender, const ConcernLookup& concerns_of) {
-  return compose(wording_of(news.kind), {.company = news.company, .id = news.application, .number = news.number},
-                 news.page, sender, concerns_of);
+  const std::optional<Wording> wording = wording_of(news);
+  if (!wording) return std::nullopt;
+  return compose(*wording, {.company = news.company, .id = news.application, .number = news.number}, news.page, sender,
+                 concerns_of);
 }
 
 }  // namespace kimberlite::runtime::mail

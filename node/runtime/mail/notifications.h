@@ -11,6 +11,7 @@
 #include "node/guidance/concerns/concern.h"
 #include "node/office/records.h"
 #include "node/runtime/mail/message.h"
+#include "node/runtime/mail/state_changes.h"
 
 namespace kimberlite::runtime::mail {
 
@@ -28,13 +29,7 @@ struct LedgerNews {
     kKeyApproved,
     kKeyReplaced,
     kApplicationApproved,
-    kShipped,
-    kArrived,
-    kHeld,
-    kConfirmed,
-    kShort,
-    kWithdrawn,
-    kVoided,
+    kStateChanged,
     kImporterReport,
     kDispute,
     kDuplicate,
@@ -44,15 +39,21 @@ struct LedgerNews {
   Kind kind{};
   office::Company company;     ///< empty if the news is a task of the office
   std::string number = {};     ///< the certificate, if the news is about one
+  Height height = {};          ///< the block of the event
   std::int64_t application{};  ///< the id of an approved application
   std::string page = {};       ///< the page of a task, from the view `today`; empty for a trader's news
+  // The remaining fields are only for kStateChanged.
+  std::string event = {};  ///< such as "cert.seize"
+  StateChange change = {};
+  bool is_importer{};  ///< false if the company is the exporter
 };
 
 /// Returns the open concerns of a certificate as the trader with this pseudonym may see them, or as the office may if
 /// `trader` is empty.
 using ConcernLookup = std::function<guidance::Concerns(const std::string& number, const std::string& trader)>;
 
-/// Return nullopt if the recipient has no address or wants no mail, and for an invitation if there is no site to link.
+/// Return nullopt if the recipient has no address or wants no mail, for an invitation if there is no site to link, for
+/// a company's own action, and for an importer before the goods are shipped.
 /// `concerns_of` is called only for a message about a certificate.
 std::optional<Mail> mail_about(const office::Notice& notice, const Sender& sender, const ConcernLookup& concerns_of);
 std::optional<Mail> mail_about(const LedgerNews& news, const Sender& sender, const ConcernLookup& concerns_of);

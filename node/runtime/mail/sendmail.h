@@ -14,7 +14,9 @@ namespace kimberlite::runtime::mail {
 inline constexpr std::chrono::seconds kSendmailTimeout{30};
 
 struct Delivery {
-  enum class Outcome { kSent, kFailed, kRejected };  ///< A rejected message would fail again.
+  /// kRejected blames the recipient or the message. It proves nothing, because msmtp reports a mail server that wants a
+  /// login or refuses to relay in the same way.
+  enum class Outcome { kSent, kFailed, kRejected };
   Outcome outcome{};
   std::string why = {};  ///< for the log; it includes the start of the program's output
 };

@@ -48,6 +48,7 @@ struct MetricsSnapshot {
   std::uint64_t mail_failures{};
   std::uint64_t mail_dropped{};
   std::uint64_t mail_waiting{};
+  std::uint64_t mail_failing{};
   std::uint64_t private_data_lost{};
   std::uint64_t documents_stored{};
   std::uint64_t documents_missing{};
