@@ -49,6 +49,24 @@ groups:
         for: 1h
         annotations:
           summary: "{{ $labels.instance }} has a damaged document that no peer has replaced. Check its disk, and run 'kimberlite audit --documents'."
+      - alert: KimberlitePrivateDataLost
+        expr: kimberlite_private_data_lost > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has lost data that no other node has. Keep all backups, and follow manual/operations/private-data.md."
+      # These two limits fit the packaged timers. A node that has never had a backup reports the time 0, so both fire.
+      - alert: KimberliteBackupOld
+        expr: time() - kimberlite_last_backup_seconds > 3 * 3600
+        for: 15m
+        annotations:
+          summary: "{{ $labels.instance }} has had no complete backup for 3 hours. Run 'journalctl -u kimberlite-backup-quick', and see manual/operations/backup.md."
+      - alert: KimberliteFullBackupOld
+        expr: time() - kimberlite_last_full_backup_seconds > 26 * 3600
+        for: 15m
+        annotations:
+          summary: "{{ $labels.instance }} has had no complete full backup for 26 hours. Run 'journalctl -u kimberlite-backup', and see manual/operations/backup.md."
       - alert: KimberliteToMend
         expr: kimberlite_warnings > 0
         for: 5m

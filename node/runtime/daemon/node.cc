@@ -20,6 +20,7 @@
 #include "node/net/hello.h"
 #include "node/office/store.h"
 #include "node/runtime/core/engine.h"
+#include "node/runtime/daemon/backup_record.h"
 #include "node/runtime/daemon/conflict_files.h"
 #include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/evidence_files.h"
@@ -281,6 +282,9 @@ class RunningNode final : public Node {
     MetricsSnapshot out = metrics_of(status(), mailer_ ? mailer_->counts() : mail::MailCounts{});
     out.store_bytes = startup_.store->statistics().bytes_on_disk;
     out.disk_free_bytes = free_bytes(configuration_.data_dir).value_or(0);
+    const BackupRecord backups = read_backup_record(configuration_.data_dir);
+    out.last_backup_s = static_cast<std::uint64_t>(backups.last.value / 1000);
+    out.last_full_backup_s = static_cast<std::uint64_t>(backups.last_full.value / 1000);
     if (network_) out.connections_refused = network_->listener().refused;
     return engine_->metrics().text(out);
   }

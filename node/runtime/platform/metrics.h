@@ -44,6 +44,8 @@ struct MetricsSnapshot {
   std::uint64_t undecided_bytes{};
   std::uint64_t warnings{};
   std::uint64_t certificate_expiry_s{};  ///< POSIX seconds; 0 if the client ports have no TLS certificate
+  std::uint64_t last_backup_s{};         ///< POSIX seconds, like the next; 0 if there was no complete backup
+  std::uint64_t last_full_backup_s{};
   std::uint64_t mail_sent{};
   std::uint64_t mail_failures{};
   std::uint64_t mail_dropped{};
