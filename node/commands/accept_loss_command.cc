@@ -12,7 +12,6 @@
 #include "node/runtime/platform/clock.h"
 #include "node/runtime/private_data/accept_loss.h"
 #include "proto/base/printable.h"
-#include "storage/read_only_store.h"
 
 namespace kimberlite {
 namespace {
@@ -27,9 +26,6 @@ Result<void> run_accept_loss(const std::string& file, const std::string& part) {
   namespace private_data = runtime::private_data;
   TRY_ASSIGN(const auto configuration, runtime::read_configuration(file));
   TRY_ASSIGN(const auto genesis, runtime::read_genesis(configuration));
-  if (storage::is_in_use(configuration.data_dir / "store"))
-    return fail(Reason::STORE_LOCKED, configuration.data_dir.string(),
-                "the node is running. Stop it, and run the command again.");
   const std::string user = accepting_user();
   return as_folder_owner(configuration.data_dir, [&]() -> Result<void> {
     TRY_ASSIGN(const auto stored, runtime::genesis_for_store(configuration, genesis));

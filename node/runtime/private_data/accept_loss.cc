@@ -12,6 +12,7 @@
 #include "proto/base/files.h"
 #include "proto/base/printable.h"
 #include "proto/confidential/keyring.h"
+#include "storage/read_only_store.h"
 
 namespace kimberlite::runtime::private_data {
 namespace {
@@ -94,6 +95,9 @@ Result<Remedy> remedy_for(const Places& places, const Finding& finding, TimeMs n
 }  // namespace
 
 Result<AcceptedLoss> accept_loss(const Places& places, std::string_view part, std::string_view user, TimeMs now) {
+  if (storage::is_in_use(places.data_dir / "store"))
+    return fail(Reason::STORE_LOCKED, places.data_dir.string(),
+                "the node is running. Stop it, and run the command again.");
   const std::vector<Finding> findings = inspect(places);
   const auto finding = std::ranges::find(findings, part, &Finding::part);
   if (finding == findings.end() || finding->problem.empty())

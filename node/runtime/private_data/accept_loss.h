@@ -16,7 +16,7 @@ struct AcceptedLoss {
 
 /// Logs that `user` accepts the loss of one of kParts, and then makes the part usable again. It keeps whatever is still
 /// usable, and deletes nothing. Fails with WRONG_STATE if nothing is lost, or if the part has a problem other than a
-/// loss, and with STORE_IO. REQUIRES: the node is stopped.
+/// loss, with STORE_LOCKED if the node is running, and with STORE_IO.
 Result<AcceptedLoss> accept_loss(const Places& places, std::string_view part, std::string_view user, TimeMs now);
 
 }  // namespace kimberlite::runtime::private_data
