@@ -72,6 +72,10 @@ foreach(name IN ITEMS backup backup_options locked_office reload later_peer mirr
 endforeach()
 set_tests_properties(card backup backup_options locked_office reload later_peer mirror web_proxy generated_client
   PROPERTIES LABELS cluster TIMEOUT 400)
+foreach(name IN ITEMS losses mishaps)
+  add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/private_data/${name}_test" "${CMAKE_BINARY_DIR}")
+  set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 600)
+endforeach()
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 300)
 set_tests_properties(few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)

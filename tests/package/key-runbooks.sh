@@ -193,7 +193,11 @@ test_restore() {
   run_step_privately AE recover.md "Restore the notes" 1
   # The exit status of doctor also depends on the host's clock and disk, so check only its output.
   run_step_privately AE recover.md "Restore the notes" 2 's/^kimberlited doctor.*/& || true/'
+  at AE <<<"systemctl stop kimberlited; rm /var/lib/kimberlite/notes.sqlite*; systemctl start kimberlited"
+  run_step_privately AE private-data.md "Get the data back"
+  run_step_privately AE private-data.md "Accept a loss"
   wait_until_all_vote
+  as_office AE /v1/office-notes '{"about": "BW-0002602", "text": "Arrived."}'
 }
 
 test_single_node_recovery() {
