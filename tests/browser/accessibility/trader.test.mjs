@@ -47,6 +47,11 @@ for (const language of ['en', 'ar']) {
       all.push(...await findingsAt(browser, `http://${nodes.EC}/${page}`, language));
 
     await browser.visit(`http://${nodes.EC}/several/receipt.confirm?numbers=${shipped}`);
+    // The second language finds the input of the first.
+    if (language !== 'en') {
+      await inspect('.saved-input');
+      await browser.click('.saved-input button.primary');
+    }
     await browser.type(`input[name="${shipped}"]`, '150');
     await inspect('#all-seals');
     await browser.click('#all-seals');
@@ -62,7 +67,6 @@ for (const language of ['en', 'ar']) {
     await browser.reload();
     await browser.act('receipt.confirm');
     await browser.find('.step h1');
-    // The second language finds the input of the first.
     if (language !== 'en') await browser.click('.step button.primary');
     await browser.type('[name=weight_centicarats]', '1499');
     await browser.type('[name=parcels]', '2');
