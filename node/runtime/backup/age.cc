@@ -152,7 +152,8 @@ Source AgeIdentity::decrypted(const std::filesystem::path& file) const {
     return run_age({{"--decrypt", "--identity=-", path_argument(file)},
                     keys_,
                     file.string(),
-                    "Check that --identity names the identity file of a key to which the backup was encrypted."},
+                    "Check that --identity names the identity file of a key to which the backup was encrypted. If it "
+                    "does, this file is damaged."},
                    sink);
   };
 }
