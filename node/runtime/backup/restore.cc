@@ -75,7 +75,7 @@ Result<std::vector<std::filesystem::path>> find_kept_files(const Backup& backup,
   using enum Placement::Kind;
   std::vector<std::filesystem::path> kept;
   for (const Placement& placement : placements) {
-    // A restored database differs from the backup's, because private_data::adopt_restored() has changed it.
+    // A restored database differs from the backup's, because the restore has adapted it.
     if (placement.kind == kDocument || (placement.kind == kDatabase && is_repeated)) continue;
     if (!has_other_contents(backup, placement)) continue;
     if (placement.kind == kPrivateData || placement.kind == kDatabase)
@@ -150,6 +150,7 @@ Result<std::filesystem::path> replace_database(const Backup& backup, std::string
   TRY(files.write(copy, kSecretMode, backup.source(database)));
   if (const auto kind = store_kind_of(database))
     TRY(files.as_owner([&] { return private_data::adopt_restored(copy, *kind, data_dir, now); }));
+  if (database == mail::kOutboxFileName) TRY(files.as_owner([&] { return mail::Outbox::adopt_restored(copy, now); }));
   const bool existed = is_present(file);
   // The write-ahead log moves with its database. SQLite would otherwise apply it to the restored file.
   for (const char* suffix : {"-wal", "-shm", "-journal", ""})

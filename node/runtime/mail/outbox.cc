@@ -85,6 +85,12 @@ Result<void> Outbox::initialize(const LogCursor& start) {
   return {};
 }
 
+Result<void> Outbox::adopt_restored(const std::filesystem::path& copy, TimeMs now) {
+  TRY_ASSIGN(auto outbox, open(copy, {0, now}));
+  TRY(outbox.execute("UPDATE log_cursor SET enabled_ms = ?", now.value));
+  return {};
+}
+
 void Outbox::discard(const std::filesystem::path& file) {
   std::error_code ignored;
   std::filesystem::remove(marker_of(file), ignored);

@@ -53,7 +53,7 @@ struct OutboxState {
 /// The part of the log that has not caused notifications yet.
 struct LogCursor {
   std::uint64_t next_index{};
-  TimeMs enabled;  ///< when mail was turned on; earlier events cause no notifications
+  TimeMs enabled;  ///< when mail was turned on or the outbox was restored; earlier events cause no notifications
 };
 
 /// Every function fails with STORE_IO or STORE_CORRUPT, or with BAD_REQUEST if the file has other tables.
@@ -62,6 +62,9 @@ class Outbox {
   /// Opens the file, and makes all its messages due. A new file gets mode 0600 and the cursor `start`.
   static Result<Outbox> open(const std::filesystem::path& file, const LogCursor& start);
 
+  /// Prepares a copy from a backup, so that only events from `now` on cause notifications. The node that was backed up
+  /// may have run on, and announced the earlier ones.
+  static Result<void> adopt_restored(const std::filesystem::path& copy, TimeMs now);
   /// Deletes the file and its marker, so that no loss is reported. REQUIRES: it is not open.
   static void discard(const std::filesystem::path& file);
 
