@@ -67,6 +67,15 @@ groups:
         for: 15m
         annotations:
           summary: "{{ $labels.instance }} has had no complete full backup for 26 hours. Run 'journalctl -u kimberlite-backup', and see manual/operations/backup.md."
+      - alert: KimberliteMailFailing
+        expr: kimberlite_mail_failing > 0
+        for: 15m
+        annotations:
+          summary: "{{ $labels.instance }} has e-mail that its mail server does not accept. See mail_failed in its log."
+      - alert: KimberliteMailDropped
+        expr: increase(kimberlite_mail_dropped_total[1h]) > 0
+        annotations:
+          summary: "{{ $labels.instance }} has given up e-mail. See mail_dropped in its log, and ask your officers to send any open invitations again."
       - alert: KimberliteToMend
         expr: kimberlite_warnings > 0
         for: 5m
