@@ -1,24 +1,23 @@
-// Tests the parts of e-mail notifications: messages, the outbox, running sendmail, and news from the query tables.
+// Tests the parts of e-mail notifications: messages, the outbox, running sendmail, and the mailer's warnings.
 #include <absl/strings/str_split.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <atomic>
+#include <chrono>
 #include <filesystem>
 #include <fstream>
-#include <iterator>
+#include <memory>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include "node/runtime/daemon/configuration.h"
-#include "node/runtime/mail/ledger_news.h"
 #include "node/runtime/mail/mailer.h"
 #include "node/runtime/mail/sendmail.h"
-#include "node/tables/ledger_tables.h"
+#include "node/runtime/platform/clock.h"
 #include "proto/base/encoding.h"
-#include "proto/rules_features.h"
-#include "tests/unit/rules_4/partial_world.h"
-#include "tests/unit/tables/ledger_with_tables.h"
 #include "tests/world/temporary_folder.h"
 
 namespace kimberlite::runtime::mail {
@@ -76,7 +75,11 @@ TEST(MailNotifications, ListConcernsByTitleAndNeverReassureAgainstAStop) {
       EXPECT_EQ(number + " " + trader, "EC-0000001 BW-TRADER-01");
       return guidance::Concerns{{dispute}, {}, {}};
     };
-    const LedgerNews news{.kind = LedgerNews::Kind::kArrived, .company = kCompany, .number = "EC-0000001"};
+    const LedgerNews news{.kind = LedgerNews::Kind::kStateChanged,
+                          .company = kCompany,
+                          .number = "EC-0000001",
+                          .change = {v1::CERTIFICATE_STATE_ARRIVED},
+                          .is_importer = true};
     return mail_about(news, {"Botswana", "", ""}, lookup).value();
   };
   const Mail checked = arrival(guidance::ConcernLevel::kCheck);
@@ -89,6 +92,26 @@ TEST(MailNotifications, ListConcernsByTitleAndNeverReassureAgainstAStop) {
   EXPECT_THAT(stopped.body, testing::Not(testing::ContainsRegex("Confirm the delivery|987")));
 }
 
+TEST(MailNotifications, CoverEveryStateOfACertificate) {
+  const auto no_concerns = [](const std::string&, const std::string&) { return guidance::Concerns(); };
+  std::vector<v1::CertificateState> hidden_from_importer;
+  for (int value = 1; value <= v1::CertificateState_MAX; ++value) {
+    const auto state = static_cast<v1::CertificateState>(value);
+    SCOPED_TRACE(v1::CertificateState_Name(state));
+    LedgerNews news{.kind = LedgerNews::Kind::kStateChanged, .company = kCompany, .number = "EC-1", .change = {state}};
+    const auto mail = [&] { return mail_about(news, {"Botswana", "", ""}, no_concerns); };
+    ASSERT_TRUE(mail()) << "add the state to kStateWordings";
+    EXPECT_THAT(mail().value().subject, HasSubstr("EC-1"));
+    EXPECT_FALSE(mail().value().body.contains("Confirm the delivery"));
+    news.is_importer = true;
+    if (!mail()) hidden_from_importer.push_back(state);
+    news.change.signer = kCompany.trader;
+    EXPECT_FALSE(mail());
+  }
+  EXPECT_THAT(hidden_from_importer, ElementsAre(v1::CERTIFICATE_STATE_PENDING_COAPPROVAL, v1::CERTIFICATE_STATE_ISSUED,
+                                                v1::CERTIFICATE_STATE_VOIDED, v1::CERTIFICATE_STATE_EXPIRED));
+}
+
 TEST(MailSettings, NeedASenderAndPlainAddresses) {
   const auto faults = [](const std::string& text) { return parse_configuration(text, "/srv").error().message; };
   EXPECT_THAT(faults("[mail]\nsendmail = \"x\""), HasSubstr("mail.sendmail: must be set together with mail.from"));
@@ -98,9 +121,12 @@ TEST(MailSettings, NeedASenderAndPlainAddresses) {
 
 class MailFilesTest : public testing::Test {
  protected:
-  Delivery run_script(const std::string& script, std::chrono::milliseconds timeout = kSendmailTimeout) {
+  void write_script(const std::string& script) {
     std::ofstream(program_) << "#!/bin/sh\n" << script << "\n";
     std::filesystem::permissions(program_, std::filesystem::perms::owner_all);
+  }
+  Delivery run_script(const std::string& script, std::chrono::milliseconds timeout = kSendmailTimeout) {
+    write_script(script);
     return run_sendmail({program_, "kp@example.org", ""}, "a@example.org", std::string(200'000, 'x'), timeout);
   }
 
@@ -128,10 +154,10 @@ TEST_F(MailFilesTest, SendmailReportsHowItEnded) {
 
 TEST_F(MailFilesTest, OutboxRetriesWithGrowingDelaysAndThenGivesUp) {
   Outbox outbox = Outbox::open(file_, {7, TimeMs{1}}).value();
-  ASSERT_TRUE(outbox.add("a@example.org", "text", {}));
+  ASSERT_TRUE(outbox.add({"a@example.org", "text"}, {}));
   TimeMs now;
   for (const std::int64_t minutes : {1, 2, 4, 8, 16, 32, 60, 60}) {
-    ASSERT_TRUE(outbox.postpone(outbox.next_due(now).value().value(), now));
+    ASSERT_TRUE(outbox.postpone(outbox.next_due(now).value().value(), false, now));
     now.value += minutes * 60'000;
     EXPECT_FALSE(outbox.next_due(TimeMs{now.value - 1}).value()) << minutes;
   }
@@ -146,92 +172,171 @@ TEST_F(MailFilesTest, OutboxRetriesWithGrowingDelaysAndThenGivesUp) {
 TEST_F(MailFilesTest, OutboxIsBounded) {
   Outbox outbox = Outbox::open(file_, {}).value();
   ASSERT_TRUE(outbox.transact([&]() -> Result<void> {
-    for (std::int64_t count = 0; count < kWaitingMailsMax; ++count) TRY(outbox.add("", "", {}));
+    for (std::int64_t count = 0; count < kWaitingMailsMax; ++count) TRY(outbox.add({}, {}));
     return {};
   }));
-  EXPECT_EQ(outbox.add("", "", {}).error().reason, Reason::RECORD_FULL);
+  EXPECT_EQ(outbox.add({}, {}).error().reason, Reason::RECORD_FULL);
 }
 
-TEST_F(MailFilesTest, ADamagedOutboxIsReplaced) {
-  std::ofstream(file_) << std::string(5'000, 'x');
-  Mailer mailer({.settings = {program_, "kp@example.org", ""},
-                 .participant = "BW",
-                 .public_address = "",
-                 .outbox_file = file_,
-                 .tables_file = {},
-                 .office_file = {},
-                 .participant_name = [] { return "Botswana"; },
-                 .log_size = [] { return LogSize{}; },
-                 .block_time = {},
-                 .concerns = {}});
-  EXPECT_TRUE(mailer.send({.kind = office::Notice::Kind::kApplicationRejected, .company = kCompany}));
-  EXPECT_EQ(mailer.counts().waiting, 1U);
-}
-
-TEST_F(MailFilesTest, TheOfficeHearsOfEveryDiscrepancyThatIsItsTask) {
-  using enum LedgerNews::Kind;
-  using namespace kimberlite::test;
-  v1::Genesis genesis = small_genesis(kNewestRulesVersion);
-  ledger::add_unconnected_participants(genesis);
-  tables::LedgerWithTables played(genesis);
-  auto database = tables::Database::open(played.file(), tables::Database::Mode::kRead).value();
-  auto store = office::Store::open(folder_.path() / "office.sqlite").value();
-  std::uint64_t next_index = 0;
-  const auto kinds_for = [&](const std::string& participant) {
-    const NewsBatch batch =
-        read_news(database, store, participant, next_index, 999, [](Height) { return true; }).value();
-    next_index = batch.next_index;
-    std::vector<LedgerNews::Kind> kinds;
-    std::ranges::transform(batch.news, std::back_inserter(kinds), &LedgerNews::kind);
-    return kinds;
-  };
-  test::World& world = played.world;
-  const auto about_it = [](const char* event) { return with(event, {{"number", kNumber}}); };
-  accept(world, office_key("BW"), production(world, kNumber, "EC"), ship(kNumber));
-  accept(world, trader("EC"), acknowledge(kNumber, kWeight));
-  EXPECT_THAT(kinds_for("EC"), ElementsAre());
-  accept(world, trader("EC"), with(acknowledge(kNumber, kWeight), {{"seals_intact", false}}));
-  EXPECT_THAT(kinds_for("EC"), ElementsAre(kImporterReport));
-  for (const char* participant : {"BW", "EC"}) {
-    accept(world, root("IN"), about_it(R"({"action":"cert.second_paper","found":"at the airport"})"));
-    EXPECT_THAT(kinds_for(participant), ElementsAre(kDuplicate));
+TEST_F(MailFilesTest, ASentMessageDiscardsTheEarlierOnesOnItsTopic) {
+  Outbox outbox = Outbox::open(file_, {}).value();
+  for (const WaitingMail& mail :
+       {WaitingMail{"a@example.org", "arrived", "T", "EC-1"}, {"a@example.org", "other", "T"}}) {
+    ASSERT_TRUE(outbox.add(mail, {}));
+    ASSERT_TRUE(outbox.postpone(outbox.next_due({}).value().value(), false, {}));
   }
-  accept(world, office_key("EC"), confirm(kNumber, "EC"));
-  accept(world, trader("EC"), about_it(R"({"action":"receipt.dispute","cause":"stones are missing"})"));
-  EXPECT_THAT(kinds_for("EC"), ElementsAre(kDispute));
-
-  accept(world, office_key("EC"), ledger::record_printed(world, "AO-0000123", "EC"));
-  accept(world, office_key("IN"),
-         with(ledger::record_printed(world, "AO-0000123", "IN"), {{"duplicate_cause", "a copy"}}));
-  EXPECT_THAT(kinds_for("EC"), ElementsAre(kPresentedTwice));
-  ledger::connect(world, "AO");
-  accept(world, office_key("AO"), ledger::contest("AO-0000123-EC"));
-  EXPECT_THAT(kinds_for("EC"), ElementsAre(kContested));
+  ASSERT_TRUE(outbox.add({"a@example.org", "seized", "T", "EC-1"}, {}));
+  ASSERT_TRUE(outbox.remove_sent(outbox.next_due({}).value().value()));
+  EXPECT_EQ(outbox.update_state({}).value().waiting, 1);
+  EXPECT_EQ(outbox.next_due(TimeMs{kRetryFirstMs}).value().value().message, "other");
 }
 
-TEST_F(MailFilesTest, NewsConcernsOnlyOwnTradersAndRecentBlocks) {
-  ASSERT_TRUE(tables::LedgerTables::open(file_, Digest()).value().close());
-  auto ledger = tables::Database::open(file_, tables::Database::Mode::kWrite).value();
-  ASSERT_TRUE(ledger.run(
-      "UPDATE tables SET log_size = 5;"
-      "INSERT INTO certificates (key, state, exporter, importer, importer_trader, printed_number, issued) VALUES"
-      "  ('EC-1', 'shipped', 'EC', 'BW', 'T', NULL, '2008-01-01'),"
-      "  ('EC-2', 'shipped', 'EC', 'IN', 'T', NULL, '2008-01-01'),"
-      "  ('AO-3-BW', 'held', 'AO', 'BW', 'T', 'AO-3', '2008-01-01');"
-      "INSERT INTO keys (key, party, kind, holder, awaits_approval) VALUES ('ab', 'BW', 'trader', 'T', 0);"
-      "INSERT INTO event_key_register (log_index, position, public_key) VALUES (4, 0, 'ab');"
-      "INSERT INTO events (log_index, position, height, party, action, number) VALUES"
-      "  (1, 0, 1, 'EC', 'cert.ship', 'EC-1'), (2, 0, 2, 'EC', 'cert.ship', 'EC-2'),"
-      "  (3, 0, 2, 'BW', 'cert.record', 'AO-3'), (4, 0, 2, 'BW', 'key.register', NULL)"));
-  auto store = office::Store::open(folder_.path() / "office.sqlite").value();
-  ASSERT_TRUE(store.execute("INSERT INTO companies VALUES ('T', 'Sample', '', '', '', 1)"));
-  const NewsBatch batch = read_news(ledger, store, "BW", 0, 9, [](Height height) { return height.value > 1; }).value();
-  EXPECT_EQ(batch.next_index, 5U);
-  ASSERT_EQ(batch.news.size(), 2U);
-  EXPECT_EQ(batch.news[0].number, "AO-3-BW");
-  EXPECT_EQ(batch.news[0].kind, LedgerNews::Kind::kHeld);
-  EXPECT_EQ(batch.news[1].kind, LedgerNews::Kind::kKeyApproved);
-  EXPECT_EQ(read_news(ledger, store, "BW", 8, 9, {}).value().next_index, 8U) << "the tables are being rebuilt";
+TEST_F(MailFilesTest, ARestoredOutboxKeepsItsMessagesButSkipsEarlierEvents) {
+  ASSERT_TRUE(Outbox::open(file_, {7, TimeMs{1}}).value().add({"a@example.org", "text"}, {}));
+  ASSERT_TRUE(Outbox::adopt_restored(file_, TimeMs{9}));
+  Outbox outbox = Outbox::open(file_, {}).value();
+  EXPECT_EQ(outbox.cursor().value().enabled, TimeMs{9});
+  EXPECT_TRUE(outbox.next_due({}).value());
+}
+
+TEST_F(MailFilesTest, AnOutboxOfRelease040KeepsItsMessages) {
+  ASSERT_TRUE(
+      tables::Database::open(file_, tables::Database::Mode::kWrite)
+          .value()
+          .run("CREATE TABLE messages (id INTEGER PRIMARY KEY AUTOINCREMENT, recipient TEXT NOT NULL, message TEXT NOT "
+               "NULL,"
+               "  created_ms INTEGER NOT NULL, due_ms INTEGER NOT NULL DEFAULT 0, failures INTEGER NOT NULL DEFAULT 0);"
+               "CREATE TABLE log_cursor (next_index INTEGER NOT NULL, enabled_ms INTEGER NOT NULL);"
+               "INSERT INTO messages VALUES (1, 'a@example.org', 'text', 0, 9, 2); INSERT INTO log_cursor VALUES (7, "
+               "0)"));
+  Outbox outbox = Outbox::open(file_, {}).value();
+  EXPECT_EQ(outbox.cursor().value().next_index, 7U);
+  EXPECT_EQ(outbox.next_due({}).value().value().message, "text");
+  EXPECT_TRUE(outbox.update_state({}).value().is_channel_failing);
+  ASSERT_TRUE(outbox.remove_to("T", "a@example.org"));
+  EXPECT_FALSE(outbox.next_due({}).value());
+}
+
+/// A mailer whose mail server refuses every address that starts with "bad", as msmtp reports it.
+class MailerTest : public MailFilesTest {
+ protected:
+  MailerTest() { write_script("case $5 in bad*) echo '530 Authentication required'; exit 65;; esac"); }
+
+  void restart() {
+    mailer_.reset();
+    mailer_ = std::make_unique<Mailer>(MailerParts{.settings = {program_, "kp@example.org", ""},
+                                                   .participant = "BW",
+                                                   .public_address = "",
+                                                   .outbox_file = file_,
+                                                   .tables_file = {},
+                                                   .use_office = {},
+                                                   .participant_name = [] { return "Botswana"; },
+                                                   .log_size = [] { return LogSize{}; },
+                                                   .block_time = {},
+                                                   .certificate = {},
+                                                   .concerns = {},
+                                                   .is_current_node = [this] { return is_current_.load(); }});
+  }
+  /// Notifies the company whose pseudonym and mailbox are both `name`.
+  bool send(const std::string& name, office::Notice::Kind kind = office::Notice::Kind::kApplicationRejected) {
+    return mailer_->send(
+        {.kind = kind, .company = {.trader = name, .name = "", .email = name + "@example.org", .wants_mail = true}});
+  }
+  template <typename Condition>
+  static bool eventually(const Condition& holds) {
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
+    while (!holds() && std::chrono::steady_clock::now() < deadline)
+      std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    return holds();
+  }
+  void fail_once() {
+    const std::uint64_t before = mailer_->counts().failures;
+    send("bad");
+    ASSERT_TRUE(eventually([&] { return mailer_->counts().failures > before; }));
+  }
+
+  std::atomic<bool> is_current_{true};
+  std::unique_ptr<Mailer> mailer_;
+};
+
+TEST_F(MailerTest, KeepsRefusedMailAndWarnsAlsoAfterARestart) {
+  restart();
+  fail_once();
+  EXPECT_THAT(mailer_->warnings(), ElementsAre(HasSubstr("cannot send e-mail")));
+  EXPECT_THAT(outbox_problem(file_), HasSubstr("has not accepted 1 of"));
+  restart();
+  EXPECT_THAT(mailer_->warnings(), ElementsAre(HasSubstr("cannot send e-mail")));
+  EXPECT_EQ(mailer_->counts().failing, 1U);
+
+  mailer_.reset();
+  write_script("exit 0");
+  restart();
+  ASSERT_TRUE(eventually([&] { return mailer_->counts().sent == 1; }));
+  EXPECT_THAT(mailer_->warnings(), ElementsAre());
+  EXPECT_EQ(outbox_problem(file_), "");
+}
+
+TEST_F(MailerTest, OneWrongAddressBlocksNothingAndEndsWithItsCorrection) {
+  restart();
+  fail_once();
+  EXPECT_FALSE(send("good")) << "as far as the node knows, nothing gets through";
+  ASSERT_TRUE(eventually([&] { return mailer_->counts().sent == 1; }));
+  restart();
+  ASSERT_TRUE(eventually([&] { return mailer_->counts().failures == 1; }));
+  EXPECT_THAT(mailer_->warnings(), ElementsAre(HasSubstr("although later messages were sent")));
+  EXPECT_TRUE(mailer_->is_failing_for("bad"));
+  EXPECT_FALSE(mailer_->is_failing_for("good"));
+  EXPECT_TRUE(send("good"));
+  send("bad", office::Notice::Kind::kAddressRetired);
+  EXPECT_THAT(mailer_->warnings(), ElementsAre());
+  EXPECT_EQ(mailer_->counts().failing, 0U);
+}
+
+TEST_F(MailerTest, ReportsMailThatItGaveUpForADay) {
+  ASSERT_TRUE(Outbox::open(file_, {}).value().add({"a@example.org", "from 1970"}, {}));
+  restart();
+  ASSERT_TRUE(eventually([&] { return !mailer_->warnings().empty(); }));
+  EXPECT_EQ(mailer_->counts().dropped, 1U);
+  restart();
+  EXPECT_THAT(mailer_->warnings(), ElementsAre(HasSubstr("has given up e-mail")));
+  mailer_.reset();
+  const TimeMs tomorrow{wall_now_ms().value + kLossMemoryMs};
+  EXPECT_FALSE(Outbox::open(file_, {}).value().update_state(tomorrow).value().has_dropped);
+}
+
+TEST_F(MailerTest, ReportsALostOrDamagedOutboxOnlyIfMailWasWaiting) {
+  const auto damage = [&] { std::ofstream(file_) << std::string(5'000, 'x'); };
+  const auto is_reported = [&] {
+    return eventually(
+        [&] { return testing::Value(mailer_->warnings(), ElementsAre(HasSubstr("was lost or damaged"))); });
+  };
+  damage();
+  restart();
+  fail_once();
+  EXPECT_THAT(mailer_->warnings(), ElementsAre(HasSubstr("cannot send e-mail")));
+  std::filesystem::remove(file_);
+  EXPECT_TRUE(is_reported()) << "deleted while the node runs";
+  for (const bool is_deleted : {true, false}) {
+    mailer_.reset();
+    Outbox::discard(file_);
+    restart();
+    EXPECT_THAT(mailer_->warnings(), ElementsAre());
+    fail_once();
+    mailer_.reset();
+    is_deleted ? void(std::filesystem::remove(file_)) : damage();
+    EXPECT_NE(outbox_problem(file_), "");
+    restart();
+    EXPECT_TRUE(is_reported()) << is_deleted;
+  }
+}
+
+TEST_F(MailerTest, AReplacedNodeHoldsBackItsMail) {
+  is_current_ = false;
+  restart();
+  send("good");
+  ASSERT_TRUE(eventually([&] { return testing::Value(mailer_->warnings(), ElementsAre(HasSubstr("holds back"))); }));
+  mailer_.reset();
+  EXPECT_EQ(Outbox::open(file_, {}).value().update_state({}).value().waiting, 1);
 }
 
 }  // namespace
