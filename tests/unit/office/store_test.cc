@@ -103,8 +103,8 @@ TEST_F(OfficeStore, ReportsAndKeepsADamagedFile) {
   for (const std::string& damaged :
        {intact.substr(0, intact.size() - kPageBytes) + garbage, intact.substr(0, 2 * kPageBytes), garbage}) {
     std::ofstream(copy, std::ios::binary) << damaged;
-    const auto checked = Store::open(copy).and_then([](Store store) { return store.check_integrity(); });
-    EXPECT_EQ(checked.error().reason, Reason::STORE_CORRUPT);
+    auto store = Store::open(copy);
+    EXPECT_EQ((store ? store->check_integrity().error() : store.error()).reason, Reason::STORE_CORRUPT);
     EXPECT_EQ(bytes_in(copy), damaged);
   }
   const Error shown = error_for_user(Store::open(copy).error());
