@@ -297,6 +297,7 @@ TEST_F(Guidance, EveryInterfaceWarnsOfARepeatedCertificate) {
     json::object event = as_typed(*event_kind_named("cert.issue"), "", number_of_next());
     for (const auto& [name, value] : json::object{{"carats", carats}, {"usd", "7700.00"}, {"hs", lines}})
       event[name] = value;
+    event["origin"] = "BW";
     event["private_digest"] = test::digest_of(digest);
     return event;
   };
