@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {approve, enrol, invite} from './support/enrolment.mjs';
+import {approve, enrol, invite, shownLink} from './support/enrolment.mjs';
 import {startNetwork} from './support/network.mjs';
 import * as office from './support/office.mjs';
 import {until} from './support/wait.mjs';
@@ -15,7 +15,8 @@ import {until} from './support/wait.mjs';
 let node, officer, phone;
 
 const sendmail = join(tmpdir(), 'discard-mail');
-writeFileSync(sendmail, '#!/bin/sh\ncat >/dev/null\n', {mode: 0o755});
+// The mail server refuses one address.
+writeFileSync(sendmail, '#!/bin/sh\ncat >/dev/null\n[ "$5" != typo@example.org ] || exit 67\n', {mode: 0o755});
 const network = await startNetwork({
   validators: ['AE'],
   change: (template) => template.replace('rules = 4', 'rules = 1'),
@@ -68,4 +69,31 @@ test('without a trader registry, even a first key needs two officers', async () 
   await signIn('body-AE-PORT');
   await approve(officer, node, trader);
   await phone.seeHolder('Placeholder Trading LLC');
+});
+
+test('correcting an address ends the failing e-mail, the old link and its key, and offers a new link', async () => {
+  const {link, trader} = await invite(officer, node, {name: 'Mistyped Stones LLC', email: 'typo@example.org'});
+  await until('the page reports the failure', async () => (await officer.text()).includes('is not getting through'));
+  await officer.see('Send this link to the company');
+  const correctTo = async (email) => {
+    await officer.press('Edit details');
+    await officer.see('If you change the e-mail address, the company’s link stops working');
+    await officer.type('.step [name=email]', email);
+    await officer.press('Save details');
+    await officer.see('the earlier link no longer works');
+  };
+  await correctTo('stranger@example.net');
+  assert.doesNotMatch(await officer.text(), /is not getting through|Enrolment link/);
+  await officer.click('#notice button');
+  await officer.press('Create link');
+  await officer.see('This link is being e-mailed to the company');
+  const second = await shownLink(officer, node);
+  assert.notEqual(second, link);
+
+  const stranger = await Browser.open();
+  await enrol(stranger, second).finally(() => stranger.close());
+  await officer.visit(`http://${node}/traders/${trader}`);
+  await officer.see('Approve key');
+  await correctTo('owner@example.org');
+  assert.doesNotMatch(await officer.text(), /Approve key/);
 });

@@ -367,6 +367,17 @@ test('an application whose response is lost is not duplicated by a retry after a
   await phone.see('This application does not exist');
 });
 
+test('an application shows that its certificate was voided', async () => {
+  office.send('IN', {action: 'cert.void', number: 'IN-0000002', cause: 'the sale fell through'});
+  await open(phone, 'application/4');
+  assert.match(await textOf(phone, 'main .alert.attention'), /can no longer be used\s+IN-0000002/);
+  const state = await textOf(phone, '.head .tag');
+  assert.match(state, /^Void/);
+  await open(phone, 'my');
+  assert.deepEqual(
+      (await textsOf(phone, '#applications .tag')).slice(-4), [state, 'Withdrawn', 'Rejected', 'Approved']);
+});
+
 test('another trader cannot open the application, and another node takes none', async () => {
   await phone.signIn(node, office.keyFile('IN', 'trader-IN-TRADER-02'));
   await open(phone, 'application/1');

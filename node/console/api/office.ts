@@ -21,8 +21,12 @@ export interface RegisteredName {
   salt: string;  ///< in hex
 }
 
+interface MailState {
+  mail_failing?: true;  ///< set while e-mail to the company is waiting after a failure
+}
+
 export interface Companies {
-  companies: (Company&{registered_names: RegisteredName[]})[];
+  companies: (Company&MailState&{registered_names: RegisteredName[]})[];
   sends_mail: boolean;  ///< true if this node can send e-mail
 }
 
@@ -35,7 +39,7 @@ export interface ForeignParty {
 /// The node derives "needs_second_approval" and "approved" from the key's record on the ledger.
 export type InvitationState = 'open'|'expired'|'cancelled'|'submitted'|'needs_second_approval'|'approved';
 
-export interface Invitation {
+export interface Invitation extends MailState {
   id: number;
   state: InvitationState;
   participant: string;
@@ -107,9 +111,10 @@ export function companies(ledger: Ledger): Promise<Companies> {
 }
 
 /// Adds or changes a company. A trader can change only its own e-mail address, telephone number and `wants_mail`.
-/// With `isNew`, the node refuses a pseudonym that already has a company.
-export async function saveCompany(ledger: Ledger, company: Company, {isNew = false} = {}): Promise<void> {
-  await post(ledger, 'companies', {...company, is_new: isNew});
+/// With `isNew`, the node refuses a pseudonym that already has a company. Returns true if a changed e-mail address has
+/// cancelled an invitation.
+export async function saveCompany(ledger: Ledger, company: Company, {isNew = false} = {}): Promise<boolean> {
+  return 'cancelled_invitations' in await post<object>(ledger, 'companies', {...company, is_new: isNew});
 }
 
 /// The maximum number of certificates in one request for foreign parties.
@@ -132,7 +137,8 @@ export async function invitations(ledger: Ledger): Promise<Invitation[]> {
 }
 
 /// Invites a saved company to create a key, and cancels its other invitations whose keys are not on the ledger. The
-/// node keeps only a digest of the token, so it cannot show the link again. Only for officers.
+/// node keeps only a digest of the token, so it cannot show the link again. `mailed` is false if the node sends no
+/// e-mail to the company, or knows that its e-mail is failing. Only for officers.
 export function invite(ledger: Ledger, trader: string, replaces?: string):
     Promise<{invitation: Invitation, token: string, mailed: boolean}> {
   return post(ledger, 'invitations', {trader, replaces});

@@ -32,6 +32,10 @@ export async function loadDirectory(ledger: Ledger): Promise<Directory> {
   return {traders: [...byId.values()], hasOfficeRecords: office !== undefined, sendsMail: !!office?.[0].sends_mail};
 }
 
+/// Returns the invitations whose keys are not on the ledger yet.
+export const pendingInvitations = (trader: Trader) =>
+    trader.invitations.filter(({state}) => state === 'open' || state === 'submitted');
+
 export const traderName = ({id, company}: Trader) => company?.name || id;
 export const traderPage = (id: string) => `/traders/${encodeURIComponent(id)}`;
 

@@ -1,7 +1,7 @@
 // The officer's forms that add, edit and invite a company, and the link that an invitation produces.
 import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
-import {Invitation, invite, saveCompany} from '../api/office';
+import {Company, Invitation, invite, saveCompany} from '../api/office';
 import {capitals} from '../formats/codes';
 import {Child, h, replace} from '../ui/dom';
 import {field, formCard} from '../ui/fields';
@@ -13,7 +13,7 @@ import {translate} from '../words/words';
 
 import {copyButton} from './codes';
 import {CompanyFields, contactFields, nameFields, saveIfValid} from './company_form';
-import {Directory, Trader, traderName, traderPage} from './directory';
+import {Directory, pendingInvitations, Trader, traderName, traderPage} from './directory';
 
 /// The last link that an officer created in this tab. The node cannot show it again.
 let lastLink: {officer: string|undefined, id: number, token: string, mailed: boolean}|undefined;
@@ -33,8 +33,10 @@ function addressWarning({status: {public_address: address}}: Ledger): Child {
 }
 
 /// Renders an open invitation's link, or returns undefined if the signed-in officer did not just create it.
-export function freshLink(ledger: Ledger, {id}: Invitation): Child {
+export function freshLink(ledger: Ledger, {id, mail_failing: isMailFailing}: Invitation): Child {
   if (lastLink?.id !== id || lastLink.officer !== ledger.key?.publicKey) return undefined;
+  // The failure is no longer reported once the node has given the message up.
+  if (isMailFailing) lastLink.mailed = false;
   const address = `${ledger.status.public_address || location.origin}/enrol#${lastLink.token}`;
   const text = h('code', {id: 'enrolment-link', dir: 'ltr'}, address);
   return [
@@ -90,27 +92,45 @@ export function inviteNewTrader(ledger: Ledger, {traders, sendsMail}: Directory)
           translate('details_stay_here')));
 }
 
-/// Renders the form for an existing trader's details. `next` runs once they are saved.
+/// Renders the form for an existing trader's details. `next` runs once they are saved, and is told whether that has
+/// cancelled an invitation.
 function detailsForm(
-    ledger: Ledger, trader: Trader, sendsMail: boolean, button: string, next: () => Promise<void>): Child {
+    ledger: Ledger, trader: Trader, sendsMail: boolean, button: string,
+    next: (company: Company, hasCancelled: boolean) => Promise<void>): Child {
   const [names, contacts] = [nameFields(trader.company), contactFields(trader.company, sendsMail)];
   const saved = new SavedInput(ledger, {form: 'company', about: trader.id});
   const save = async () => {
-    await saveCompany(ledger, {trader: trader.id, ...names.read(), ...contacts.read()});
+    const company = {trader: trader.id, ...names.read(), ...contacts.read()};
+    const hasCancelled = await saveCompany(ledger, company);
     saved.discard();
-    await next();
+    await next(company, hasCancelled);
   };
   const submit = () => saveIfValid([names, contacts], save);
   return formCard(saved, [names.fields, contacts.fields], button, submit, translate('details_stay_here'));
 }
 
+/// Renders what a changed e-mail address means for an enrolment in progress.
+function addressChangeWarnings(trader: Trader): Child {
+  if (!trader.company?.email) return null;
+  const isOnLedger = trader.invitations.some(({state}) => state === 'needs_second_approval');
+  return [
+    pendingInvitations(trader).length > 0 ? alertBox('progress', translate('address_change_cancels_link')) : null,
+    isOnLedger ? alertBox('attention', translate('address_change_keeps_key')) : null
+  ];
+}
+
 export function editCompany(ledger: Ledger, trader: Trader, sendsMail: boolean): void {
-  const next = async () => {
+  const next = async (company: Company, hasCancelled: boolean) => {
     redirect(traderPage(trader.id));
-    showNotice(translate('company_saved'));
+    if (!hasCancelled) return showNotice(translate('company_saved'));
+    const corrected = {...trader, company: {registered_names: [], ...trader.company, ...company}};
+    const click = () => inviteAgain(ledger, corrected, sendsMail, pendingInvitations(trader)[0]?.replaces);
+    showNotice(
+        h('p', {}, translate('company_saved'), ' ', translate('address_change_cancelled_link')),
+        h('p', {}, h('button', {type: 'button', click}, translate('create_new_link'))));
   };
   const form = detailsForm(ledger, trader, sendsMail, translate('save_details'), next);
-  openForm(translate('edit_details'), traderName(trader), form);
+  openForm(translate('edit_details'), traderName(trader), addressChangeWarnings(trader), form);
 }
 
 /// Opens the form that invites an existing trader. It shows the details, because the key will commit to the name and

@@ -38,10 +38,10 @@ function contactsForm(ledger: Ledger, company: Company, sendsMail: boolean): HTM
   const contacts = contactFields(company, sendsMail);
   const saved = new SavedInput(ledger, {form: 'company.contacts'});
   const save = async () => {
-    await saveCompany(ledger, {trader, name, address, ...contacts.read()});
+    const hasCancelled = await saveCompany(ledger, {trader, name, address, ...contacts.read()});
     saved.discard();
     redraw();
-    showNotice(translate('contacts_saved'));
+    showNotice(translate('contacts_saved'), hasCancelled ? [' ', translate('address_change_cancelled_link')] : null);
   };
   const content = [h('h2', {}, translate('contacts_title')), contacts.fields];
   return formCard(saved, content, translate('save_contacts'), () => saveIfValid([contacts], save));

@@ -14,7 +14,7 @@ import {day, moment, TextKey, translate} from '../words/words';
 
 import {managesTraders, reviewRegistration, reviewRevocation, reviewSecondApproval} from './approvals';
 import {confirmationCode} from './codes';
-import {Directory, keyStatus, statusTag, Trader, traderName, traderStatus} from './directory';
+import {Directory, keyStatus, pendingInvitations, statusTag, Trader, traderName, traderStatus} from './directory';
 import {invitationPollMs} from './enrol';
 import {editCompany, freshLink, inviteAgain} from './invitations';
 import {missingRecordsAlert} from './trader_list';
@@ -31,8 +31,6 @@ interface View {
 const activeKeys = ({ledger, trader}: View) => trader.keys.filter((key) => keyStatus(ledger, key) === 'active');
 const awaitingKeys = ({ledger, trader}: View) =>
     trader.keys.filter((key) => keyStatus(ledger, key) === 'needs_second_approval');
-const pendingInvitations = ({trader}: View) =>
-    trader.invitations.filter(({state}) => state === 'open' || state === 'submitted');
 
 /// Asks before it cancels an invitation, or rejects the key that was submitted for it.
 function confirmCancellation({ledger, trader}: View, {id, state}: Invitation): void {
@@ -75,12 +73,19 @@ function codeCheck(publicKey: string): Child {
   ];
 }
 
+/// Opens the review of a submitted key, unless its invitation was cancelled after the page was drawn.
+async function reviewUnlessCancelled({ledger, trader}: View, invitation: Invitation): Promise<void> {
+  const latest = (await invitations(ledger)).find(({id}) => id === invitation.id);
+  if (latest?.state === 'cancelled') throw new Error(translate('submitted_key_cancelled'));
+  await reviewRegistration(ledger, trader, invitation);
+}
+
 function submittedKeyCard(view: View, invitation: Invitation): HTMLElement {
-  const {ledger, trader, canSign, button} = view;
+  const {canSign, button} = view;
   const content =
       [codeCheck(invitation.public_key ?? ''), canSign ? null : alertBox('progress', translate('root_key_approves'))];
   return taskCard(invitation.replaces ? 'replacement_key_title' : 'submitted_key_title', content, [
-    canSign ? button('approve_key', () => reviewRegistration(ledger, trader, invitation), 'primary') : null,
+    canSign ? button('approve_key', () => reviewUnlessCancelled(view, invitation), 'primary') : null,
     button('reject_key', () => confirmCancellation(view, invitation))
   ]);
 }
@@ -143,7 +148,7 @@ function keysCard(view: View): HTMLElement {
 
 function headActions(view: View): Child {
   const {ledger, trader, directory, button} = view;
-  const canInvite = directory.hasOfficeRecords && pendingInvitations(view).length + awaitingKeys(view).length === 0;
+  const canInvite = directory.hasOfficeRecords && pendingInvitations(trader).length + awaitingKeys(view).length === 0;
   const hasKey = activeKeys(view).length > 0;
   const invite = () => inviteAgain(ledger, trader, directory.sendsMail);
   const party = ledger.key?.party ?? '';
@@ -160,11 +165,13 @@ function headActions(view: View): Child {
 }
 
 /// Redraws the page when the trader has used an open invitation, because the officer may be waiting on the telephone.
-async function redrawOnSubmission(
-    ledger: Ledger, page: HTMLElement, {id}: Invitation, signal: AbortSignal): Promise<void> {
+/// It also does so when the e-mail with the link fails, or gets through after all.
+async function redrawOnChange(
+    ledger: Ledger, page: HTMLElement, shown: Invitation, signal: AbortSignal): Promise<void> {
   for (await pause(invitationPollMs, signal); !signal.aborted; await pause(invitationPollMs, signal)) {
-    const latest = (await invitations(ledger).catch(() => [])).find((one) => one.id === id);
-    if (latest && latest.state !== 'open' && !signal.aborted && !page.querySelector('.step')) return redraw();
+    const latest = (await invitations(ledger).catch(() => [])).find((one) => one.id === shown.id);
+    const hasChanged = latest && (latest.state !== 'open' || latest.mail_failing !== shown.mail_failing);
+    if (hasChanged && !signal.aborted && !page.querySelector('.step')) return redraw();
   }
 }
 
@@ -185,16 +192,19 @@ export async function showTrader(
     return element;
   };
   const view: View = {ledger, directory, trader, button, canSign: await managesTraders(ledger)};
-  const pending = pendingInvitations(view);
+  const pending = pendingInvitations(trader);
   const status = statusTag(traderStatus(ledger, trader));
   replace(
       page, backLink('/traders', translate('nav_traders')),
       pageHead(
           traderName(trader), {lead: translate('trader_id_lead', {id: trader.id}), status, actions: headActions(view)}),
       problems, missingRecordsAlert(directory),
+      trader.company?.mail_failing || pending[0]?.mail_failing ?
+          alertBox('attention', translate('company_mail_failing')) :
+          null,
       pending.map((one) => one.state === 'open' ? openInvitationCard(view, one) : submittedKeyCard(view, one)),
       awaitingKeys(view).map((key) => secondApprovalCard(view, key)),
       directory.hasOfficeRecords ? detailsCard(view) : null, keysCard(view));
   const open = pending.find(({state}) => state === 'open');
-  if (open && page.isConnected) void redrawOnSubmission(ledger, page, open, signal);
+  if (open && page.isConnected) void redrawOnChange(ledger, page, open, signal);
 }

@@ -7,8 +7,9 @@ import {ApplicationCheck, approveApplication, askReason, checkApplication, editA
 import {confirmWithdrawal, reviseApplication, whyNoApplications} from '../issuing/application_form';
 import {applicationSummary} from '../issuing/application_summary';
 import {FormContext, loadFormContext} from '../issuing/form_context';
-import {applicationTag} from '../records/applications';
-import {certificateLink} from '../records/certificate_link';
+import {applicationTag, isOutOfUse} from '../records/applications';
+import {certificateLink, stateTag} from '../records/certificate_link';
+import {certificateStates} from '../trader/shipments';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {backLink, emptyState, pageHead} from '../ui/layout';
@@ -28,7 +29,8 @@ async function findApplication(ledger: Ledger, id: string): Promise<Application|
 }
 
 /// Renders the office's decision with its reason, or what the trader is waiting for.
-function stateNote({state, reason, number}: Application, isTrader: boolean): HTMLElement|null {
+function stateNote({state, reason, number}: Application, isTrader: boolean, certificateState?: string): HTMLElement|
+    null {
   const withReason =
       (title: TextKey) => [h('h2', {}, translate(title)), h('p', {class: 'remark', dir: 'auto'}, reason)];
   switch (state) {
@@ -40,7 +42,10 @@ function stateNote({state, reason, number}: Application, isTrader: boolean): HTM
       return alertBox('blocked', withReason('application_was_rejected'));
     case 'approved':
       return alertBox(
-          'done', h('h2', {}, translate('application_was_approved')), h('p', {}, certificateLink(number)),
+          isOutOfUse(certificateState) ? 'attention' : 'done',
+          h('h2', {},
+            translate(isOutOfUse(certificateState) ? 'application_certificate_ended' : 'application_was_approved')),
+          h('p', {}, certificateLink(number), ' ', certificateState && stateTag(certificateState)),
           h('p', {}, translate('application_approved_note')));
     case 'withdrawn':
       return null;
@@ -120,6 +125,7 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
 
   const isToDecide = !isTrader && application.state === 'submitted';
   const check = isToDecide && ledger.key?.exporting ? await checkApplication(context, application) : undefined;
+  const certificateState = (await certificateStates(ledger, [application])).get(application.id);
   const problem = h('div', {role: 'alert'});
   const button = stepButtons(problem);
   const actions =
@@ -130,8 +136,8 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
   ];
   const event = {...check?.event ?? application.event, exporter_trader: application.trader};
   replace(
-      page, back, pageHead(title, {status: applicationTag(application.state), lead, actions}), problem,
-      stateNote(application, isTrader), check && checkNotes(context, check),
+      page, back, pageHead(title, {status: applicationTag(application.state, certificateState), lead, actions}),
+      problem, stateNote(application, isTrader, certificateState), check && checkNotes(context, check),
       isToDecide && !check ? alertBox('progress', translate('new_needs_exporting_office')) : null,
       await applicationSummary(context, {...application, event}, isOpen(application)));
 }

@@ -5,9 +5,9 @@ import {Ledger} from '../api/ledger';
 import {isOwnTrader} from '../api/office';
 import {localizedNames} from '../api/participant_names';
 import {loadConcerns} from '../concerns/load';
-import {applicationList, endedList, incomingList, purchaseList, receivedList, sentList, shownPart, stoppedList, toConfirmList} from '../trader/lists';
+import {applicationList, endedList, incomingList, purchaseList, receivedList, sentList, shownApplications, shownPart, stoppedList, toConfirmList} from '../trader/lists';
 import {showShipment} from '../trader/shipment_page';
-import {loadWork} from '../trader/shipments';
+import {certificateStates, loadWork} from '../trader/shipments';
 import {h, replace} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {pageHead} from '../ui/layout';
@@ -21,8 +21,10 @@ export async function showParcels(ledger: Ledger, page: HTMLElement, number: str
   const [work, countries] = await Promise.all([loadWork(ledger, shownPart), localizedNames(ledger)]);
   const {toConfirm, incoming, received, sent, ended, toAssess, office} = work;
   const shown = [...toConfirm, ...incoming, ...received.rows, ...sent.rows, ...ended.rows, ...toAssess];
-  const [companies, assessments] = await Promise.all(
-      [loadCompanyNames(ledger, shown), loadConcerns(ledger, shown.map((row) => String(row['number'])))]);
+  const [companies, assessments, states] = await Promise.all([
+    loadCompanyNames(ledger, shown), loadConcerns(ledger, shown.map((row) => String(row['number']))),
+    certificateStates(ledger, shownApplications(office?.applications ?? []))
+  ]);
   const context = {ledger, companies, countries, discrepancies: office?.discrepancies ?? [], assessments};
   const lead = toConfirm.length > 0 ? translateCount('my_lead', toConfirm.length) : translate('my_lead_none');
   const apply = h('a', {href: '/apply', class: 'btn'}, icon('plus'), translate('apply_title'));
@@ -31,6 +33,6 @@ export async function showParcels(ledger: Ledger, page: HTMLElement, number: str
       page, pageHead(translate('nav_my'), {lead, actions: canApply ? apply : null}),
       stoppedList(context, toAssess, work.hasMoreEmbargoed), toConfirmList(context, toConfirm),
       purchaseList(context, work.purchases), incomingList(context, incoming),
-      office ? applicationList(context, office.applications) : null, receivedList(context, received),
+      office ? applicationList(context, office.applications, states) : null, receivedList(context, received),
       sentList(context, sent), endedList(context, ended));
 }

@@ -5,6 +5,8 @@ import {h} from '../ui/dom';
 import {tag, Tone} from '../ui/status';
 import {translate} from '../words/words';
 
+import {stateTag} from './certificate_link';
+
 const tones: Record<ApplicationState, Tone> = {
   submitted: 'waiting',
   changes_needed: 'attention',
@@ -13,8 +15,15 @@ const tones: Record<ApplicationState, Tone> = {
   withdrawn: 'waiting',
 };
 
-export function applicationTag(state: ApplicationState): HTMLElement {
-  return tag(tones[state], translate(`application_is_${state}`));
+/// Returns true if a certificate in this state was withdrawn from use before its goods were delivered under it.
+export const isOutOfUse =
+    (certificateState: string|undefined) => ['voided', 'expired', 'replaced'].includes(certificateState ?? '');
+
+/// Renders an application's state. An approval no longer helps once the certificate is out of use, so the tag then
+/// shows the certificate's state.
+export function applicationTag(state: ApplicationState, certificateState: string|undefined): HTMLElement {
+  return isOutOfUse(certificateState) ? stateTag(certificateState) :
+                                        tag(tones[state], translate(`application_is_${state}`));
 }
 
 export function applicationLink({id}: Application): HTMLElement {

@@ -173,11 +173,16 @@ export function endedList(context: ListContext, {rows, total}: Excerpt): Child {
   return listCard('ended', 'my_ended', plainColumns(context, 'exporter'), rows, total);
 }
 
-/// Lists the open applications first, followed by the latest others.
-export function applicationList({countries}: ListContext, all: Application[]): Child {
+/// Returns the open applications first, followed by the latest others.
+export function shownApplications(all: Application[]): Application[] {
   const isOpen = (one: Application) => one.state === 'submitted' || needsChanges(one);
   const {offset, limit} = shownPart('applications');
-  const shown = [...all.filter(isOpen), ...all.filter((one) => !isOpen(one)).slice(offset, offset + limit)];
+  return [...all.filter(isOpen), ...all.filter((one) => !isOpen(one)).slice(offset, offset + limit)];
+}
+
+/// `states` has the states of the shown applications' certificates.
+export function applicationList({countries}: ListContext, all: Application[], states: Map<number, string>): Child {
+  const shown = shownApplications(all);
   const destination = ({event, consignee}: Application) => {
     const country = countries.get(String(event['importer'])) ?? '';
     return translate(consignee.name ? 'my_to_company' : 'my_to', {company: consignee.name, country});
@@ -194,7 +199,7 @@ export function applicationList({countries}: ListContext, all: Application[]): C
     {label: translate('my_application'), cell: name, isUnlabelled: true},
     {label: translate('my_weight'), cell: weight, isNumber: true},
     {label: translate('my_submitted_on'), cell: ({submitted}) => day(submitted)},
-    {label: translate('my_status'), cell: ({state}) => applicationTag(state)}, actionColumn(open)
+    {label: translate('my_status'), cell: ({id, state}) => applicationTag(state, states.get(id))}, actionColumn(open)
   ];
   const empty = emptyState(translate('my_applications_empty'), link('/apply', translate('apply_title')));
   return listCard('applications', 'my_applications', columns, shown, all.length, empty);

@@ -177,6 +177,16 @@ export async function loadWork(ledger: Ledger, partOf: (list: 'received'|'sent'|
   };
 }
 
+/// Returns the current state of the certificate of each approved application, by the application's id.
+export async function certificateStates(ledger: Ledger, shown: Application[]): Promise<Map<number, string>> {
+  const states = new Map<number, string>();
+  await forEachConcurrently(shown.filter(({state}) => state === 'approved'), async ({id, number = ''}) => {
+    const [row] = await ledger.query('certificates', {key: number});
+    if (row) states.set(id, currentState(ledger, row));
+  });
+  return states;
+}
+
 export const needsChanges = ({state}: Application) => state === 'changes_needed';
 
 /// Returns the number of shipments to confirm, purchases to sign and applications to change.

@@ -197,6 +197,21 @@ export const enrolmentTexts = {
   edit_details: 'Edit details',
   save_details: 'Save details',
   company_saved: 'The company’s details are saved.',
+  address_change_cancels_link:
+      'If you change the e-mail address, the company’s link stops working, and any key that was created with it is ' +
+      'rejected. You can then create a new link.',
+  address_change_cancelled_link:
+      'Because the e-mail address has changed, the earlier link no longer works. Any key that was created with it ' +
+      'and was waiting for approval is rejected.',
+  address_change_keeps_key:
+      'A key is waiting for its second approval, and changing the e-mail address does not stop it. If its link went ' +
+      'to a wrong address, go back and reject the key.',
+  submitted_key_cancelled:
+      'This key cannot be approved, because its invitation was cancelled or the company’s e-mail address has ' +
+      'changed. Reload the page, and create a new link.',
+  company_mail_failing:
+      'E-mail to this company is not getting through. The server tries again for up to 3 days. Check the e-mail ' +
+      'address. If it is correct, tell the server’s administrator.',
   view_trader_exports: 'View exports',
   view_trader_imports: 'View imports',
 

@@ -194,6 +194,7 @@ export const issuingTexts = {
   application_changes_asked: 'The office has asked for changes',
   application_was_rejected: 'The office has rejected this application',
   application_was_approved: 'The office has approved this application',
+  application_certificate_ended: 'This application was approved, but its certificate can no longer be used',
   application_approved_note:
       'The details below are from the application. The issued certificate may show different details.',
   application_edit: 'Edit',
