@@ -114,7 +114,7 @@ TEST_F(OfficeCompanies, AreFoundAndNamedOnlyForTheirOwnOfficersAndThemselves) {
 class OfficeMail : public OfficeCompanies {
  protected:
   OfficeMail() {
-    write(program_, "#!/bin/sh\n[ -e \"$0.down\" ] && exit 75\n{ echo \"Arguments: $*\"; cat; } >> \"$0.out\"\n");
+    write(program_, "#!/bin/sh\n[ -e \"$0.down\" ] && exit 65\n{ echo \"Arguments: $*\"; cat; } >> \"$0.out\"\n");
     write(program_ + ".out", "");
     std::filesystem::permissions(program_, std::filesystem::perms::owner_all);
   }
@@ -162,7 +162,9 @@ TEST_F(OfficeMail, FollowsShipmentsOnceAcrossRestartsAndRebuilds) {
   const auto doctor = [&] {
     return DaemonNetwork::run_daemon({"doctor", "--config", network_.configuration("BW").string()}).output;
   };
-  EXPECT_THAT(doctor(), testing::HasSubstr("the node cannot send e-mail"));
+  EXPECT_THAT(doctor(),
+              testing::AllOf(testing::HasSubstr("the node cannot send e-mail"), testing::ContainsRegex("MEND +mail")));
+  EXPECT_TRUE(wait_for_metric("kimberlite_mail_failing 1"));
   network_.signal("BW", SIGKILL);
   std::filesystem::remove_all(network_.node_folder("BW") / "data" / "tables");
   std::filesystem::remove(program_ + ".down");
@@ -179,6 +181,8 @@ TEST_F(OfficeMail, FollowsShipmentsOnceAcrossRestartsAndRebuilds) {
   start_with_mail();
   ship_to("BW-TRADER-01", 5);
   EXPECT_EQ(new_subjects(1), Texts{"Shipment EC-0000005 is on its way"});
+  submit(office_, test::with(R"({"action":"cert.seize","cause":"a court order"})", {{"number", "EC-0000005"}}));
+  EXPECT_THAT(new_subjects(2), testing::ElementsAre(testing::EndsWith("Shipment EC-0000005 was seized")));
   std::filesystem::remove(program_);
   EXPECT_THAT(doctor(), testing::HasSubstr("is not a program that the node can run"));
 }

@@ -81,6 +81,34 @@ TEST_F(Invitations, LeadToAKeyThatCommitsToTheNameAtTheTimeOfTheInvitation) {
   EXPECT_EQ(list(kOfficer, "invitations").at(0).at("name"), "Sample Gems NV");
 }
 
+TEST_F(Invitations, EndWhenTheAddressIsCorrected) {
+  const auto save = [&](const char* email, bool wants_mail = true) {
+    notices_.clear();
+    return accepted(
+        post(kOfficer, "companies",
+             {{"trader", kNewTrader}, {"name", "Sample Gems NV"}, {"email", email}, {"wants_mail", wants_mail}}));
+  };
+  const json::object one_cancelled{{"cancelled_invitations", 1}};
+  save("");
+  const std::string token = invited();
+  EXPECT_EQ(save("stranger@example.net"), json::object()) << "the link went to no address";
+  EXPECT_EQ(save("stranger@example.net", false), json::object());
+  EXPECT_EQ(notices_.at(0).kind, Notice::Kind::kAddressRetired);
+  EXPECT_EQ(opened(token).at("state"), "open");
+
+  EXPECT_EQ(save("other@example.net"), one_cancelled);
+  EXPECT_EQ(notices_.at(0).kind, Notice::Kind::kAddressRetired);
+  EXPECT_EQ(notices_.at(0).company.email, "stranger@example.net");
+  EXPECT_EQ(opened(token).at("name"), "");
+  EXPECT_EQ(submit(token, key_), "WRONG_STATE token");
+
+  const std::string used = invited();
+  EXPECT_EQ(submit(used, key_), "ok");
+  EXPECT_EQ(save("owner@example.org"), one_cancelled);
+  EXPECT_EQ(opened(used).at("state"), "cancelled");
+  EXPECT_EQ(save("accounts@example.org"), json::object());
+}
+
 TEST_F(Invitations, StoreOnlyADigestOfTheToken) {
   const std::string token = invited();
   EXPECT_EQ(from_hex(token).value().size(), 32U);
