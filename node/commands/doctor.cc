@@ -30,6 +30,7 @@
 #include "node/api/server_certificate.h"
 #include "node/commands/service_user.h"
 #include "node/office/counts.h"
+#include "node/runtime/daemon/backup_record.h"
 #include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/snapshot_start.h"
 #include "node/runtime/daemon/startup.h"
@@ -38,6 +39,7 @@
 #include "node/runtime/mail/sendmail.h"
 #include "node/runtime/platform/clock.h"
 #include "node/runtime/private_data/inventory.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/files.h"
 #include "proto/base/host_port.h"
 #include "proto/base/printable.h"
@@ -324,6 +326,13 @@ void examine_private_data(const runtime::private_data::Places& places, Report& r
   for (const auto line : absl::StrSplit(losses, '\n', absl::SkipEmpty())) report.note("past loss", std::string(line));
 }
 
+/// Leaves it to the alert rules to judge the age.
+void examine_backups(const runtime::Configuration& configuration, Report& report) {
+  const TimeMs last = runtime::read_backup_record(configuration.data_dir).last;
+  report.note("backup", last.value == 0 ? "the node knows of no complete backup. See manual/operations/backup.md."
+                                        : "the last complete backup was made at " + format_time(last));
+}
+
 }  // namespace
 
 bool run_doctor(const std::filesystem::path& file, const runtime::Configuration& configuration) {
@@ -336,6 +345,7 @@ bool run_doctor(const std::filesystem::path& file, const runtime::Configuration&
   if (genesis) examine_viewing_keys(configuration, *genesis, running, report);
   examine_private_data({configuration.data_dir, configuration.viewing_keys_dir, genesis ? genesis->chain_id : Digest{}},
                        report);
+  examine_backups(configuration, report);
   report.check("clock", clock_warning(), "the system clock is synchronized");
   examine_disk(configuration, report);
   examine_mail(configuration, report);

@@ -67,6 +67,10 @@ Result<Application> load_open_application(Session& session, Revision seen) {
   if (application.state != state::kSubmitted && application.state != state::kChangesNeeded)
     return fail(Reason::WRONG_STATE, "id",
                 "this application has been " + application.state + ". The trader can submit a new application.");
+  if (!session.is_ledger_current)
+    return fail(Reason::UNAVAILABLE, "node",
+                "this node may be behind the network, so it cannot tell whether the application has already become a "
+                "certificate. Try again when the node is ready.");
   if (application.revision != seen.revision)
     return fail(Reason::WRONG_STATE, "revision",
                 "this application has changed since you opened it. Reload the page, and check it again.");
@@ -135,10 +139,6 @@ Result<void> check_reservation(Session& session, const Application& application,
   if (application.state != state::kSubmitted)
     return fail(Reason::WRONG_STATE, "id",
                 "the office has asked for changes to this application. Wait until the trader submits it again.");
-  if (!session.is_ledger_current)
-    return fail(Reason::UNAVAILABLE, "node",
-                "this node may be behind the network, so it cannot tell whether the application has already become a "
-                "certificate. Try again when the node is ready.");
   if (find_certificate(session, number))
     return fail(Reason::DUPLICATE_NUMBER, "number",
                 "another certificate already has the number " + number + ". Use the next free number.");

@@ -3,7 +3,8 @@
 // whatever happened to the application or the store meanwhile. Not thread-safe, like the session.
 //
 // A function that changes an application fails with NOT_FOUND if the user cannot see it, and with WRONG_STATE if its
-// state forbids the change or its revision is not the given one.
+// state forbids the change or its revision is not the given one. It fails with UNAVAILABLE if the ledger is not
+// current.
 #pragma once
 
 #include <cstddef>
@@ -57,8 +58,7 @@ Result<Application> withdraw_application(Session& session, Revision seen);
 Result<Application> decline_application(Session& session, Revision seen, std::string_view new_state,
                                         const std::string& reason);
 /// Reserves the number that the officer is about to sign. The revision stays the same, so that the officer can try
-/// again. Only for officers. Fails with DUPLICATE_NUMBER if the ledger has that number, with UNAVAILABLE if the
-/// ledger is not current, or with RECORD_FULL.
+/// again. Only for officers. Fails with DUPLICATE_NUMBER if the ledger has that number, or with RECORD_FULL.
 Result<Application> reserve_number(Session& session, Revision seen, const std::string& number,
                                    const ForeignParty& consignee);
 

@@ -50,7 +50,7 @@ Result<office::Store> open_office_unless_locked(const HttpBackend& backend) {
       tables::is_locked(backend.office(), was_locked ? std::chrono::milliseconds() : kOfficeLockWait);
   was_locked = is_locked;
   if (is_locked) return fail(Reason::STORE_IO, "office", "another program has locked the office's records");
-  return office::Store::open(backend.office());
+  return backend.open_office();
 }
 
 Result<tables::NameMatches> match_company_names(const HttpBackend& backend, const access::Reader& reader,

@@ -135,7 +135,8 @@ HttpBackend make_http_backend(runtime::Node& node) {
             return node.private_data().use_store(office::StoreKind::kNotes, is_write, work);
           },
       .use_office = [&node](bool is_write, const auto& work) { return node.private_data().use_office(is_write, work); },
-      .office = [&node] { return node.office(); },
+      .office = [&node] { return node.private_data().places().file(office::StoreKind::kOffice); },
+      .open_office = [&node] { return node.private_data().open_store(office::StoreKind::kOffice); },
       .send_notice = notice_sender(node.mailer()),
       .is_mail_failing = [mailer = node.mailer()](
                              std::string_view trader) { return mailer != nullptr && mailer->is_failing_for(trader); },

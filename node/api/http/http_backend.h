@@ -10,6 +10,7 @@
 
 #include "kimberlite/v1/service.pb.h"
 #include "node/access/read_access.h"
+#include "node/office/store.h"
 #include "node/tables/connection_pool.h"
 #include "proto/base/error.h"
 #include "proto/confidential/keyring.h"
@@ -20,7 +21,6 @@
 namespace kimberlite::office {
 struct Notice;
 struct Session;
-class Store;
 }  // namespace kimberlite::office
 
 namespace kimberlite::runtime {
@@ -86,6 +86,8 @@ struct HttpBackend {
   std::function<Result<void>(bool is_write, const std::function<Result<void>(office::Session&)>& work)> use_office = {};
   /// Returns the path of the SQLite file with the office's private records (node/office/).
   std::function<std::filesystem::path()> office = {};
+  /// Opens that file for reading, unless it is lost.
+  std::function<Result<office::Store>()> open_office = {};
   /// Queues an e-mail about a change of those records, like `office::SendNotice`. Null if the node sends no e-mail.
   std::function<bool(const office::Notice&)> send_notice = {};
   std::function<bool(std::string_view trader)> is_mail_failing = {};  ///< like that of `office::Session`

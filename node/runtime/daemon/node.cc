@@ -18,7 +18,6 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/net/hello.h"
-#include "node/office/store.h"
 #include "node/runtime/core/engine.h"
 #include "node/runtime/daemon/backup_record.h"
 #include "node/runtime/daemon/conflict_files.h"
@@ -263,7 +262,6 @@ class RunningNode final : public Node {
     opened_tables_->report_read_error(why);
   }
   private_data::Keeper& private_data() override { return *keeper_; }
-  std::filesystem::path office() const override { return configuration_.data_dir / office::kStoreFileName; }
   mail::Mailer* mailer() override { return mailer_.get(); }
   documents::DocumentService& documents() override { return documents_; }
 
@@ -469,9 +467,9 @@ class RunningNode final : public Node {
     out.tables_stale_reason = describe_table_lag(*now);
     if (!disk_warning_.empty()) out.warnings.push_back(disk_warning_);
     keeper_->set_status(out.core.progressing, out.core.votes);
-    const std::vector<std::string> losses = keeper_->warnings();
-    out.warnings.insert(out.warnings.end(), losses.begin(), losses.end());
-    out.private_data_lost = losses.size();
+    const auto kept = keeper_->report();
+    out.warnings.insert(out.warnings.end(), kept.warnings.begin(), kept.warnings.end());
+    out.private_data_lost = kept.losses;
     if (auto why = opened_tables_->warning(); !why.empty()) out.warnings.push_back(std::move(why));
     if (mailer_) {
       mailer_->set_caught_up(out.core.progressing && out.tables_stale_reason.empty(), out.tip.height);

@@ -144,8 +144,6 @@ class Node {
   virtual void report_table_error(const Error& why) = 0;
   /// Returns the way to the office's records and notes.
   virtual private_data::Keeper& private_data() = 0;
-  /// Returns the path of the SQLite file with the office's private records (node/office/store.h).
-  virtual std::filesystem::path office() const = 0;
   /// Returns the sender of e-mail notifications, or null if the node sends none.
   virtual mail::Mailer* mailer() = 0;
   virtual documents::DocumentService& documents() = 0;

@@ -41,13 +41,6 @@ void make_private(const std::filesystem::path& file) {
   if (fs::status(file, ignored).permissions() != kPrivate) fs::permissions(file, kPrivate, ignored);
 }
 
-std::unexpected<Error> not_current_node(office::StoreKind kind, const std::string& participant) {
-  return fail(Reason::UNAVAILABLE, std::string(part_of(kind)),
-              "this node is not the current node of " + participant +
-                  ", so it does not change the office's records or notes. It has been replaced, or its new key is not "
-                  "in use yet. Use the current node, or ask your administrator.");
-}
-
 }  // namespace
 
 bool Keeper::Reread::is_due(const std::filesystem::path& file) {
@@ -63,9 +56,12 @@ bool Keeper::Reread::is_due(const std::filesystem::path& file) {
 }
 
 Keeper::Keeper(Parts parts) : parts_(std::move(parts)) {
-  began_empty_ = !parts_.is_key_retired() && std::ranges::none_of(kStoreKinds, [this](office::StoreKind kind) {
+  const bool is_empty = std::ranges::none_of(kStoreKinds, [this](office::StoreKind kind) {
     return is_file_present(places().file(kind)) || read_database_record(places().data_dir, part_of(kind));
   });
+  began_empty_ = (is_empty && !parts_.is_key_retired()) || read_first_key(places().data_dir) == parts_.node_key.hex();
+  // If this fails, the node forgets its beginning at a restart.
+  if (began_empty_) static_cast<void>(write_first_key(places().data_dir, parts_.node_key.hex()));
   // The thread repeats these steps, and reports their failures. They must precede the first request and backup.
   for (const office::StoreKind kind : kStoreKinds) static_cast<void>(create_if_new(kind));
   look_at_viewing_keys();
@@ -84,32 +80,51 @@ Keeper::~Keeper() {
 
 void Keeper::set_status(bool is_progressing, bool votes) {
   is_progressing_ = is_progressing;
+  if (is_progressing) has_progressed_ = true;
   if (votes) has_voted_ = true;
 }
 
-std::vector<std::string> Keeper::warnings() const {
+Keeper::Report Keeper::report() const {
   const std::lock_guard lock(mutex_);
-  std::vector<std::string> all;
-  for (const StoreState& store : stores_)
-    if (store.error) all.push_back(store.warning);
-  all.insert(all.end(), other_warnings_.begin(), other_warnings_.end());
-  return all;
+  Report report{other_warnings_, other_warnings_.size()};
+  for (const StoreState& store : stores_) {
+    if (!store.error) continue;
+    report.warnings.push_back(store.warning);
+    if (!store.is_locked) ++report.losses;
+  }
+  return report;
+}
+
+Result<office::Store> Keeper::open_store(office::StoreKind kind) {
+  {
+    // SQLite would use the intact pages of a damaged file.
+    const std::lock_guard lock(mutex_);
+    const std::optional<Error>& error = state_of(kind).error;
+    if (error && error->reason == Reason::STORE_CORRUPT) return std::unexpected(*error);
+  }
+  return open_recorded(places(), kind);
+}
+
+Result<void> Keeper::check_ownership(office::StoreKind kind) const {
+  if (!office::is_current_node(*parts_.snapshot(), parts_.participant, parts_.node_key))
+    return fail(Reason::UNAVAILABLE, std::string(part_of(kind)),
+                "this node is not the current node of " + parts_.participant +
+                    ", so it does not change the office's records or notes. It has been replaced, or its new key is "
+                    "not in use yet. Use the current node, or ask your administrator.");
+  // Peers reject a node that was replaced long ago, so its own log never tells it.
+  if (has_progressed_) return {};
+  return fail(Reason::UNAVAILABLE, std::string(part_of(kind)),
+              "this node has not caught up with the network since it started, so it cannot tell whether it has been "
+              "replaced. Try again when the node is ready.");
 }
 
 Result<void> Keeper::use_store(office::StoreKind kind, bool is_write,
                                const std::function<Result<void>(office::Store&)>& work) {
-  if (is_write && !office::is_current_node(*parts_.snapshot(), parts_.participant, parts_.node_key))
-    return not_current_node(kind, parts_.participant);
-  StoreState& state = state_of(kind);
-  {
-    // SQLite would write to the intact pages of a damaged file.
-    const std::lock_guard lock(mutex_);
-    if (state.error && state.error->reason == Reason::STORE_CORRUPT) return std::unexpected(*state.error);
-  }
-  auto store = open_recorded(places(), kind);
+  if (is_write) TRY(check_ownership(kind));
+  auto store = open_store(kind);
   auto done = store ? work(*store) : std::unexpected(store.error());
   if (done) record_write_count(kind, *store);
-  if (!done && done.error().reason == Reason::STORE_CORRUPT) state.is_suspect = true;
+  if (!done && done.error().reason == Reason::STORE_CORRUPT) state_of(kind).is_suspect = true;
   return done;
 }
 
@@ -204,7 +219,9 @@ void Keeper::look_at_store(office::StoreKind kind) {
   if (!state.reread.is_due(places().file(kind)) && !is_suspect) return;
   const auto checked = check_store(kind);
   std::string warning = checked ? "" : store_problem(places(), kind, checked.error());
+  const bool is_locked = !checked && tables::is_locked(places().file(kind), {});
   const std::lock_guard lock(mutex_);
+  state.is_locked = is_locked;
   state.warning = std::move(warning);
   state.error = checked ? std::nullopt : std::optional(checked.error());
   if (checked) return;
@@ -215,13 +232,14 @@ void Keeper::look_at_store(office::StoreKind kind) {
 
 // An emptied data folder has lost the records too. But if the key has voted before, the log shows that it existed.
 void Keeper::look_for_emptied_folder() {
-  if (!began_empty_ || has_voted_ || !parts_.is_key_retired()) return;
-  began_empty_ = false;
+  if (!began_empty_ || (!has_voted_ && !parts_.is_key_retired())) return;
   for (const office::StoreKind kind : kStoreKinds) {
+    if (has_voted_) break;
     const std::lock_guard lock(state_of(kind).record_mutex);
-    if (!write_database_record(places().data_dir, part_of(kind), {.is_replaced = true})) began_empty_ = true;
+    if (!write_database_record(places().data_dir, part_of(kind), {.is_replaced = true})) return;
     state_of(kind).is_suspect = true;
   }
+  if (write_first_key(places().data_dir, "")) began_empty_ = false;
 }
 
 void Keeper::look_at_refusals() {

@@ -52,11 +52,17 @@ class Keeper {
   [[nodiscard]] const Places& places() const { return parts_.places; }
   /// Tells the keeper the state of consensus. Never blocks.
   void set_status(bool is_progressing, bool votes);
-  /// Returns one warning for each part that is lost or unusable. Does no I/O.
-  [[nodiscard]] std::vector<std::string> warnings() const;
+  struct Report {
+    std::vector<std::string> warnings;  ///< one for each part that is lost or unusable
+    std::size_t losses{};               ///< how many of them are not about a mere lock
+  };
+  /// Does no I/O.
+  [[nodiscard]] Report report() const;
 
-  /// Runs `work` on a store. Fails with the error of `work`, with that of open_and_check() if the store is unusable,
-  /// and with UNAVAILABLE if `is_write` is set but this is not the participant's current node.
+  /// Opens a store for reading. Fails as open_and_check() does, but with the result of the latest check.
+  Result<office::Store> open_store(office::StoreKind kind);
+  /// Runs `work` on a store. Fails with the error of `work`, with that of open_store(),
+  /// and with UNAVAILABLE if `is_write` is set but this may not be the participant's current node.
   Result<void> use_store(office::StoreKind kind, bool is_write,
                          const std::function<Result<void>(office::Store&)>& work);
   /// Like use_store(), for the office's records. The session has an anonymous user. REQUIRES: `work` succeeds only if
@@ -73,6 +79,7 @@ class Keeper {
   struct StoreState {
     std::optional<Error> error;  // guarded by mutex_
     std::string warning;         // guarded by mutex_
+    bool is_locked{};            // guarded by mutex_
     std::atomic<bool> is_suspect{};
     bool has_existed{};  // like `reread`, only for the constructor and the keeper's thread
     Reread reread;
@@ -80,6 +87,7 @@ class Keeper {
   };
 
   StoreState& state_of(office::StoreKind kind) { return stores_.at(static_cast<std::size_t>(kind)); }
+  Result<void> check_ownership(office::StoreKind kind) const;
   void run();
   void look();
   Result<void> create_if_new(office::StoreKind kind);
@@ -93,6 +101,7 @@ class Keeper {
 
   const Parts parts_;
   std::atomic<bool> is_progressing_{};
+  std::atomic<bool> has_progressed_{};
   std::atomic<bool> has_voted_{};
   bool began_empty_{};  // like the next two members, only for the constructor and the keeper's thread
   Reread refusals_reread_;

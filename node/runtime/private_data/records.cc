@@ -14,6 +14,7 @@ namespace {
 constexpr std::size_t kInventoryFileBytesMax = 1024UL * 1024;
 constexpr std::string_view kReplacedText = "replaced\n";
 constexpr std::string_view kKeysRecordName = "viewing-keys";
+constexpr std::string_view kFirstKeyName = "first-key";
 constexpr std::string_view kExportWord = "export";
 
 std::filesystem::path inventory_file(const std::filesystem::path& data_dir, std::string_view name) {
@@ -38,6 +39,14 @@ Result<void> write_database_record(const std::filesystem::path& data_dir, std::s
                                    const DatabaseRecord& record) {
   return write_inventory_file(inventory_file(data_dir, part),
                               record.is_replaced ? std::string(kReplacedText) : absl::StrCat(record.write_count, "\n"));
+}
+
+std::string read_first_key(const std::filesystem::path& data_dir) {
+  return read_file(inventory_file(data_dir, kFirstKeyName), kInventoryFileBytesMax).value_or("");
+}
+
+Result<void> write_first_key(const std::filesystem::path& data_dir, std::string_view key) {
+  return write_inventory_file(inventory_file(data_dir, kFirstKeyName), key);
 }
 
 KeysRecord read_keys_record(const std::filesystem::path& data_dir) {

@@ -29,6 +29,12 @@ std::optional<DatabaseRecord> read_database_record(const std::filesystem::path& 
 Result<void> write_database_record(const std::filesystem::path& data_dir, std::string_view part,
                                    const DatabaseRecord& record);
 
+/// Returns the node key, in hex, with which the node began in an empty data folder. It is empty once the node knows
+/// whether that key had voted before.
+std::string read_first_key(const std::filesystem::path& data_dir);
+/// Fails with STORE_IO.
+Result<void> write_first_key(const std::filesystem::path& data_dir, std::string_view key);
+
 /// The viewing keys and the partners' exports that the node has had.
 struct KeysRecord {
   std::map<std::uint32_t, std::string> keys;  ///< public keys in hex, by their numbers on the ledger

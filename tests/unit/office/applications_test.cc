@@ -231,10 +231,11 @@ TEST_F(Applications, AreNotApprovedByAnotherExportersCertificate) {
   EXPECT_EQ(current(application), application);
 }
 
-TEST_F(Applications, GetNoNumberFromANodeThatIsBehind) {
+TEST_F(Applications, DoNotChangeOnANodeThatIsBehind) {
   is_ledger_current_ = false;
   const json::object application = applied();
   EXPECT_EQ(reserve(application, "BW-0000001"), "UNAVAILABLE node");
+  EXPECT_EQ(act(kTrader, application, "withdraw"), "UNAVAILABLE node") << "it may have been approved";
 }
 
 TEST_F(Applications, HaveALimitedNumberOfReservations) {
