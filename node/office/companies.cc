@@ -80,7 +80,9 @@ Result<std::int64_t> save_company(Session& session, const Company& company, bool
       {company.trader, company.name, company.address, company.email, company.phone, std::int64_t{company.wants_mail}}));
   if (!earlier || earlier->email.empty()) return 0;
   if (earlier->email != company.email || (earlier->wants_mail && !company.wants_mail))
-    session.notices.push_back({.kind = Notice::Kind::kAddressRetired, .company = *earlier});
+    session.notices.push_back({.kind = Notice::Kind::kAddressRetired,
+                               .company = *earlier,
+                               .new_address = company.wants_mail ? company.email : ""});
   // An officer may have sent the link by hand, so it does not matter whether the company wants mail.
   return earlier->email == company.email ? 0 : cancel_pending_invitations(session.store, company.trader);
 }

@@ -103,16 +103,17 @@ struct Notice {
     kApplicationRejected,
     kChangesRequested,
     kDiscrepancyClosed,
-    kAddressRetired,  ///< The company no longer gets mail at `company.email`. Waiting messages must not be sent.
+    kAddressRetired,  ///< The company no longer gets mail at `company.email`. Waiting messages must not go there.
     kKeySubmitted,    ///< This kind and the following ones are for the office.
     kApplicationSubmitted,
     kDiscrepancyReported,
   };
   Kind kind{};
-  Company company;          ///< If the office has saved no company for the trader, only `trader` is set.
-  std::int64_t id{};        ///< the id of the invitation, application or remark
-  std::string number = {};  ///< the certificate of a discrepancy
-  std::string token = {};   ///< the secret of an invitation's link, /enrol#TOKEN. Never log or store it.
+  Company company;               ///< If the office has saved no company for the trader, only `trader` is set.
+  std::int64_t id{};             ///< the id of the invitation, application or remark
+  std::string number = {};       ///< the certificate of a discrepancy
+  std::string token = {};        ///< the secret of an invitation's link, /enrol#TOKEN. Never log or store it.
+  std::string new_address = {};  ///< replaces a retired address; empty if the company gets no more mail
 };
 
 }  // namespace kimberlite::office

@@ -26,6 +26,11 @@ std::string topic_of(const LedgerNews& news) {
   return news.kind == LedgerNews::Kind::kStateChanged ? news.number + " for " + news.company.trader : "";
 }
 
+/// Returns the topic of a company's invitations. A new invitation or a new address cancels the previous link.
+std::string invitation_topic(const std::string& trader) {
+  return "invitation for " + trader;
+}
+
 /// Returns false if the recipient has had this news already. A trader hears of each change of a shipment once. The
 /// office hears of a task at most once a day, so that repeated reports cannot fill the outbox.
 Result<bool> is_unannounced(Outbox& outbox, const LedgerNews& news) {
@@ -63,14 +68,14 @@ bool Mailer::send(const office::Notice& notice) {
     // A failure raises the warning about the outbox.
     (void)with_outbox([&](Outbox& outbox) {
       ++retired_addresses_;
-      return outbox.remove_to(notice.company.trader, notice.company.email);
+      const office::Company& company = notice.company;
+      return outbox.retire_address(company.trader, company.email, notice.new_address, invitation_topic(company.trader));
     });
     return false;
   }
   const std::optional<Mail> mail = mail_about(notice, sender(), parts_.concerns);
   if (!mail) return false;
-  // A new invitation cancels the link of the previous one.
-  const std::string topic = notice.kind == office::Notice::Kind::kInvitation ? "invitation for " + mail->trader : "";
+  const std::string topic = notice.kind == office::Notice::Kind::kInvitation ? invitation_topic(mail->trader) : "";
   const bool is_delayed = [&] {
     const std::lock_guard lock(state_mutex_);
     return state_.is_channel_failing || state_.failed_traders.contains(mail->trader);

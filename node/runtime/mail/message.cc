@@ -80,4 +80,11 @@ std::string format_message(const Mail& mail, std::string_view from, TimeMs date,
       quoted_printable(mail.body));
 }
 
+std::string readdressed(std::string message, std::string_view old, std::string_view to) {
+  // The address ends the To header, which stands directly before the subject.
+  const std::size_t at = std::string_view(message).substr(0, message.find("\nSubject: ")).rfind(old);
+  if (at != std::string_view::npos) message.replace(at, old.size(), to);
+  return message;
+}
+
 }  // namespace kimberlite::runtime::mail

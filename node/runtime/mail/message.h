@@ -21,4 +21,8 @@ struct Mail {
 /// REQUIRES: `from` passes office::is_email_address(), and `unique_id` has only letters and digits.
 std::string format_message(const Mail& mail, std::string_view from, TimeMs date, std::string_view unique_id);
 
+/// Returns a result of format_message() with another address in its To header. `old` is the address that it has.
+/// REQUIRES: `to` passes office::is_email_address().
+std::string readdressed(std::string message, std::string_view old, std::string_view to);
+
 }  // namespace kimberlite::runtime::mail

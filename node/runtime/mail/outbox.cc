@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <system_error>
+#include <vector>
 
+#include "node/runtime/mail/message.h"
 #include "proto/base/files.h"
 
 namespace kimberlite::runtime::mail {
@@ -144,9 +146,24 @@ Result<void> Outbox::postpone(const WaitingMail& mail, bool blames_message, Time
   });
 }
 
-Result<void> Outbox::remove_to(std::string_view trader, std::string_view address) {
-  TRY(execute("DELETE FROM messages WHERE recipient = ?2 AND coalesce(trader, ?1) = ?1", trader, address));
-  return {};
+Result<void> Outbox::retire_address(std::string_view trader, std::string_view address, std::string_view new_address,
+                                    std::string_view removed_topic) {
+  return transact([&]() -> Result<void> {
+    TRY(
+        execute("DELETE FROM messages WHERE recipient = ?2 AND "
+                "(trader IS NULL OR (trader = ?1 AND (coalesce(?3, '') = '' OR topic = ?4)))",
+                trader, address, new_address, removed_topic));
+    TRY_ASSIGN(auto rows, database_.prepare("SELECT id, message FROM messages WHERE trader = ? AND recipient = ?"));
+    std::vector<std::pair<std::int64_t, std::string>> kept;
+    auto more = rows.bind(0, trader).bind(1, address).step();
+    for (; more && *more; more = rows.step())
+      kept.emplace_back(rows.number(0), readdressed(rows.text(1), address, new_address));
+    TRY(more);
+    for (const auto& [id, message] : kept)
+      TRY(execute("UPDATE messages SET recipient = ?, message = ?, failures = 0, due_ms = 0 WHERE id = ?", new_address,
+                  message, id));
+    return {};
+  });
 }
 
 Result<void> Outbox::record_drop(TimeMs now) {

@@ -94,11 +94,13 @@ TEST_F(Invitations, EndWhenTheAddressIsCorrected) {
   EXPECT_EQ(save("stranger@example.net"), json::object()) << "the link went to no address";
   EXPECT_EQ(save("stranger@example.net", false), json::object());
   EXPECT_EQ(notices_.at(0).kind, Notice::Kind::kAddressRetired);
+  EXPECT_EQ(notices_.at(0).new_address, "");
   EXPECT_EQ(opened(token).at("state"), "open");
 
   EXPECT_EQ(save("other@example.net"), one_cancelled);
   EXPECT_EQ(notices_.at(0).kind, Notice::Kind::kAddressRetired);
   EXPECT_EQ(notices_.at(0).company.email, "stranger@example.net");
+  EXPECT_EQ(notices_.at(0).new_address, "other@example.net");
   EXPECT_EQ(opened(token).at("name"), "");
   EXPECT_EQ(submit(token, key_), "WRONG_STATE token");
 

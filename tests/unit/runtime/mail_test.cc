@@ -213,8 +213,30 @@ TEST_F(MailFilesTest, AnOutboxOfRelease040KeepsItsMessages) {
   EXPECT_EQ(outbox.cursor().value().next_index, 7U);
   EXPECT_EQ(outbox.next_due({}).value().value().message, "text");
   EXPECT_TRUE(outbox.update_state({}).value().is_channel_failing);
-  ASSERT_TRUE(outbox.remove_to("T", "a@example.org"));
-  EXPECT_FALSE(outbox.next_due({}).value());
+  ASSERT_TRUE(outbox.retire_address("T", "a@example.org", "b@example.org", "invitation"));
+  EXPECT_FALSE(outbox.next_due({}).value()) << "it may be an invitation, or another company's message";
+}
+
+TEST_F(MailFilesTest, ACorrectedAddressGetsTheWaitingMessagesExceptInvitations) {
+  const auto text = [](const std::string& to, const std::string& name) {
+    return format_message({to, name, "For a@example.org", "a@example.org\n"}, "kp-a@example.org", {}, "id");
+  };
+  const std::string old = "a@example.org";
+  const std::string corrected = "owner@example.net";
+  Outbox outbox = Outbox::open(file_, {}).value();
+  for (const WaitingMail& mail : {WaitingMail{old, text(old, "Gems"), "T"}, WaitingMail{old, "link", "T", "invitation"},
+                                  WaitingMail{old, text(old, ""), "T", "shipment"}, WaitingMail{old, "other", "U"}})
+    ASSERT_TRUE(outbox.add(mail, {}));
+  ASSERT_TRUE(outbox.postpone(outbox.next_due({}).value().value(), true, {}));
+  ASSERT_TRUE(outbox.retire_address("T", old, corrected, "invitation"));
+  EXPECT_EQ(outbox.update_state({}).value().failed, 0);
+  std::vector<std::pair<std::string, std::string>> sent;
+  while (const auto mail = outbox.next_due({}).value()) {
+    sent.emplace_back(mail->to, mail->message);
+    ASSERT_TRUE(outbox.remove_sent(*mail));
+  }
+  EXPECT_THAT(sent, ElementsAre(std::pair(corrected, text(corrected, "Gems")),
+                                std::pair(corrected, text(corrected, "")), std::pair(old, std::string("other"))));
 }
 
 /// A mailer whose mail server refuses every address that starts with "bad", as msmtp reports it.
@@ -290,6 +312,16 @@ TEST_F(MailerTest, OneWrongAddressBlocksNothingAndEndsWithItsCorrection) {
   send("bad", office::Notice::Kind::kAddressRetired);
   EXPECT_THAT(mailer_->warnings(), ElementsAre());
   EXPECT_EQ(mailer_->counts().failing, 0U);
+}
+
+TEST_F(MailerTest, SendsRefusedMailToTheCorrectedAddress) {
+  restart();
+  fail_once();
+  mailer_->send({.kind = office::Notice::Kind::kAddressRetired,
+                 .company = {.trader = "bad", .name = "", .email = "bad@example.org"},
+                 .new_address = "good@example.org"});
+  ASSERT_TRUE(eventually([&] { return mailer_->counts().sent == 1; }));
+  EXPECT_THAT(mailer_->warnings(), ElementsAre());
 }
 
 TEST_F(MailerTest, ReportsMailThatItGaveUpForADay) {
