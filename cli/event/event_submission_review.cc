@@ -5,6 +5,7 @@
 #include "cli/event/event_submission.h"
 #include "cli/event/offline_completion.h"
 #include "cli/import/validator_change.h"
+#include "node/guidance/warnings/repeat_finder.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
 
@@ -28,6 +29,7 @@ void EventSubmission::fetch_advice(const v1::Event& event) {
   };
   advice_.warnings = genesis_records(genesis_).read(from_genesis).value();
   // Silence would read as an all-clear.
+  if (event.has_certificate_issue()) advice_.warnings.push_back(guidance::repeat_unchecked_warning());
   using enum guidance::Facts;
   if (!event_certificate_number(event).empty())
     advice_.concerns.missing = {kIncidents, kRestrictions, kTraderReports, kSources};

@@ -8,6 +8,7 @@
 #include <absl/strings/str_join.h>
 
 #include "cli/terminal/table.h"
+#include "node/guidance/warnings/repeat_finder.h"
 
 namespace kimberlite::cli {
 
@@ -100,13 +101,21 @@ std::vector<std::string> concern_texts(const LineResult& result, bool wants_note
   return guidance::concern_lines(selected);
 }
 
+bool is_repeat_unchecked(const guidance::EventWarning& warning) {
+  return warning.name == guidance::kRepeatUnchecked;
+}
+
 }  // namespace
 
 void ImportAdvice::add(const LineResult& result) {
   const guidance::Concerns& concerns = result.advice.concerns;
   unchecked.missing.insert(concerns.missing.begin(), concerns.missing.end());
   unchecked.hidden.insert(concerns.hidden.begin(), concerns.hidden.end());
-  if (!result.advice.warnings.empty() || !concerns.list.empty()) lines.push_back(result);
+  if (result.advice.warnings.empty() && concerns.list.empty()) return;
+  LineResult kept = result;
+  if (has_unchecked_repeats) std::erase_if(kept.advice.warnings, is_repeat_unchecked);
+  has_unchecked_repeats = has_unchecked_repeats || std::ranges::any_of(kept.advice.warnings, is_repeat_unchecked);
+  if (!kept.advice.warnings.empty() || !concerns.list.empty()) lines.push_back(std::move(kept));
 }
 
 void ImportAdvice::add_to(json::object& report) const {
@@ -128,17 +137,19 @@ void ImportAdvice::print_checks(std::ostream& out) const {
   const auto checks = [](const LineResult& result) { return concern_texts(result, false); };
   print_line_texts(lines, "Check the goods of these rows:", "concern", checks, out);
   if (const std::string text = guidance::describe_unchecked(unchecked); !text.empty()) out << '\n' << text << '\n';
+  if (has_unchecked_repeats) out << '\n' << guidance::repeat_unchecked_warning().text << '\n';
 }
 
 void ImportAdvice::print_rows(std::ostream& out) const {
   const auto warnings = [](const LineResult& result) {
     std::vector<std::string> texts;
     texts.reserve(result.advice.warnings.size());
-    for (const guidance::EventWarning& warning : result.advice.warnings) texts.push_back(warning.text);
+    for (const guidance::EventWarning& warning : result.advice.warnings)
+      if (!is_repeat_unchecked(warning)) texts.push_back(warning.text);
     return texts;
   };
   const auto notes = [](const LineResult& result) { return concern_texts(result, true); };
-  print_line_texts(lines, "Check these rows, which have unusual values:", "warning", warnings, out);
+  print_line_texts(lines, "Check these rows, which have warnings:", "warning", warnings, out);
   print_line_texts(lines, "Rows with notes:", "note", notes, out);
 }
 

@@ -45,8 +45,9 @@ struct LineResult {
 
 /// The warnings and concerns of the lines that an import sent or stopped.
 struct ImportAdvice {
-  std::vector<LineResult> lines;  ///< only those with a warning or a concern
-  guidance::Concerns unchecked;   ///< the facts that were not checked for at least one line; its list is empty
+  std::vector<LineResult> lines;       ///< only those with a warning or a concern
+  guidance::Concerns unchecked;        ///< the facts that were not checked for at least one line; its list is empty
+  bool has_unchecked_repeats = false;  ///< Only the first of `lines` that this applies to keeps that warning.
 
   void add(const LineResult& result);
   /// Sets "unchecked", and the lists "doubts" and "concerns". Their entries are those of guidance::add_to_json(), each

@@ -14,21 +14,20 @@ guidance::TableLookup make_table_lookup(const ClientConfig& config) {
   // The certificate that a command repeats may have been issued a moment ago.
   if (!node.http.empty())
     http->emplace(node.http, kAdvisoryQueryTimeoutMs, node.access_key, node.tls).wait_for_tables();
-  return [node, http](const std::string& query) -> std::optional<std::string> {
+  return [node, http](const std::string& query) -> std::optional<guidance::TableResponse> {
     if (!*http) return std::nullopt;
     auto body = call_unless_silent(node, {NodePort::kHttp, kAdvisoryQueryTimeoutMs},
                                    [&] { return (*http)->get("/v1/" + query); });
-    if (body) return *std::move(body);
-    http->reset();
+    if (body) return guidance::TableResponse{*std::move(body), !(*http)->stale_reason().empty()};
     return std::nullopt;
   };
 }
 
 UsualFiguresLookup make_usual_figures_lookup(guidance::TableLookup lookup) {
   return [read = std::move(lookup)](const std::string& exporter) -> std::optional<tables::UsualFigures> {
-    const auto body = read(tables::to_target(tables::usual_query(exporter)));
-    if (!body) return std::nullopt;
-    const auto result = tables::query_result_from_json(*body);
+    const auto response = read(tables::to_target(tables::usual_query(exporter)));
+    if (!response) return std::nullopt;
+    const auto result = tables::query_result_from_json(response->json);
     return result ? std::optional(tables::usual_figures(*result)) : std::nullopt;
   };
 }

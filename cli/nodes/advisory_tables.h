@@ -16,7 +16,7 @@ namespace kimberlite::cli {
 /// Timeout of a query. It is short, because the results are only advisory.
 inline constexpr std::int64_t kAdvisoryQueryTimeoutMs = 2'000;
 
-/// Returns a lookup whose copies share one connection. After a failure the node is not queried again.
+/// Returns a lookup whose copies share one connection. A node that has just failed to respond is not queried.
 guidance::TableLookup make_table_lookup(const ClientConfig& config);
 
 /// Returns an exporter's typical figures, or nullopt if they are unavailable.

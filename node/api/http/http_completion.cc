@@ -11,17 +11,19 @@
 #include "node/guidance/completion_request.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
+#include "node/tables/row_filter.h"
 #include "node/tables/rows.h"
 #include "node/tables/typical_figures.h"
 
 namespace kimberlite::api {
 namespace {
 
-/// Returns the rows that the reader may see, or nullopt if the query fails.
+/// Returns the rows that the reader may see, or nullopt if the query fails or the reader may not make it.
 std::optional<tables::QueryResult> read_tables(const HttpBackend& backend, const access::Reader& reader,
                                                const tables::Query& query) {
   const auto database = backend.table_connections->borrow(backend.tables(), {}, reader, backend.opened_tables());
-  auto result = database ? tables::run_query(**database, query) : std::unexpected(database.error());
+  auto rows = database ? tables::open_rows_as(**database, reader, query) : std::unexpected(database.error());
+  auto result = rows ? rows->page() : std::unexpected(rows.error());
   if (result) return *std::move(result);
   const Error& why = result.error();
   if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) backend.report_table_error(why);
@@ -34,7 +36,8 @@ std::optional<tables::QueryResult> read_tables(const HttpBackend& backend, const
 std::optional<guidance::Usual> load_usual_figures(const HttpBackend& backend, const access::Reader& reader,
                                                   const std::string& exporter) {
   if (reader.scope != access::AccessScope::kEverything) return std::nullopt;
-  const access::Reader unfiltered{.is_local = access::may_open_values(reader)};
+  const access::Reader unfiltered{.scope = access::AccessScope::kEverything,
+                                  .is_local = access::may_open_values(reader)};
   return read_tables(backend, unfiltered, tables::usual_query(exporter)).transform([](const auto& result) {
     const tables::UsualFigures figures = tables::usual_figures(result);
     return guidance::Usual{figures.carat_cents, figures.weight_centicarats};
@@ -51,7 +54,9 @@ guidance::CompletionContext completion_context(const HttpBackend& backend, const
   context.tables = [&](const std::string& target) {
     const auto query = tables::parse_query(target);
     const auto result = query ? read_tables(backend, reader, *query) : std::nullopt;
-    return result.transform([](const tables::QueryResult& rows) { return tables::to_json(rows); });
+    return result.transform([&](const tables::QueryResult& rows) {
+      return guidance::TableResponse{tables::to_json(rows), !backend.readiness().tables_stale_reason.empty()};
+    });
   };
   context.redact_record = [&](std::string_view key, std::optional<std::string> value) {
     return access::redacted_record(reader, key, std::move(value)).value_or(std::nullopt);

@@ -26,6 +26,8 @@ namespace {
 constexpr std::size_t kSearchedRowsMax = 16;
 /// A read can cost a round trip, so no more records are read after this many that were not repeated.
 constexpr std::size_t kWastedReadsMax = 64;
+/// The list for many events is requested at most this often, because each failure can cost a timeout.
+constexpr int kListAttemptsMax = 3;
 /// The earlier events are forgotten when they have this many keys, which is two for each row of a large import.
 constexpr std::size_t kEarlierKeysMax = 400'000;
 
@@ -69,12 +71,19 @@ EventWarning repeat_warning(std::string_view name, const std::string& number, st
 
 }  // namespace
 
-void RepeatFinder::add_rows(const std::string& query, Candidates& candidates) const {
-  const std::optional<std::string> body = tables_(query);
-  if (!body) return;
-  const auto response = parse_object(*body, "response");
+EventWarning repeat_unchecked_warning() {
+  return {kRepeatUnchecked,
+          {},
+          "The check for repeated certificates could not be completed. Make sure that the same goods have no "
+          "certificate yet."};
+}
+
+bool RepeatFinder::add_rows(const std::string& query, Candidates& candidates) const {
+  const std::optional<TableResponse> found = tables_(query);
+  if (!found) return false;
+  const auto response = parse_object(found->json, "response");
   const boost::json::value* rows = response ? response->if_contains("rows") : nullptr;
-  if (rows == nullptr || !rows->is_array()) return;
+  if (rows == nullptr || !rows->is_array()) return false;
   for (const boost::json::value& entry : rows->get_array() | std::views::take(kListedCertificatesMax)) {
     const boost::json::object* row = entry.if_object();
     const boost::json::value* weight = row != nullptr ? row->if_contains("weight_centicarats") : nullptr;
@@ -83,30 +92,35 @@ void RepeatFinder::add_rows(const std::string& query, Candidates& candidates) co
     candidates.by_digest.emplace(text_at(*row, "private_digest"), candidates.rows.size());
     candidates.rows.push_back({.number = text_at(*row, "number"), .importer = text_at(*row, "importer")});
   }
+  return !found->is_stale;
 }
 
 RepeatFinder::Candidates& RepeatFinder::candidates_for(const SigningParty& signer, const v1::CertificateIssue& issue) {
-  const auto [entry, is_new] = candidates_.try_emplace(signer.party);
-  Candidates& candidates = entry->second;
+  Candidates& candidates = candidates_[signer.party];
   const std::string own = "certificates?exporter=" + signer.party;
   if (is_bulk_) {
-    if (is_new) add_rows(absl::StrCat(own, "&order=-issued&limit=", kListedCertificatesMax), candidates);
-    return candidates;
+    if (candidates.is_complete || candidates.searches >= kListAttemptsMax) return candidates;
+    Candidates listed;
+    listed.searches = candidates.searches + 1;
+    listed.is_complete = add_rows(absl::StrCat(own, "&order=-issued&limit=", kListedCertificatesMax), listed);
+    return candidates = std::move(listed);
   }
   candidates = {};
-  if (!issue.private_digest().empty())
-    add_rows(absl::StrCat(own, "&private_digest=", to_hex(issue.private_digest()), "&limit=", kSearchedRowsMax),
-             candidates);
+  const bool has_digests =
+      issue.private_digest().empty() ||
+      add_rows(absl::StrCat(own, "&private_digest=", to_hex(issue.private_digest()), "&limit=", kSearchedRowsMax),
+               candidates);
   // The date keeps the query from reading all of the exporter's certificates.
-  add_rows(absl::StrCat(own, "&weight_centicarats=", issue.weight_centicarats(),
-                        "&issued.from=", format_date(day_of(signer.ledger_time) - kRepeatDaysMax),
-                        "&order=-issued&limit=", kSearchedRowsMax),
-           candidates);
+  const bool has_weights =
+      add_rows(absl::StrCat(own, "&weight_centicarats=", issue.weight_centicarats(),
+                            "&issued.from=", format_date(day_of(signer.ledger_time) - kRepeatDaysMax),
+                            "&order=-issued&limit=", kSearchedRowsMax),
+               candidates);
+  candidates.is_complete = has_digests && has_weights;
   return candidates;
 }
 
 bool RepeatFinder::is_repeated(const StateReader& state, Candidate& candidate, const Repeats& repeats) {
-  if (candidate.is_ruled_out || ended_.contains(candidate.number)) return false;
   const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(candidate.number);
   candidate.is_ruled_out = !record || std::ranges::count(kEndedStates, record->state()) > 0;
   if (!candidate.is_ruled_out && repeats(*record)) return true;
@@ -116,13 +130,19 @@ bool RepeatFinder::is_repeated(const StateReader& state, Candidate& candidate, c
 
 std::optional<EventWarning> RepeatFinder::repeat_on_ledger(const StateReader& state, const SigningParty& signer,
                                                            const v1::CertificateIssue& issue) {
-  if (!tables_ || !is_party_code(signer.party) || wasted_reads_ >= kWastedReadsMax) return std::nullopt;
+  if (!tables_ || !is_party_code(signer.party)) return std::nullopt;
   Candidates& candidates = candidates_for(signer, issue);
+  bool is_complete = candidates.is_complete;
   const auto find = [&](auto range, bool needs_same_importer, const Repeats& repeats) -> std::optional<std::string> {
-    for (; range.first != range.second && wasted_reads_ < kWastedReadsMax; ++range.first) {
+    for (; range.first != range.second; ++range.first) {
       Candidate& candidate = candidates.rows[range.first->second];
       if (candidate.number == issue.number() || (needs_same_importer && candidate.importer != issue.importer()))
         continue;
+      if (candidate.is_ruled_out || ended_.contains(candidate.number)) continue;
+      if (wasted_reads_ >= kWastedReadsMax) {
+        is_complete = false;
+        break;
+      }
       if (is_repeated(state, candidate, repeats)) return candidate.number;
     }
     return std::nullopt;
@@ -138,11 +158,10 @@ std::optional<EventWarning> RepeatFinder::repeat_on_ledger(const StateReader& st
   const auto same_goods = [&](const v1::CertificateRecord& record) {
     return record.exporter() == signer.party && has_same_goods(record, issue);
   };
-  return find(candidates.by_weight.equal_range(issue.weight_centicarats()), true, same_goods)
-      .transform([](const std::string& number) {
-        return repeat_warning("repeat", number, "Certificate ",
-                              " has the same goods, traders and destination. Check that this is a different shipment.");
-      });
+  if (const auto number = find(candidates.by_weight.equal_range(issue.weight_centicarats()), true, same_goods))
+    return repeat_warning("repeat", *number, "Certificate ",
+                          " has the same goods, traders and destination. Check that this is a different shipment.");
+  return is_complete ? std::nullopt : std::optional(repeat_unchecked_warning());
 }
 
 std::optional<std::string> RepeatFinder::earlier_event(std::string key, const v1::CertificateIssue& issue,

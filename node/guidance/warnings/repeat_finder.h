@@ -6,6 +6,7 @@
 // - "repeat": a recent certificate that is still in use has the same goods, traders and destination.
 // - "repeat_digest": a certificate that is still in use has the same `private_digest`, whatever its goods.
 // - "repeat_row": an earlier event of the same request or file has the same goods, or the same digest.
+// - "repeat_unchecked": no repeat was found, but the tables were unavailable or stale, or had too many candidates.
 #pragma once
 
 #include <cstddef>
@@ -15,6 +16,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -33,9 +35,17 @@ inline constexpr std::size_t kSearchedEventsMax = 4;
 /// More events than that are compared with one list of this many of the exporter's newest certificates.
 inline constexpr std::size_t kListedCertificatesMax = 500;
 
-/// A callback that returns the JSON response to a query of the tables, such as "certificates?exporter=BW", or nullopt
-/// if the tables are unavailable to the reader.
-using TableLookup = std::function<std::optional<std::string>(const std::string& query)>;
+struct TableResponse {
+  std::string json;
+  bool is_stale = false;  ///< True if the node says that its tables may lack recent events.
+};
+/// A callback that returns the response to a query of the tables, such as "certificates?exporter=BW", or nullopt if the
+/// tables are unavailable to the reader.
+using TableLookup = std::function<std::optional<TableResponse>(const std::string& query)>;
+
+inline constexpr std::string_view kRepeatUnchecked = "repeat_unchecked";
+/// Returns the warning with that name. Its text is the same for all events, so a report needs to show it only once.
+EventWarning repeat_unchecked_warning();
 
 class RepeatFinder {
  public:
@@ -60,6 +70,8 @@ class RepeatFinder {
     std::vector<Candidate> rows;
     std::multimap<std::int64_t, std::size_t> by_weight;
     std::multimap<std::string, std::size_t> by_digest;
+    bool is_complete{};  ///< True if all queries of the search returned current rows.
+    int searches{};
   };
   struct EarlierEvent {
     std::string number;
@@ -67,7 +79,8 @@ class RepeatFinder {
   };
   using Repeats = std::function<bool(const v1::CertificateRecord&)>;
 
-  void add_rows(const std::string& query, Candidates& candidates) const;
+  /// Returns false if the tables are unavailable or stale.
+  bool add_rows(const std::string& query, Candidates& candidates) const;
   Candidates& candidates_for(const SigningParty& signer, const v1::CertificateIssue& issue);
   bool is_repeated(const StateReader& state, Candidate& candidate, const Repeats& repeats);
   std::optional<EventWarning> repeat_on_ledger(const StateReader& state, const SigningParty& signer,

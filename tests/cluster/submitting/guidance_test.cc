@@ -330,6 +330,17 @@ TEST_F(Guidance, EveryInterfaceWarnsOfARepeatedCertificate) {
   const auto second = run_cli_checked(network_, {"send", json::serialize(issue("77.00", 'e')), "--as", "BW", "--yes"});
   EXPECT_NE(second.output.find("warning: Certificate " + number + " has the same goods"), std::string::npos)
       << second.output;
+
+  // The node's gRPC port serves no tables.
+  const std::string no_tables = network_.address("BW").grpc;
+  const std::string unchecked = guidance::repeat_unchecked_warning().text;
+  write(file, json::serialize(issue("80.00", '1')) + "\n" + json::serialize(issue("81.00", '2')) + "\n");
+  for (const auto& run : {run_cli_checked(network_, {"--http", no_tables, "import", "--as", "BW", file.string()}),
+                          run_cli_checked(network_, {"--http", no_tables, "send", json::serialize(issue("82.00", '3')),
+                                                     "--as", "BW", "--yes"})}) {
+    EXPECT_NE(run.output.find(unchecked), std::string::npos) << run.output;
+    EXPECT_EQ(run.output.find(unchecked), run.output.rfind(unchecked)) << run.output;
+  }
 }
 
 TEST(Guidance2007, ChangedParametersApplyInEveryInterface) {

@@ -31,7 +31,7 @@ class RepeatedCertificates : public testing::Test {
                                            {"importer", record.importer()},
                                            {"weight_centicarats", record.weight_centicarats()},
                                            {"private_digest", to_hex(record.private_digest())}});
-      return boost::json::serialize(boost::json::object{{"rows", std::move(rows)}});
+      return TableResponse{boost::json::serialize(boost::json::object{{"rows", std::move(rows)}})};
     };
     return RepeatFinder(list, events);
   }
@@ -124,17 +124,37 @@ TEST_F(RepeatedCertificates, CostOneQueryAndFewReadsInALargeImport) {
   RepeatFinder repeats = finder(kRows);
   const CountedState state(world_.state());
   EXPECT_EQ(check(repeats, issue(2), &state), "repeat BW-0000001");
+  constexpr std::int64_t kLastCheckedRow = 66;
   for (std::int64_t row = 3; row <= kRows; ++row)
-    ASSERT_EQ(check(repeats, priced(static_cast<std::uint64_t>(row), row), &state), "");
+    ASSERT_EQ(check(repeats, priced(static_cast<std::uint64_t>(row), row), &state),
+              row <= kLastCheckedRow ? "" : "repeat_unchecked ");
   EXPECT_EQ(queries_, 1);
   EXPECT_LT(state.reads, 100);
 }
 
-TEST_F(RepeatedCertificates, IgnoreMalformedTables) {
+TEST_F(RepeatedCertificates, AreReportedAsUncheckedIfTheTablesAreMalformedOrStale) {
   sign(issue(1));
-  for (const char* body : {"<html>", "{}", R"({"rows":7})", R"({"rows":[7,{},{"number":7,"weight_centicarats":1}]})"}) {
-    RepeatFinder repeats([&](const std::string&) { return std::string(body); });
-    EXPECT_EQ(check(repeats, issue(2)), "") << body;
+  const auto check_with = [&](const char* body, bool is_stale = false) {
+    RepeatFinder repeats([&](const std::string&) { return TableResponse{body, is_stale}; });
+    return check(repeats, issue(2));
+  };
+  for (const char* body : {"<html>", "{}", R"({"rows":7})"}) EXPECT_EQ(check_with(body), "repeat_unchecked ") << body;
+  EXPECT_EQ(check_with(R"({"rows":[]})", true), "repeat_unchecked ");
+  EXPECT_EQ(check_with(R"({"rows":[7,{},{"number":7,"weight_centicarats":1}]})"), "");
+}
+
+TEST_F(RepeatedCertificates, AreLookedUpAgainAfterAFailureButNotForEveryRow) {
+  constexpr std::int64_t kRows = 10;
+  for (const int failures : {1, 99}) {
+    int queries = 0;
+    const auto lookup = [&](const std::string&) {
+      return ++queries <= failures ? std::nullopt : std::optional(TableResponse{R"({"rows":[]})"});
+    };
+    RepeatFinder repeats(lookup, kRows);
+    for (std::int64_t row = 1; row <= kRows; ++row)
+      EXPECT_EQ(check(repeats, priced(static_cast<std::uint64_t>(row), row)),
+                row <= failures ? "repeat_unchecked " : "");
+    EXPECT_EQ(queries, failures == 1 ? 2 : 3);
   }
 }
 
