@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
+#include <cstdint>
 #include <limits>
 #include <utility>
 #include <variant>
@@ -176,18 +177,22 @@ ApiResponse handle_page(const HttpBackend& backend, const ApiRequest& request) {
   return response;
 }
 
-bool is_post_request(const ApiRequest& request) {
-  return request.is_post;
+bool names_office_write(const ApiRequest& request) {
+  return is_office_post_path(path_of(request));
 }
 
 using RouteHandler = ApiResponse (*)(const HttpBackend&, const ApiRequest&);
 /// A handler that also takes the part of the path after the route's prefix.
 using SubpathHandler = ApiResponse (*)(const HttpBackend&, const ApiRequest&, std::string_view);
 
+/// Whether a route takes POST requests. Unless it takes only those, it also takes GET and HEAD.
+enum class Post : std::uint8_t { kNever, kAlso, kOnly };
+
 struct Route {
   std::string_view path;    ///< a whole path, or a prefix if it ends with "/"
   const RouteLimit& limit;  ///< a reference, so that a route without a limit does not compile
   std::variant<RouteHandler, SubpathHandler> handler;
+  Post post = Post::kNever;
   bool (*only_if)(const ApiRequest&) = nullptr;
 };
 
@@ -214,24 +219,24 @@ constexpr Route kRoutes[] = {
     {"/v1/epoch/", limits::kRecords, handle_epoch},
     {"/v1/misbehaviour", limits::kRecords, handle_misbehaviour},
     {"/v1/status", limits::kStatus, handle_status},
-    {kEnvelopePath, limits::kSubmissions, handle_envelope},
-    {kEnvelopesPath, limits::kSubmissions, handle_envelopes, is_post_request},
+    {kEnvelopePath, limits::kSubmissions, handle_envelope, Post::kAlso},
+    {kEnvelopesPath, limits::kSubmissions, handle_envelopes, Post::kOnly},
     {"/v1/envelope/", limits::kStatus, handle_envelope},
     {"/v1/proof/", limits::kProofs, handle_proof},
-    {kDryRunPath, limits::kGuidance, handle_dry_run, is_post_request},
-    {kDryRunAliasPath, limits::kGuidance, handle_dry_run, is_post_request},
-    {kCompletePath, limits::kGuidance, handle_completion, is_post_request},
+    {kDryRunPath, limits::kGuidance, handle_dry_run, Post::kOnly},
+    {kDryRunAliasPath, limits::kGuidance, handle_dry_run, Post::kOnly},
+    {kCompletePath, limits::kGuidance, handle_completion, Post::kOnly},
     {kActionsPath, limits::kGuidance, handle_actions},
     {kConcernsPath, limits::kGuidance, handle_concerns},
     {kCustodyPrefix, limits::kEvidenceFiles, handle_custody},
     {kTradeDraftPath, limits::kTradeDrafts, handle_trade_draft},
-    {kOfficePrefix, limits::kOfficeWrites, handle_office, is_post_request},
+    {kOfficePrefix, limits::kOfficeWrites, handle_office, Post::kOnly, names_office_write},
     {kOfficePrefix, limits::kOfficeReads, handle_office},
-    {kNotesPath, limits::kNotes, handle_notes},
+    {kNotesPath, limits::kNotes, handle_notes, Post::kAlso},
     {kDocumentPathPrefix, limits::kDocuments, handle_document},
-    {kRegisterPath, limits::kRegisters, handle_register, is_post_request},
+    {kRegisterPath, limits::kRegisters, handle_register, Post::kOnly},
     {"/v1/check", limits::kChecks, handle_table_query},
-    {kApiPrefix, limits::kWaitingQueries, handle_table_query, waits_for_height},
+    {kApiPrefix, limits::kWaitingQueries, handle_table_query, Post::kNever, waits_for_height},
     {kApiPrefix, limits::kTableQueries, handle_table_query},
 };
 constexpr Route kOtherPaths{"/", limits::kLogAndPages, handle_page};
@@ -240,7 +245,7 @@ const Route& route_of(const ApiRequest& request) {
   const std::string_view path = path_of(request);
   const auto* found = std::ranges::find_if(kRoutes, [&](const Route& route) {
     return (route.path.ends_with('/') ? path.starts_with(route.path) : path == route.path) &&
-           (route.only_if == nullptr || route.only_if(request));
+           (request.is_post || route.post != Post::kOnly) && (route.only_if == nullptr || route.only_if(request));
   });
   return found == std::end(kRoutes) ? kOtherPaths : *found;
 }
@@ -294,8 +299,7 @@ std::set<const RouteLimit*> all_route_limits() {
 }
 
 bool accepts_post(std::string_view path) {
-  return path == kEnvelopePath || path == kEnvelopesPath || path == kDryRunPath || path == kDryRunAliasPath ||
-         path == kCompletePath || path == kRegisterPath || path == kNotesPath || is_office_post_path(path);
+  return route_of({.target = std::string(path), .is_post = true}).post != Post::kNever;
 }
 
 }  // namespace kimberlite::api
