@@ -95,8 +95,64 @@ test('a changed form is not signed after its first version was recorded', async 
   await browser.press('Continue');
   await browser.see(recorded);
   assert.deepEqual((await numbersWith(12)).map((number) => `/certificate/${number}`), [await path()]);
+  const [number] = await numbersWith(12);
   await browser.visit(`${proxy.address}/new`);
+  await browser.see('You signed an earlier version of this form');
+  const offer = await browser.run(
+      () => ['li', 'button.primary'].map((part) => document.querySelector(`.saved-input ${part}`).textContent));
+  assert.deepEqual([offer[0].split(': ').at(-1), offer[1]], [number, 'Start again']);
   await browser.press('Start again');
+});
+
+test('a signature that the browser cannot delete holds up no other', async () => {
+  await review(41);
+  await browser.run(() => {
+    IDBObjectStore.prototype.delete = () => {
+      throw new DOMException('the disk has failed', 'UnknownError');
+    };
+  });
+  await browser.click('.review button.primary');
+  await browser.see('is signed and recorded');
+  await browser.run(() => {
+    history.pushState(null, '', '/new');
+    dispatchEvent(new PopStateEvent('popstate'));
+  });
+  await fillCertificate(browser, {...goods(42), exporter_trader: 'IN-TRADER-01'});
+  await browser.press('Continue');
+  await browser.click('.review button.primary');
+  await browser.see('is signed and recorded');
+  assert.equal((await numbersWith(42)).length, 1);
+  await browser.reload();
+  await browser.see(recorded);
+  assert.deepEqual(await storedSignatures(browser), []);
+});
+
+test('a rejected request does not prove that an earlier attempt failed', async () => {
+  const tooLarge = JSON.stringify({reason: 'BAD_REQUEST', field: 'body', message: 'too large'});
+  for (const [carats, ...responses] of [[43, [503], [403]], [44, [200, '{"outcome":"pending"}'], [400, tooLarge]]]) {
+    await review(carats);
+    proxy.intercept = (asked, _, __, response) => {
+      const [status, body] = asked === '/v1/envelope' && responses.shift() || [];
+      return status && response.writeHead(status).end(body);
+    };
+    await browser.click('.review button.primary');
+    await browser.see('This action may already be recorded');
+    await browser.reload();
+    await assertSettled(carats);
+  }
+});
+
+test('the saved input of a batch is deleted when its rows turn out to be recorded', async () => {
+  const numbers = [...await numbersWith(43), ...await numbersWith(44)];
+  const savedRows = () => browser.run(() => Object.keys(localStorage).filter((id) => id.includes(' several.')).length);
+  await browser.visit(`${proxy.address}/several/cert.ship?numbers=${numbers}`);
+  for (const number of numbers) await browser.type(`input[name="${number}"]`, `S-${number}`);
+  await browser.press('Continue');
+  await signAndLose({arrives: true});
+  assert.equal(await savedRows(), 2);
+  await browser.reload();
+  await browser.see(recorded);
+  assert.equal(await savedRows(), 0);
 });
 
 test('an envelope that may still arrive holds up other signatures, and can be sent again', async () => {
@@ -185,6 +241,19 @@ test('an approval is sent again only after the office has reserved its number ag
   await assertSettled(18);
 });
 
+test('an approval whose revision was lost in a restore has a note on its page and in the list', async () => {
+  proxy.change = (asked, content) => asked.startsWith('/v1/office/applications') ?
+      JSON.stringify(
+          JSON.parse(content), (_, value) => value?.state === 'approved' ? {...value, reason: 'lost'} : value) :
+      undefined;
+  await browser.signIn(node, keyFile('IN', 'trader-IN-TRADER-01'));
+  for (const page of ['/my', '/application/1']) {
+    await browser.visit(proxy.address + page);
+    await browser.see('The office approved a later version of this application');
+  }
+  await browser.signIn(node, officeKey);
+});
+
 const registerRow = (serial, carats) => `IN-000${serial},EC,IN,${carats},7200,1,710231,IN-TRADER-01,EC-TRADER-01`;
 async function upload(rows) {
   const file = join(network.home, 'register.csv');
@@ -211,6 +280,15 @@ test('a register warns of rows that repeat a certificate, or a row that is far a
   assert.match(
       await browser.text(),
       /these 2 warnings[^]*IN-0003000.*The earlier row for IN-0002000[^]*IN-0003001.*Certificate IN-0001001 has the same/);
+});
+
+test('a register says once that its rows were not checked for repeats', async () => {
+  const doubts = [{doubt: 'repeat_unchecked', values: {}, text: ''}];
+  proxy.change = (asked, content) => asked === '/v1/complete' ?
+      JSON.stringify(JSON.parse(content), (name, value) => name === 'doubts' ? doubts : value) :
+      undefined;
+  await upload([registerRow(4001, 51), registerRow(4002, 52)]);
+  assert.equal((await browser.text()).match(/The check for repeated certificates could not be completed/g).length, 1);
 });
 
 test('the console and the local console warn of a repeated certificate', async () => {

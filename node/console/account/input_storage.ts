@@ -14,15 +14,24 @@ const prefix = 'kimberlite-typed ';
 const suffix = / #[0-9a-f]+$/;
 const suffixBytes = 8;
 
+/// The first event of an envelope.
+export interface SignedEvent {
+  action: string;
+  subject: string;  ///< a certificate's number or a record's id; empty if the event has neither
+}
+
 export interface InputRecord {
   time: string;  ///< of the last change
   fields: Fields;
+  /// Set if an earlier version of the input is on the ledger. It is stored in plain text.
+  recorded?: SignedEvent|undefined;
 }
 /// The stored format: encrypted, or in plain text if an earlier release wrote it.
 type Stored = {
   time: string,
   nonce: string,
-  content: string
+  content: string,
+  recorded?: SignedEvent
 }|InputRecord;
 
 /// Returns undefined for a missing or damaged record.
@@ -56,21 +65,34 @@ export async function readRecord(id: string, cipher: CryptoKey): Promise<InputRe
   const stored = storedAt(id);
   if (!stored || !('content' in stored)) return undefined;
   const text = await decrypt({nonce: fromHex(stored.nonce), content: fromHex(stored.content).buffer}, cipher);
-  return text && {time: stored.time, fields: JSON.parse(new TextDecoder().decode(text)) as Fields};
+  return text &&
+      {time: stored.time, recorded: stored.recorded, fields: JSON.parse(new TextDecoder().decode(text)) as Fields};
 }
 
 /// Throws if the record is too large, or the storage is full or forbidden. The earlier record then stays.
 export async function writeRecord(id: string, {time, fields}: InputRecord, cipher: CryptoKey): Promise<void> {
   const {nonce, content} = await encrypt(new TextEncoder().encode(JSON.stringify(fields)), cipher);
-  const text = JSON.stringify({time, nonce: toHex(nonce), content: toHex(new Uint8Array(content))});
+  const recorded = storedAt(id)?.recorded;
+  const text = JSON.stringify({time, recorded, nonce: toHex(nonce), content: toHex(new Uint8Array(content))});
   if (text.length > recordCharactersMax) throw new Error('the input is too large to save');
   localStorage.setItem(id, text);
 }
 
-/// Deletes a record, unless it was changed after the time `savedBeforeMs` of Date.now(). Never throws.
-export function discardSavedInput(id: string, savedBeforeMs = Infinity): void {
+/// Never throws.
+export function discardSavedInput(id: string): void {
+  if (storedAt(id)) localStorage.removeItem(id);
+}
+
+/// Deletes a record whose event is on the ledger. If the record was changed after the signature, at the time `signedMs`
+/// of Date.now(), it stays and names that event, so that the user does not unknowingly sign it again. Never throws.
+export function settleSavedInput(id: string, signedMs: number, {action, subject}: SignedEvent): void {
   const stored = storedAt(id);
-  if (stored && Date.parse(stored.time) <= savedBeforeMs) localStorage.removeItem(id);
+  if (!stored || Date.parse(stored.time) <= signedMs) return discardSavedInput(id);
+  try {
+    localStorage.setItem(id, JSON.stringify({...stored, recorded: {action, subject}}));
+  } catch {
+    discardSavedInput(id);  // losing the changes does less harm than a second certificate
+  }
 }
 
 let withheld: string[] = [];

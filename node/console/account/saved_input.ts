@@ -6,10 +6,10 @@ import {controlValues} from '../ui/control_values';
 import {h, replace} from '../ui/dom';
 import {InputKeeper} from '../ui/fields';
 import {alertBox} from '../ui/status';
-import {moment, translate} from '../words/words';
+import {actionLabel, moment, translate} from '../words/words';
 
 import {claim, claimedIds} from './input_claims';
-import {cipherOf, discardSavedInput, InputRecord, isWithheld, nameOfRecord, newRecordId, readRecord, recordIds, recordName, writeRecord} from './input_storage';
+import {cipherOf, discardSavedInput, InputRecord, isWithheld, nameOfRecord, newRecordId, readRecord, recordIds, recordName, SignedEvent, writeRecord} from './input_storage';
 
 /// The saved field that holds the subject's `link`.
 const linkField = 'opened_from';
@@ -49,7 +49,8 @@ interface Part {
 type Offer = {
   part: Part,
   id: string,
-  time: string
+  time: string,
+  recorded: SignedEvent|undefined
 }[];
 
 /// The saved input of one form, which formCard() takes. A form for several certificates has a subject for each.
@@ -70,6 +71,11 @@ export class SavedInput implements InputKeeper {
   /// The ids of the form's records, for discardSavedInput(). They stay the same when the user resumes the form.
   get ids(): string[] {
     return this.parts.map(({id}) => id);
+  }
+
+  /// Like `ids`, for the subjects that are `about` this.
+  idsAbout(about: string): string[] {
+    return this.parts.filter(({subject}) => subject.about === about).map(({id}) => id);
   }
 
   attach(form: HTMLElement): void {
@@ -162,7 +168,7 @@ export class SavedInput implements InputKeeper {
       this.form.querySelector<HTMLElement>('input,select,textarea')?.focus({preventScroll: true});
     });
     replace(this.form, offers.map((offer, at) => question(offer, at === 0, open(offer, true), open(offer, false))));
-    this.form.querySelector('button')?.focus({preventScroll: true});
+    this.form.querySelector<HTMLElement>('button.primary')?.focus({preventScroll: true});
   }
 
   /// Returns the ids of the records that have the name of one of the parts.
@@ -185,7 +191,8 @@ export class SavedInput implements InputKeeper {
     for (const [part, id] of candidates.filter(([, id]) => !claimed.has(id))) {
       const {link} = part.subject;
       const record = await readRecord(id, cipher);
-      if (record && (!link || record.fields[linkField] === link)) found.push({part, id, time: record.time});
+      if (record && (!link || record.fields[linkField] === link))
+        found.push({part, id, time: record.time, recorded: record.recorded});
     }
     const offers: Offer[] = [];
     for (const one of found.sort((first, second) => Date.parse(second.time) - Date.parse(first.time))) {
@@ -219,10 +226,17 @@ export class SavedInput implements InputKeeper {
   }
 }
 
-function question([newest]: Offer, isFirst: boolean, resume: () => void, startAgain: () => void): HTMLElement {
+function question(offer: Offer, isFirst: boolean, resume: () => void, startAgain: () => void): HTMLElement {
+  const recorded = offer.flatMap(({recorded}) => recorded ?? []);
+  const isRecorded = recorded.length > 0;
+  const item = ({action, subject}: SignedEvent) =>
+      h('li', {}, actionLabel(action), subject ? [': ', h('bdi', {}, subject)] : null);
+  const button = (text: string, click: () => void, isAdvised: boolean) =>
+      h('button', {type: 'button', class: isFirst && isAdvised && 'primary', click}, text);
   return h(
-      'div', {class: 'stack saved-input'}, h('p', {}, translate('typed_found', {time: moment(newest?.time)})),
-      h('p', {class: 'row'},
-        h('button', {type: 'button', class: isFirst && 'primary', click: resume}, translate('typed_go_on')),
-        h('button', {type: 'button', click: startAgain}, translate('typed_drop'))));
+      'div', {class: 'stack saved-input'}, h('p', {}, translate('typed_found', {time: moment(offer[0]?.time)})),
+      isRecorded ? alertBox('attention', h('p', {}, translate('typed_recorded')), h('ul', {}, recorded.map(item))) :
+                   null,
+      h('p', {class: 'row'}, button(translate('typed_go_on'), resume, !isRecorded),
+        button(translate('typed_drop'), startAgain, isRecorded)));
 }

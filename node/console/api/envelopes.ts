@@ -50,13 +50,18 @@ export async function signEnvelopes(ledger: Ledger, all: Fields[][]): Promise<Ui
 
 async function untilDecided(send: () => Promise<Outcome[]>, onWait?: () => void): Promise<Outcome[]> {
   const unknown = () => new Refusal('UNAVAILABLE', '', translate('outcome_unknown'));
-  let finalMax = 0;
+  let [finalMax, isRepeated] = [0, false];
   for (let progressMs = performance.now(); performance.now() - progressMs < stallMsMax;) {
     const begunMs = performance.now();
     const outcomes = await send().catch((error: unknown) => {
       if (error instanceof Refusal && error.reason === 'OVERLOADED') return undefined;
-      throw isUnavailable(error) ? unknown() : error;
+      if (isUnavailable(error)) throw unknown();
+      // A rejected request says nothing about the earlier ones. A bare 403 comes from a proxy, and may follow a 503
+      // that request() has retried.
+      const isInconclusive = error instanceof Refusal && (isRepeated || error.reason === '403');
+      throw isInconclusive ? new Refusal(error.reason, error.field, error.message, true) : error;
     });
+    isRepeated = true;
     // A refusal counts only when nothing is pending, because the envelope may depend on one that the node has put off.
     if (outcomes?.every(({outcome}) => outcome === 'final' || outcome === 'refused')) return outcomes;
     const final = outcomes?.filter(({outcome}) => outcome === 'final').length ?? 0;

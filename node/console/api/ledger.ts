@@ -192,13 +192,13 @@ export class Ledger {
     return (await this.query(table, {...query, sums: ''}))[0] ?? {};
   }
 
-  /// Returns an envelope's outcome, which is "final" if the ledger accepted it. Returns "" if the node responds with
-  /// NOT_FOUND.
-  async envelopeOutcome(id: string): Promise<string> {
+  /// Returns an envelope's outcome, which is "final" if the ledger accepted it, and "unknown" if the node has no trace
+  /// of it. A decided outcome has the other fields of `Outcome` too.
+  async envelopeOutcome(id: string): Promise<{outcome: string}> {
     try {
-      return String((await this.request(`/v1/envelope/${id}`) as Fields)['outcome']);
+      return await this.request(`/v1/envelope/${id}`) as {outcome: string};
     } catch (error) {
-      if (error instanceof Refusal && error.reason === 'NOT_FOUND') return '';
+      if (error instanceof Refusal && error.reason === 'NOT_FOUND') return {outcome: 'unknown'};
       throw error;
     }
   }

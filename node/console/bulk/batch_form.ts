@@ -184,6 +184,11 @@ export class BatchForm {
     return this.lines.length;
   }
 
+  /// Returns the ids of a certificate's saved input.
+  savedInputOf(number: string): string[] {
+    return this.saved.idsAbout(number);
+  }
+
   /// Moves the focus to a certificate's input, or to the first one.
   focus(number?: string): void {
     const {input} = this.lines.find((line) => !number || numberOf(line) === number) ?? {};

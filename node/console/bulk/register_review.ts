@@ -104,6 +104,14 @@ function omittedRows({rows, countries, saveFaults}: CheckedRegister): OmittedRow
   ];
 }
 
+/// Lists the warnings by row. The one about an incomplete check for repeats applies to many rows, and is listed once.
+function warningsOfRows(rows: Row[]): Child[] {
+  const all = rows.flatMap((row) => row.warnings.map((warning) => ({row, ...warning})));
+  const unchecked = all.find(({code}) => code === 'repeat_unchecked');
+  const others = all.filter(({code}) => code !== unchecked?.code);
+  return [...unchecked ? [unchecked.text] : [], ...others.map(({row, text}) => [h('b', {}, rowName(row)), ': ', text])];
+}
+
 /// Shows the review in `place`. `notice` says why it is shown again.
 function showRows(
     ledger: Ledger, place: HTMLElement, register: CheckedRegister, done: (sent: Row[]) => void, notice?: Child): void {
@@ -132,7 +140,7 @@ function showRows(
       rows: omittedRows(register)
     },
     concerns: [notice, concernsOfRows(open, countries)],
-    warnings: open.flatMap((row) => row.warnings.map(({text}) => [h('b', {}, rowName(row)), ': ', text])),
+    warnings: warningsOfRows(open),
     content: [
       card(h('bdi', {}, fileName), padded(fileSummary(register))),
       open.length > 0 ? card(action || translate('register_rows'), table) : null

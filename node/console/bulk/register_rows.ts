@@ -30,6 +30,7 @@ export interface Row {
   stops: string[];  ///< the codes of the concerns that stop a row which the ledger would accept
   onLedger: boolean;
   signed?: Uint8Array;      ///< the signed envelope, which may already have been sent
+  savedInput?: string[];    ///< the ids of the row's saved input, if it was typed into a form
   record?: Row|undefined;   ///< the event that must record the row's printed certificate first
   isOnlyRecorded: boolean;  ///< true if the receipt will not be confirmed after `record`
   wasRecorded?: boolean;    ///< true once `record` is on the ledger

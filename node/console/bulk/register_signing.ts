@@ -1,10 +1,11 @@
 // Signs and submits the rows of a register. Each certificate gets its own envelope, because its QR code contains that
 // envelope. A refused row therefore does not affect the others.
 import {forEachConcurrently} from '../api/batches';
-import {sendEnvelopes} from '../api/envelopes';
+import {Outcome, sendEnvelopes} from '../api/envelopes';
 import {Ledger, refusalMessage} from '../api/ledger';
 import {waitForTablesIfReachable} from '../api/table_lag';
-import {dropSignature, Signature} from '../signing/signature_store';
+import {closeSignature} from '../signing/settlement';
+import {Signature} from '../signing/signature_store';
 import {signAndKeep} from '../signing/submission';
 import {Progress} from '../ui/progress';
 import {count, translate} from '../words/words';
@@ -37,17 +38,19 @@ const signatures = new WeakMap<Row, {signature: Signature, rows: Row[]}>();
 
 async function sign(ledger: Ledger, rows: Row[]): Promise<void> {
   if (rows.length === 0) return;
-  const shared = {signature: await signAndKeep(ledger, rows.map((row) => [eventToSign(row)])), rows};
+  const followUp = {savedInput: rows.map(({savedInput = []}) => savedInput)};
+  const shared = {signature: await signAndKeep(ledger, rows.map((row) => [eventToSign(row)]), followUp), rows};
   rows.forEach((row, at) => {
     row.signed = shared.signature.entries[at]?.envelope as Uint8Array;
     signatures.set(row, shared);
   });
 }
 
-/// Drops the signatures of these rows. After a retry, a signature may have other rows that still lack an outcome.
-async function dropAnswered(ledger: Ledger, answered: Row[]): Promise<void> {
+/// Closes the signatures of these rows. After a retry, a signature may have other rows that still lack an outcome.
+async function closeAnswered(ledger: Ledger, answered: Row[]): Promise<void> {
+  const outcomeOf = ({onLedger}: Row): Outcome => ({outcome: onLedger ? 'final' : 'refused'});
   for (const {signature, rows} of new Set(answered.flatMap((row) => signatures.get(row) ?? [])))
-    if (openRows(rows).length === 0) await dropSignature(ledger, signature);
+    if (openRows(rows).length === 0) await closeSignature(ledger, signature, rows.map(outcomeOf));
 }
 
 /// Records the printed certificates of the rows that need it, and dry-runs their receipts, which can then name the ids.
@@ -85,7 +88,7 @@ export async function signRows(ledger: Ledger, rows: Row[], progress: Progress):
       last = Math.max(last, logIndex);
     });
     const tookMs = performance.now() - begunMs;
-    await dropAnswered(ledger, some);
+    await closeAnswered(ledger, some);
     done += some.length;
     showProgress(tookMs >= quickRoundMsMax);
     return tookMs;

@@ -109,7 +109,7 @@ export async function checkQrCode(
   // Skip the envelope lookup if the node lacks the certificate because it is behind the network. Such a node may lack a
   // genuine envelope too.
   const isBehind = checked['verdict'] === 'cannot_tell' && checked['genuine'] === 'unknown';
-  if (!isBehind && await ledger.envelopeOutcome(payload.envelopeId) !== 'final')
+  if (!isBehind && (await ledger.envelopeOutcome(payload.envelopeId)).outcome !== 'final')
     return {verdict: verdictByName(schema, 'forged', {text: translate('code_not_taken')}), below: []};
   const isIncomplete = code.seed !== '' && code.seed.length < seedCharacters;
   if (!checked['corrected']) return {isIncomplete, below: [signedValues(schema, payload, code.seed, known)]};

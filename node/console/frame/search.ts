@@ -78,7 +78,7 @@ export async function findById(ledger: Ledger, typed: string): Promise<{matches:
 
   if (isDigest(text)) {
     const hex = text.toLowerCase();
-    const isKnown = ledger.envelopeOutcome(hex).then((outcome) => outcome !== '' && outcome !== 'unknown');
+    const isKnown = ledger.envelopeOutcome(hex).then(({outcome}) => outcome !== 'unknown');
     const chain = {address: '/explorer', kind: translate('node_chain_id'), name: hex};
     return all([
       attempt(isKnown, {address: `/envelope/${hex}`, kind: translate('envelope_name'), name: hex}),

@@ -7,7 +7,7 @@ import {ApplicationCheck, approveApplication, askReason, checkApplication, editA
 import {confirmWithdrawal, reviseApplication, whyNoApplications} from '../issuing/application_form';
 import {applicationSummary} from '../issuing/application_summary';
 import {FormContext, loadFormContext} from '../issuing/form_context';
-import {applicationTag, isOutOfUse} from '../records/applications';
+import {applicationTag, isOutOfUse, lostRevisionNote} from '../records/applications';
 import {certificateLink, stateTag} from '../records/certificate_link';
 import {certificateStates} from '../trader/shipments';
 import {Child, h, replace} from '../ui/dom';
@@ -137,7 +137,8 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
   const event = {...check?.event ?? application.event, exporter_trader: application.trader};
   replace(
       page, back, pageHead(title, {status: applicationTag(application.state, certificateState), lead, actions}),
-      problem, stateNote(application, isTrader, certificateState), check && checkNotes(context, check),
+      problem, stateNote(application, isTrader, certificateState), lostRevisionNote(application),
+      check && checkNotes(context, check),
       isToDecide && !check ? alertBox('progress', translate('new_needs_exporting_office')) : null,
       await applicationSummary(context, {...application, event}, isOpen(application)));
 }

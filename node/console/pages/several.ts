@@ -65,8 +65,14 @@ async function showForm(batch: Batch, place: HTMLElement, parcels: Row[]): Promi
   const noun = kind.noun === 'receipts' ? 'receipts' : 'shipments';
   const heading = () =>
       pageHead(translateCount(`batch_title_${noun}`, form.size), {lead: translate(`batch_text_${noun}`)});
-  const review = async (entries: Entry[], shared: Fields, notice?: Child) => {
+  const check = async (entries: Entry[], shared: Fields) => {
     const checked = await checkEntries(batch, entries, shared);
+    for (const {row, parcel} of checked)
+      if (row) row.savedInput = form.savedInputOf(String(parcel['number']));
+    return checked;
+  };
+  const review = async (entries: Entry[], shared: Fields, notice?: Child) => {
+    const checked = await check(entries, shared);
     const step = openStep(translate(`batch_back_${noun}`));
     const leaveTo = (focus: () => void) => {
       closeStep(step);
@@ -86,7 +92,7 @@ async function showForm(batch: Batch, place: HTMLElement, parcels: Row[]): Promi
       changeReason: () => leaveTo(() => form.focusShared('cause')),
       recorded,
       checkAgain: async () => {
-        showReview(ledger, step, batchReview(batch, await checkEntries(batch, entries, shared), shared, exits));
+        showReview(ledger, step, batchReview(batch, await check(entries, shared), shared, exits));
         reportNewConcern(step);
       }
     };

@@ -2,7 +2,7 @@
 import {Application, ApplicationState} from '../api/office';
 import {hundredths} from '../proof/wire';
 import {h} from '../ui/dom';
-import {tag, Tone} from '../ui/status';
+import {alertBox, tag, Tone} from '../ui/status';
 import {translate} from '../words/words';
 
 import {stateTag} from './certificate_link';
@@ -24,6 +24,12 @@ export const isOutOfUse =
 export function applicationTag(state: ApplicationState, certificateState: string|undefined): HTMLElement {
   return isOutOfUse(certificateState) ? stateTag(certificateState) :
                                         tag(tones[state], translate(`application_is_${state}`));
+}
+
+/// Warns that a restore lost the revision which the office approved. Only then does an approved application have a
+/// reason, which is in English.
+export function lostRevisionNote({state, reason}: Application): HTMLElement|null {
+  return state === 'approved' && reason ? alertBox('attention', translate('application_revision_lost')) : null;
 }
 
 export function applicationLink({id}: Application): HTMLElement {

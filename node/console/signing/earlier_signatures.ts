@@ -132,7 +132,7 @@ function report(ledger: Ledger, known: Settlement[], isWanted: () => boolean): P
       decided.push({publicKey: ledger.key?.publicKey, settlement, isShown: false});
     }
     const unanswered = all.filter(({outcomes}) => !outcomes);
-    withholdSavedInput(unanswered.flatMap(({signature}) => signature.followUp.savedInput ?? []));
+    withholdSavedInput(unanswered.flatMap(({signature}) => signature.followUp.savedInput?.flat() ?? []));
     const ownForm = all.filter(isNewRecord).find(({signature}) => signature.page === currentPage());
     if (ownForm)
       leaveForm(ledger, ownForm.signature);

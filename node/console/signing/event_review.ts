@@ -162,7 +162,7 @@ async function reviewPrepared(
     prepareAgain?: () => Promise<Prepared[]>): Promise<void> {
   const [first] = all;
   if (!first) return;
-  const followUp = {...options.followUp, savedInput: options.saved?.ids};
+  const followUp = {...options.followUp, savedInput: [options.saved?.ids ?? []]};
   const submission = new Submission(ledger, all.map(({signed}) => signed), followUp);
   const [cards, concerns] = await Promise.all([eventCards(ledger, all, options), concernPanels(ledger, all)]);
   const texts = all.flatMap(({text}) => text ?? []);

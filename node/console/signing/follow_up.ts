@@ -1,6 +1,5 @@
 // What must happen around an envelope, apart from sending it. It is plain data and is stored with the envelope, so that
 // it also happens if the envelope's outcome becomes known only after a reload.
-import {discardSavedInput} from '../account/input_storage';
 import {Ledger, Refusal} from '../api/ledger';
 import {Application, foreignParties, ForeignParty, reserveNumber, saveForeignParty} from '../api/office';
 import {messageOf} from '../ui/fields';
@@ -9,8 +8,8 @@ import {translate} from '../words/words';
 import {dropDraft} from './drafts';
 
 export interface FollowUp {
-  savedInput?: string[]|undefined;  ///< the ids of the saved input of the envelope's forms
-  draftId?: number|undefined;       ///< the colleague's draft that the envelope signs
+  savedInput?: string[][];     ///< for each envelope, the ids of the saved input of its forms
+  draftId?: number|undefined;  ///< the colleague's draft that the envelope signs
   /// What the office's records need to know about the certificate that the envelope issues.
   certificate?: {number: string, consignee: ForeignParty, application?: Pick<Application, 'id'|'revision'>};
 }
@@ -33,12 +32,9 @@ async function saveConsignee(ledger: Ledger, number: string, consignee: ForeignP
   if (!(await foreignParties(ledger, [number]))[number]) await saveForeignParty(ledger, number, consignee);
 }
 
-/// Follows up an envelope that is final. `signedMs` is the computer's time of the signature; input that was typed later
-/// is kept. It can be repeated, and never throws.
+/// Updates the office's records for an envelope that is final. It can be repeated, and never throws.
 export async function completeFollowUp(
-    ledger: Ledger, {savedInput = [], draftId, certificate}: FollowUp,
-    signedMs: number): Promise<FollowUpProblem|undefined> {
-  for (const id of savedInput) discardSavedInput(id, signedMs);
+    ledger: Ledger, {draftId, certificate}: FollowUp): Promise<FollowUpProblem|undefined> {
   const problemOf = (text: 'consignee_not_saved'|'draft_not_deleted') => (error: unknown) =>
       ({text: translate(text, {why: messageOf(error)}), canRetry: !(error instanceof Refusal) || error.isFailure});
   const isGone = (error: unknown) => error instanceof Refusal && error.reason === 'NOT_FOUND';

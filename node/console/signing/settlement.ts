@@ -1,7 +1,8 @@
 // Finds out what became of stored signatures, without sending them, and follows up those that are final.
+import {settleSavedInput} from '../account/input_storage';
 import {forEachConcurrently} from '../api/batches';
 import {Outcome} from '../api/envelopes';
-import {Ledger, Refusal} from '../api/ledger';
+import {Ledger} from '../api/ledger';
 import {waitForTablesIfReachable} from '../api/table_lag';
 import {envelopeIdOf, expiryMsOf} from '../proof/envelope';
 import {translate} from '../words/words';
@@ -11,8 +12,6 @@ import {dropSignature, keepSignature, keptSignatures, Signature} from './signatu
 
 /// A block that was proposed just before an envelope's expiry can become final after it.
 const expiryMarginMs = 5 * 60_000;
-/// With these reasons, a node only says that it cannot decide.
-const undecidedReasons = ['UNAVAILABLE', 'OVERLOADED'];
 
 export interface Settlement {
   signature: Signature;
@@ -24,13 +23,8 @@ export interface Settlement {
 async function decidedOutcome(ledger: Ledger, envelope: Uint8Array): Promise<Outcome> {
   // The status must be older than the response. Otherwise the envelope could become final between the two.
   const {progressing, ledger_time: time} = ledger.status;
-  const response = await ledger.request(`/v1/envelope/${envelopeIdOf(envelope)}`).catch((error: unknown) => {
-    if (error instanceof Refusal && error.reason === 'NOT_FOUND') return {};
-    throw error;
-  });
-  const found = response as Partial<Outcome>;
-  if (found.outcome === 'final') return found as Outcome;
-  if (found.outcome === 'refused' && !undecidedReasons.includes(found.refusal?.reason ?? '')) return found as Outcome;
+  const found = await ledger.envelopeOutcome(envelopeIdOf(envelope));
+  if (found.outcome === 'final' || found.outcome === 'refused') return found as Outcome;
   if (!progressing || Date.parse(time) <= expiryMsOf(envelope) + expiryMarginMs) throw new Error('no outcome yet');
   return {outcome: 'refused', refusal: {reason: '', field: '', message: translate('earlier_expired')}};
 }
@@ -45,7 +39,7 @@ export async function decidedOutcomes(ledger: Ledger, {entries}: Signature): Pro
 
 /// Returns the text of any problem. The signature stays stored for as long as another attempt may succeed.
 async function followUp(ledger: Ledger, signature: Signature): Promise<string|undefined> {
-  const problem = await completeFollowUp(ledger, signature.followUp, signature.signedMs);
+  const problem = await completeFollowUp(ledger, signature.followUp);
   if (!problem?.canRetry) {
     await dropSignature(ledger, signature);
     return problem?.text;
@@ -57,6 +51,9 @@ async function followUp(ledger: Ledger, signature: Signature): Promise<string|un
 /// Ends a signature whose `outcomes` are known. Returns the text of any problem in its follow-up. Never throws.
 export async function closeSignature(
     ledger: Ledger, signature: Signature, outcomes: Outcome[]): Promise<string|undefined> {
+  for (const [at, entry] of signature.entries.entries())
+    if (outcomes[at]?.outcome === 'final')
+      for (const id of signature.followUp.savedInput?.[at] ?? []) settleSavedInput(id, signature.signedMs, entry);
   if (outcomes.every(({outcome}) => outcome === 'final')) return followUp(ledger, signature);
   await dropSignature(ledger, signature);
   return undefined;

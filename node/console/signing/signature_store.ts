@@ -1,7 +1,7 @@
 // Keeps signed envelopes in the browser until their outcome is known. They are in IndexedDB, because unlike
 // localStorage it can confirm that a write is on the disk. They contain prices and names, so they are encrypted like
 // saved input. If the browser cannot store them, they stay in this page's memory.
-import {cipherOf, discardSavedInput, readRecord, recordIds, recordName} from '../account/input_storage';
+import {cipherOf, discardSavedInput, readRecord, recordIds, recordName, SignedEvent} from '../account/input_storage';
 import {Ledger} from '../api/ledger';
 import {fromBase64Url, toBase64Url} from '../checking/qr_payload';
 import {inDatabase} from '../keys/database';
@@ -15,10 +15,8 @@ import {FollowUp} from './follow_up';
 const keptDaysMax = 30;
 
 /// A signed envelope, with the name and the subject of its first event.
-export interface Entry {
+export interface Entry extends SignedEvent {
   envelope: Uint8Array;
-  action: string;
-  subject: string;  ///< a certificate's number or a record's id; empty if the event has neither
 }
 
 /// The envelopes that were signed together: one for a form, and those of one request for a batch.
@@ -42,6 +40,8 @@ const inStore = <T>(mode: IDBTransactionMode, work: (signatures: IDBObjectStore)
 const ownerOf = ({status, key}: Ledger) => `${status.chain_id} ${key?.publicKey} `;
 /// The signatures that the browser could not store, by their place in the database.
 const unstored = new Map<string, Signature>();
+/// The places of the signatures that this page has dropped. The browser may have failed to delete them.
+const dropped = new Set<string>();
 
 export function entryOf(envelope: Uint8Array, {action, number, id}: Fields): Entry {
   return {envelope, action: String(action), subject: String(number ?? id ?? '')};
@@ -50,6 +50,7 @@ export function entryOf(envelope: Uint8Array, {action, number, id}: Fields): Ent
 /// Stores the signature or replaces its earlier copy. Returns false if it could be kept only in memory.
 export async function keepSignature(ledger: Ledger, signature: Signature): Promise<boolean> {
   const place = ownerOf(ledger) + signature.id;
+  if (dropped.has(place)) return true;
   try {
     const cipher = ledger.key && await cipherOf(ledger.key);
     if (!cipher) throw new Error('the key has no secret for encryption');
@@ -64,10 +65,11 @@ export async function keepSignature(ledger: Ledger, signature: Signature): Promi
   }
 }
 
-/// Never throws. A signature that stays is only settled once more.
+/// Never throws. A signature that the browser fails to delete is settled once more after a reload.
 export async function dropSignature(ledger: Ledger, {id}: Signature): Promise<void> {
   const place = ownerOf(ledger) + id;
   unstored.delete(place);
+  dropped.add(place);
   await inStore('readwrite', (signatures) => signatures.delete(place)).catch(() => undefined);
 }
 
@@ -91,7 +93,7 @@ async function adoptEarlierSignatures(ledger: Ledger): Promise<void> {
       id: envelopeIdOf(entry.envelope),
       signedMs: Date.parse(record.time),
       entries: [entry],
-      followUp: {savedInput: [recordName(ledger, entry.action, isIssue ? '' : String(event['number'] ?? ''))]},
+      followUp: {savedInput: [[recordName(ledger, entry.action, isIssue ? '' : String(event['number'] ?? ''))]]},
       isUnsendable: isIssue && 'private_digest' in event
     });
   };
@@ -104,8 +106,8 @@ async function storedSignatures(ledger: Ledger): Promise<Signature[]> {
   for (const place of await inStore('readonly', (signatures) => signatures.getAllKeys())) {
     const stored = await inStore<Stored|undefined>('readonly', (signatures) => signatures.get(place));
     if (stored && Date.now() - stored.signedMs > keptDaysMax * 86_400_000)
-      await inStore('readwrite', (signatures) => signatures.delete(place));
-    else if (stored && String(place).startsWith(ownerOf(ledger)))
+      await inStore('readwrite', (signatures) => signatures.delete(place)).catch(() => undefined);
+    else if (stored && String(place).startsWith(ownerOf(ledger)) && !dropped.has(String(place)))
       own.push(stored.box);
   }
   const cipher = ledger.key && own.length > 0 ? await cipherOf(ledger.key) : undefined;

@@ -14,7 +14,7 @@ import {dropSignature, entryOf, keepSignature, Signature} from './signature_stor
 /// Signs an envelope for each list of events, and stores them. Close or drop the signature once all have an outcome.
 /// `all` must not be empty.
 export async function signAndKeep(
-    ledger: Ledger, all: Fields[][], followUp: FollowUp = {}, page?: string): Promise<Signature> {
+    ledger: Ledger, all: Fields[][], followUp: FollowUp, page?: string): Promise<Signature> {
   const envelopes = await signWithoutPrices(ledger, all);
   const entries = envelopes.map((envelope, at) => entryOf(envelope, all[at]?.[0] ?? {}));
   const signature = {id: envelopeIdOf(envelopes[0] as Uint8Array), signedMs: Date.now(), entries, followUp, page};

@@ -5,7 +5,7 @@ import {Application, Remark} from '../api/office';
 import {chipsIfAny} from '../concerns/chips';
 import {hasStop} from '../concerns/concern';
 import {Assessments} from '../concerns/load';
-import {applicationLink, applicationTag, applicationWeight} from '../records/applications';
+import {applicationLink, applicationTag, applicationWeight, lostRevisionNote} from '../records/applications';
 import {certificateLink, stateTag} from '../records/certificate_link';
 import {startEvent} from '../signing/event_workflow';
 import {Child, h, link} from '../ui/dom';
@@ -192,7 +192,8 @@ export function applicationList({countries}: ListContext, all: Application[], st
     return centicarats === undefined ? translate('not_reported') : carats(centicarats);
   };
   const name = (one: Application) =>
-      [applicationLink(one), h('small', {}, destination(one)), one.reason ? h('small', {}, one.reason) : null];
+      [applicationLink(one), h('small', {}, destination(one)),
+       lostRevisionNote(one) ?? (one.reason ? h('small', {}, one.reason) : null)];
   const open = (one: Application) =>
       link(`/application/${one.id}`, translate(needsChanges(one) ? 'my_change_application' : 'my_view_application'));
   const columns: Column<Application>[] = [

@@ -34,7 +34,7 @@ async function acceptedConfirmation(ledger: Ledger, code: ReceiptCode): Promise<
   if (!payload) return incompleteCode();
   if (!('event' in payload)) return rejection('receipt_not_genuine', 'receipt_code_foreign');
   if (!isReceipt(payload)) return rejection('receipt_not_a_receipt', 'receipt_code_of_certificate');
-  if (await ledger.envelopeOutcome(payload.envelopeId) !== 'final')
+  if ((await ledger.envelopeOutcome(payload.envelopeId)).outcome !== 'final')
     return rejection('receipt_not_genuine', 'receipt_code_foreign');
   const opened = payload.event['encrypted_value'] && openSignedValue(payload, code.seed);
   if (opened === 'code_unreadable') return incompleteCode();

@@ -213,6 +213,9 @@ export const issuingTexts = {
   application_left_empty: 'Left empty',
   application_reason: 'Reason',
   application_reason_missing: 'Enter the reason.',
+  application_revision_lost: 'The office approved a later version of this application, which was lost when its ' +
+      'records were restored from a backup. Check the details on the certificate, and the ' +
+      'consignee.',
   application_request_changes: 'Ask for changes',
   application_request_changes_title: 'Ask for changes to application {id}',
   application_request_changes_hint: 'Tell the trader what to change. The trader can then submit the application again.',

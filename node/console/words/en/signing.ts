@@ -30,6 +30,8 @@ export const signingTexts = {
   sum: 'Total: {carats} carats, {usd} US dollars',
   sum_carats: 'Total: {carats} carats',
   typed_found: 'You started this form on {time}.',
+  typed_recorded: 'You signed an earlier version of this form, and it is recorded. Resume only if you ' +
+      'need to sign something else.',
   typed_not_saved: 'This browser cannot save what you type here. Its storage may be full or blocked. ' +
       'Finish the form before you leave or reload the page.',
   typed_taken: 'Saved input is missing here, because it was resumed or discarded in another tab.',

@@ -28,6 +28,8 @@ export const warningTexts = {
       'Certificate {number} was already issued for the same application or file. Do not sign a second ' +
       'certificate unless you void that one.',
   doubt_repeat_row: 'The earlier row for {number} describes the same shipment. Check that these are different goods.',
+  doubt_repeat_unchecked: 'The check for repeated certificates could not be completed. Make sure that the same ' +
+      'goods have no certificate yet.',
   doubt_no_exporter: 'The certificate names no exporter, but the Kimberley Process requires it to identify one.',
   doubt_no_importer:
       'The certificate does not identify the consignee, but the Kimberley Process requires that. Enter the ' +
