@@ -8,6 +8,7 @@
 
 #include "node/commands/folder_owner.h"
 #include "node/commands/service_user.h"
+#include "node/runtime/daemon/backup_record.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/platform/clock.h"
 #include "node/runtime/private_data/accept_loss.h"
@@ -30,11 +31,14 @@ Result<void> run_accept_loss(const std::string& file, const std::string& part) {
   return as_folder_owner(configuration.data_dir, [&]() -> Result<void> {
     TRY_ASSIGN(const auto stored, runtime::genesis_for_store(configuration, genesis));
     const private_data::Places places{configuration.data_dir, configuration.viewing_keys_dir, stored.genesis.chain_id};
-    TRY_ASSIGN(const auto loss, private_data::accept_loss(places, part, user, runtime::wall_now_ms()));
+    const runtime::BackupLock lock(places.data_dir);
+    const auto end_series = [&places] { return runtime::end_backup_series(places.data_dir); };
+    TRY_ASSIGN(const auto loss, private_data::accept_loss(places, part, user, runtime::wall_now_ms(), end_series));
     std::cout << "Accepted the loss of " << printable(loss.what) << '\n';
     if (!loss.kept.empty()) std::cout << "The unusable file is now " << printable(loss.kept.string()) << ".\n";
     std::cout << "This is logged in " << printable(private_data::accepted_losses_file(places.data_dir).string())
-              << ". Later backups will lack the lost data, so keep your earlier ones.\n";
+              << ". Later backups will lack the lost data, so keep your earlier ones.\n"
+              << runtime::kSeriesEndedNotice << '\n';
     return {};
   });
 }

@@ -16,6 +16,7 @@
 #include "node/runtime/backup/restore.h"
 #include "node/runtime/backup/seeding.h"
 #include "node/runtime/backup/verification.h"
+#include "node/runtime/daemon/backup_record.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/platform/clock.h"
 #include "proto/base/civil_time.h"
@@ -45,8 +46,8 @@ struct BackupArguments {
 backup::NodeFiles files_of_node(const runtime::Configuration& configuration) {
   const auto owner = service_account(configuration.data_dir);
   if (!owner) return backup::NodeFiles();
-  return backup::NodeFiles(
-      backup::NodeFiles::Owner{owner->user, owner->group, std::bind_front(as_folder_owner, configuration.data_dir)});
+  return backup::NodeFiles(backup::NodeFiles::Owner{
+      owner->user, owner->group, {configuration.data_dir, configuration.viewing_keys_dir}, as_folder_owner});
 }
 
 Result<std::optional<backup::AgeIdentity>> identity_of(const BackupArguments& arguments) {
@@ -149,6 +150,7 @@ Result<void> restore_one_database(const backup::Backup& contents, const runtime:
   std::cout << "Restored " << database << " as of " << printable(contents.manifest().made) << ".\n";
   print_counts(contents, kind);
   if (!replaced.empty()) std::cout << "The file that it replaces is now " << printable(replaced.string()) << ".\n";
+  std::cout << runtime::kSeriesEndedNotice << '\n';
   return {};
 }
 
@@ -173,6 +175,9 @@ Result<void> run_restore(const std::string& file, const BackupArguments& argumen
              backup::restore_node(contents, file, configuration, files_of_node(configuration), runtime::wall_now_ms()));
   print_contents(contents, restored.tip ? restored.tip->log_size.value : 0);
   print_outcome(restored);
+  if (!contents.manifest().omitted.empty())
+    std::cout << "WARNING: NOT RESTORED: the parts that are marked OMITTED. Keep your earlier backups, and see "
+                 "manual/operations/private-data.md.\n";
   const Signature proof =
       restored.node_key.sign_tagged(kKeyClaimTag, key_claim({}, configuration.participant, kNodeKeyUse));
   std::cout << "Restored the node, with a new node key in " << printable(configuration.key_file.string())

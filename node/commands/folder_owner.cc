@@ -1,10 +1,14 @@
 #include "node/commands/folder_owner.h"
 
+#include <grp.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <cstddef>
 #include <string>
 #include <system_error>
+#include <vector>
 
 #include "proto/base/assert.h"
 
@@ -27,12 +31,16 @@ Result<void> as_folder_owner(const std::filesystem::path& folder, const std::fun
   const auto owner = owner_other_than_root(folder);
   if (!owner) return work();
   const gid_t group = getegid();
+  std::vector<gid_t> groups(static_cast<std::size_t>(std::max(getgroups(0, nullptr), 0)));
+  // Root's other groups would let the work read more than the owner can. Some containers forbid changing them.
+  const bool left_groups = getgroups(static_cast<int>(groups.size()), groups.data()) > 0 && setgroups(0, nullptr) == 0;
   const bool switched = setegid(owner->group) == 0 && seteuid(owner->user) == 0;
   Result<void> done = switched ? work()
                                : fail(Reason::STORE_IO, folder.string(),
                                       "cannot switch to the owner of this folder, user " + std::to_string(owner->user) +
                                           ". Run the command as that user.");
-  const bool restored = seteuid(0) == 0 && setegid(group) == 0;
+  const bool restored =
+      seteuid(0) == 0 && setegid(group) == 0 && (!left_groups || setgroups(groups.size(), groups.data()) == 0);
   KIMBERLITE_ASSERT(restored, "a process that was root can become root again");
   return done;
 }

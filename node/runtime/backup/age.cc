@@ -65,6 +65,7 @@ struct AgeRun {
   std::string_view input;
   std::string subject;      ///< the field of an error
   std::string_view advice;  ///< the fix for an error of `age`
+  int input_file = -1;      ///< an open file that takes the place of `input`
 };
 
 Result<void> run_age(AgeRun run, const Sink& sink) {
@@ -78,7 +79,7 @@ Result<void> run_age(AgeRun run, const Sink& sink) {
   run.arguments.insert(run.arguments.begin(), "age");
   const auto child = start_child_process({.program = program,
                                           .arguments = std::move(run.arguments),
-                                          .input = input,
+                                          .input = run.input_file < 0 ? input : run.input_file,
                                           .output = output[1],
                                           .error = errors});
   ::close(output[1]);
@@ -128,10 +129,11 @@ Source encrypted_bytes(const Recipients& recipients, std::string_view plaintext)
   return [&recipients, plaintext](const Sink& sink) { return run_age(encryption_to(recipients, plaintext), sink); };
 }
 
-Source encrypted_file(const Recipients& recipients, const std::filesystem::path& file) {
-  return [&recipients, file](const Sink& sink) {
+Source encrypted_file(const Recipients& recipients, int descriptor) {
+  return [&recipients, descriptor](const Sink& sink) {
     AgeRun run = encryption_to(recipients, "");
-    run.arguments.push_back(path_argument(file));
+    ::lseek(descriptor, 0, SEEK_SET);
+    run.input_file = descriptor;
     return run_age(std::move(run), sink);
   };
 }

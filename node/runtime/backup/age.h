@@ -25,8 +25,8 @@ Result<Recipients> read_recipients(const std::filesystem::path& file);
 
 /// Returns the ciphertext of `plaintext`. The source refers to both arguments, and fails with NOT_FOUND or STORE_IO.
 Source encrypted_bytes(const Recipients& recipients, std::string_view plaintext);
-/// Like encrypted_bytes(), for the content of a file.
-Source encrypted_file(const Recipients& recipients, const std::filesystem::path& file);
+/// Like encrypted_bytes(), for the whole content of an open file.
+Source encrypted_file(const Recipients& recipients, int descriptor);
 
 /// The secret keys of an identity file.
 class AgeIdentity {

@@ -1,5 +1,6 @@
 #include "node/runtime/backup/backup_folder.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "node/runtime/private_data/inventory.h"
@@ -23,13 +24,6 @@ Result<void> read_checked(const Source& source, const Digests& list, const std::
   TRY(read);
   if (hasher.finish() != listed->second) return damaged_backup(path, "the file has changed");
   return {};
-}
-
-void list_missing_databases(const Digests& files, Manifest& manifest) {
-  if (!manifest.omitted.empty()) return;
-  for (const std::string_view database : kDatabases)
-    if (store_kind_of(database) && !files.contains(database))
-      manifest.omitted.push_back(std::string(database) + ": the file was missing or empty when the backup was made");
 }
 
 }  // namespace
@@ -67,8 +61,16 @@ Result<Backup> Backup::open(const std::filesystem::path& folder, std::optional<A
     backup.files_ = backup.stored_;
     backup.files_.erase(kManifestFile);
   }
-  if (backup.manifest_.lacks_inventory) list_missing_databases(backup.files_, backup.manifest_);
+  // One missing database shows no loss, because a node of an earlier release may never have had it.
+  if (backup.manifest_.lacks_inventory && backup.manifest_.omitted.empty() && backup.has_no_data())
+    backup.manifest_.omitted.emplace_back("the data folder: it was missing or empty when the backup was made");
   return backup;
+}
+
+bool Backup::has_no_data() const {
+  return std::ranges::none_of(files_, [](const Digests::value_type& file) {
+    return *file.first.begin() == kLogFolder || store_kind_of(file.first.native()).has_value();
+  });
 }
 
 std::filesystem::path Backup::path_of(const std::filesystem::path& file) const {

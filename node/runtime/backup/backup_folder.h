@@ -24,12 +24,15 @@ inline constexpr std::string_view kViewingKeysFolder = "viewing-keys";
 inline constexpr std::string_view kCertificateFile = "tls/certificate.pem";
 inline constexpr std::string_view kCertificateKeyFile = "tls/key.pem";
 inline constexpr std::string_view kLogFolder = "log";
+inline constexpr std::string_view kRefusalsFile = "tables/refusals.sqlite";
 /// The SQLite files and the folders that a backup takes from the data folder, under the same paths. Only these are
 /// ever restored into a data folder, so a restore cannot bring back a vote journal.
 inline constexpr std::array<std::string_view, 4> kDatabases{office::kNotesFileName, office::kStoreFileName,
-                                                            "tables/refusals.sqlite", mail::kOutboxFileName};
+                                                            kRefusalsFile, mail::kOutboxFileName};
 inline constexpr std::array<std::string_view, 2> kEvidenceFolders{"evidence", "recovery-conflicts"};
 inline constexpr std::string_view kDocumentsFolder = "documents";
+/// The node's record of its viewing keys, under the same path. A backup has it only if it omits some of them.
+inline constexpr std::string_view kKeysRecordFile = "inventory/viewing-keys";
 
 /// Returns which of the office's two databases a file of a backup is, or nullopt for any other file.
 std::optional<office::StoreKind> store_kind_of(std::string_view file);
@@ -44,7 +47,7 @@ class Backup {
   static Result<Backup> open(const std::filesystem::path& folder, std::optional<AgeIdentity> identity = std::nullopt);
 
   [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
-  /// For a backup of release 0.4.0, the omitted parts include the databases that it lacks.
+  /// For a backup of release 0.4.0, the omitted parts include the data folder if has_no_data().
   [[nodiscard]] const Manifest& manifest() const { return manifest_; }
   [[nodiscard]] const std::optional<AgeIdentity>& identity() const { return identity_; }
   /// Returns the names and digests of the node's files as plaintext. Omits files that were added to the folder later.
@@ -52,6 +55,8 @@ class Backup {
   [[nodiscard]] bool is_encrypted() const { return !manifest_.recipients.empty(); }
   /// Returns true if the backup is encrypted, and was opened without an identity.
   [[nodiscard]] bool is_locked() const { return is_encrypted() && !identity_; }
+  /// Returns true if the backup has neither a log, nor office records, nor notes.
+  [[nodiscard]] bool has_no_data() const;
   /// Returns where one of files() is stored.
   [[nodiscard]] std::filesystem::path path_of(const std::filesystem::path& file) const;
 

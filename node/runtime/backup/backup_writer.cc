@@ -30,17 +30,18 @@ Result<void> BackupWriter::add(const std::filesystem::path& file, std::string_vi
   return {};
 }
 
-std::filesystem::path BackupWriter::draft_path(const std::filesystem::path& file,
-                                               const std::filesystem::path& scratch) const {
-  return is_encrypted() ? scratch / file.filename() : folder_ / file;
+Result<void> BackupWriter::add_in_place(const std::filesystem::path& file,
+                                        const std::function<Result<void>(const std::filesystem::path&)>& create) {
+  TRY(create(folder_ / file));
+  TRY_ASSIGN(const Digest digest, digest_of(file_source(folder_ / file)));
+  stored_[file] = digest;
+  plaintext_[file] = digest;
+  return {};
 }
 
-Result<void> BackupWriter::add_draft(const std::filesystem::path& file, const std::filesystem::path& draft) {
-  TRY_ASSIGN(const Digest digest, digest_of(file_source(draft)));
-  if (is_encrypted())
-    TRY(store(stored_name(file, true), encrypted_file(recipients_, draft)));
-  else
-    stored_[file] = digest;
+Result<void> BackupWriter::add_encrypted(const std::filesystem::path& file, int descriptor) {
+  TRY_ASSIGN(const Digest digest, digest_of([&](const Sink& sink) { return read_pieces(descriptor, file, sink); }));
+  TRY(store(stored_name(file, true), encrypted_file(recipients_, descriptor)));
   plaintext_[file] = digest;
   return {};
 }

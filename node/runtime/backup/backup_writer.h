@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -22,12 +23,12 @@ class BackupWriter {
   /// Stores a file under its path in the backup. A file of the log or of a document becomes a hard link, if the earlier
   /// backup has the same content and its copy still has the right digest.
   Result<void> add(const std::filesystem::path& file, std::string_view content);
-  /// Returns where the caller must create a file that is too large for memory. That is its place in the backup, or in
-  /// the folder `scratch` if it is to be encrypted.
-  [[nodiscard]] std::filesystem::path draft_path(const std::filesystem::path& file,
-                                                 const std::filesystem::path& scratch) const;
-  /// Stores the file that the caller has created at draft_path().
-  Result<void> add_draft(const std::filesystem::path& file, const std::filesystem::path& draft);
+  [[nodiscard]] bool is_encrypted() const { return !recipients_.empty(); }
+  /// Stores a file that is too large for memory. `create` writes it at the given path. REQUIRES: !is_encrypted().
+  Result<void> add_in_place(const std::filesystem::path& file,
+                            const std::function<Result<void>(const std::filesystem::path&)>& create);
+  /// Stores an open file that has not been read yet. REQUIRES: is_encrypted().
+  Result<void> add_encrypted(const std::filesystem::path& file, int descriptor);
   /// Deletes all stored files below one of the backup's top-level folders.
   void discard(std::string_view folder);
   /// Writes the manifest, with the recipients and the number of files, and the lists of digests.
@@ -37,7 +38,6 @@ class BackupWriter {
   [[nodiscard]] const std::vector<std::filesystem::path>& damaged_earlier() const { return damaged_earlier_; }
 
  private:
-  [[nodiscard]] bool is_encrypted() const { return !recipients_.empty(); }
   bool share(const std::filesystem::path& file, const Digest& plaintext);
   Result<void> store(const std::filesystem::path& name, const Source& source);
 

@@ -1,5 +1,17 @@
 #include "node/runtime/backup/collection.h"
 
+#include <absl/cleanup/cleanup.h>
+#include <fcntl.h>
+#include <linux/magic.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdlib>
+#include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -25,14 +37,36 @@ constexpr int kLogCopyAttemptsMax = 3;
 /// The folder in which a database's copy lies until it is encrypted. It is in the data folder, so that no plaintext
 /// reaches another disk.
 constexpr std::string_view kScratchFolder = "backup-scratch";
+/// Where that copy lies if the data folder's disk is full or read-only.
+constexpr const char* kMemoryFolder = "/dev/shm";
+
+/// Creates a private folder in kMemoryFolder. Returns nullopt if that fails, or if the folder would be on a disk.
+std::optional<std::filesystem::path> make_folder_in_memory() {
+  struct statfs status{};
+  if (::statfs(kMemoryFolder, &status) != 0 || status.f_type != TMPFS_MAGIC) return std::nullopt;
+  std::string name = std::string(kMemoryFolder) + "/kimberlite-backup-XXXXXX";
+  if (::mkdtemp(name.data()) == nullptr) return std::nullopt;
+  return name;
+}
+
+Result<void> remove_scratch(const std::filesystem::path& scratch) {
+  std::error_code status;
+  std::filesystem::remove_all(scratch, status);
+  if (status) return io_failure(scratch, "cannot delete the folder", status.value());
+  return {};
+}
 
 /// Copies an SQLite file as of one transaction, so the node may be writing to it, and checks the copy.
-Result<void> copy_database(const std::filesystem::path& from, const std::filesystem::path& to) {
+Result<void> copy_database(const NodeFiles& files, const std::filesystem::path& from, const std::filesystem::path& to) {
   TRY(NodeFiles().make_private_folder(to.parent_path()));
   TRY(write_new_file(to, "", kSecretMode));  // SQLite would create the file with a public mode.
   auto copied = [&]() -> Result<void> {
-    TRY_ASSIGN(auto database, tables::Database::open(from, tables::Database::Mode::kRead));
-    TRY_ASSIGN(auto vacuum, database.prepare("VACUUM INTO ?"));
+    std::optional<tables::Database> database;
+    TRY(files.at(from, [&]() -> Result<void> {
+      TRY_ASSIGN(database, tables::Database::open(from, tables::Database::Mode::kRead));
+      return {};
+    }));
+    TRY_ASSIGN(auto vacuum, database->prepare("VACUUM INTO ?"));
     return vacuum.bind(0, std::string_view(to.native())).run();
   }();
   if (copied && tables::is_damaged(to, [] { return false; }))
@@ -42,25 +76,58 @@ Result<void> copy_database(const std::filesystem::path& from, const std::filesys
   return fail(copied.error().reason, from.string(), copied.error().message);
 }
 
+bool has_journal(const std::filesystem::path& database) {
+  return std::ranges::any_of(std::array{"-wal", "-journal"}, [&](const char* suffix) {
+    std::error_code missing;
+    return std::filesystem::file_size(database.string() + suffix, missing) > 0 && !missing;
+  });
+}
+
+/// Copies the bytes of a database that has no journal. Fails if the node changes it meanwhile.
+Result<void> copy_closed_database(const NodeFiles& files, const std::filesystem::path& from,
+                                  const std::filesystem::path& to) {
+  std::error_code ignored;
+  const auto changed = std::filesystem::last_write_time(from, ignored);
+  TRY(NodeFiles().write(to, kSecretMode,
+                        [&](const Sink& sink) { return files.at(from, [&] { return file_source(from)(sink); }); }));
+  if (changed == std::filesystem::last_write_time(from, ignored) && !has_journal(from)) return {};
+  return fail(Reason::STORE_IO, from.string(), "the file changed while it was copied. Make another backup.");
+}
+
+using Copier = std::function<Result<void>(const std::filesystem::path& to)>;
+
+/// Makes a copy in `folder`, and deletes that folder. Returns a descriptor, which keeps the copy readable.
+Result<int> open_copy(const NodeFiles& files, const std::filesystem::path& folder, const Copier& copy_to) {
+  int descriptor = -1;
+  TRY(files.at(folder, [&]() -> Result<void> {
+    const absl::Cleanup remove_folder = [&folder] { static_cast<void>(remove_scratch(folder)); };
+    const std::filesystem::path copy = folder / "copy.sqlite";
+    TRY(copy_to(copy));
+    descriptor = ::open(copy.c_str(), O_RDONLY | O_CLOEXEC);
+    if (descriptor < 0) return io_failure(copy, "cannot read", errno);
+    return {};
+  }));
+  return descriptor;
+}
+
 class Collector {
  public:
-  Collector(const Configuration& configuration, BackupWriter& writer, Manifest& manifest)
-      : configuration_(configuration), writer_(writer), manifest_(manifest) {}
+  Collector(const Configuration& configuration, const NodeFiles& files, BackupWriter& writer, Manifest& manifest)
+      : configuration_(configuration), files_(files), writer_(writer), manifest_(manifest) {}
 
   Result<void> collect(const std::filesystem::path& configuration_file) {
     TRY_ASSIGN(const auto configured, read_genesis(configuration_));
     TRY_ASSIGN(const auto stored, genesis_for_store(configuration_, configured));
     TRY(add_file(configuration_file, kConfigurationFile));
     TRY(writer_.add(kGenesisFile, stored.genesis.bytes));
-    list_absent_parts(stored.genesis);
-    attempt(add_folder(configuration_.viewing_keys_dir, kViewingKeysFolder));
+    attempt(files_.at(store(), [&] { return list_absent_parts(stored.genesis); }));
+    attempt(add_viewing_keys());
     if (!configuration_.tls_certificate_file.empty()) {
       attempt(add_file(configuration_.tls_certificate_file, kCertificateFile));
       attempt(add_file(configuration_.tls_key_file, kCertificateKeyFile));
     }
     add_databases();
-    for (const std::string_view evidence : kEvidenceFolders)
-      attempt(add_folder(configuration_.data_dir / evidence, evidence));
+    for (const std::string_view evidence : kEvidenceFolders) attempt(add_evidence(evidence));
     if (manifest_.is_quick) return {};
     // A file moves only from incoming/ to its party's folder, so this order cannot miss it.
     attempt(add_documents("incoming"));
@@ -72,12 +139,13 @@ class Collector {
 
  private:
   [[nodiscard]] std::filesystem::path store() const { return configuration_.data_dir / "store"; }
+  [[nodiscard]] std::filesystem::path scratch() const { return configuration_.data_dir / kScratchFolder; }
 
   void attempt(const Result<void>& copied) {
     if (!copied) manifest_.omitted.push_back(copied.error().field + ": " + copied.error().message);
   }
 
-  void list_absent_parts(const GenesisDocument& genesis) {
+  Result<void> list_absent_parts(const GenesisDocument& genesis) {
     if (!storage::store_exists(store()))
       manifest_.omitted.push_back(configuration_.data_dir.string() +
                                   ": the data folder is missing or has no store. Check node.data_dir, that its disk is "
@@ -88,50 +156,113 @@ class Collector {
       manifest_.omitted.push_back(std::string(finding.part) + ": " + finding.problem);
       unusable_.insert(finding.file);
     }
+    return {};
   }
 
   Result<void> add_file(const std::filesystem::path& from, const std::filesystem::path& file) {
-    TRY_ASSIGN(const auto content, read_file(from));
+    std::string content;
+    TRY(files_.at(from, [&]() -> Result<void> {
+      TRY_ASSIGN(content, read_file(from));
+      return {};
+    }));
     return writer_.add(file, content);
   }
 
-  /// Skips the node key, which an operator may have put in the folder.
-  Result<void> add_folder(const std::filesystem::path& from, const std::filesystem::path& folder) {
-    TRY_ASSIGN(const auto files, files_below(from));
-    for (const std::filesystem::path& file : files)
-      if (std::error_code ignored; !std::filesystem::equivalent(from / file, configuration_.key_file, ignored))
-        attempt(add_file(from / file, folder / file));
+  /// Lists the files below a folder, without the node key, which an operator may have put there.
+  Result<std::set<std::filesystem::path>> list_files(const std::filesystem::path& folder) const {
+    std::set<std::filesystem::path> names;
+    TRY(files_.at(folder, [&]() -> Result<void> {
+      TRY_ASSIGN(names, files_below(folder));
+      return {};
+    }));
+    std::erase_if(names, [&](const std::filesystem::path& name) {
+      std::error_code ignored;
+      return std::filesystem::equivalent(folder / name, configuration_.key_file, ignored);
+    });
+    return names;
+  }
+
+  /// Like list_files(), for a folder that the node fills. It creates no links, so a link is none of its files.
+  Result<std::set<std::filesystem::path>> list_data_files(const std::filesystem::path& folder) const {
+    TRY_ASSIGN(auto names, list_files(configuration_.data_dir / folder));
+    std::erase_if(names, [&](const std::filesystem::path& name) {
+      std::error_code ignored;
+      return std::filesystem::is_symlink(configuration_.data_dir / folder / name, ignored);
+    });
+    return names;
+  }
+
+  Result<void> add_viewing_keys() {
+    const std::filesystem::path& folder = configuration_.viewing_keys_dir;
+    if (unusable_.contains(folder)) attempt(add_file(configuration_.data_dir / kKeysRecordFile, kKeysRecordFile));
+    TRY_ASSIGN(const auto names, list_files(folder));
+    for (const std::filesystem::path& name : names) attempt(add_file(folder / name, kViewingKeysFolder / name));
+    return {};
+  }
+
+  Result<void> add_evidence(const std::filesystem::path& folder) {
+    TRY_ASSIGN(const auto names, list_data_files(folder));
+    for (const std::filesystem::path& name : names)
+      attempt(add_file(configuration_.data_dir / folder / name, folder / name));
     return {};
   }
 
   void add_databases() {
-    const std::filesystem::path scratch = configuration_.data_dir / kScratchFolder;
-    std::error_code ignored;
-    std::filesystem::remove_all(scratch, ignored);  // An interrupted backup may have left it.
+    // An interrupted backup may have left the folder.
+    static_cast<void>(files_.at(scratch(), [this] { return remove_scratch(scratch()); }));
     for (const std::string_view database : kDatabases) {
       // A running node is about to send its waiting mail, so a restore would send that mail a second time.
       if (database == mail::kOutboxFileName && storage::is_in_use(store())) continue;
-      attempt(add_database(database, writer_.draft_path(database, scratch)));
-      std::filesystem::remove_all(scratch, ignored);
+      // A restore finds the lost databases by their names in these errors.
+      if (const auto added = add_database(database); !added)
+        attempt(fail(added.error().reason, (configuration_.data_dir / database).string(), added.error().message));
     }
   }
 
   /// Skips a file that is missing or empty. The inventory has reported it if it should exist.
-  Result<void> add_database(std::string_view database, const std::filesystem::path& draft) {
+  Result<void> add_database(std::string_view database) {
     const std::filesystem::path from = configuration_.data_dir / database;
     std::error_code status;
     const bool is_missing = !std::filesystem::exists(from, status) && !status;
-    if (is_missing || unusable_.contains(from) || std::filesystem::file_size(from, status) == 0) return {};
-    TRY(copy_database(from, draft));
-    if (const auto kind = store_kind_of(database))
-      manifest_.records[std::string(database)] = office::count_records(draft, *kind).value_or(office::RecordCounts());
-    return writer_.add_draft(database, draft);
+    if (is_missing || std::filesystem::file_size(from, status) == 0) return {};
+    if (const auto memory = is_stranded(from) ? make_folder_in_memory() : std::nullopt) {
+      const absl::Cleanup remove_folder = [&memory] { static_cast<void>(remove_scratch(*memory)); };
+      TRY(copy_closed_database(files_, from, *memory / from.filename()));
+      return add_copy_of(*memory / from.filename(), database);
+    }
+    return unusable_.contains(from) ? Result<void>() : add_copy_of(from, database);
+  }
+
+  /// Returns true for a closed database that SQLite cannot read where it is. It must create a write-ahead log even to
+  /// read the notes, which fails on a full or read-only disk.
+  [[nodiscard]] bool is_stranded(const std::filesystem::path& file) const {
+    const auto opened = files_.at(file, [&]() -> Result<void> {
+      TRY(tables::Database::open(file, tables::Database::Mode::kRead));
+      return {};
+    });
+    return !opened && opened.error().reason == Reason::STORE_IO && !has_journal(file);
+  }
+
+  Result<void> add_copy_of(const std::filesystem::path& from, std::string_view database) {
+    const Copier copy_to = [&](const std::filesystem::path& to) -> Result<void> {
+      TRY(copy_database(files_, from, to));
+      if (const auto kind = store_kind_of(database))
+        manifest_.records[std::string(database)] = office::count_records(to, *kind).value_or(office::RecordCounts());
+      return {};
+    };
+    if (!writer_.is_encrypted()) return writer_.add_in_place(database, copy_to);
+    auto copy = open_copy(files_, scratch(), copy_to);
+    if (!copy && copy.error().reason == Reason::STORE_IO)
+      if (const auto memory = make_folder_in_memory()) copy = open_copy(files_, *memory, copy_to);
+    TRY(copy);
+    const absl::Cleanup close_copy = [descriptor = *copy] { ::close(descriptor); };
+    return writer_.add_encrypted(database, *copy);
   }
 
   /// Skips the files that the node has set aside as damaged, and those that it moves or deletes meanwhile.
   Result<void> add_documents(const std::filesystem::path& subfolder) {
     const std::filesystem::path folder = kDocumentsFolder / subfolder;
-    TRY_ASSIGN(const auto files, files_below(configuration_.data_dir / folder));
+    TRY_ASSIGN(const auto files, list_data_files(folder));
     for (const std::filesystem::path& file : files) {
       if (file.has_extension()) continue;
       const auto added = add_file(configuration_.data_dir / folder / file, folder / file);
@@ -168,6 +299,7 @@ class Collector {
   }
 
   const Configuration& configuration_;
+  const NodeFiles& files_;
   BackupWriter& writer_;
   Manifest& manifest_;
   std::set<std::filesystem::path> unusable_;  // the files that the inventory has reported
@@ -176,8 +308,8 @@ class Collector {
 }  // namespace
 
 Result<void> collect_files(const std::filesystem::path& configuration_file, const Configuration& configuration,
-                           BackupWriter& writer, Manifest& manifest) {
-  return Collector(configuration, writer, manifest).collect(configuration_file);
+                           const NodeFiles& files, BackupWriter& writer, Manifest& manifest) {
+  return Collector(configuration, files, writer, manifest).collect(configuration_file);
 }
 
 }  // namespace kimberlite::runtime::backup

@@ -6,6 +6,7 @@
 
 #include "node/runtime/backup/backup_writer.h"
 #include "node/runtime/backup/manifest.h"
+#include "node/runtime/backup/node_files.h"
 #include "node/runtime/daemon/configuration.h"
 #include "proto/base/error.h"
 
@@ -18,6 +19,6 @@ namespace kimberlite::runtime::backup {
 /// with BAD_CONFIGURATION or STORE_IO only if the configuration or the genesis document cannot be stored. REQUIRES: no
 /// other backup of this data folder is being made.
 Result<void> collect_files(const std::filesystem::path& configuration_file, const Configuration& configuration,
-                           BackupWriter& writer, Manifest& manifest);
+                           const NodeFiles& files, BackupWriter& writer, Manifest& manifest);
 
 }  // namespace kimberlite::runtime::backup

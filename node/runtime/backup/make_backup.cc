@@ -1,10 +1,5 @@
 #include "node/runtime/backup/make_backup.h"
 
-#include <absl/cleanup/cleanup.h>
-#include <fcntl.h>
-#include <sys/file.h>
-#include <unistd.h>
-
 #include <optional>
 #include <system_error>
 #include <utility>
@@ -86,7 +81,7 @@ class BackupRun {
     TRY(NodeFiles().make_private_folder(folder));
     BackupWriter writer(folder, request_.recipients,
                         series_ && !request_.is_quick ? series_->newest_with_log() : std::nullopt);
-    TRY(collect_files(configuration_file, configuration_, writer, manifest_));
+    TRY(collect_files(configuration_file, configuration_, files_, writer, manifest_));
     TRY(writer.finish(manifest_));
     for (const std::filesystem::path& file : writer.damaged_earlier())
       warnings_.push_back(file.string() +
@@ -132,13 +127,7 @@ class BackupRun {
 
 Result<MadeBackup> make_backup(const std::filesystem::path& configuration_file, const Configuration& configuration,
                                const BackupRequest& request, const NodeFiles& files, TimeMs now) {
-  // The hourly and the daily backup share the record, the scratch folder and their series. Without a data folder, there
-  // is nothing to share.
-  const int lock = ::open(configuration.data_dir.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  const absl::Cleanup unlock = [lock] {
-    if (lock >= 0) ::close(lock);
-  };
-  if (lock >= 0) ::flock(lock, LOCK_EX);
+  const BackupLock lock(configuration.data_dir);
   return BackupRun(configuration, request, files, now).run(configuration_file);
 }
 

@@ -8,6 +8,7 @@
 
 #include "node/runtime/backup/seeding.h"
 #include "node/runtime/backup/verification.h"
+#include "node/runtime/daemon/backup_record.h"
 #include "node/runtime/daemon/restored_key.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/private_data/inventory.h"
@@ -24,9 +25,9 @@ namespace {
 struct Placement {
   enum class Kind : std::uint8_t {
     kSettings,     ///< belongs to this process's user, and the node only reads it; an existing file is kept
-    kCertificate,  ///< an existing file is kept, because it may be newer
+    kRenewable,    ///< an existing file is kept, because it may be newer
     kPrivateData,  ///< an existing file with other contents stops the restore
-    kDatabase,     ///< like kPrivateData, unless an earlier attempt at a restore wrote the existing file
+    kDatabase,     ///< like kPrivateData, unless a restore of the same backup wrote the existing file
     kDocument,     ///< an existing file is kept, and a damaged one in the backup is skipped
   };
   std::filesystem::path file;  ///< its name in the backup
@@ -54,8 +55,9 @@ std::vector<Placement> place_files(const Backup& backup, const std::filesystem::
   };
   add(kConfigurationFile, configuration_file, kSettings);
   add(kGenesisFile, configuration.genesis_file, kSettings);
-  add(kCertificateFile, configuration.tls_certificate_file, kCertificate);
-  add(kCertificateKeyFile, configuration.tls_key_file, kCertificate);
+  add(kCertificateFile, configuration.tls_certificate_file, kRenewable);
+  add(kCertificateKeyFile, configuration.tls_key_file, kRenewable);
+  add(kKeysRecordFile, configuration.data_dir / kKeysRecordFile, kRenewable);
   for (const std::string_view database : kDatabases) add(database, configuration.data_dir / database, kDatabase);
   for (const auto& [file, digest] : backup.files()) {
     const std::string folder = file.begin()->string();
@@ -79,9 +81,11 @@ Result<std::vector<std::filesystem::path>> find_kept_files(const Backup& backup,
     if (placement.kind == kDocument || (placement.kind == kDatabase && is_repeated)) continue;
     if (!has_other_contents(backup, placement)) continue;
     if (placement.kind == kPrivateData || placement.kind == kDatabase)
-      return fail(Reason::BAD_REQUEST, placement.to.string(),
-                  "the file exists and differs from the backup's, so nothing was restored. Move it to another folder, "
-                  "and run the command again.");
+      return fail(
+          Reason::BAD_REQUEST, placement.to.string(),
+          "the file exists and differs from the backup's, so nothing was restored. If you have restored another "
+          "backup and need only the log of this one, use `kimberlited seed`. Otherwise, move the file to "
+          "another folder, and run the command again.");
     kept.push_back(placement.to);
   }
   return kept;
@@ -129,12 +133,27 @@ Result<SecretKey> choose_node_key(const Configuration& configuration) {
               "record of the old key's votes is lost. Destroy this file with `shred -u`, and run the command again.");
 }
 
+/// Returns the content of the file that names the new key. Its second line identifies the backup.
+std::string restored_key_text(const PublicKey& key, const Backup& backup) {
+  return key.hex() + "\n" + sha256(backup.manifest().made + format_digests(backup.files())).hex() + "\n";
+}
+
 /// Creates the folders that hold a private file, as many as its name in the backup has, so that the node owns them all.
 Result<void> make_private_parents(const std::filesystem::path& file, const std::filesystem::path& to,
                                   const NodeFiles& files) {
   if (!file.has_parent_path()) return {};
   TRY(make_private_parents(file.parent_path(), to.parent_path(), files));
   return files.make_private_folder(to.parent_path());
+}
+
+/// Gives `copy` the place of `file`, which gets the name `replaced`.
+Result<void> swap_database(const std::filesystem::path& copy, const std::filesystem::path& file,
+                           const std::filesystem::path& replaced) {
+  // The write-ahead log moves with its database. SQLite would otherwise apply it to the restored file.
+  for (const char* suffix : {"-wal", "-shm", "-journal", ""})
+    if (is_present(file.string() + suffix))
+      TRY(move_file(file.string() + suffix, replaced.string() + suffix, IfExists::kFail));
+  return NodeFiles().publish(copy, file);
 }
 
 /// Returns the new path of the replaced file, or an empty path if there was none.
@@ -144,20 +163,20 @@ Result<std::filesystem::path> replace_database(const Backup& backup, std::string
   const std::filesystem::path file = data_dir / database;
   const std::filesystem::path copy = file.string() + ".restored";
   const std::filesystem::path replaced = file.string() + ".replaced-" + std::to_string(now.value);
+  const auto kind = store_kind_of(database);
   TRY(files.make_private_folder(data_dir));
   TRY(make_private_parents(database, file, files));
-  tables::remove_database(copy);
-  TRY(files.write(copy, kSecretMode, backup.source(database)));
-  if (const auto kind = store_kind_of(database))
-    TRY(files.as_owner([&] { return private_data::adopt_restored(copy, *kind, data_dir, now); }));
-  if (database == mail::kOutboxFileName) TRY(files.as_owner([&] { return mail::Outbox::adopt_restored(copy, now); }));
-  const bool existed = is_present(file);
-  // The write-ahead log moves with its database. SQLite would otherwise apply it to the restored file.
-  for (const char* suffix : {"-wal", "-shm", "-journal", ""})
-    if (is_present(file.string() + suffix))
-      TRY(move_file(file.string() + suffix, replaced.string() + suffix, IfExists::kFail));
-  TRY(files.publish(copy, file));
-  return existed ? replaced : std::filesystem::path();
+  const BackupLock lock(data_dir);
+  TRY(files.at(file, [&]() -> Result<void> {
+    tables::remove_database(copy);
+    TRY(files.write(copy, kSecretMode, backup.source(database)));
+    if (kind) TRY(private_data::skip_lost_ids(copy, *kind, now));
+    if (database == mail::kOutboxFileName) TRY(mail::Outbox::adopt_restored(copy, now));
+    TRY(end_backup_series(data_dir));
+    TRY(swap_database(copy, file, replaced));
+    return kind ? private_data::adopt_store(data_dir, *kind) : Result<void>();
+  }));
+  return is_present(replaced) ? replaced : std::filesystem::path();
 }
 
 Result<void> copy_into_place(const Backup& backup, const Placement& placement, const NodeFiles& files) {
@@ -165,17 +184,23 @@ Result<void> copy_into_place(const Backup& backup, const Placement& placement, c
   if (is_present(placement.to)) return {};
   const Source source = backup.source(placement.file);
   if (placement.kind == kSettings) return NodeFiles().write(placement.to, kPublicMode, source);
-  if (placement.kind != kCertificate) TRY(make_private_parents(placement.file, placement.to, files));
+  if (placement.kind != kRenewable) TRY(make_private_parents(placement.file, placement.to, files));
   return files.write(placement.to, kSecretMode, source);
+}
+
+/// Returns true if the backup lacks a database that its node had. Every error about a database names its file.
+bool omits_database(const Backup& backup, std::string_view database) {
+  const auto names_it = [database](const std::string& error) { return error.contains(database); };
+  return !backup.files().contains(database) && std::ranges::any_of(backup.manifest().omitted, names_it);
 }
 
 /// Makes the node report a database that the backup omitted as lost. It would otherwise start with an empty one.
 Result<void> record_omitted_databases(const Backup& backup, const std::filesystem::path& data_dir) {
-  if (backup.manifest().omitted.empty()) return {};
   for (const office::StoreKind kind : private_data::kStoreKinds)
-    if (!backup.files().contains(office::file_name(kind)))
+    if (omits_database(backup, office::file_name(kind)) || (backup.has_no_data() && !backup.manifest().omitted.empty()))
       TRY(private_data::write_database_record(data_dir, private_data::part_of(kind), {}));
-  return {};
+  if (!omits_database(backup, kRefusalsFile)) return {};
+  return private_data::write_database_record(data_dir, private_data::kRefusalsPart, {.is_replaced = true});
 }
 
 /// Returns the errors of the documents that it skips.
@@ -216,13 +241,16 @@ Result<Restored> restore_node(const Backup& backup, const std::filesystem::path&
   TRY_ASSIGN(auto key, choose_node_key(configuration));
   Restored restored{std::move(key), std::nullopt, {}, {}};
   const std::vector<Placement> placements = place_files(backup, configuration_file, configuration);
-  TRY_ASSIGN(restored.kept, find_kept_files(backup, placements, is_present(configuration.key_file)));
+  const std::filesystem::path marker = restored_key_path(configuration.data_dir);
+  const std::string marker_text = restored_key_text(restored.node_key.public_key(), backup);
+  TRY_ASSIGN(restored.kept, find_kept_files(backup, placements, read_file(marker).value_or("") == marker_text));
   // The key is named before any other file exists, so that even an interrupted restore keeps other keys from voting.
   TRY(files.make_private_folder(configuration.data_dir));
-  TRY(files.write(restored_key_path(configuration.data_dir), restored.node_key.public_key().hex() + "\n"));
+  TRY(files.write(marker, marker_text));
   TRY(files.write(configuration.key_file, format_key(restored.node_key).view()));
+  TRY(files.at(configuration.data_dir / private_data::kInventoryFolder,
+               [&] { return record_omitted_databases(backup, configuration.data_dir); }));
   TRY_ASSIGN(restored.skipped, restore_files(backup, placements, configuration.data_dir, files, now));
-  TRY(files.as_owner([&] { return record_omitted_databases(backup, configuration.data_dir); }));
   const auto log = verify_log_of(backup);
   if (!log) restored.skipped.push_back(log.error());
   if (!log || !*log) return restored;

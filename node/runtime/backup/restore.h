@@ -27,15 +27,15 @@ struct Restored {
 };
 
 /// Restores everything to a machine that has no node, and creates a new node key (restored_key.h). Destroys no file.
-/// If the call is interrupted, it can be repeated. Fails with BAD_REQUEST, before it changes anything, if the machine
-/// has a store, a vote journal, another node key, or other private data. Also fails like verify_private_files() and
-/// seed_store().
+/// If the call is interrupted, it can be repeated with the same backup. Fails with BAD_REQUEST, before it changes
+/// anything, if the machine has a store, a vote journal, another node key, or other private data. Also fails like
+/// verify_private_files() and seed_store().
 Result<Restored> restore_node(const Backup& backup, const std::filesystem::path& configuration_file,
                               const Configuration& configuration, const NodeFiles& files, TimeMs now);
 
-/// Replaces one of kDatabases on a stopped node. Returns the new path of the replaced file, or an empty path if there
-/// was none. Fails with STORE_LOCKED if the node is running, with NOT_FOUND if the backup lacks the database, with
-/// STORE_OTHER_NETWORK, or like verify_file().
+/// Replaces one of kDatabases on a stopped node, and ends its series of backups. Returns the new path of the replaced
+/// file, or an empty path if there was none. Fails with STORE_LOCKED if the node is running, with NOT_FOUND if the
+/// backup lacks the database, with STORE_OTHER_NETWORK, or like verify_file().
 Result<std::filesystem::path> restore_database(const Backup& backup, std::string_view database,
                                                const Configuration& configuration, const NodeFiles& files, TimeMs now);
 

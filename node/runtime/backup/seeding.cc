@@ -1,5 +1,7 @@
 #include "node/runtime/backup/seeding.h"
 
+#include <absl/cleanup/cleanup.h>
+
 #include <utility>
 #include <vector>
 
@@ -128,13 +130,26 @@ Result<storage::Tip> seed_store(const Configuration& configuration, const Genesi
   TRY(check_no_store(configuration));
   TRY(files.make_private_folder(configuration.data_dir));
   const auto unfinished = configuration.data_dir / "store.seeding";
-  std::error_code ignored;
-  std::filesystem::remove_all(unfinished, ignored);
-  auto tip = fill_store(unfinished, configuration, genesis, copy, node_key);
-  if (tip)
-    if (auto moved = files.publish(unfinished, configuration.data_dir / "store"); !moved)
-      tip = std::unexpected(std::move(moved).error());
-  if (!tip) std::filesystem::remove_all(unfinished, ignored);
+  LogCopy readable = copy;
+  readable.files.read = [&](std::string_view path) -> Result<std::string> {
+    std::string content;
+    TRY(files.outside([&]() -> Result<void> {
+      TRY_ASSIGN(content, copy.files.read(path));
+      return {};
+    }));
+    return content;
+  };
+  storage::Tip tip;
+  TRY(files.at(unfinished, [&]() -> Result<void> {
+    const auto discard = [&unfinished] {
+      std::error_code ignored;
+      std::filesystem::remove_all(unfinished, ignored);
+    };
+    discard();  // An interrupted command may have left it.
+    const absl::Cleanup discard_after_failure = discard;
+    TRY_ASSIGN(tip, fill_store(unfinished, configuration, genesis, readable, node_key));
+    return files.publish(unfinished, configuration.data_dir / "store");
+  }));
   return tip;
 }
 

@@ -1,5 +1,9 @@
 #include "node/runtime/daemon/backup_record.h"
 
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <boost/json.hpp>
 #include <cstddef>
@@ -40,6 +44,22 @@ std::string format_backup_record(const BackupRecord& record) {
   const boost::json::object fields{
       {"series", record.series}, {"last_ms", record.last.value}, {"last_full_ms", record.last_full.value}};
   return boost::json::serialize(fields) + "\n";
+}
+
+Result<void> end_backup_series(const std::filesystem::path& data_dir) {
+  BackupRecord record = read_backup_record(data_dir);
+  if (record.series.empty()) return {};
+  record.series.clear();
+  return replace_file(backup_record_path(data_dir), format_backup_record(record), kSecretMode);
+}
+
+BackupLock::BackupLock(const std::filesystem::path& data_dir)
+    : descriptor_(::open(data_dir.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)) {
+  if (descriptor_ >= 0) ::flock(descriptor_, LOCK_EX);
+}
+
+BackupLock::~BackupLock() {
+  if (descriptor_ >= 0) ::close(descriptor_);
 }
 
 }  // namespace kimberlite::runtime

@@ -4,7 +4,9 @@
 
 #include <filesystem>
 #include <string>
+#include <string_view>
 
+#include "proto/base/error.h"
 #include "proto/base/types.h"
 
 namespace kimberlite::runtime {
@@ -20,5 +22,26 @@ std::filesystem::path backup_record_path(const std::filesystem::path& data_dir);
 BackupRecord read_backup_record(const std::filesystem::path& data_dir);
 /// Returns the content of the file.
 std::string format_backup_record(const BackupRecord& record);
+
+/// Makes the next backup start a new series, so that --keep deletes none of the earlier ones. Call it before the node
+/// carries on with less data than they have. Fails with STORE_IO. REQUIRES: the caller has the BackupLock.
+Result<void> end_backup_series(const std::filesystem::path& data_dir);
+/// Tells the operator what end_backup_series() has done.
+inline constexpr std::string_view kSeriesEndedNotice =
+    "`kimberlited backup --keep` no longer deletes the earlier backups, because they may have data that the node now "
+    "lacks. Delete them yourself when you no longer need them.";
+
+/// Waits for any other backup of the node, or change of its series, and keeps out the next one while it exists. Does
+/// nothing if there is no data folder.
+class BackupLock {
+ public:
+  explicit BackupLock(const std::filesystem::path& data_dir);
+  BackupLock(const BackupLock&) = delete;
+  BackupLock& operator=(const BackupLock&) = delete;
+  ~BackupLock();
+
+ private:
+  int descriptor_;
+};
 
 }  // namespace kimberlite::runtime

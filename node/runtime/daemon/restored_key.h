@@ -16,7 +16,7 @@
 
 namespace kimberlite::runtime {
 
-/// Returns the path of the file that names the key, as 64 hex digits.
+/// Returns the path of the file that names the key, as 64 hex digits on its first line.
 std::filesystem::path restored_key_path(const std::filesystem::path& data_dir);
 /// Returns the key that the file names, or nullopt if the file is missing or damaged.
 std::optional<PublicKey> read_restored_key(const std::filesystem::path& data_dir);

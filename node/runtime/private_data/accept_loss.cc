@@ -48,7 +48,8 @@ Result<Remedy> store_remedy(const Places& places, office::StoreKind kind, const 
     // The record must go on reporting the loss until the ids have skipped, in case this is interrupted.
     TRY(write_database_record(places.data_dir, part_of(kind), {.is_replaced = true}));
     TRY(office::Store::create(places.file(kind), kind));
-    TRY(adopt_restored(places.file(kind), kind, places.data_dir, now));
+    TRY(skip_lost_ids(places.file(kind), kind, now));
+    TRY(adopt_store(places.data_dir, kind));
     return kept;
   };
   return Remedy{absl::StrCat("records in ", finding.file.filename().string(), " (", checked.error().message,
@@ -94,7 +95,8 @@ Result<Remedy> remedy_for(const Places& places, const Finding& finding, TimeMs n
 
 }  // namespace
 
-Result<AcceptedLoss> accept_loss(const Places& places, std::string_view part, std::string_view user, TimeMs now) {
+Result<AcceptedLoss> accept_loss(const Places& places, std::string_view part, std::string_view user, TimeMs now,
+                                 const std::function<Result<void>()>& before_change) {
   if (storage::is_in_use(places.data_dir / "store"))
     return fail(Reason::STORE_LOCKED, places.data_dir.string(),
                 "the node is running. Stop it, and run the command again.");
@@ -104,6 +106,7 @@ Result<AcceptedLoss> accept_loss(const Places& places, std::string_view part, st
     return fail(Reason::WRONG_STATE, std::string(part),
                 "the node has not lost this part, so nothing was changed. `kimberlited doctor` names the lost parts.");
   TRY_ASSIGN(auto remedy, remedy_for(places, *finding, now));
+  TRY(before_change());
   TRY(log_accepted_loss(places.data_dir, printable(absl::StrCat(format_time(now), " ", std::string(user),
                                                                 " accepted the loss of ", remedy.what))));
   TRY_ASSIGN(auto kept, remedy.apply());

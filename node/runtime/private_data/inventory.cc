@@ -139,13 +139,13 @@ std::string keys_problem(const Places& places, const KeysRecord& missing) {
                       how_to_accept(kViewingKeysPart));
 }
 
-Result<void> adopt_restored(const std::filesystem::path& copy, office::StoreKind kind,
-                            const std::filesystem::path& data_dir, TimeMs now) {
-  TRY_ASSIGN(auto store, office::Store::open(copy, kind));
-  TRY(store.skip_ids(now));
-  // On a new machine the node makes the first record itself, so that the folder of records belongs to its account.
-  return read_database_record(data_dir, part_of(kind)) ? write_database_record(data_dir, part_of(kind), {})
-                                                       : Result<void>();
+Result<void> skip_lost_ids(const std::filesystem::path& file, office::StoreKind kind, TimeMs now) {
+  TRY_ASSIGN(auto store, office::Store::open(file, kind));
+  return store.skip_ids(now);
+}
+
+Result<void> adopt_store(const std::filesystem::path& data_dir, office::StoreKind kind) {
+  return write_database_record(data_dir, part_of(kind), {});
 }
 
 }  // namespace kimberlite::runtime::private_data

@@ -75,9 +75,11 @@ std::string describe_keys(const KeysRecord& record);
 /// Returns the operator's warning for the result of missing_keys(), or an empty string if nothing is missing.
 std::string keys_problem(const Places& places, const KeysRecord& missing);
 
-/// Prepares `copy`, which comes from a backup, to take the place of a store in `data_dir`. Its ids skip ahead, and the
-/// node's record allows an older file. Fails as office::Store::open() does. REQUIRES: the node is stopped.
-Result<void> adopt_restored(const std::filesystem::path& copy, office::StoreKind kind,
-                            const std::filesystem::path& data_dir, TimeMs now);
+/// Makes the ids of a file that lacks earlier records skip ahead, so that none is used again. Call it before the node
+/// can use the file. Fails as office::Store::open() does.
+Result<void> skip_lost_ids(const std::filesystem::path& file, office::StoreKind kind, TimeMs now);
+/// Makes the node's record allow the store that is in `data_dir` now. This ends the report of a loss, so call it only
+/// when the file is in place. Fails with STORE_IO. REQUIRES: the node is stopped.
+Result<void> adopt_store(const std::filesystem::path& data_dir, office::StoreKind kind);
 
 }  // namespace kimberlite::runtime::private_data
