@@ -10,6 +10,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/transaction.h"
+#include "node/ledger/voting_set.h"
 #include "node/office/ownership.h"
 #include "node/runtime/platform/clock.h"
 #include "node/runtime/private_data/new_records.h"
@@ -21,6 +22,8 @@ namespace {
 
 /// The pause after a look is at least this many times the processor time that it took, however large the files are.
 constexpr int kPauseFactor = 20;
+/// How long a request to a new validator waits for it to start voting.
+constexpr std::chrono::seconds kFirstVoteWait{3};
 
 std::chrono::nanoseconds thread_processor_time() {
   timespec time{};
@@ -73,7 +76,7 @@ Keeper::~Keeper() {
     const std::lock_guard lock(mutex_);
     is_stopping_ = true;
   }
-  stopping_.notify_one();
+  changed_.notify_all();
   thread_.join();
   look_for_emptied_folder();
 }
@@ -81,7 +84,10 @@ Keeper::~Keeper() {
 void Keeper::set_status(bool is_progressing, bool votes) {
   is_progressing_ = is_progressing;
   if (is_progressing) has_progressed_ = true;
-  if (votes) has_voted_ = true;
+  if (!votes || has_voted_) return;
+  const std::lock_guard lock(mutex_);
+  has_voted_ = true;
+  changed_.notify_all();
 }
 
 Keeper::Report Keeper::report() const {
@@ -105,6 +111,14 @@ Result<office::Store> Keeper::open_store(office::StoreKind kind) {
   return open_recorded(places(), kind);
 }
 
+// A validator in an empty data folder votes only after it has found that its key is new. It does so within moments of
+// being ready, which is why a request waits.
+bool Keeper::knows_its_past() const {
+  if (!began_empty_ || !ledger::voting_set(*parts_.snapshot()).validators.index_of(parts_.node_key)) return true;
+  std::unique_lock lock(mutex_);
+  return changed_.wait_for(lock, kFirstVoteWait, [this] { return has_voted_.load(); });
+}
+
 Result<void> Keeper::check_ownership(office::StoreKind kind) const {
   if (!office::is_current_node(*parts_.snapshot(), parts_.participant, parts_.node_key))
     return fail(Reason::UNAVAILABLE, std::string(part_of(kind)),
@@ -112,10 +126,10 @@ Result<void> Keeper::check_ownership(office::StoreKind kind) const {
                     ", so it does not change the office's records or notes. It has been replaced, or its new key is "
                     "not in use yet. Use the current node, or ask your administrator.");
   // Peers reject a node that was replaced long ago, so its own log never tells it.
-  if (has_progressed_) return {};
+  if (has_progressed_ && knows_its_past()) return {};
   return fail(Reason::UNAVAILABLE, std::string(part_of(kind)),
-              "this node has not caught up with the network since it started, so it cannot tell whether it has been "
-              "replaced. Try again when the node is ready.");
+              "this node has not joined the network since it started, so it cannot tell whether its records are the "
+              "current ones. Try again when the node is ready.");
 }
 
 Result<void> Keeper::use_store(office::StoreKind kind, bool is_write,
@@ -169,7 +183,7 @@ void Keeper::run() {
     const auto pause =
         std::max<std::chrono::nanoseconds>(kLookInterval, (thread_processor_time() - began) * kPauseFactor);
     lock.lock();
-    stopping_.wait_for(lock, pause, [this] { return is_stopping_; });
+    changed_.wait_for(lock, pause, [this] { return is_stopping_; });
   }
 }
 

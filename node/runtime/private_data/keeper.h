@@ -50,7 +50,7 @@ class Keeper {
   Keeper& operator=(const Keeper&) = delete;
 
   [[nodiscard]] const Places& places() const { return parts_.places; }
-  /// Tells the keeper the state of consensus. Never blocks.
+  /// Tells the keeper the state of consensus. Does no I/O.
   void set_status(bool is_progressing, bool votes);
   struct Report {
     std::vector<std::string> warnings;  ///< one for each part that is lost or unusable
@@ -88,6 +88,7 @@ class Keeper {
 
   StoreState& state_of(office::StoreKind kind) { return stores_.at(static_cast<std::size_t>(kind)); }
   Result<void> check_ownership(office::StoreKind kind) const;
+  bool knows_its_past() const;
   void run();
   void look();
   Result<void> create_if_new(office::StoreKind kind);
@@ -103,15 +104,15 @@ class Keeper {
   std::atomic<bool> is_progressing_{};
   std::atomic<bool> has_progressed_{};
   std::atomic<bool> has_voted_{};
-  bool began_empty_{};  // like the next two members, only for the constructor and the keeper's thread
-  Reread refusals_reread_;
+  std::atomic<bool> began_empty_{};
+  Reread refusals_reread_;  // like the next member, only for the keeper's thread
   std::string refusals_problem_;
   mutable std::mutex mutex_;
   std::array<StoreState, kStoreKinds.size()> stores_;
   std::vector<std::string> other_warnings_;  // guarded by mutex_, like the next two members
   std::optional<Height> followed_;           // the office's records agree with the ledger up to this height
   bool is_stopping_{};
-  std::condition_variable stopping_;
+  mutable std::condition_variable changed_;  // for is_stopping_ and has_voted_
   std::thread thread_;
 };
 
