@@ -10,6 +10,7 @@
 #include <optional>
 #include <utility>
 
+#include "node/api/server_certificate.h"
 #include "node/commands/folder_owner.h"
 #include "node/commands/service_user.h"
 #include "node/runtime/backup/make_backup.h"
@@ -19,6 +20,7 @@
 #include "node/runtime/daemon/backup_record.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/platform/clock.h"
+#include "node/runtime/private_data/inventory.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
@@ -70,28 +72,58 @@ void print_counts(const backup::Backup& contents, office::StoreKind kind) {
   for (const auto& [sort, count] : backup::record_counts(contents, kind)) print_row("  " + printable(sort), count);
 }
 
-void print_contents(const backup::Backup& contents, std::uint64_t log_entries) {
+/// Returns why the node cannot start with its TLS files, or an empty string if it can.
+std::string tls_problem_of(const runtime::Configuration& configuration) {
+  if (configuration.tls_certificate_file.empty()) return {};
+  const auto pair = api::load_tls_pair({configuration.tls_certificate_file, configuration.tls_key_file});
+  return pair ? "" : pair.error().field + ": " + pair.error().message;
+}
+
+void warn_about_tls(const std::string& problem) {
+  if (!problem.empty())
+    std::cout << "WARNING: a node cannot start with these TLS files. " << printable(problem) << '\n';
+}
+
+void warn_if_replaced(const backup::Backup& contents) {
+  if (!contents.manifest().is_of_replaced_node) return;
+  std::cout << "WARNING: REPLACED NODE: this backup was made after the node's key had been replaced, so it lacks all "
+               "that a node with the new key has recorded since. It deletes no older backups, and does not count as "
+               "the node's last backup. Prefer a backup of the current node, and disable the backup timers on a "
+               "machine that is out of service.\n";
+}
+
+void print_contents(const backup::Backup& contents, std::uint64_t log_entries,
+                    const backup::DamagedFiles& damaged = {}) {
   const backup::Manifest& manifest = contents.manifest();
-  const auto has = [&contents](std::string_view file) { return contents.files().contains(file) ? "yes" : "none"; };
-  const auto count = [&contents](std::string_view folder, std::string_view extension) {
+  const auto has = [&](std::string_view file) {
+    if (damaged.contains(file)) return "DAMAGED";
+    return contents.files().contains(file) ? "yes" : "none";
+  };
+  const auto print_store = [&](const std::string& label, office::StoreKind kind) {
+    print_row(label, has(office::file_name(kind)));
+    if (!damaged.contains(office::file_name(kind))) print_counts(contents, kind);
+  };
+  const auto count = [&](std::string_view folder, std::string_view extension) {
     return std::ranges::count_if(contents.files(), [&](const backup::Digests::value_type& file) {
-      return *file.first.begin() == folder && file.first.extension() == extension;
+      return *file.first.begin() == folder && file.first.extension() == extension && !damaged.contains(file.first);
     });
   };
   print_row("participant", printable(manifest.participant));
   print_row("made", printable(manifest.made));
   print_row("kind", manifest.is_quick ? "quick, without the log and the documents" : "full");
-  for (const std::string& recipient : manifest.recipients) print_row("encrypted to", printable(recipient));
-  print_row("notes", has(office::kNotesFileName));
-  print_counts(contents, office::StoreKind::kNotes);
-  print_row("office records", has(office::kStoreFileName));
-  print_counts(contents, office::StoreKind::kOffice);
+  if (contents.is_decrypted_copy())
+    print_row("encrypted", "no longer: this is a decrypted copy");
+  else
+    for (const std::string& recipient : manifest.recipients) print_row("encrypted to", printable(recipient));
+  print_store("notes", office::StoreKind::kNotes);
+  print_store("office records", office::StoreKind::kOffice);
   print_row("viewing keys", count(backup::kViewingKeysFolder, kViewingKeyExtension));
   print_row("value exports", count(backup::kViewingKeysFolder, kValueExportExtension));
   print_row("TLS key", has(backup::kCertificateKeyFile));
   print_row("documents", count(backup::kDocumentsFolder, ""));
   print_row("log entries", log_entries);
   for (const std::string& part : manifest.omitted) print_row("OMITTED", printable(part));
+  warn_if_replaced(contents);
 }
 
 Result<void> check_complete(const backup::Backup& contents) {
@@ -105,10 +137,12 @@ Result<void> run_backup(const std::string& file, const BackupArguments& argument
   TRY_ASSIGN(const auto configuration, runtime::read_configuration(file));
   TRY_ASSIGN(auto recipients, arguments.recipients_file.empty() ? backup::Recipients()
                                                                 : backup::read_recipients(arguments.recipients_file));
-  const backup::BackupRequest request{arguments.folder, arguments.keep, arguments.is_quick, std::move(recipients)};
+  const backup::BackupRequest request{arguments.folder, arguments.keep, arguments.is_quick, std::move(recipients),
+                                      tls_problem_of(configuration)};
   TRY_ASSIGN(const auto made,
              backup::make_backup(file, configuration, request, files_of_node(configuration), runtime::wall_now_ms()));
   print_contents(made.backup, made.backup.manifest().log_entries);
+  warn_about_tls(request.tls_problem);
   for (const std::string& warning : made.warnings) std::cout << "WARNING: " << printable(warning) << '\n';
   TRY(check_complete(made.backup));
   for (const std::filesystem::path& old : made.deleted) std::cout << "Deleted " << printable(old.string()) << ".\n";
@@ -127,6 +161,7 @@ Result<void> run_verification(const std::string& /*file*/, const BackupArguments
   TRY_ASSIGN(const auto contents, open_backup(arguments));
   TRY_ASSIGN(const auto log_entries, backup::verify_backup(contents));
   print_contents(contents, log_entries);
+  warn_about_tls(contents.manifest().tls_problem);
   if (contents.is_locked())
     std::cout << "Checked: every encrypted file is present, and unchanged since the backup was made.\n"
                  "NOT checked: that you can decrypt the files, what they contain, and the log's signatures. Add "
@@ -149,6 +184,7 @@ Result<void> restore_one_database(const backup::Backup& contents, const runtime:
                                                            files_of_node(configuration), runtime::wall_now_ms()));
   std::cout << "Restored " << database << " as of " << printable(contents.manifest().made) << ".\n";
   print_counts(contents, kind);
+  warn_if_replaced(contents);
   if (!replaced.empty()) std::cout << "The file that it replaces is now " << printable(replaced.string()) << ".\n";
   std::cout << runtime::kSeriesEndedNotice << '\n';
   return {};
@@ -159,11 +195,28 @@ void print_outcome(const backup::Restored& restored) {
     std::cout << "Kept the existing " << printable(kept.string()) << ", which differs from the backup's.\n";
   for (const Error& why : restored.skipped)
     std::cout << "WARNING: NOT RESTORED, but peers can supply it: " << printable(why.without_remedy()) << '\n';
+  for (const auto& [file, why] : restored.damaged)
+    std::cout << "WARNING: NOT RESTORED: " << printable(why.without_remedy()) << '\n';
   if (restored.tip)
     print_tip(*restored.tip);
   else
     std::cout << "No log was restored, so the node will fetch all of it from its peers. To save time, first run "
                  "`kimberlited seed` with a full backup or a mirror.\n";
+}
+
+Result<void> check_undamaged(const backup::Backup& contents, const backup::DamagedFiles& damaged) {
+  if (damaged.empty()) return {};
+  std::string advice;
+  bool has_other_files = false;
+  for (const auto& [file, why] : damaged)
+    if (const auto kind = backup::store_kind_of(file.native()))
+      advice += " Run `kimberlited restore BACKUP --only " + std::string(runtime::private_data::part_of(*kind)) +
+                "` with another copy or an earlier backup.";
+    else
+      has_other_files = true;
+  if (has_other_files) advice += " See \"If the backup is damaged\" in manual/operations/recover.md.";
+  return fail(Reason::STORE_CORRUPT, contents.folder().string(),
+              "the node was restored without the damaged files that are marked NOT RESTORED." + advice);
 }
 
 Result<void> run_restore(const std::string& file, const BackupArguments& arguments) {
@@ -173,8 +226,9 @@ Result<void> run_restore(const std::string& file, const BackupArguments& argumen
   if (!arguments.only.empty()) return restore_one_database(contents, configuration, arguments.only);
   TRY_ASSIGN(const auto restored,
              backup::restore_node(contents, file, configuration, files_of_node(configuration), runtime::wall_now_ms()));
-  print_contents(contents, restored.tip ? restored.tip->log_size.value : 0);
+  print_contents(contents, restored.tip ? restored.tip->log_size.value : 0, restored.damaged);
   print_outcome(restored);
+  warn_about_tls(tls_problem_of(configuration));
   if (!contents.manifest().omitted.empty())
     std::cout << "WARNING: NOT RESTORED: the parts that are marked OMITTED. Keep your earlier backups, and see "
                  "manual/operations/private-data.md.\n";
@@ -183,7 +237,7 @@ Result<void> run_restore(const std::string& file, const BackupArguments& argumen
   std::cout << "Restored the node, with a new node key in " << printable(configuration.key_file.string())
             << ".\npublic key " << restored.node_key.public_key().hex() << "\nproof " << to_hex(proof.view())
             << "\nNext: register that key with `kimberlite node register`, and start the node.\n";
-  return {};
+  return check_undamaged(contents, restored.damaged);
 }
 
 Result<void> run_seed(const std::string& file, const BackupArguments& arguments) {

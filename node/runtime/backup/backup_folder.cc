@@ -1,6 +1,7 @@
 #include "node/runtime/backup/backup_folder.h"
 
 #include <algorithm>
+#include <system_error>
 #include <utility>
 
 #include "node/runtime/private_data/inventory.h"
@@ -24,6 +25,23 @@ Result<void> read_checked(const Source& source, const Digests& list, const std::
   TRY(read);
   if (hasher.finish() != listed->second) return damaged_backup(path, "the file has changed");
   return {};
+}
+
+/// Returns true if the files of an encrypted backup have been replaced with their plaintext. Fails if only some have.
+Result<bool> was_decrypted(const std::filesystem::path& folder, const Digests& files) {
+  bool has_replaced_file = false;
+  std::filesystem::path still_encrypted;
+  for (const auto& [file, digest] : files) {
+    std::error_code ignored;
+    const bool has_plaintext = std::filesystem::exists(folder / file, ignored);
+    const bool has_ciphertext = std::filesystem::exists(folder / stored_name(file, true), ignored);
+    if (has_plaintext && !has_ciphertext) has_replaced_file = true;
+    if (has_ciphertext && !has_plaintext) still_encrypted = stored_name(file, true);
+  }
+  if (!has_replaced_file || still_encrypted.empty()) return has_replaced_file;
+  return fail(Reason::BAD_REQUEST, folder.string(),
+              "only some files of this encrypted backup have been decrypted, and " + still_encrypted.string() +
+                  " has not. Decrypt the others too, or use the original backup with --identity.");
 }
 
 }  // namespace
@@ -54,7 +72,8 @@ Result<Backup> Backup::open(const std::filesystem::path& folder, std::optional<A
   if (backup.is_encrypted()) {
     TRY_ASSIGN(const auto plaintext_list, backup.read_listed_file(kPlaintextDigestsFile));
     backup.files_ = parse_digests(plaintext_list);
-    backup.identity_ = std::move(identity);
+    TRY_ASSIGN(backup.is_decrypted_copy_, was_decrypted(folder, backup.files_));
+    if (backup.is_encrypted()) backup.identity_ = std::move(identity);
     // Report a wrong identity now, so that it is never taken for a damaged part.
     if (backup.identity_) TRY(backup.genesis());
   } else {

@@ -31,7 +31,8 @@ inline constexpr std::array<std::string_view, 4> kDatabases{office::kNotesFileNa
                                                             kRefusalsFile, mail::kOutboxFileName};
 inline constexpr std::array<std::string_view, 2> kEvidenceFolders{"evidence", "recovery-conflicts"};
 inline constexpr std::string_view kDocumentsFolder = "documents";
-/// The node's record of its viewing keys, under the same path. A backup has it only if it omits some of them.
+/// The node's record of its viewing keys, under the same path. With it, a restored node misses each key
+/// that the backup omitted, or that was damaged in it.
 inline constexpr std::string_view kKeysRecordFile = "inventory/viewing-keys";
 
 /// Returns which of the office's two databases a file of a backup is, or nullopt for any other file.
@@ -43,7 +44,8 @@ bool is_replicated(const std::filesystem::path& file);
 class Backup {
  public:
   /// `identity` decrypts an encrypted backup. Fails with NOT_FOUND if the folder is not a backup, with
-  /// STORE_NEWER_FORMAT, with STORE_CORRUPT, or with STORE_IO if the identity does not fit.
+  /// STORE_NEWER_FORMAT, with STORE_CORRUPT, with BAD_REQUEST if only some files were replaced with their plaintext, or
+  /// with STORE_IO if the identity does not fit.
   static Result<Backup> open(const std::filesystem::path& folder, std::optional<AgeIdentity> identity = std::nullopt);
 
   [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
@@ -52,7 +54,9 @@ class Backup {
   [[nodiscard]] const std::optional<AgeIdentity>& identity() const { return identity_; }
   /// Returns the names and digests of the node's files as plaintext. Omits files that were added to the folder later.
   [[nodiscard]] const Digests& files() const { return files_; }
-  [[nodiscard]] bool is_encrypted() const { return !manifest_.recipients.empty(); }
+  [[nodiscard]] bool is_encrypted() const { return !manifest_.recipients.empty() && !is_decrypted_copy_; }
+  /// Returns true for an encrypted backup whose files the operator has replaced with their plaintext.
+  [[nodiscard]] bool is_decrypted_copy() const { return is_decrypted_copy_; }
   /// Returns true if the backup is encrypted, and was opened without an identity.
   [[nodiscard]] bool is_locked() const { return is_encrypted() && !identity_; }
   /// Returns true if the backup has neither a log, nor office records, nor notes.
@@ -81,6 +85,7 @@ class Backup {
   std::optional<AgeIdentity> identity_;
   Digests stored_;
   Digests files_;
+  bool is_decrypted_copy_{};
 };
 
 /// Returns the name under which a file is stored.

@@ -194,7 +194,8 @@ class Collector {
 
   Result<void> add_viewing_keys() {
     const std::filesystem::path& folder = configuration_.viewing_keys_dir;
-    if (unusable_.contains(folder)) attempt(add_file(configuration_.data_dir / kKeysRecordFile, kKeysRecordFile));
+    const auto recorded = add_file(configuration_.data_dir / kKeysRecordFile, kKeysRecordFile);
+    if (!recorded && recorded.error().reason != Reason::NOT_FOUND) attempt(recorded);
     TRY_ASSIGN(const auto names, list_files(folder));
     for (const std::filesystem::path& name : names) attempt(add_file(folder / name, kViewingKeysFolder / name));
     return {};

@@ -6,6 +6,7 @@
 
 #include "node/runtime/backup/backup_writer.h"
 #include "node/runtime/backup/collection.h"
+#include "node/runtime/backup/replaced_node.h"
 #include "node/runtime/backup/series.h"
 #include "node/runtime/backup/verification.h"
 #include "node/runtime/daemon/backup_record.h"
@@ -48,6 +49,7 @@ class BackupRun {
     manifest_.participant = configuration.participant;
     manifest_.made = format_time(now);
     manifest_.is_quick = request.is_quick;
+    manifest_.tls_problem = request.tls_problem;
   }
 
   Result<MadeBackup> run(const std::filesystem::path& configuration_file) {
@@ -55,6 +57,7 @@ class BackupRun {
     if (request_.keep > 0) series_.emplace(out, series_id());
     const std::filesystem::path folder = series_ ? series_->enrol(manifest_) : out;
     TRY(check_backup_target(folder, configuration_));
+    manifest_.is_of_replaced_node = is_replaced_node(configuration_, files_);
     const auto unfinished = series_ ? series_->unfinished_folder() : std::filesystem::path(out).concat(".unfinished");
     std::error_code ignored;
     std::filesystem::remove_all(unfinished, ignored);  // An interrupted backup may have left it.
@@ -63,7 +66,7 @@ class BackupRun {
     if (!written) std::filesystem::remove_all(unfinished, ignored);
     TRY(written);
     TRY_ASSIGN(auto backup, Backup::open(folder));
-    if (manifest_.omitted.empty()) conclude();
+    if (manifest_.supersedes_earlier()) conclude();
     return MadeBackup{std::move(backup), std::move(deleted_), std::move(warnings_)};
   }
 

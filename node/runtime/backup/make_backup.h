@@ -20,6 +20,7 @@ struct BackupRequest {
   std::size_t keep{};         ///< how many complete backups of this kind the series keeps; 0 for a single backup
   bool is_quick{};            ///< leaves out the log and the documents
   Recipients recipients;      ///< empty for an unencrypted backup
+  std::string tls_problem;    ///< for the manifest
 };
 
 struct MadeBackup {
@@ -32,9 +33,11 @@ struct MadeBackup {
 /// afterwards. Waits for any other backup of the node to end. `configuration` was read from `configuration_file`.
 ///
 /// A part that is absent, damaged or unreadable does not prevent a backup of the others, and the manifest lists it as
-/// omitted. Only a backup that omits nothing deletes old ones, and is recorded in the data folder through `files`.
+/// omitted. A backup deletes old ones, and is recorded in the data folder through `files`, only if it omits nothing
+/// and the node has not been replaced.
 ///
 /// Fails with BAD_REQUEST if the folder exists or is inside the data folder, with BAD_CONFIGURATION, or with STORE_*.
+/// REQUIRES: this process has only one thread.
 Result<MadeBackup> make_backup(const std::filesystem::path& configuration_file, const Configuration& configuration,
                                const BackupRequest& request, const NodeFiles& files, TimeMs now);
 

@@ -67,7 +67,9 @@ std::string format_manifest(const Manifest& manifest) {
       {"log_entries", manifest.log_entries},
       {"records", records},
       {"series", manifest.series},
-      {"number", manifest.number}};
+      {"number", manifest.number},
+      {"replaced", manifest.is_of_replaced_node},
+      {"tls_problem", manifest.tls_problem}};
   return boost::json::serialize(fields) + "\n";
 }
 
@@ -89,6 +91,8 @@ Result<Manifest> parse_manifest(std::string_view text, const std::filesystem::pa
   manifest.records = manifest_records(fields["records"]);
   manifest.series = manifest_text(fields["series"]);
   manifest.number = manifest_number(fields["number"]);
+  manifest.is_of_replaced_node = fields["replaced"].is_bool() && fields["replaced"].get_bool();
+  manifest.tls_problem = manifest_text(fields["tls_problem"]);
   return manifest;
 }
 

@@ -33,9 +33,14 @@ struct Manifest {
   std::map<std::string, office::RecordCounts> records;  ///< by the name of the database
   std::string series;                                   ///< the id of its series (series.h), or empty
   std::uint64_t number{};                               ///< its position in that series
+  bool is_of_replaced_node{};                           ///< see is_replaced_node()
+  std::string tls_problem;  ///< why the node could not have started with its TLS files; empty if it could
   /// True for a backup of release 0.4.0. That release wrote only the first four fields, and did not list a missing
   /// database as omitted.
   bool lacks_inventory{};
+
+  /// Returns true if the backup can take the place of earlier ones.
+  [[nodiscard]] bool supersedes_earlier() const { return omitted.empty() && !is_of_replaced_node; }
 };
 
 /// Returns the content of kManifestFile. An unencrypted backup has format 1, which release 0.4.0 reads too.

@@ -188,18 +188,35 @@ Result<void> copy_into_place(const Backup& backup, const Placement& placement, c
   return files.write(placement.to, kSecretMode, source);
 }
 
-/// Returns true if the backup lacks a database that its node had. Every error about a database names its file.
-bool omits_database(const Backup& backup, std::string_view database) {
-  const auto names_it = [database](const std::string& error) { return error.contains(database); };
-  return !backup.files().contains(database) && std::ranges::any_of(backup.manifest().omitted, names_it);
+/// Checks every file that peers cannot supply. Fails if the damage leaves nothing to restore a node from.
+Result<DamagedFiles> find_damaged_files(const Backup& backup) {
+  TRY(backup.check_list());
+  DamagedFiles damaged;
+  for (const auto& [file, digest] : backup.files()) {
+    if (is_replicated(file)) continue;
+    const auto verified = verify_file(backup, file);
+    if (file == kConfigurationFile || file == kGenesisFile) TRY(verified);
+    if (!verified) damaged.emplace(file, verified.error());
+  }
+  return damaged;
 }
 
-/// Makes the node report a database that the backup omitted as lost. It would otherwise start with an empty one.
-Result<void> record_omitted_databases(const Backup& backup, const std::filesystem::path& data_dir) {
+/// Returns true if the backup has no usable copy of a database that its node had. Every error about an omitted database
+/// names its file.
+bool lacks_database(const Backup& backup, const DamagedFiles& damaged, std::string_view database) {
+  if (backup.files().contains(database)) return damaged.contains(database);
+  const auto names_it = [database](const std::string& error) { return error.contains(database); };
+  return std::ranges::any_of(backup.manifest().omitted, names_it);
+}
+
+/// Makes the node report an omitted or damaged database as lost. It would otherwise start with an empty one.
+Result<void> record_lost_databases(const Backup& backup, const DamagedFiles& damaged,
+                                   const std::filesystem::path& data_dir) {
+  const bool lacks_all = backup.has_no_data() && !backup.manifest().omitted.empty();
   for (const office::StoreKind kind : private_data::kStoreKinds)
-    if (omits_database(backup, office::file_name(kind)) || (backup.has_no_data() && !backup.manifest().omitted.empty()))
+    if (lacks_all || lacks_database(backup, damaged, office::file_name(kind)))
       TRY(private_data::write_database_record(data_dir, private_data::part_of(kind), {}));
-  if (!omits_database(backup, kRefusalsFile)) return {};
+  if (!lacks_database(backup, damaged, kRefusalsFile)) return {};
   return private_data::write_database_record(data_dir, private_data::kRefusalsPart, {.is_replaced = true});
 }
 
@@ -235,12 +252,13 @@ Result<Configuration> configuration_for_restore(const Backup& backup, const std:
 Result<Restored> restore_node(const Backup& backup, const std::filesystem::path& configuration_file,
                               const Configuration& configuration, const NodeFiles& files, TimeMs now) {
   TRY(check_no_node(configuration));
-  TRY(verify_private_files(backup));
+  TRY_ASSIGN(auto damaged, find_damaged_files(backup));
   TRY_ASSIGN(const auto genesis, backup.genesis());
   TRY(check_same_network(genesis, configuration));
   TRY_ASSIGN(auto key, choose_node_key(configuration));
-  Restored restored{std::move(key), std::nullopt, {}, {}};
-  const std::vector<Placement> placements = place_files(backup, configuration_file, configuration);
+  Restored restored{std::move(key), std::nullopt, {}, {}, std::move(damaged)};
+  std::vector<Placement> placements = place_files(backup, configuration_file, configuration);
+  std::erase_if(placements, [&](const Placement& placement) { return restored.damaged.contains(placement.file); });
   const std::filesystem::path marker = restored_key_path(configuration.data_dir);
   const std::string marker_text = restored_key_text(restored.node_key.public_key(), backup);
   TRY_ASSIGN(restored.kept, find_kept_files(backup, placements, read_file(marker).value_or("") == marker_text));
@@ -249,7 +267,7 @@ Result<Restored> restore_node(const Backup& backup, const std::filesystem::path&
   TRY(files.write(marker, marker_text));
   TRY(files.write(configuration.key_file, format_key(restored.node_key).view()));
   TRY(files.at(configuration.data_dir / private_data::kInventoryFolder,
-               [&] { return record_omitted_databases(backup, configuration.data_dir); }));
+               [&] { return record_lost_databases(backup, restored.damaged, configuration.data_dir); }));
   TRY_ASSIGN(restored.skipped, restore_files(backup, placements, configuration.data_dir, files, now));
   const auto log = verify_log_of(backup);
   if (!log) restored.skipped.push_back(log.error());

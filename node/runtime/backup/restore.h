@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -19,17 +20,22 @@ namespace kimberlite::runtime::backup {
 /// BAD_CONFIGURATION, with BAD_REQUEST if the file is for another participant, or like Backup::source().
 Result<Configuration> configuration_for_restore(const Backup& backup, const std::filesystem::path& file);
 
+/// The files of a backup that cannot be used, by their names in it, each with the reason.
+using DamagedFiles = std::map<std::filesystem::path, Error>;
+
 struct Restored {
   SecretKey node_key;
   std::optional<storage::Tip> tip;          ///< nullopt if no log was restored
   std::vector<std::filesystem::path> kept;  ///< existing settings and TLS files that differ from the backup's
   std::vector<Error> skipped;               ///< why the log or a document was not restored; peers can supply both
+  DamagedFiles damaged;                     ///< the files that were not restored, and that no peer can supply
 };
 
 /// Restores everything to a machine that has no node, and creates a new node key (restored_key.h). Destroys no file.
 /// If the call is interrupted, it can be repeated with the same backup. Fails with BAD_REQUEST, before it changes
 /// anything, if the machine has a store, a vote journal, another node key, or other private data. Also fails like
-/// verify_private_files() and seed_store().
+/// seed_store(), and like verify_file() for the list of digests, the configuration and the genesis document. Any other
+/// damaged file is left out. The node then reports its part as lost, if that is one of private_data::kParts.
 Result<Restored> restore_node(const Backup& backup, const std::filesystem::path& configuration_file,
                               const Configuration& configuration, const NodeFiles& files, TimeMs now);
 

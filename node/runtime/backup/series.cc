@@ -40,7 +40,8 @@ std::filesystem::path Series::unfinished_folder() const {
 std::optional<Backup> Series::newest_with_log() const {
   for (const Manifest& member : members_) {
     if (member.log_entries == 0) continue;
-    if (auto backup = Backup::open(folder_of(member))) return *std::move(backup);
+    if (auto backup = Backup::open(folder_of(member)); backup && !backup->is_decrypted_copy())
+      return *std::move(backup);
   }
   return std::nullopt;
 }
@@ -51,7 +52,7 @@ Result<std::vector<std::filesystem::path>> Series::prune(const Manifest& newest,
   for (const Manifest& member : members_) {
     if (member.is_quick != newest.is_quick) continue;
     if (complete < keep) {
-      if (member.omitted.empty()) ++complete;
+      if (member.supersedes_earlier()) ++complete;
       continue;
     }
     // The new name keeps a half-deleted folder from looking like a backup. The next backup deletes what is left.

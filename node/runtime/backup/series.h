@@ -31,8 +31,9 @@ class Series {
   [[nodiscard]] std::optional<Backup> newest_with_log() const;
 
   /// Deletes the backups that `newest` makes superfluous, and returns their folders. Those are the backups of its kind,
-  /// full or quick, that are older than `keep` complete ones of that kind, counting `newest`. Fails with STORE_IO.
-  /// REQUIRES: `newest` is complete and verified, and was made after this object.
+  /// full or quick, that are older than `keep` complete ones of that kind, counting `newest`. The backups of a
+  /// replaced node do not count. Fails with STORE_IO.
+  /// REQUIRES: `newest` supersedes earlier ones, is verified, and was made after this object.
   [[nodiscard]] Result<std::vector<std::filesystem::path>> prune(const Manifest& newest, std::size_t keep) const;
 
  private:

@@ -21,13 +21,6 @@ Result<void> verify_file(const Backup& backup, const std::filesystem::path& file
   return {};
 }
 
-Result<void> verify_private_files(const Backup& backup) {
-  TRY(backup.check_list());
-  for (const auto& [file, digest] : backup.files())
-    if (!is_replicated(file)) TRY(verify_file(backup, file));
-  return {};
-}
-
 Result<std::optional<LogCopy>> verify_log_of(const Backup& backup) {
   if (!backup.files().contains(std::filesystem::path(kLogFolder) / kCheckpointFile)) return std::nullopt;
   TRY_ASSIGN(const auto genesis, backup.genesis());
@@ -36,9 +29,11 @@ Result<std::optional<LogCopy>> verify_log_of(const Backup& backup) {
 }
 
 Result<std::uint64_t> verify_backup(const Backup& backup) {
-  TRY(verify_private_files(backup));
-  for (const auto& [file, digest] : backup.files())
-    if (is_replicated(file)) TRY(verify_file(backup, file));
+  TRY(backup.check_list());
+  // Damage to a file that peers cannot supply matters more, so it is reported first.
+  for (const bool can_be_supplied : {false, true})
+    for (const auto& [file, digest] : backup.files())
+      if (is_replicated(file) == can_be_supplied) TRY(verify_file(backup, file));
   if (backup.is_locked()) return backup.manifest().log_entries;
   TRY(backup.genesis());
   TRY_ASSIGN(const auto log, verify_log_of(backup));

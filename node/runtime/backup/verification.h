@@ -16,9 +16,6 @@ namespace kimberlite::runtime::backup {
 /// still the same. Fails with STORE_CORRUPT or STORE_IO.
 Result<void> verify_file(const Backup& backup, const std::filesystem::path& file);
 
-/// Checks the list of digests, and every file that peers cannot supply. Fails like verify_file().
-Result<void> verify_private_files(const Backup& backup);
-
 /// Returns the backup's verified log, which refers to `backup`, or nullopt if it has none. Fails like
 /// verify_log_copy().
 Result<std::optional<LogCopy>> verify_log_of(const Backup& backup);

@@ -53,7 +53,8 @@ Error key_retired_error() {
   return {Reason::JOURNAL_ROLLED_BACK, "votes",
           "this node's key has cast votes that are missing from its vote journal. Either another machine uses the same "
           "key, or the data folder was emptied or restored from a backup. Give the node a new key with `kimberlite "
-          "node replace`."};
+          "node replace`. But if the data folder is empty only because its disk is not mounted, stop the node, and "
+          "mount the disk instead."};
 }
 
 void VotingEligibility::recover(const std::vector<consensus::JournalRecord>& journal) {
