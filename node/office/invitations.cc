@@ -170,6 +170,13 @@ Result<void> cancel_invitation(Session& session, std::int64_t id) {
   return session.store.execute("UPDATE invitations SET state = 'cancelled' WHERE id = ?", {id});
 }
 
+Result<std::set<std::int64_t>> open_invitation_ids(Store& store) {
+  std::set<std::int64_t> ids;
+  TRY(store.for_each_row("SELECT id FROM invitations WHERE state = 'open'", {},
+                         [&ids](const tables::Statement& row) { ids.insert(row.number(0)); }));
+  return ids;
+}
+
 Result<std::vector<Invitation>> list_invitations(Session& session) {
   TRY(require_officer(session, "list the invitations"));
   return session.store.rows(

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,8 @@ Result<NewInvitation> invite(Session& session, const std::string& trader, const 
 Result<std::int64_t> cancel_pending_invitations(Store& store, const std::string& trader);
 /// Only for officers. Fails with NOT_FOUND, or with WRONG_STATE if the invitation's key is on the ledger.
 Result<void> cancel_invitation(Session& session, std::int64_t id);
+/// Returns the ids of the invitations whose links are neither cancelled nor used. Does not check who asks.
+Result<std::set<std::int64_t>> open_invitation_ids(Store& store);
 /// Returns all unfinished invitations and the newest finished ones, newest first. Only for officers.
 Result<std::vector<Invitation>> list_invitations(Session& session);
 

@@ -472,7 +472,7 @@ class RunningNode final : public Node {
     out.private_data_lost = kept.losses;
     if (auto why = opened_tables_->warning(); !why.empty()) out.warnings.push_back(std::move(why));
     if (mailer_) {
-      mailer_->set_caught_up(out.core.progressing && out.tables_stale_reason.empty(), out.tip.height);
+      mailer_->set_status(out.core.progressing, out.tables_stale_reason.empty(), out.tip.height);
       for (std::string& why : mailer_->warnings()) out.warnings.push_back(std::move(why));
     }
     if (auto why = documents_.warning(); !why.empty()) out.warnings.push_back(std::move(why));

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 #include <system_error>
 #include <utility>
 
+#include "node/office/invitations.h"
 #include "node/office/session.h"
 #include "node/runtime/mail/sendmail.h"
 #include "node/runtime/platform/clock.h"
@@ -20,15 +22,15 @@ constexpr std::chrono::seconds kIdleInterval{1};
 /// A block's time comes from its proposer, whose clock may be this far behind this machine's.
 constexpr std::int64_t kBlockTimeSlackMs = 60'000;
 constexpr std::size_t kMessageIdBytes = 16;
+constexpr std::string_view kInvitationTopicPrefix = "invitation ";
 
 /// Returns the topic of a change of state, on which a newer message outdates the earlier ones. Other news has none.
 std::string topic_of(const LedgerNews& news) {
   return news.kind == LedgerNews::Kind::kStateChanged ? news.number + " for " + news.company.trader : "";
 }
 
-/// Returns the topic of a company's invitations. A new invitation or a new address cancels the previous link.
-std::string invitation_topic(const std::string& trader) {
-  return "invitation for " + trader;
+std::string invitation_topic(std::int64_t id) {
+  return std::string(kInvitationTopicPrefix) + std::to_string(id);
 }
 
 /// Returns false if the recipient has had this news already. A trader hears of each change of a shipment once. The
@@ -69,13 +71,13 @@ bool Mailer::send(const office::Notice& notice) {
     (void)with_outbox([&](Outbox& outbox) {
       ++retired_addresses_;
       const office::Company& company = notice.company;
-      return outbox.retire_address(company.trader, company.email, notice.new_address, invitation_topic(company.trader));
+      return outbox.retire_address(company.trader, company.email, notice.new_address);
     });
     return false;
   }
   const std::optional<Mail> mail = mail_about(notice, sender(), parts_.concerns);
   if (!mail) return false;
-  const std::string topic = notice.kind == office::Notice::Kind::kInvitation ? invitation_topic(mail->trader) : "";
+  const std::string topic = notice.kind == office::Notice::Kind::kInvitation ? invitation_topic(notice.id) : "";
   const bool is_delayed = [&] {
     const std::lock_guard lock(state_mutex_);
     return state_.is_channel_failing || state_.failed_traders.contains(mail->trader);
@@ -91,7 +93,9 @@ bool Mailer::send(const office::Notice& notice) {
   return !is_delayed;
 }
 
-void Mailer::set_caught_up(bool is_caught_up, Height height) {
+void Mailer::set_status(bool is_progressing, bool are_tables_current, Height height) {
+  const bool is_caught_up = is_progressing && are_tables_current;
+  if (is_progressing) has_progressed_ = true;
   if (std::uint64_t unset = 0; is_caught_up) first_live_height_.compare_exchange_strong(unset, height.value + 1);
   is_caught_up_ = is_caught_up;
 }
@@ -154,10 +158,14 @@ void Mailer::run() {
 
 // Returns true if more work may be waiting. Delivery goes on while the tables or the office's records are unreadable.
 Result<bool> Mailer::work() {
+  // This is read first, so that the check of the key covers the blocks that the node had missed.
+  const bool has_progressed = has_progressed_;
   is_replaced_ = !parts_.is_current_node();
   const Result<bool> has_read = follow_log();
   is_news_unreadable_ = !has_read && !is_outbox_failing_;
-  TRY_ASSIGN(const bool has_tried, deliver_next());
+  const bool may_send = has_progressed && !is_replaced_;
+  if (may_send) TRY(withdraw_dead_invitations());
+  TRY_ASSIGN(const bool has_tried, deliver_next(may_send));
   return has_tried ? Result<bool>(true) : has_read;
 }
 
@@ -227,8 +235,31 @@ Result<void> Mailer::store(Outbox& outbox, const Mail& mail, const std::string& 
   return outbox.add({mail.to, format_message(mail, parts_.settings.from, now, id), mail.trader, topic}, now);
 }
 
-// Returns true if a message was due. If the disk is full, `finished_` keeps a sent message from being sent again.
-Result<bool> Mailer::deliver_next() {
+// Asks the office's records, because a link can end in many ways: it is cancelled, replaced, used, or lost in a
+// restore.
+Result<void> Mailer::withdraw_dead_invitations() {
+  // The outbox is read first, because an invitation is committed before its message is stored.
+  std::set<std::string> dead;
+  TRY(with_outbox([&](Outbox& outbox) -> Result<void> {
+    TRY_ASSIGN(dead, outbox.topics(kInvitationTopicPrefix));
+    return {};
+  }));
+  if (dead.empty()) return {};
+  const Result<void> checked = parts_.use_office([&](office::Store& records) -> Result<void> {
+    TRY_ASSIGN(const auto open, office::open_invitation_ids(records));
+    for (const std::int64_t id : open) dead.erase(invitation_topic(id));
+    return {};
+  });
+  // Without the records, every link may still be valid.
+  if (!checked || dead.empty()) return {};
+  return with_outbox([&](Outbox& outbox) -> Result<void> {
+    for (const std::string& topic : dead) TRY(outbox.withdraw(topic));
+    return {};
+  });
+}
+
+// Returns true if it ran sendmail. If the disk is full, `finished_` keeps a sent message from being sent again.
+Result<bool> Mailer::deliver_next(bool may_send) {
   const auto remove_finished = [this](Outbox& outbox) -> Result<void> {
     if (finished_) TRY(outbox.remove_sent(*finished_));
     finished_.reset();
@@ -243,7 +274,7 @@ Result<bool> Mailer::deliver_next() {
     mail = std::move(due);
     return {};
   }));
-  if (!mail || is_replaced_) return false;
+  if (!mail || !may_send) return false;
 
   const Delivery delivery = run_sendmail(parts_.settings, mail->to, mail->message);
   if (delivery.outcome != Delivery::Outcome::kSent) {

@@ -62,14 +62,15 @@ class Mailer {
 
   /// Writes the notice's message to the outbox, without waiting for sendmail. Returns false if the notice has no
   /// recipient, if the message could not be stored, or if it must wait because no e-mail is getting through. For a
-  /// retired address, it removes the waiting messages instead.
+  /// retired address, it redirects or removes the waiting messages instead.
   bool send(const office::Notice& notice);
 
   // The following functions never wait for the disk or for sendmail.
 
-  /// Reports whether the node and its tables have caught up with the network, and the node's final height. The mailer
-  /// reads news only while they have, because a later block may outdate an event, or replace this node.
-  void set_caught_up(bool is_caught_up, Height height);
+  /// Reports whether the node is making progress with the network, whether its tables have caught up, and its final
+  /// height. A later block may outdate an event, or replace this node. The mailer therefore delivers nothing before the
+  /// node has first made progress, and reads news only while both are true.
+  void set_status(bool is_progressing, bool are_tables_current, Height height);
   /// Returns true if a message to this company has failed, and still waits.
   [[nodiscard]] bool is_failing_for(std::string_view trader) const;
   [[nodiscard]] MailCounts counts() const;
@@ -83,7 +84,8 @@ class Mailer {
   Result<NewsBatch> read_batch(const LogCursor& cursor, std::uint64_t end_index);
   Result<void> store_news(Outbox& outbox, const LedgerNews& news, const Sender& office);
   Result<void> store(Outbox& outbox, const Mail& mail, const std::string& topic);
-  Result<bool> deliver_next();
+  Result<void> withdraw_dead_invitations();
+  Result<bool> deliver_next(bool may_send);
   Result<void> with_outbox(const std::function<Result<void>(Outbox&)>& use);
   void drop(std::uint64_t messages, const std::string& why);
   [[nodiscard]] Sender sender() const;
@@ -104,6 +106,7 @@ class Mailer {
   std::atomic<std::uint64_t> sent_;
   std::atomic<std::uint64_t> failures_;
   std::atomic<std::uint64_t> dropped_;
+  std::atomic<bool> has_progressed_;
   std::atomic<bool> is_caught_up_;
   std::atomic<std::uint64_t> first_live_height_;  ///< The first block after the node first caught up, or 0 until then.
   std::atomic<bool> is_replaced_;

@@ -146,13 +146,12 @@ Result<void> Outbox::postpone(const WaitingMail& mail, bool blames_message, Time
   });
 }
 
-Result<void> Outbox::retire_address(std::string_view trader, std::string_view address, std::string_view new_address,
-                                    std::string_view removed_topic) {
+Result<void> Outbox::retire_address(std::string_view trader, std::string_view address, std::string_view new_address) {
   return transact([&]() -> Result<void> {
     TRY(
         execute("DELETE FROM messages WHERE recipient = ?2 AND "
-                "(trader IS NULL OR (trader = ?1 AND (coalesce(?3, '') = '' OR topic = ?4)))",
-                trader, address, new_address, removed_topic));
+                "(trader IS NULL OR (trader = ?1 AND coalesce(?3, '') = ''))",
+                trader, address, new_address));
     TRY_ASSIGN(auto rows, database_.prepare("SELECT id, message FROM messages WHERE trader = ? AND recipient = ?"));
     std::vector<std::pair<std::int64_t, std::string>> kept;
     auto more = rows.bind(0, trader).bind(1, address).step();
@@ -164,6 +163,21 @@ Result<void> Outbox::retire_address(std::string_view trader, std::string_view ad
                   message, id));
     return {};
   });
+}
+
+Result<std::set<std::string>> Outbox::topics(std::string_view prefix) {
+  const std::string pattern = std::string(prefix) + "*";
+  TRY_ASSIGN(auto rows, database_.prepare("SELECT topic FROM messages WHERE topic GLOB ?"));
+  std::set<std::string> found;
+  auto more = rows.bind(0, std::string_view(pattern)).step();
+  for (; more && *more; more = rows.step()) found.insert(rows.text(0));
+  TRY(more);
+  return found;
+}
+
+Result<void> Outbox::withdraw(std::string_view topic) {
+  TRY(execute("DELETE FROM messages WHERE topic = ?", topic));
+  return {};
 }
 
 Result<void> Outbox::record_drop(TimeMs now) {

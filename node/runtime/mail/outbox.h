@@ -80,11 +80,13 @@ class Outbox {
   /// Counts a failure, and schedules the next attempt. If `blames_message`, only its first failure counts against the
   /// channel, so that the retries of one wrong address do not hide that other messages are sent.
   Result<void> postpone(const WaitingMail& mail, bool blames_message, TimeMs now);
-  /// Redirects a company's messages from `address` to `new_address`, and makes them due. Removes those with
-  /// `removed_topic`, and all of them if `new_address` is empty. Also removes the messages that release 0.4.0 wrote to
-  /// `address`, whose company and topic are unknown.
-  Result<void> retire_address(std::string_view trader, std::string_view address, std::string_view new_address,
-                              std::string_view removed_topic);
+  /// Redirects a company's messages from `address` to `new_address`, and makes them due. Removes them if `new_address`
+  /// is empty. Also removes the messages that release 0.4.0 wrote to `address`, whose company and topic are unknown.
+  Result<void> retire_address(std::string_view trader, std::string_view address, std::string_view new_address);
+  /// Returns the topics of the waiting messages that start with `prefix`, which has no wildcard of SQLite's GLOB.
+  Result<std::set<std::string>> topics(std::string_view prefix);
+  /// Removes the messages with this topic.
+  Result<void> withdraw(std::string_view topic);
   /// Removes the messages that have reached kMailLifetimeMs, and returns their number. Also forgets old shipments.
   Result<std::int64_t> expire(TimeMs now);
   /// Remembers that messages were given up.

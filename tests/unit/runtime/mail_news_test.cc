@@ -161,7 +161,7 @@ TEST_F(MailNews, TheOfficeHearsOfEveryDiscrepancyThatIsItsTask) {
 
 TEST_F(MailNews, TheImporterHearsOfEachChangeOnce) {
   start("EC");
-  mailer_->set_caught_up(true, height());
+  mailer_->set_status(true, true, height());
   ship_to_ec(kNumber);
   sign_as(office_key("EC"), arrive(kNumber), seize(kNumber));
   sign_as(office_key("EC"), release(kNumber), refuse(kNumber));
@@ -192,7 +192,7 @@ TEST_F(MailNews, ANodeThatCatchesUpSendsOnlyWhatIsStillTrueAndNew) {
   ship_to_ec("BW-0000002");
   sign_as(office_key("EC"), arrive("BW-0000002"), seize("BW-0000002"));
   sign_as(office_key("BW"), production(world_, "BW-0000003", "EC"), void_certificate("BW-0000003"));
-  mailer_->set_caught_up(true, height());
+  mailer_->set_status(true, true, height());
   EXPECT_THAT(sent(), ElementsAre("Shipment BW-0000002 was seized", "Certificate BW-0000003 is void"));
 
   is_current_ = false;
@@ -204,7 +204,7 @@ TEST_F(MailNews, ARestoredNodeDoesNotRepeatTheNewsOfTheLastMinute) {
   start("EC");
   block_age_ms_ = 30'000;
   ship_to_ec(kNumber);
-  mailer_->set_caught_up(true, height());
+  mailer_->set_status(true, true, height());
   ship_to_ec("BW-0000002");  // by a proposer whose clock is behind
   EXPECT_THAT(sent(), ElementsAre("Shipment BW-0000002 is on its way"));
 }
@@ -215,12 +215,12 @@ TEST_F(MailNews, NewsWaitsForTheOfficesRecordsAndIsReportedOnceItIsTooOld) {
   ship_to_ec(kNumber);
   final_size_ = log_size();
   start("EC");
-  mailer_->set_caught_up(true, height());
+  mailer_->set_status(true, true, height());
   ASSERT_TRUE(eventually([&] { return !mailer_->warnings().empty(); }));
   EXPECT_THAT(mailer_->warnings(), ElementsAre(testing::HasSubstr("e-mail about new events is waiting")));
   office_file_ = records;
   start("EC");
-  mailer_->set_caught_up(true, height());
+  mailer_->set_status(true, true, height());
   EXPECT_THAT(sent(), ElementsAre("Shipment BW-0000001 is on its way"));
 
   block_age_ms_ = kMailLifetimeMs + kDayMs;

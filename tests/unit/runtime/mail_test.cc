@@ -13,6 +13,7 @@
 #include <thread>
 #include <vector>
 
+#include "node/office/store.h"
 #include "node/runtime/daemon/configuration.h"
 #include "node/runtime/mail/mailer.h"
 #include "node/runtime/mail/sendmail.h"
@@ -213,22 +214,22 @@ TEST_F(MailFilesTest, AnOutboxOfRelease040KeepsItsMessages) {
   EXPECT_EQ(outbox.cursor().value().next_index, 7U);
   EXPECT_EQ(outbox.next_due({}).value().value().message, "text");
   EXPECT_TRUE(outbox.update_state({}).value().is_channel_failing);
-  ASSERT_TRUE(outbox.retire_address("T", "a@example.org", "b@example.org", "invitation"));
+  ASSERT_TRUE(outbox.retire_address("T", "a@example.org", "b@example.org"));
   EXPECT_FALSE(outbox.next_due({}).value()) << "it may be an invitation, or another company's message";
 }
 
-TEST_F(MailFilesTest, ACorrectedAddressGetsTheWaitingMessagesExceptInvitations) {
+TEST_F(MailFilesTest, ACorrectedAddressGetsTheWaitingMessages) {
   const auto text = [](const std::string& to, const std::string& name) {
     return format_message({to, name, "For a@example.org", "a@example.org\n"}, "kp-a@example.org", {}, "id");
   };
   const std::string old = "a@example.org";
   const std::string corrected = "owner@example.net";
   Outbox outbox = Outbox::open(file_, {}).value();
-  for (const WaitingMail& mail : {WaitingMail{old, text(old, "Gems"), "T"}, WaitingMail{old, "link", "T", "invitation"},
+  for (const WaitingMail& mail : {WaitingMail{old, text(old, "Gems"), "T"},
                                   WaitingMail{old, text(old, ""), "T", "shipment"}, WaitingMail{old, "other", "U"}})
     ASSERT_TRUE(outbox.add(mail, {}));
   ASSERT_TRUE(outbox.postpone(outbox.next_due({}).value().value(), true, {}));
-  ASSERT_TRUE(outbox.retire_address("T", old, corrected, "invitation"));
+  ASSERT_TRUE(outbox.retire_address("T", old, corrected));
   EXPECT_EQ(outbox.update_state({}).value().failed, 0);
   std::vector<std::pair<std::string, std::string>> sent;
   while (const auto mail = outbox.next_due({}).value()) {
@@ -245,19 +246,30 @@ class MailerTest : public MailFilesTest {
   MailerTest() { write_script("case $5 in bad*) echo '530 Authentication required'; exit 65;; esac"); }
 
   void restart() {
+    restart_without_network();
+    mailer_->set_status(true, false, {});
+  }
+  void restart_without_network() {
     mailer_.reset();
     mailer_ = std::make_unique<Mailer>(MailerParts{.settings = {program_, "kp@example.org", ""},
                                                    .participant = "BW",
-                                                   .public_address = "",
+                                                   .public_address = "https://kp.example.org",
                                                    .outbox_file = file_,
                                                    .tables_file = {},
-                                                   .use_office = {},
+                                                   .use_office = [this](const auto& read) -> Result<void> {
+                                                     TRY_ASSIGN(auto store, office::Store::open(office_file_));
+                                                     return read(store);
+                                                   },
                                                    .participant_name = [] { return "Botswana"; },
                                                    .log_size = [] { return LogSize{}; },
                                                    .block_time = {},
                                                    .certificate = {},
                                                    .concerns = {},
-                                                   .is_current_node = [this] { return is_current_.load(); }});
+                                                   .is_current_node =
+                                                       [this] {
+                                                         ++rounds_;
+                                                         return is_current_.load();
+                                                       }});
   }
   /// Notifies the company whose pseudonym and mailbox are both `name`.
   bool send(const std::string& name, office::Notice::Kind kind = office::Notice::Kind::kApplicationRejected) {
@@ -277,6 +289,14 @@ class MailerTest : public MailFilesTest {
     ASSERT_TRUE(eventually([&] { return mailer_->counts().failures > before; }));
   }
 
+  /// Waits until the mailer has looked for work from start to end.
+  void wait_for_round() {
+    const int before = rounds_;
+    ASSERT_TRUE(eventually([&] { return rounds_ > before + 1; }));
+  }
+
+  const std::filesystem::path office_file_ = file_.parent_path() / "office.sqlite";
+  std::atomic<int> rounds_;
   std::atomic<bool> is_current_{true};
   std::unique_ptr<Mailer> mailer_;
 };
@@ -360,6 +380,45 @@ TEST_F(MailerTest, ReportsALostOrDamagedOutboxOnlyIfMailWasWaiting) {
     restart();
     EXPECT_TRUE(is_reported()) << is_deleted;
   }
+}
+
+TEST_F(MailerTest, SendsNothingBeforeTheNodeKnowsWhetherItWasReplaced) {
+  ASSERT_TRUE(Outbox::open(file_, {}).value().add({"a@example.org", "text"}, wall_now_ms()));
+  restart_without_network();
+  mailer_->set_status(false, true, {});
+  wait_for_round();
+  EXPECT_EQ(mailer_->counts().sent, 0U);
+  EXPECT_THAT(mailer_->warnings(), ElementsAre());
+  mailer_->set_status(true, true, {});
+  mailer_->set_status(false, true, {});
+  EXPECT_TRUE(eventually([&] { return mailer_->counts().sent == 1; })) << "a later stall holds nothing back";
+}
+
+TEST_F(MailerTest, SendsOnlyInvitationsWhoseLinksStillWork) {
+  auto records = office::Store::create(office_file_).value();
+  const auto invite = [&](std::int64_t id, const std::string& name) {
+    ASSERT_TRUE(
+        records.execute("INSERT INTO invitations (id, state, office, trader, name, salt, replaces, created_ms, "
+                        "expires_ms, token_digest) "
+                        "VALUES (?1, 'open', '', '', '', '', '', 0, 0, ?1)",
+                        {id}));
+    mailer_->send({.kind = office::Notice::Kind::kInvitation,
+                   .company = {.trader = name, .name = "", .email = name + "@example.org", .wants_mail = true},
+                   .id = id});
+  };
+  restart();
+  invite(1, "bad");
+  ASSERT_TRUE(eventually([&] { return mailer_->is_failing_for("bad"); }));
+  ASSERT_TRUE(records.execute("UPDATE invitations SET state = 'cancelled'", {}));
+  ASSERT_TRUE(eventually([&] { return mailer_->counts().waiting == 0; }));
+  EXPECT_THAT(mailer_->warnings(), ElementsAre());
+
+  restart_without_network();
+  for (const std::int64_t id : {2, 3, 4}) invite(id, "good");
+  ASSERT_TRUE(records.execute("UPDATE invitations SET state = iif(id = 2, 'cancelled', 'submitted') WHERE id < 4", {}));
+  mailer_->set_status(true, true, {});
+  ASSERT_TRUE(eventually([&] { return mailer_->counts().waiting == 0 && mailer_->counts().sent > 0; }));
+  EXPECT_EQ(mailer_->counts().sent, 1U);
 }
 
 TEST_F(MailerTest, AReplacedNodeHoldsBackItsMail) {
