@@ -34,8 +34,8 @@ namespace fs = std::filesystem;
 
 /// While it exists, records this thread's syncs and renames, with paths relative to a folder. It can make them fail.
 struct DiskCalls {
-  explicit DiskCalls(const fs::path& folder) : root(fs::canonical(folder)) { current = this; }
-  ~DiskCalls() { current = nullptr; }
+  explicit DiskCalls(const fs::path& folder) : root(fs::canonical(folder)) { current_ = this; }
+  ~DiskCalls() { current_ = nullptr; }
   DiskCalls(const DiskCalls&) = delete;
   DiskCalls& operator=(const DiskCalls&) = delete;
 
@@ -58,7 +58,7 @@ struct DiskCalls {
   }
   bool rename(const char* from, const char* to) { return record("rename " + name_of(from) + " to " + name_of(to)); }
 
-  static inline thread_local DiskCalls* current = nullptr;
+  static inline thread_local DiskCalls* current_ = nullptr;
   fs::path root;
   std::vector<std::string> calls;
   std::string synced_content;    ///< of the file that was synced last
@@ -80,19 +80,19 @@ int wrapped_renameat2(int from_at, const char* from, int to_at, const char* to,
                       unsigned flags) __asm__("__wrap_renameat2");
 
 int wrapped_fsync(int descriptor) {
-  return DiskCalls::current == nullptr || DiskCalls::current->sync(descriptor) ? real_fsync(descriptor) : -1;
+  return DiskCalls::current_ == nullptr || DiskCalls::current_->sync(descriptor) ? real_fsync(descriptor) : -1;
 }
 
 int wrapped_fdatasync(int descriptor) {
-  return DiskCalls::current == nullptr || DiskCalls::current->sync(descriptor) ? real_fdatasync(descriptor) : -1;
+  return DiskCalls::current_ == nullptr || DiskCalls::current_->sync(descriptor) ? real_fdatasync(descriptor) : -1;
 }
 
 int wrapped_rename(const char* from, const char* to) {
-  return DiskCalls::current == nullptr || DiskCalls::current->rename(from, to) ? real_rename(from, to) : -1;
+  return DiskCalls::current_ == nullptr || DiskCalls::current_->rename(from, to) ? real_rename(from, to) : -1;
 }
 
 int wrapped_renameat2(int from_at, const char* from, int to_at, const char* to, unsigned flags) {
-  DiskCalls* disk = DiskCalls::current;
+  DiskCalls* disk = DiskCalls::current_;
   if (disk != nullptr && disk->lacks_rename_flags) {
     errno = EINVAL;
     return -1;
@@ -202,7 +202,7 @@ class DurableImport : public testing::Test, public MemoryBackend {
   static constexpr std::size_t kLines = 9;
 
   void send(SignedBytes envelope, std::string_view party) override {
-    EXPECT_TRUE(DiskCalls::current->synced_content.contains(to_base64(envelope.bytes)));
+    EXPECT_TRUE(DiskCalls::current_->synced_content.contains(to_base64(envelope.bytes)));
     ++sent_;
     MemoryBackend::send(std::move(envelope), party);
   }
