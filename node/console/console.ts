@@ -4,6 +4,7 @@ import {cleanUpSavedInput} from './account/input_storage';
 import {openAccount} from './account/sign_in';
 import {isUnavailable, Ledger, openLedger, Refusal} from './api/ledger';
 import {followLog, longerPause, pause} from './api/log_stream';
+import {knownGaps} from './api/office';
 import {onFileDrop} from './documents/file_digest';
 import {showSignInForm} from './enrolment/sign_in_form';
 import {addFrame, beginPage} from './frame/header';
@@ -50,6 +51,7 @@ import {showToday} from './pages/today';
 import {showTraders} from './pages/traders';
 import {showVerify} from './pages/verify';
 import {pendingCount} from './queue/work';
+import {showGaps} from './records/gaps';
 import {clearEarlierSignatures, reportEarlierSignatures} from './signing/earlier_signatures';
 import {pollForTrader, traderTaskCount} from './trader/shipments';
 import {append, h, replace} from './ui/dom';
@@ -107,6 +109,9 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   table: {show: showTable},
 };
 
+/// The pages that rely on the office's records. Each loads the companies, which come with the gaps in those records.
+const officePages = ['today', 'apply', 'application', 'my', 'traders', 'company'];
+
 /// The first delay before a page is loaded again after the node did not respond. It grows until a page has loaded.
 const firstRetryDelayMs = 5_000;
 let retryDelayMs = firstRetryDelayMs;
@@ -162,6 +167,7 @@ async function start(): Promise<void> {
   beginSteps();
   clearIncomplete();
   clearEarlierSignatures();
+  showGaps([]);
   onPageRetry(redrawWithoutLoss);
   const page = await beginPage('public', 'concerns', 'evidence', 'console', 'schema');
   const {here, subject} = pageOf(location.pathname);
@@ -182,6 +188,7 @@ async function start(): Promise<void> {
     if (chosen?.needsKey && !key) return await showSignInForm(ledger, page, redraw);
     const draw = async () => {
       await chosen?.show(ledger, page, subject);
+      if (officePages.includes(here) && !signal.aborted) showGaps(knownGaps(ledger));
       void showDuties(ledger, signal);
     };
     // Skip the redraw while a step, form or menu is open, so that the user's input is not lost.

@@ -11,6 +11,7 @@
 
 #include "node/office/applications.h"
 #include "node/office/companies.h"
+#include "node/office/gaps.h"
 #include "node/office/invitations.h"
 #include "node/office/remarks.h"
 #include "node/office/request_fields.h"
@@ -73,6 +74,12 @@ json::object to_json(const Remark& remark) {
   return object;
 }
 
+json::object to_json(const Gap& gap) {
+  json::object object{{"to", format_time(gap.to)}};
+  if (gap.from) object["from"] = format_time(*gap.from);
+  return object;
+}
+
 /// Returns a company or an invitation, with `mail_failing` if e-mail to the company is not getting through.
 json::object with_mail_state(const Session& session, const std::string& trader, json::object record) {
   if (session.is_mail_failing && session.is_mail_failing(trader)) record["mail_failing"] = true;
@@ -96,7 +103,12 @@ Response get_companies(Session& session, const RequestFields& /*fields*/) {
                                     {"phone", company.phone},
                                     {"wants_mail", company.wants_mail},
                                     {"registered_names", std::move(names_by_trader[company.trader])}}));
-  return json::object{{"companies", std::move(list)}, {"sends_mail", false}};
+  json::object response{{"companies", std::move(list)}, {"sends_mail", false}};
+  TRY_ASSIGN(const auto gaps, recent_gaps(session.store, session.now));
+  json::array periods;
+  for (const Gap& gap : gaps) periods.push_back(to_json(gap));
+  if (!periods.empty()) response["gaps"] = std::move(periods);
+  return response;
 }
 
 Response post_company(Session& session, const RequestFields& fields) {

@@ -11,7 +11,7 @@ import {fillCertificate} from './support/certificate_form.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole, selectKey} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
-import {keyFile, kimberlite, rowsAt} from './support/office.mjs';
+import {keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
 import {storedSignatures} from './support/signatures.mjs';
 
 const network = await startNetwork({
@@ -90,8 +90,12 @@ test('a reload opens the certificate that was recorded, with its consignee', asy
 test('a changed form is not signed after its first version was recorded', async () => {
   await review(12);
   await signAndLose({arrives: true});
+  proxy.intercept = (asked, _, __, response) =>
+      asked.startsWith('/v1/envelope/') && (response.writeHead(502).end(), true);
   await browser.press('Back');
+  await browser.see(unknown);
   await browser.type('form.certificate [name=number]', 'IN-0000900');
+  proxy.intercept = () => false;
   await browser.press('Continue');
   await browser.see(recorded);
   assert.deepEqual((await numbersWith(12)).map((number) => `/certificate/${number}`), [await path()]);
@@ -183,10 +187,67 @@ test('the user can knowingly sign another action, and learns that the first one 
   await browser.click('.review .not-repeated input');
   await browser.click('.review button.primary');
   await browser.see('is signed and recorded');
-  await browser.press('Send again');
   await browser.see('was not recorded');
-  await browser.see('has already been used');
+  await browser.see('Another certificate now has the number');
   assert.deepEqual([await numbersWith(14), await storedSignatures(browser)], [[], []]);
+});
+
+/// Issues the goods of review() under another number, without the consignee's trader ID.
+async function issueAsColleague(number, carats) {
+  const amounts = {carats: String(carats), usd: '7200'};
+  send('IN', {
+    action: 'cert.issue',
+    number,
+    importer: 'EC',
+    origin: 'IN',
+    parcels: 1,
+    ...amounts,
+    basis: 'production',
+    hs: [{hs: '710231', ...amounts}],
+    exporter_trader: 'IN-TRADER-01'
+  });
+  await network.catchUp();
+}
+
+test('a repeat that arises during the review is shown instead of signing', async () => {
+  await review(61);
+  await issueAsColleague('IN-0000061', 61);
+  await browser.click('.review button.primary');
+  await browser.find('#new-concern');
+  await browser.see('Certificate IN-0000061 has the same goods');
+  assert.deepEqual(await numbersWith(61), ['IN-0000061']);
+  await browser.click('.review button.primary');
+  await browser.see('is signed and recorded');
+});
+
+test('neither the review nor the banner sends a signature again without warning of a new repeat', async () => {
+  await review(62);
+  await signAndLose({arrives: false});
+  await issueAsColleague('IN-0000162', 62);
+  const warning = 'Certificate IN-0000162 has the same goods';
+  await browser.click('.review button.primary');
+  await browser.see(warning);
+  await browser.press('Back');
+  await browser.see(`62.00 ct · To ${consignee} (`);
+  await browser.press('Send again');
+  await browser.see(warning);
+  assert.deepEqual(await numbersWith(62), ['IN-0000162']);
+  await browser.press('Send despite the warning');
+  await browser.see(recorded);
+  assert.equal((await numbersWith(62)).length, 2);
+});
+
+test('a certificate does not count as another one if the server has yet to report its envelope', async () => {
+  await review(63);
+  await signAndLose({arrives: true});
+  await network.catchUp();
+  proxy.intercept = (asked, _, __, response) =>
+      asked.startsWith('/v1/envelope/') && (response.writeHead(404).end('{"reason":"NOT_FOUND"}'), true);
+  await browser.reload();
+  await browser.see(unknown);
+  proxy.intercept = () => false;
+  await browser.reload();
+  await assertSettled(63);
 });
 
 test('an expired envelope is reported only by a server that is up to date, and its form is offered', async () => {
@@ -280,6 +341,14 @@ test('a register warns of rows that repeat a certificate, or a row that is far a
   assert.match(
       await browser.text(),
       /these 2 warnings[^]*IN-0003000.*The earlier row for IN-0002000[^]*IN-0003001.*Certificate IN-0001001 has the same/);
+});
+
+test('a register is reviewed again if one of its rows has become a repeat', async () => {
+  await upload([registerRow(5001, 64)]);
+  await issueAsColleague('IN-0000164', 64);
+  await browser.click('.review button.primary');
+  await browser.see('Certificate IN-0000164 has the same goods');
+  assert.deepEqual(await numbersWith(64), ['IN-0000164']);
 });
 
 test('a register says once that its rows were not checked for repeats', async () => {

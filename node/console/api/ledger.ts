@@ -338,9 +338,19 @@ async function fetchWhole(path: string, request: RequestInit, silenceMsMax: numb
   }
 }
 
+/// Returns true if the node cannot use the office's records or notes. That seldom ends within seconds, and no other
+/// node has them.
+function lacksOfficeData(content: Json|undefined): boolean {
+  const {reason, field} = (content ?? {}) as Fields;
+  return reason === 'UNAVAILABLE' && (field === 'office' || field === 'notes');
+}
+
 /// Converts the node's response with an error status to a Refusal. `headers` are those of the request.
 export function refusalOf(status: number, content: Json|undefined, headers: HeadersInit = {}): Refusal {
   const error = (content ?? {}) as Fields;
+  if (lacksOfficeData(content))
+    return new Refusal(
+        'UNAVAILABLE', String(error['field']), `${translate('office_unavailable')}\n${error['message']}`, true);
   // A proxy responds with 502, 503 or 504 when it cannot reach the node.
   const reason = String(error['reason'] ?? (status > 501 ? 'UNAVAILABLE' : status));
   // Replace the node's message for NOT_A_PARTICIPANT, because that message gives advice for the command line.
@@ -366,11 +376,11 @@ async function fetchJson(
   const begun = Date.now();
   const {ok, status, body} = await fetchWhole(path, request, timeoutMs);
   const timedOut = request.method !== 'POST' && Date.now() - begun > nodeTimeoutMs;
-  if (status === 503 && !timedOut && tries < triesMax) {
+  const content = jsonIn(body);
+  if (status === 503 && !timedOut && !lacksOfficeData(content) && tries < triesMax) {
     await new Promise((resolve) => setTimeout(resolve, firstPauseMs * pauseGrowth ** (tries - 1)));
     return fetchJson(path, request, timeoutMs, tries + 1);
   }
-  const content = jsonIn(body);
   if (!ok) throw refusalOf(status, content, request.headers);
   if (content === undefined) throw noResponse();  // the body is truncated, or is an HTML page from a proxy
   return content;

@@ -25,7 +25,14 @@ interface MailState {
   mail_failing?: true;  ///< set while e-mail to the company is waiting after a failure
 }
 
+/// A period from which the records may lack entries. It ends with a restore, or with a loss if it has no `from`.
+export interface Gap {
+  from?: string;  ///< the time of the restored backup
+  to: string;
+}
+
 export interface Companies {
+  gaps?: Gap[];  ///< only recent ones
   companies: (Company&MailState&{registered_names: RegisteredName[]})[];
   sends_mail: boolean;  ///< true if this node can send e-mail
 }
@@ -105,9 +112,18 @@ async function post<T>(ledger: Ledger, path: string, body: object): Promise<T> {
   return await ledger.request(`/v1/office/${path}`, JSON.stringify(body)) as unknown as T;
 }
 
+const reportedGaps = new WeakMap<Ledger, Gap[]>();
+
 /// Returns all companies to an officer, and its own company to a trader.
-export function companies(ledger: Ledger): Promise<Companies> {
-  return get(ledger, 'companies');
+export async function companies(ledger: Ledger): Promise<Companies> {
+  const response = await get<Companies>(ledger, 'companies');
+  reportedGaps.set(ledger, response.gaps ?? []);
+  return response;
+}
+
+/// Returns the gaps that came with the page's latest companies(). It makes no request.
+export function knownGaps(ledger: Ledger): Gap[] {
+  return reportedGaps.get(ledger) ?? [];
 }
 
 /// Adds or changes a company. A trader can change only its own e-mail address, telephone number and `wants_mail`.

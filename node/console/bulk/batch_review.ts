@@ -146,7 +146,8 @@ function signingOf({ledger, kind}: Batch, all: Checked[], ready: Checked[], exit
   const rows = ready.flatMap(({row}) => row ?? []);
   const omitted = new Intl.ListFormat(language).format(all.filter(({omission}) => omission).map(numberOf));
   const send: Signing['send'] = async (progress) => {
-    if (await hasNewConcerns(ledger, rows.filter(({signed}) => !signed))) return exits.checkAgain();
+    const reviewed = rows.filter(({signed}) => !signed).map((row) => ({...row, event: row.source.event}));
+    if (await hasNewConcerns(ledger, reviewed)) return exits.checkAgain();
     await signRows(ledger, rows, progress);
     const numbers = ready.filter(({row}) => row?.onLedger).map(numberOf);
     if (numbers.length === 0) throw new Error(rows[0]?.fault);

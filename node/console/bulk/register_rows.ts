@@ -4,7 +4,7 @@ import {forEachConcurrently} from '../api/batches';
 import {isUnavailable, Ledger, Refusal, refusalMessage} from '../api/ledger';
 import {Assessment, Concern, concernText, notChecked} from '../concerns/concern';
 import {Fields} from '../proof/wire';
-import {complete, Completed, RowDetails, Warning} from '../signing/completion';
+import {complete, Completed, hasNewWarning, RowDetails, Warning} from '../signing/completion';
 import {EncryptionCheck} from '../signing/encryption';
 import {optionalText, translate} from '../words/words';
 
@@ -147,13 +147,15 @@ export function openRows(rows: Row[]): Row[] {
   return rows.filter((row) => !row.fault && !row.onLedger);
 }
 
-/// Returns true if the row would now be signed with other contents, or has a stop or check that `reviewed` lacks.
+/// Returns true if the row would now be signed with other contents, or has a stop, check or warning that `reviewed`
+/// lacks.
 function needsReview(row: Row, reviewed: Row): boolean {
   const contents = ({event, record, isOnlyRecorded, assessment}: Row) =>
       JSON.stringify([event, record?.event, isOnlyRecorded, assessment.failed, assessment.unchecked]);
   const alerts = ({assessment}: Row) =>
       assessment.concerns.filter(({level}) => level !== 'note').map(({level, text}) => `${level} ${text}`);
-  return contents(row) !== contents(reviewed) || alerts(row).some((alert) => !alerts(reviewed).includes(alert));
+  return contents(row) !== contents(reviewed) || hasNewWarning(row.warnings, reviewed.warnings) ||
+      alerts(row).some((alert) => !alerts(reviewed).includes(alert));
 }
 
 /// Dry-runs the valid rows of a register again, unless they are signed already, and updates them. A row that is now

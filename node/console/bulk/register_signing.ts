@@ -4,6 +4,8 @@ import {forEachConcurrently} from '../api/batches';
 import {Outcome, sendEnvelopes} from '../api/envelopes';
 import {Ledger, refusalMessage} from '../api/ledger';
 import {waitForTablesIfReachable} from '../api/table_lag';
+import {warningId} from '../signing/completion';
+import {ResendCheck} from '../signing/resend_check';
 import {closeSignature} from '../signing/settlement';
 import {Signature} from '../signing/signature_store';
 import {signAndKeep} from '../signing/submission';
@@ -34,14 +36,18 @@ function nextRoundRows(rows: number, tookMs: number): number {
 }
 
 /// The stored signature of each signed row, with all rows that share it.
-const signatures = new WeakMap<Row, {signature: Signature, rows: Row[]}>();
+const signatures = new WeakMap<Row, {signature: Signature, check: ResendCheck, rows: Row[]}>();
 
 async function sign(ledger: Ledger, rows: Row[]): Promise<void> {
   if (rows.length === 0) return;
-  const followUp = {savedInput: rows.map(({savedInput = []}) => savedInput)};
-  const shared = {signature: await signAndKeep(ledger, rows.map((row) => [eventToSign(row)]), followUp), rows};
+  const followUp = {
+    savedInput: rows.map(({savedInput = []}) => savedInput),
+    shownWarnings: rows.flatMap(({warnings}) => warnings.map(warningId))
+  };
+  const signature = await signAndKeep(ledger, rows.map((row) => [eventToSign(row)]), followUp);
+  const shared = {signature, check: new ResendCheck(ledger, signature), rows};
   rows.forEach((row, at) => {
-    row.signed = shared.signature.entries[at]?.envelope as Uint8Array;
+    row.signed = signature.entries[at]?.envelope as Uint8Array;
     signatures.set(row, shared);
   });
 }
@@ -71,6 +77,7 @@ async function recordFirst(ledger: Ledger, rows: Row[]): Promise<void> {
 export async function signRows(ledger: Ledger, rows: Row[], progress: Progress): Promise<void> {
   await recordFirst(ledger, openRows(rows));
   const unsent = openRows(rows);
+  for (const {check} of new Set(unsent.flatMap((row) => signatures.get(row) ?? []))) await check.run();
   let done = rows.length - unsent.length;
   let last = 0;
   const showProgress = (isSlow: boolean) => progress(

@@ -1,6 +1,6 @@
 // The reviews with which officers register, approve and revoke the keys of traders.
 import {Ledger, Row} from '../api/ledger';
-import {Invitation} from '../api/office';
+import {Invitation, invitations} from '../api/office';
 import {companyNameDigest} from '../keys/company_digest';
 import {Fields, fromHex} from '../proof/wire';
 import {warningsAbout} from '../signing/completion';
@@ -66,8 +66,15 @@ async function registration(
   };
 }
 
-/// Opens the review that registers a submitted key. The same signature revokes the key that it replaces.
+async function checkNotCancelled(ledger: Ledger, invitation: Invitation): Promise<void> {
+  const latest = (await invitations(ledger)).find(({id}) => id === invitation.id);
+  if (latest?.state === 'cancelled') throw new Error(translate('submitted_key_cancelled'));
+}
+
+/// Opens the review that registers a submitted key. The same signature revokes the key that it replaces. Neither the
+/// review nor the signature proceeds if the invitation has been cancelled meanwhile.
 export async function reviewRegistration(ledger: Ledger, trader: Trader, invitation: Invitation): Promise<void> {
+  await checkNotCancelled(ledger, invitation);
   const {public_key: publicKey = '', private_digest: digest, replaces} = invitation;
   const name = verifiedName(trader, publicKey, digest);
   if (name === undefined) throw new Error(translate('name_digest_differs'));
@@ -86,6 +93,7 @@ export async function reviewRegistration(ledger: Ledger, trader: Trader, invitat
     warnings: renamedWarnings(trader, name),
     meaning: translate('approval_meaning'),
     signLabel: translate(lost.length > 0 ? 'sign_key_replacement' : 'sign_trader_approval'),
+    beforeSigning: () => checkNotCancelled(ledger, invitation),
     done: () => void finish()
   });
 }

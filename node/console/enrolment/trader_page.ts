@@ -73,19 +73,12 @@ function codeCheck(publicKey: string): Child {
   ];
 }
 
-/// Opens the review of a submitted key, unless its invitation was cancelled after the page was drawn.
-async function reviewUnlessCancelled({ledger, trader}: View, invitation: Invitation): Promise<void> {
-  const latest = (await invitations(ledger)).find(({id}) => id === invitation.id);
-  if (latest?.state === 'cancelled') throw new Error(translate('submitted_key_cancelled'));
-  await reviewRegistration(ledger, trader, invitation);
-}
-
 function submittedKeyCard(view: View, invitation: Invitation): HTMLElement {
   const {canSign, button} = view;
   const content =
       [codeCheck(invitation.public_key ?? ''), canSign ? null : alertBox('progress', translate('root_key_approves'))];
   return taskCard(invitation.replaces ? 'replacement_key_title' : 'submitted_key_title', content, [
-    canSign ? button('approve_key', () => reviewUnlessCancelled(view, invitation), 'primary') : null,
+    canSign ? button('approve_key', () => reviewRegistration(view.ledger, view.trader, invitation), 'primary') : null,
     button('reject_key', () => confirmCancellation(view, invitation))
   ]);
 }

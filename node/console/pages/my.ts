@@ -9,8 +9,10 @@ import {applicationList, endedList, incomingList, purchaseList, receivedList, se
 import {showShipment} from '../trader/shipment_page';
 import {certificateStates, loadWork} from '../trader/shipments';
 import {h, replace} from '../ui/dom';
+import {loadFailure} from '../ui/failures';
 import {icon} from '../ui/icons';
-import {pageHead} from '../ui/layout';
+import {card, pageHead} from '../ui/layout';
+import {redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {translate, translateCount} from '../words/words';
 
@@ -33,6 +35,9 @@ export async function showParcels(ledger: Ledger, page: HTMLElement, number: str
       page, pageHead(translate('nav_my'), {lead, actions: canApply ? apply : null}),
       stoppedList(context, toAssess, work.hasMoreEmbargoed), toConfirmList(context, toConfirm),
       purchaseList(context, work.purchases), incomingList(context, incoming),
-      office ? applicationList(context, office.applications, states) : null, receivedList(context, received),
-      sentList(context, sent), endedList(context, ended));
+      office ? applicationList(context, office.applications, states) : null,
+      work.officeFailure ?
+          card(translate('my_applications'), h('div', {class: 'pad'}, loadFailure(work.officeFailure, redraw))) :
+          null,
+      receivedList(context, received), sentList(context, sent), endedList(context, ended));
 }

@@ -20,6 +20,16 @@ interface WarningJson {
 export interface Warning {
   code: string;
   text: string;
+  number?: string;  ///< the certificate that it names
+}
+
+/// Returns a text that stays the same while a warning's figures change, and when an earlier row becomes a certificate.
+export function warningId({code, number = ''}: Warning): string {
+  return `${code === 'repeat_row' ? 'repeat' : code} ${number}`;
+}
+
+export function hasNewWarning(current: Warning[], shown: Warning[]): boolean {
+  return current.some((warning) => !shown.map(warningId).includes(warningId(warning)));
 }
 
 /// What a row of a register states besides its event, as /v1/register returns it.
@@ -93,7 +103,9 @@ function today(): string {
 function completedFrom(typed: Fields, response: CompletedJson, row?: RowDetails): Completed {
   const {event = {}, plaintext = event, seed, dropped, filled = [], doubts = [], stops = [], refusal} = response;
   const value = event[valueField] as Fields | undefined;
-  const warnings = doubts.filter(({level}) => !level).map((one) => ({code: one.doubt, text: localizeWarning(one)}));
+  const warnings =
+      doubts.filter(({level}) => !level)
+          .map((one) => ({code: one.doubt, text: localizeWarning(one), number: String(one.values['number'] ?? '')}));
   return {
     typed,
     event: {...typed, ...Object.fromEntries(filled.map((name) => [name, plaintext[name] ?? null]))},

@@ -3,15 +3,18 @@
 import {withholdSavedInput} from '../account/input_storage';
 import {Outcome} from '../api/envelopes';
 import {Ledger, refusalMessage} from '../api/ledger';
+import {localizedNames} from '../api/participant_names';
 import {expiryMsOf} from '../proof/envelope';
+import {hundredths} from '../proof/wire';
 import {Child, h, link, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {navigationSignal, redirect, redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
-import {actionLabel, count, moment, TextKey, translate} from '../words/words';
+import {actionLabel, carats, count, moment, TextKey, translate} from '../words/words';
 
+import {RepeatFound, ResendCheck} from './resend_check';
 import {Settlement, settleSignatures, settleWith} from './settlement';
-import {Entry, Signature} from './signature_store';
+import {Entry, firstEventOf, keptSignatures, Signature} from './signature_store';
 import {resend} from './submission';
 
 const sectionId = 'earlier-signatures';
@@ -39,13 +42,31 @@ function certificatePage({key}: Ledger, {action, subject}: Entry): string|undefi
   return `/${key?.kind === 'trader' ? 'my' : 'certificate'}/${subject}`;
 }
 
-function entryList(ledger: Ledger, entries: [Entry, Outcome?][]): HTMLElement {
+/// Returns the weight and the destination that the entry states, so that the user can recognize the goods.
+async function goodsOf(
+    ledger: Ledger, {followUp}: Signature, entry: Entry, countries: Promise<Map<string, string>>): Promise<string> {
+  const {carats: weight, importer} = firstEventOf(await ledger.schema(), entry);
+  const country = (await countries).get(String(importer)) ?? String(importer);
+  const company = followUp.certificate?.consignee.name ?? '';
+  return [
+    weight && carats(Number(hundredths(String(weight)))),
+    importer && translate(company ? 'my_to_company' : 'my_to', {company, country})
+  ].filter(Boolean)
+      .join(' · ');
+}
+
+function entryList(ledger: Ledger, signature: Signature, entries: [Entry, Outcome?][]): HTMLElement {
+  const countries = localizedNames(ledger).catch(() => new Map<string, string>());
   const item = ([entry, outcome]: [Entry, Outcome?]) => {
     const page = outcome?.outcome === 'final' ? certificatePage(ledger, entry) : undefined;
     const subject = h('bdi', {}, page ? link(page, entry.subject) : entry.subject);
     const why = refusalMessage(outcome?.refusal);
+    const goods = h('span');
+    // If the node does not respond, the number still identifies the entry.
+    void goodsOf(ledger, signature, entry, countries)
+        .then((text) => text && replace(goods, ' · ', text), () => undefined);
     return h(
-        'li', {}, actionLabel(entry.action), entry.subject ? [': ', subject] : null,
+        'li', {}, actionLabel(entry.action), entry.subject ? [': ', subject] : null, goods,
         why ? h('p', {class: 'reason'}, why) : null);
   };
   const more = entries.length - shownEntriesMax;
@@ -66,29 +87,37 @@ function decidedBoxes(ledger: Ledger, {signature, outcomes = [], problem}: Settl
     final.length === 0 ? null :
                          alertBox(
                              problem ? 'attention' : 'done', heading('earlier_recorded', signature),
-                             entryList(ledger, final), problem ? h('p', {class: 'reason'}, problem) : null),
+                             entryList(ledger, signature, final), problem ? h('p', {class: 'reason'}, problem) : null),
     refused.length === 0 ?
         null :
         alertBox(
-            'blocked', heading('earlier_refused', signature), entryList(ledger, refused),
+            'blocked', heading('earlier_refused', signature), entryList(ledger, signature, refused),
             page && page !== currentPage() ? h('p', {}, link(page, translate('earlier_open_form'))) : null)
   ];
 }
 
 function unansweredBox(ledger: Ledger, signature: Signature): HTMLElement {
   const problem = h('p', {class: 'reason', role: 'alert'});
+  const advice = h('span', {}, translate('earlier_resend_text'));
+  const check = new ResendCheck(ledger, signature);
   const click = async () => {
     const signal = navigationSignal();
     button.disabled = true;
     replace(problem);
     try {
-      const settlement = await settleWith(ledger, signature, await resend(ledger, signature));
+      const settlement = await settleWith(ledger, signature, await resend(ledger, signature, check));
       // The page of a refused form is drawn again, so that it offers the form's input.
       const reopensForm = signature.page === currentPage() && !isNewRecord(settlement);
       await report(ledger, [settlement], () => !signal.aborted && !reopensForm);
       if (reopensForm) redraw();
     } catch (error) {
-      replace(problem, messageOf(error));
+      if (error instanceof RepeatFound) {
+        advice.remove();
+        replace(problem, h('b', {}, error.message));
+        replace(button, translate('earlier_resend_anyway'));
+      } else {
+        replace(problem, messageOf(error));
+      }
       button.disabled = false;
     }
   };
@@ -96,9 +125,9 @@ function unansweredBox(ledger: Ledger, signature: Signature): HTMLElement {
       h('button', {type: 'button', click: () => void click()}, translate('earlier_resend'));
   const expiryMs = Math.max(...signature.entries.map(({envelope}) => expiryMsOf(envelope)));
   return alertBox(
-      'attention', heading('earlier_unknown', signature), entryList(ledger, signature.entries.map((entry) => [entry])),
-      h('p', {}, translate('earlier_wait', {time: timeOf(expiryMs)}), ' ',
-        signature.isUnsendable ? null : translate('earlier_resend_text')),
+      'attention', heading('earlier_unknown', signature),
+      entryList(ledger, signature, signature.entries.map((entry) => [entry])),
+      h('p', {}, translate('earlier_wait', {time: timeOf(expiryMs)}), ' ', signature.isUnsendable ? null : advice),
       problem, signature.isUnsendable ? null : h('p', {}, button));
 }
 
@@ -150,6 +179,17 @@ function report(ledger: Ledger, known: Settlement[], isWanted: () => boolean): P
 /// unanswered.
 export function reportEarlierSignatures(ledger: Ledger, isWanted: () => boolean): Promise<EarlierSignatures> {
   return report(ledger, [], isWanted);
+}
+
+/// Reports the signatures that a closed review has left without an outcome. They appear before the node is asked about
+/// them, because it may not respond. Never throws.
+export async function reportAfterReview(ledger: Ledger): Promise<void> {
+  const signal = navigationSignal();
+  const unanswered = (await keptSignatures(ledger)).filter(({isFinal}) => !isFinal);
+  if (unanswered.length === 0 || signal.aborted) return;
+  draw(ledger, unanswered.map((signature) => ({signature})));
+  scrollTo(0, 0);
+  await report(ledger, [], () => !signal.aborted);
 }
 
 /// Removes the report. Call it before a page is drawn.

@@ -6,7 +6,7 @@ import {dryRunEnvelope} from '../api/envelopes';
 import {isIrreversible} from '../api/irreversible';
 import {Ledger, Refusal} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
-import {Assessment, withCompanies} from '../concerns/concern';
+import {withCompanies} from '../concerns/concern';
 import {concernPanel} from '../concerns/panel';
 import {additionOf, Attachment, attachmentCard, audienceWarning, uploadAll, uploadedLines} from '../documents/attachments';
 import {jsonPath} from '../forms/refusals';
@@ -21,11 +21,11 @@ import {alertBox} from '../ui/status';
 import {closeStep, extendNotice, openStep, showNotice} from '../ui/step';
 import {actionLabel, optionalText, translate} from '../words/words';
 
-import {complete} from './completion';
+import {complete, warningId} from './completion';
 import {shareDraft} from './drafts';
 import {EncryptionCheck} from './encryption';
 import {FollowUp} from './follow_up';
-import {hasNewConcerns} from './reassessment';
+import {hasNewConcerns, Reviewed} from './reassessment';
 import {reportNewConcern, showReview} from './review_step';
 import {Submission} from './submission';
 import {PrivateText, savePrivateText, withoutPrivateText} from './unpublished_texts';
@@ -61,9 +61,9 @@ interface Prepared {
   shown?: Fields;  ///< the fields to show, if they differ from `event`
   card?: Child;    ///< replaces the table of the event's fields
   warnings: Child[];
-  assessment?: Assessment|undefined;  ///< absent if the event names no certificate
-  hasStop?: boolean;                  ///< true if the event releases goods that have a stop
-  text?: PrivateText|undefined;       ///< a text that is saved as a file when the user signs
+  reviewed?: Reviewed|undefined;  ///< absent if the event names no certificate
+  hasStop?: boolean;              ///< true if the event releases goods that have a stop
+  text?: PrivateText|undefined;   ///< a text that is saved as a file when the user signs
 }
 
 function eventKind(schema: Schema, event: Fields): EventKind {
@@ -101,7 +101,9 @@ async function prepare(
       signed,
       shown: {...plain, ...text?.fields},
       warnings: completed.warnings.map(({text}) => text),
-      assessment: plain['number'] ? completed.assessment : undefined,
+      reviewed: plain['number'] ?
+          {event: completed.typed, assessment: completed.assessment, warnings: completed.warnings} :
+          undefined,
       hasStop: completed.stops.length > 0,
       text
     };
@@ -148,7 +150,8 @@ async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}
 
 /// Renders the concerns of the events' certificates. Throws Refusal.
 async function concernPanels(ledger: Ledger, all: Prepared[]): Promise<Child> {
-  const assessments = new Map(all.flatMap(({event, assessment}) => assessment ? [[event['number'], assessment]] : []));
+  const assessments =
+      new Map(all.flatMap(({event, reviewed}) => reviewed ? [[event['number'], reviewed.assessment]] : []));
   const hasConcerns = [...assessments.values()].some(({concerns}) => concerns.length > 0);
   const names =
       hasConcerns ? withCompanies(...await Promise.all([localizedNames(ledger), loadCompanyNames(ledger)])) : new Map();
@@ -156,13 +159,15 @@ async function concernPanels(ledger: Ledger, all: Prepared[]): Promise<Child> {
 }
 
 /// Dry-runs prepared events and shows their review in `place`, or else in a new step. The callback `prepareAgain` is
-/// used if a concern arises before the user signs. Throws Refusal.
+/// used if a concern or a warning arises before the user signs. Throws Refusal.
 async function reviewPrepared(
     ledger: Ledger, all: Prepared[], options: ReviewOptions, place?: HTMLElement,
     prepareAgain?: () => Promise<Prepared[]>): Promise<void> {
   const [first] = all;
   if (!first) return;
-  const followUp = {...options.followUp, savedInput: [options.saved?.ids ?? []]};
+  const reviewed = all.flatMap((one) => one.reviewed ?? []);
+  const shownWarnings = reviewed.flatMap(({warnings}) => warnings.map(warningId));
+  const followUp = {...options.followUp, savedInput: [options.saved?.ids ?? []], shownWarnings};
   const submission = new Submission(ledger, all.map(({signed}) => signed), followUp);
   const [cards, concerns] = await Promise.all([eventCards(ledger, all, options), concernPanels(ledger, all)]);
   const texts = all.flatMap(({text}) => text ?? []);
@@ -172,10 +177,9 @@ async function reviewPrepared(
     replace(step);
     showNotice(notice);
   };
-  const {attachments = []} = options;
+  const {attachments = [], hasConsigneeName} = options;
   const send = async (progress: Progress) => {
-    const reviewed = all.flatMap(({event, assessment}) => assessment ? [{event, assessment}] : []);
-    if (prepareAgain && !submission.isUnanswered && await hasNewConcerns(ledger, reviewed)) {
+    if (prepareAgain && !submission.isUnanswered && await hasNewConcerns(ledger, reviewed, {hasConsigneeName})) {
       await reviewPrepared(ledger, await prepareAgain(), options, step, prepareAgain);
       return reportNewConcern(step);
     }

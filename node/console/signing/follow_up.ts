@@ -9,6 +9,7 @@ import {dropDraft} from './drafts';
 
 export interface FollowUp {
   savedInput?: string[][];     ///< for each envelope, the ids of the saved input of its forms
+  shownWarnings?: string[];    ///< the warningId() of each warning that the user signed with
   draftId?: number|undefined;  ///< the colleague's draft that the envelope signs
   /// What the office's records need to know about the certificate that the envelope issues.
   certificate?: {number: string, consignee: ForeignParty, application?: Pick<Application, 'id'|'revision'>};

@@ -1,31 +1,34 @@
-// Assesses events again at the moment of signing, because a review can stay open while a concern arises.
+// Assesses events again at the moment of signing, because a review can stay open while a concern or a warning arises.
 import {batches} from '../api/batches';
 import {Ledger} from '../api/ledger';
 import {Assessment, Concern} from '../concerns/concern';
 import {Fields} from '../proof/wire';
 
-import {complete} from './completion';
+import {complete, CompletionOptions, hasNewWarning, Warning} from './completion';
 
 /// Limits for one request to /v1/complete, which accepts 128 KiB.
 const requestBytesMax = 100 * 1024;
 const requestEventsMax = 250;
 
-/// A completed event, with the assessment that its review showed.
+/// An event as it was sent to the node for its review, with what that review showed.
 export interface Reviewed {
   event: Fields;
   assessment: Assessment;
+  warnings: Warning[];
 }
 
 const identity = ({code, level, source, at}: Concern) => JSON.stringify([code, level, source, at]);
 const bytesOf = ({event}: Reviewed) => new TextEncoder().encode(JSON.stringify(event)).length;
 
-/// Returns true if the node now finds a stop or a check that the review did not show. The caller must then show a new
-/// review, and sign nothing. Do not call it before resending signed events, because they may have caused the concern
-/// themselves. Throws Refusal.
-export async function hasNewConcerns(ledger: Ledger, all: Reviewed[]): Promise<boolean> {
+/// Returns true if the node now finds a stop, a check or a warning that the review did not show. The caller must then
+/// show a new review, and sign nothing. Do not call it before resending signed events, because they may have caused the
+/// concern themselves. `options` must be those of the review. Throws Refusal.
+export async function hasNewConcerns(
+    ledger: Ledger, all: Reviewed[], options: CompletionOptions = {}): Promise<boolean> {
   for (const some of batches(all, bytesOf, requestBytesMax, requestEventsMax)) {
-    const completed = await complete(ledger, some.map(({event}) => event));
-    const hasNew = ({assessment}: Reviewed, at: number) => {
+    const completed = await complete(ledger, some.map(({event}) => event), options);
+    const hasNew = ({assessment, warnings}: Reviewed, at: number) => {
+      if (hasNewWarning(completed[at]?.warnings ?? [], warnings)) return true;
       const shown = assessment.concerns.map(identity);
       return completed[at]?.assessment.concerns.some((one) => one.level !== 'note' && !shown.includes(identity(one)));
     };

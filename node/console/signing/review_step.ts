@@ -9,9 +9,11 @@ import {icon} from '../ui/icons';
 import {pageHead} from '../ui/layout';
 import {Progress, progressBar} from '../ui/progress';
 import {alertBox} from '../ui/status';
+import {onStepClosed} from '../ui/step';
 import {translate, translateCount} from '../words/words';
 
-import {reportEarlierSignatures} from './earlier_signatures';
+import {reportAfterReview, reportEarlierSignatures} from './earlier_signatures';
+import {RepeatFound} from './resend_check';
 import {hasUnstoredSignature} from './signature_store';
 
 /// A row that will not be signed.
@@ -80,6 +82,8 @@ function signerHeading(ledger: Ledger): HTMLElement {
 }
 
 function failure(ledger: Ledger, isUnknown: boolean, error: unknown): HTMLElement {
+  // The usual heading would advise the user to send the signature again.
+  if (error instanceof RepeatFound) return alertBox('attention', h('p', {class: 'reason'}, h('b', {}, error.message)));
   return alertBox(
       isUnknown ? 'attention' : 'blocked', h('h3', {}, translate(isUnknown ? 'maybe_recorded' : 'nothing_recorded')),
       h('p', {class: 'reason'}, messageOf(error)),
@@ -189,6 +193,7 @@ export function showReview(ledger: Ledger, place: HTMLElement, review: Review): 
       h('div', {class: `review stack${review.isNarrow ? ' narrow' : ''}`, 'data-mark': translate('draft_mark')},
         pageHead(title, {lead: h('span', {class: 'while-unsigned'}, lead)}), omittedCard(review), review.concerns,
         warningsBox(review), content, signing ? signingCard(ledger, signing) : null));
+  onStepClosed(place, () => void (signing?.mayBeRecorded() && reportAfterReview(ledger)));
   scrollTo(0, 0);
   place.querySelector('h1')?.focus({preventScroll: true});
 }

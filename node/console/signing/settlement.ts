@@ -2,13 +2,13 @@
 import {settleSavedInput} from '../account/input_storage';
 import {forEachConcurrently} from '../api/batches';
 import {Outcome} from '../api/envelopes';
-import {Ledger} from '../api/ledger';
+import {Ledger, unlessRefused} from '../api/ledger';
 import {waitForTablesIfReachable} from '../api/table_lag';
 import {envelopeIdOf, expiryMsOf} from '../proof/envelope';
 import {translate} from '../words/words';
 
 import {completeFollowUp} from './follow_up';
-import {dropSignature, keepSignature, keptSignatures, Signature} from './signature_store';
+import {dropSignature, Entry, keepSignature, keptSignatures, Signature} from './signature_store';
 
 /// A block that was proposed just before an envelope's expiry can become final after it.
 const expiryMarginMs = 5 * 60_000;
@@ -19,21 +19,38 @@ export interface Settlement {
   problem?: string|undefined;      ///< what failed in the follow-up
 }
 
-/// Throws unless the envelope is final, refused or expired.
-async function decidedOutcome(ledger: Ledger, envelope: Uint8Array): Promise<Outcome> {
+/// The events that give a certificate its number. The ledger never frees a number.
+const numberingEvents = ['cert.issue', 'cert.replace'];
+
+/// Returns true if another envelope has taken the entry's number. Only the row that names that envelope proves it: on a
+/// node that is catching up, a certificate that appears between two requests may be the entry's own.
+async function isNumberTaken(ledger: Ledger, {action, subject: number, envelope}: Entry): Promise<boolean> {
+  if (!numberingEvents.includes(action)) return false;
+  for (const event of numberingEvents) {
+    const [row] = await unlessRefused(ledger.query('events', {number, action: event, limit: 1}), []);
+    if (row?.['envelope_id']) return row['envelope_id'] !== envelopeIdOf(envelope);
+  }
+  return false;
+}
+
+const refusedBecause = (message: string): Outcome => ({outcome: 'refused', refusal: {reason: '', field: '', message}});
+
+/// Throws unless the envelope is final, refused or expired, or has lost its number.
+async function decidedOutcome(ledger: Ledger, entry: Entry): Promise<Outcome> {
+  const {envelope, subject: number} = entry;
   // The status must be older than the response. Otherwise the envelope could become final between the two.
   const {progressing, ledger_time: time} = ledger.status;
   const found = await ledger.envelopeOutcome(envelopeIdOf(envelope));
   if (found.outcome === 'final' || found.outcome === 'refused') return found as Outcome;
+  if (await isNumberTaken(ledger, entry)) return refusedBecause(translate('earlier_number_taken', {number}));
   if (!progressing || Date.parse(time) <= expiryMsOf(envelope) + expiryMarginMs) throw new Error('no outcome yet');
-  return {outcome: 'refused', refusal: {reason: '', field: '', message: translate('earlier_expired')}};
+  return refusedBecause(translate('earlier_expired'));
 }
 
 /// Returns the outcomes of all entries, or undefined if one has none yet or the node does not respond.
 export async function decidedOutcomes(ledger: Ledger, {entries}: Signature): Promise<Outcome[]|undefined> {
   const outcomes: Outcome[] = [];
-  const ask = async ([at, {envelope}]: [number, {envelope: Uint8Array}]) =>
-      void (outcomes[at] = await decidedOutcome(ledger, envelope));
+  const ask = async ([at, entry]: [number, Entry]) => void (outcomes[at] = await decidedOutcome(ledger, entry));
   return forEachConcurrently([...entries.entries()], ask).then(() => outcomes, () => undefined);
 }
 

@@ -6,8 +6,10 @@ import {Ledger} from '../api/ledger';
 import {fromBase64Url, toBase64Url} from '../checking/qr_payload';
 import {inDatabase} from '../keys/database';
 import {Box, decrypt, encrypt} from '../keys/encrypted';
-import {envelopeIdOf} from '../proof/envelope';
-import {Fields, fromHex} from '../proof/wire';
+import {decodeEvent} from '../proof/decode';
+import {envelopeIdOf, envelopeShape, signedShape} from '../proof/envelope';
+import {read} from '../proof/reader';
+import {Fields, fromHex, Schema} from '../proof/wire';
 
 import {FollowUp} from './follow_up';
 
@@ -45,6 +47,11 @@ const dropped = new Set<string>();
 
 export function entryOf(envelope: Uint8Array, {action, number, id}: Fields): Entry {
   return {envelope, action: String(action), subject: String(number ?? id ?? '')};
+}
+
+/// Returns the entry's first event, as it was signed.
+export function firstEventOf(schema: Schema, {envelope}: Entry): Fields {
+  return decodeEvent(schema, read(read(envelope, signedShape)['payload'], envelopeShape)['events'][0]);
 }
 
 /// Stores the signature or replaces its earlier copy. Returns false if it could be kept only in memory.

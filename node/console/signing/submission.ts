@@ -8,6 +8,7 @@ import {Fields} from '../proof/wire';
 
 import {signWithoutPrices} from './encryption';
 import {FollowUp, reserveFor} from './follow_up';
+import {ResendCheck} from './resend_check';
 import {closeSignature, decidedOutcomes} from './settlement';
 import {dropSignature, entryOf, keepSignature, Signature} from './signature_store';
 
@@ -22,10 +23,12 @@ export async function signAndKeep(
   return signature;
 }
 
-/// Sends the signature's envelopes again, and returns their outcomes. Sends nothing if the office refuses to reserve
-/// the number of an application. Throws Refusal, and the outcome is then still unknown.
-export async function resend(ledger: Ledger, signature: Signature): Promise<Outcome[]> {
+/// Sends the signature's envelopes again, and returns their outcomes. Sends nothing if `check` finds a repeat, or if
+/// the office refuses to reserve the number of an application. Throws RepeatFound or Refusal, and the outcome is then
+/// still unknown.
+export async function resend(ledger: Ledger, signature: Signature, check: ResendCheck): Promise<Outcome[]> {
   try {
+    await check.run();
     await reserveFor(ledger, signature.followUp);
   } catch (error) {
     // The office also refuses if this envelope has approved the application.
@@ -41,6 +44,7 @@ export async function resend(ledger: Ledger, signature: Signature): Promise<Outc
 /// The envelope of one review.
 export class Submission {
   private signature: Signature|undefined;
+  private check: ResendCheck|undefined;
   private readonly page = location.pathname + location.search;
 
   constructor(private readonly ledger: Ledger, private readonly events: Fields[], private readonly followUp: FollowUp) {
@@ -55,7 +59,8 @@ export class Submission {
   /// or the failure of a request. Can be called again.
   async send(): Promise<string|undefined> {
     const {ledger} = this;
-    const outcomes = this.signature ? await resend(ledger, this.signature) : [await this.signAndSend()];
+    const outcomes =
+        this.signature ? await resend(ledger, this.signature, this.check as ResendCheck) : [await this.signAndSend()];
     const problem = await closeSignature(ledger, this.signature as Signature, outcomes);
     this.signature = undefined;
     const [{refusal, log_index: logIndex = 0}] = outcomes as [Outcome];
@@ -68,6 +73,7 @@ export class Submission {
     const {ledger} = this;
     await reserveFor(ledger, this.followUp);
     const signature = this.signature = await signAndKeep(ledger, [this.events], this.followUp, this.page);
+    this.check = new ResendCheck(ledger, signature);
     return sendEnvelope(ledger, signature.entries[0]?.envelope as Uint8Array).catch(async (error: unknown) => {
       // A node that rejects the request itself, for example for its size, has not kept the envelope.
       if (error instanceof Refusal && !error.isFailure && !isUnavailable(error)) {

@@ -62,6 +62,7 @@ export interface TraderWork {
   hasMoreEmbargoed: boolean;        ///< true if `toAssess` lacks some lots whose origin is under embargo
   purchases: Row[];                 ///< the purchase notes that await the trader's signature
   office: OfficeRecords|undefined;  ///< undefined if this node has no such records, or failed to return them
+  officeFailure: unknown;           ///< the error in the latter case
 }
 
 function shipmentsAs({key}: Ledger, side: 'exporter'|'importer'): Query {
@@ -154,11 +155,16 @@ async function unsignedPurchases(ledger: Ledger): Promise<Row[]> {
 
 /// Loads all unfinished work, and the part of each list of finished shipments that `partOf` returns.
 export async function loadWork(ledger: Ledger, partOf: (list: 'received'|'sent'|'ended') => Part): Promise<TraderWork> {
+  let officeFailure: unknown;
+  const records = officeRecords(ledger).catch((error: unknown) => {
+    officeFailure = error;
+    throw error;
+  });
   const [{open, ended}, received, sent, marked, embargoed, exports, purchases, office] = await Promise.all([
     unreceivedImports(ledger, partOf('ended')),
     excerptOf(ledger, {...shipmentsAs(ledger, 'importer'), 'received.from': anyTime}, '-received', partOf('received')),
     excerptOf(ledger, shipmentsAs(ledger, 'exporter'), '-issued', partOf('sent')), markedShipments(ledger),
-    embargoedImports(ledger), openExports(ledger), unsignedPurchases(ledger), optional(officeRecords(ledger), undefined)
+    embargoedImports(ledger), openExports(ledger), unsignedPurchases(ledger), optional(records, undefined)
   ]);
   const incoming = open.filter((row) => !row['received'] && !awaitsConfirmation(row));
   const byNumber = new Map([...marked, ...embargoed.rows, ...exports, ...open].map((row) => [row['number'], row]));
@@ -173,7 +179,8 @@ export async function loadWork(ledger: Ledger, partOf: (list: 'received'|'sent'|
     toAssess,
     hasMoreEmbargoed: embargoed.more,
     purchases,
-    office
+    office,
+    officeFailure
   };
 }
 

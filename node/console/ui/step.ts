@@ -80,7 +80,14 @@ export function openStep(backText = translate('back')): HTMLElement {
 
 /// Removes the step that contains `inside`. Drawing the page again also removes all steps.
 export function closeStep(inside: Element): void {
-  inside.closest('.step')?.remove();
+  const step = inside.closest('.step');
+  step?.remove();
+  step?.dispatchEvent(new Event('close'));
+}
+
+/// Calls `closed` when the step that contains `inside` is closed, but not when the page is drawn again.
+export function onStepClosed(inside: Element, closed: () => void): void {
+  inside.closest('.step')?.addEventListener('close', closed);
 }
 
 /// Shows a success message above the page. It survives redraws and navigate(), and stays until the user follows a link

@@ -30,14 +30,15 @@ constexpr std::size_t kWastedReadsMax = 64;
 constexpr int kListAttemptsMax = 3;
 /// The earlier events are forgotten when they have this many keys, which is two for each row of a large import.
 constexpr std::size_t kEarlierKeysMax = 400'000;
+/// An event is compared with at most this many earlier ones that differ from it only in optional fields or dates.
+constexpr std::size_t kSimilarEventsMax = 256;
 
 /// The states in which a certificate can never cover its goods again, so that they may get a new one.
 constexpr auto kEndedStates = std::to_array({v1::CERTIFICATE_STATE_VOIDED, v1::CERTIFICATE_STATE_EXPIRED,
                                              v1::CERTIFICATE_STATE_REPLACED, v1::CERTIFICATE_STATE_RETURNED,
                                              v1::CERTIFICATE_STATE_FORFEITED, v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW});
 
-/// Returns a text that is equal for two events or records if they cover the same goods between the same parties. It
-/// omits the origin of a re-export, which follows from the sources.
+/// Returns a text that is equal for two events or records if they cover the same goods with the same destination.
 template <typename Certificate>
 std::string goods_key(const Certificate& certificate, bool with_prices) {
   std::vector<std::string> lines;
@@ -47,10 +48,22 @@ std::string goods_key(const Certificate& certificate, bool with_prices) {
   for (const v1::Source& source : certificate.sources())
     lines.push_back(absl::StrCat(source.number(), ":", source.weight_centicarats()));
   std::ranges::sort(lines);
-  return absl::StrCat(certificate.importer(), " ", certificate.exporter_trader(), " ", certificate.importer_trader(),
-                      " ", certificate.sources().empty() ? certificate.origin() : "", " ", certificate.zone(), " ",
-                      certificate.parcels(), " ", certificate.weight_centicarats(), " ",
+  return absl::StrCat(certificate.importer(), " ", certificate.parcels(), " ", certificate.weight_centicarats(), " ",
                       with_prices ? certificate.value_cents() : 0, " ", absl::StrJoin(lines, " "));
+}
+
+/// Returns the fields that a certificate may leave empty. The origin of a re-export follows from its sources.
+template <typename Certificate>
+std::vector<std::string> optional_fields(const Certificate& certificate) {
+  return {certificate.exporter_trader(), certificate.importer_trader(),
+          certificate.sources().empty() ? certificate.origin() : "", certificate.zone()};
+}
+
+/// A field distinguishes two certificates only if both state it.
+bool are_compatible(const std::vector<std::string>& one, const std::vector<std::string>& other) {
+  return std::ranges::equal(one, other, [](const std::string& left, const std::string& right) {
+    return left.empty() || right.empty() || left == right;
+  });
 }
 
 bool are_days_within(std::int32_t one, std::int32_t other, std::int32_t days_max) {
@@ -61,7 +74,8 @@ bool has_same_goods(const v1::CertificateRecord& record, const v1::CertificateIs
   // A value of 0 is one that is encrypted, or that the reader may not see.
   const bool with_prices = record.value_cents() != 0 && issue.value_cents() != 0;
   return are_days_within(record.issue_day(), issue.issue_day(), kRepeatDaysMax) &&
-         goods_key(record, with_prices) == goods_key(issue, with_prices);
+         goods_key(record, with_prices) == goods_key(issue, with_prices) &&
+         are_compatible(optional_fields(record), optional_fields(issue));
 }
 
 EventWarning repeat_warning(std::string_view name, const std::string& number, std::string_view before,
@@ -164,14 +178,17 @@ std::optional<EventWarning> RepeatFinder::repeat_on_ledger(const StateReader& st
   return is_complete ? std::nullopt : std::optional(repeat_unchecked_warning());
 }
 
-std::optional<std::string> RepeatFinder::earlier_event(std::string key, const v1::CertificateIssue& issue,
-                                                       std::int32_t days_max) {
+std::optional<std::string> RepeatFinder::earlier_event(std::string key, EarlierEvent event, std::int32_t days_max) {
   if (earlier_.size() >= kEarlierKeysMax) earlier_.clear();
-  EarlierEvent& first = earlier_[std::move(key)];
-  if (!first.number.empty() && first.number != issue.number() && !ended_.contains(first.number) &&
-      are_days_within(first.issue_day, issue.issue_day(), days_max))
-    return first.number;
-  first = {issue.number(), issue.issue_day()};
+  auto [first, place] = earlier_.equal_range(key);
+  for (std::size_t compared = 0; place != first && compared < kSimilarEventsMax; ++compared) {
+    const EarlierEvent& other = (--place)->second;
+    if (!other.number.empty() && other.number != event.number && !ended_.contains(other.number) &&
+        are_days_within(other.issue_day, event.issue_day, days_max) &&
+        are_compatible(other.optional_fields, event.optional_fields))
+      return other.number;
+  }
+  earlier_.emplace(std::move(key), std::move(event));
   return std::nullopt;
 }
 
@@ -187,10 +204,11 @@ std::optional<EventWarning> RepeatFinder::check(const StateReader& state, const 
   const v1::CertificateIssue& issue = event.certificate_issue();
   // This also skips other events, and a form that is still being filled in.
   if (issue.weight_centicarats() <= 0) return std::nullopt;
-  auto earlier = earlier_event(absl::StrCat(signer.party, " goods ", goods_key(issue, true)), issue, kRepeatDaysMax);
+  auto earlier = earlier_event(absl::StrCat(signer.party, " goods ", goods_key(issue, true)),
+                               {issue.number(), issue.issue_day(), optional_fields(issue)}, kRepeatDaysMax);
   if (!issue.private_digest().empty())
-    if (auto number = earlier_event(absl::StrCat(signer.party, " digest ", issue.private_digest()), issue,
-                                    std::numeric_limits<std::int32_t>::max()))
+    if (auto number = earlier_event(absl::StrCat(signer.party, " digest ", issue.private_digest()),
+                                    {issue.number(), issue.issue_day(), {}}, std::numeric_limits<std::int32_t>::max()))
       earlier = std::move(number);
   if (!earlier) return repeat_on_ledger(state, signer, issue);
   return repeat_warning("repeat_row", *earlier, "The earlier row for ",

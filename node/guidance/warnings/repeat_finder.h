@@ -3,7 +3,8 @@
 // reader's state decide. A record that the reader may not see, or a price that it cannot open, therefore never affects
 // the result. Not thread-safe.
 //
-// - "repeat": a recent certificate that is still in use has the same goods, traders and destination.
+// - "repeat": a recent certificate that is still in use has the same goods, traders and destination. An optional field
+//   that one of the two omits is no difference.
 // - "repeat_digest": a certificate that is still in use has the same `private_digest`, whatever its goods.
 // - "repeat_row": an earlier event of the same request or file has the same goods, or the same digest.
 // - "repeat_unchecked": no repeat was found, but the tables were unavailable or stale, or had too many candidates.
@@ -17,7 +18,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -76,6 +76,7 @@ class RepeatFinder {
   struct EarlierEvent {
     std::string number;
     std::int32_t issue_day{};
+    std::vector<std::string> optional_fields;
   };
   using Repeats = std::function<bool(const v1::CertificateRecord&)>;
 
@@ -85,15 +86,15 @@ class RepeatFinder {
   bool is_repeated(const StateReader& state, Candidate& candidate, const Repeats& repeats);
   std::optional<EventWarning> repeat_on_ledger(const StateReader& state, const SigningParty& signer,
                                                const v1::CertificateIssue& issue);
-  /// Returns the number of the first event with this key, if it is within `days_max`. Otherwise remembers `issue`.
-  std::optional<std::string> earlier_event(std::string key, const v1::CertificateIssue& issue, std::int32_t days_max);
+  /// Returns the number of a matching event with this key, if it is within `days_max`. Otherwise remembers `event`.
+  std::optional<std::string> earlier_event(std::string key, EarlierEvent event, std::int32_t days_max);
   void note_ended(const v1::Event& event);
 
   TableLookup tables_;
   bool is_bulk_;
   std::map<std::string, Candidates> candidates_;  ///< by exporter
   std::size_t wasted_reads_ = 0;
-  std::unordered_map<std::string, EarlierEvent> earlier_;  ///< by exporter, and goods or digest
+  std::multimap<std::string, EarlierEvent> earlier_;  ///< by exporter, and goods or digest
   std::set<std::string> ended_;  ///< The numbers that earlier events have voided, replaced or let expire.
 };
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -13,6 +14,7 @@
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/private_data/inventory.h"
 #include "node/tables/sqlite.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/files.h"
 #include "proto/keys/key_file.h"
 #include "storage/read_only_store.h"
@@ -164,13 +166,14 @@ Result<std::filesystem::path> replace_database(const Backup& backup, std::string
   const std::filesystem::path copy = file.string() + ".restored";
   const std::filesystem::path replaced = file.string() + ".replaced-" + std::to_string(now.value);
   const auto kind = store_kind_of(database);
+  const auto made = parse_time(backup.manifest().made);
   TRY(files.make_private_folder(data_dir));
   TRY(make_private_parents(database, file, files));
   const BackupLock lock(data_dir);
   TRY(files.at(file, [&]() -> Result<void> {
     tables::remove_database(copy);
     TRY(files.write(copy, kSecretMode, backup.source(database)));
-    if (kind) TRY(private_data::skip_lost_ids(copy, *kind, now));
+    if (kind) TRY(private_data::prepare_after_gap(copy, *kind, {made ? std::optional(*made) : std::nullopt, now}));
     if (database == mail::kOutboxFileName) TRY(mail::Outbox::adopt_restored(copy, now));
     TRY(end_backup_series(data_dir));
     TRY(swap_database(copy, file, replaced));

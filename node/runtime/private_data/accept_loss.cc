@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -48,7 +49,7 @@ Result<Remedy> store_remedy(const Places& places, office::StoreKind kind, const 
     // The record must go on reporting the loss until the ids have skipped, in case this is interrupted.
     TRY(write_database_record(places.data_dir, part_of(kind), {.is_replaced = true}));
     TRY(office::Store::create(places.file(kind), kind));
-    TRY(skip_lost_ids(places.file(kind), kind, now));
+    TRY(prepare_after_gap(places.file(kind), kind, {std::nullopt, now}));
     TRY(adopt_store(places.data_dir, kind));
     return kept;
   };

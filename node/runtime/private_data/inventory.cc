@@ -139,9 +139,10 @@ std::string keys_problem(const Places& places, const KeysRecord& missing) {
                       how_to_accept(kViewingKeysPart));
 }
 
-Result<void> skip_lost_ids(const std::filesystem::path& file, office::StoreKind kind, TimeMs now) {
+Result<void> prepare_after_gap(const std::filesystem::path& file, office::StoreKind kind, const office::Gap& gap) {
   TRY_ASSIGN(auto store, office::Store::open(file, kind));
-  return store.skip_ids(now);
+  TRY(store.skip_ids(gap.to));
+  return kind == office::StoreKind::kOffice ? office::record_gap(store, gap) : Result<void>();
 }
 
 Result<void> adopt_store(const std::filesystem::path& data_dir, office::StoreKind kind) {

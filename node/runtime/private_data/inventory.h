@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "node/office/gaps.h"
 #include "node/office/store.h"
 #include "node/runtime/private_data/records.h"
 #include "proto/crypto/digest.h"
@@ -75,9 +76,9 @@ std::string describe_keys(const KeysRecord& record);
 /// Returns the operator's warning for the result of missing_keys(), or an empty string if nothing is missing.
 std::string keys_problem(const Places& places, const KeysRecord& missing);
 
-/// Makes the ids of a file that lacks earlier records skip ahead, so that none is used again. Call it before the node
-/// can use the file. Fails as office::Store::open() does.
-Result<void> skip_lost_ids(const std::filesystem::path& file, office::StoreKind kind, TimeMs now);
+/// Prepares a file that may lack the records from `gap`. Its ids skip ahead, so that none is used again, and the
+/// office's records remember the gap. Call it before the node can use the file. Fails as office::Store::open() does.
+Result<void> prepare_after_gap(const std::filesystem::path& file, office::StoreKind kind, const office::Gap& gap);
 /// Makes the node's record allow the store that is in `data_dir` now. This ends the report of a loss, so call it only
 /// when the file is in place. Fails with STORE_IO. REQUIRES: the node is stopped.
 Result<void> adopt_store(const std::filesystem::path& data_dir, office::StoreKind kind);

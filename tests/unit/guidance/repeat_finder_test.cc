@@ -63,6 +63,21 @@ TEST_F(RepeatedCertificates, DifferOnlyInNumberDatesAndDigest) {
     EXPECT_EQ(check(issue(2, boost::json::parse(other).as_object())), "") << other;
 }
 
+TEST_F(RepeatedCertificates, MayOmitAnOptionalField) {
+  sign(issue(1));
+  for (const char* field : {"exporter_trader", "importer_trader", "origin"}) {
+    EXPECT_EQ(check(issue(2, {{field, ""}})), "repeat BW-0000001") << field;
+    RepeatFinder repeats;
+    EXPECT_EQ(check(repeats, issue(2, {{field, ""}})), "");
+    EXPECT_EQ(check(repeats, issue(3)), "repeat_row BW-0000002") << field;
+  }
+  EXPECT_EQ(check(issue(2, {{"zone", "NORTH"}})), "repeat BW-0000001");
+  RepeatFinder repeats;
+  EXPECT_EQ(check(repeats, issue(2, {{"importer_trader", "EC-ONE"}})), "");
+  EXPECT_EQ(check(repeats, issue(3, {{"importer_trader", "EC-OTHER"}})), "");
+  EXPECT_EQ(check(repeats, issue(4, {{"importer_trader", "EC-ONE"}})), "repeat_row BW-0000002");
+}
+
 TEST_F(RepeatedCertificates, WithTheSameDigestNeedNotHaveTheSameGoodsOrDate) {
   const std::string digest = test::digest_of('a');
   sign(issue(1, {{"private_digest", digest}}));

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "node/office/gaps.h"
 #include "node/office/invitations.h"
 #include "node/office/notes.h"
 #include "tests/unit/office/office_fixture.h"
@@ -77,6 +78,20 @@ TEST_F(OfficeStore, SkipsTheIdsThatAnotherCopyMayHaveAssigned) {
   advance_ms(kDayMs);
   store_.skip_ids(now_).value();
   EXPECT_GT(next_id(), first + kInvitationsPerDayMax);
+}
+
+TEST_F(OfficeStore, ReportsAGapForALimitedTime) {
+  EXPECT_FALSE(accepted(get(kTrader, "companies")).contains("gaps"));
+  const TimeMs backup{now_.value - kDayMs};
+  const boost::json::object restore{{"from", format_time(backup)}, {"to", format_time(now_)}};
+  record_gap(store_, {backup, now_}).value();
+  advance_ms(kDayMs);
+  const boost::json::object loss{{"to", format_time(now_)}};
+  record_gap(store_, {std::nullopt, now_}).value();
+  EXPECT_EQ(accepted(get(kTrader, "companies")).at("gaps"), (boost::json::array{loss, restore}));
+  EXPECT_EQ(store_.number("PRAGMA user_version").value(), 1);
+  advance_ms(kGapNoticeMs);
+  EXPECT_FALSE(accepted(get(kOfficer, "companies")).contains("gaps"));
 }
 
 TEST_F(OfficeStore, UndoesAFailedTransaction) {

@@ -4,7 +4,8 @@ export const concernTexts = {
   concerns_view_source: 'View the source',
   concerns_stop_notice: 'To confirm the receipt despite the stop, you must state that decision when you sign.',
   concerns_decision: 'I have read the stop above, and I have decided to sign anyway.',
-  concerns_arose: 'A new concern arose while you were reading, so nothing was signed. Check the review again.',
+  concerns_arose: 'A new concern or warning arose while you were reading, so nothing was signed. Check the ' +
+      'review again.',
   paper_concerns: 'Open concerns at the time of printing. {list}.',
   paper_concern_of_source: '{title} (in a source of these goods)',
   paper_concerns_unchecked: 'The ledger could not be checked for concerns at the time of printing.',

@@ -23,5 +23,11 @@ export const frameTexts = {
   load_failed: 'This could not be loaded.',
   retry_would_discard: 'Loading it now would discard your input. Finish your work on this page first.',
   page_incomplete: 'Some information on this page could not be loaded.',
+  records_restored: 'The office’s records were restored on {to} from a backup of {from}. If anything was ' +
+      'entered between these times, it is missing.',
+  records_lost: 'The office has lost records. Anything that was entered before {time} may be missing.',
+  records_gap_advice: 'Check applications, company details and messages from that period. Applications that ' +
+      'were rejected or withdrawn then, and links that were cancelled, may be open again. ' +
+      'Certificates on the ledger are not affected.',
   not_reported: 'Not reported',
 };

@@ -29,6 +29,8 @@ export const publicEnglish = {
       'hold the goods and report the certificate as altered.',
   as_of: 'As of {time}.',
   asking: 'Checking the ledger…',
+  office_unavailable: 'This server cannot use the office’s private records at the moment. If this continues, ' +
+      'tell the server’s administrator.',
   no_answer: 'The server is not responding. Nothing was lost. Try again.',
   no_line: 'You are offline, so the ledger cannot be reached.',
   code_incomplete: 'NOT FULLY CHECKED',

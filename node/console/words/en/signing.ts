@@ -64,8 +64,13 @@ export const signingTexts = {
   earlier_resend_text: 'You can send the same signature again. The ledger accepts each signature only once.',
   earlier_resend: 'Send again',
   earlier_more: 'Further entries: {count}',
-  earlier_differs:
-      'This is not the same action as the earlier one at the top of this page, which may still be recorded.',
+  earlier_repeat: 'Your signature was not sent again. Send it only if these are different goods. Otherwise,' +
+      ' let it expire.',
+  earlier_resend_anyway: 'Send despite the warning',
+  earlier_number_taken: 'Another certificate now has the number {number}, so this signature can never be ' +
+      'recorded. Before you sign again, check that it is not for the same goods.',
+  earlier_differs: 'I have checked that this signature and the earlier one at the top of this page cannot ' +
+      'record the same action twice.',
   earlier_read_first:
       'This action has not been signed. First read about your earlier signature at the top of this page.',
   signature_not_stored:
