@@ -305,10 +305,9 @@ void examine_disk(const runtime::Configuration& configuration, Report& report) {
 }
 
 /// Returns a text such as "the notes are intact (notes: 3)".
-std::string describe_intact_store(const std::filesystem::path& file, office::StoreKind kind) {
+std::string describe_intact_store(const office::RecordCounts& records, office::StoreKind kind) {
   std::string counts;
-  for (const auto& [label, count] : office::count_records(file, kind).value_or(office::RecordCounts{}))
-    absl::StrAppend(&counts, counts.empty() ? "" : ", ", label, ": ", count);
+  for (const auto& [label, count] : records) absl::StrAppend(&counts, counts.empty() ? "" : ", ", label, ": ", count);
   return absl::StrCat(kind == office::StoreKind::kOffice ? "the records of companies and applications" : "the notes",
                       " are intact (", counts, ")");
 }
@@ -320,7 +319,7 @@ void examine_private_data(const runtime::private_data::Places& places, Report& r
     if (!finding.problem.empty()) report.problem(subject.c_str(), finding.problem);
     for (const office::StoreKind kind : private_data::kStoreKinds)
       if (finding.problem.empty() && finding.part == private_data::part_of(kind))
-        report.ok(subject.c_str(), describe_intact_store(finding.file, kind));
+        report.ok(subject.c_str(), describe_intact_store(finding.counts, kind));
   }
   const std::string losses = read_file(private_data::accepted_losses_file(places.data_dir)).value_or("");
   for (const auto line : absl::StrSplit(losses, '\n', absl::SkipEmpty())) report.note("past loss", std::string(line));

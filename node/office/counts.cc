@@ -25,9 +25,13 @@ constexpr std::array kCountedTables{
 
 Result<RecordCounts> count_records(const std::filesystem::path& file, StoreKind kind) {
   TRY_ASSIGN(auto store, Store::open(file, kind));
+  return count_records(store);
+}
+
+Result<RecordCounts> count_records(Store& store) {
   RecordCounts counts;
   for (const CountedTable& counted : kCountedTables) {
-    if (counted.kind != kind) continue;
+    if (counted.kind != store.kind()) continue;
     TRY_ASSIGN(const auto count, store.number("SELECT count(*) FROM " + std::string(counted.table)));
     counts.emplace_back(counted.label, count);
   }

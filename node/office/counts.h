@@ -14,6 +14,8 @@ namespace kimberlite::office {
 /// The number of records of each sort, such as {"companies", 12}.
 using RecordCounts = std::vector<std::pair<std::string, std::int64_t>>;
 
+/// Fails as the store does. Not thread-safe, like the store.
+Result<RecordCounts> count_records(Store& store);
 /// Changes no record. Fails as Store::open() does.
 Result<RecordCounts> count_records(const std::filesystem::path& file, StoreKind kind);
 

@@ -78,10 +78,10 @@ Result<Store> Store::connect(const std::filesystem::path& file, StoreKind kind, 
                   std::to_string(kStoreFormat));
 }
 
-Result<Store> Store::open(const std::filesystem::path& file, StoreKind kind) {
+Result<Store> Store::open(const std::filesystem::path& file, StoreKind kind, tables::Database::Mode mode) {
   if (std::error_code status; !std::filesystem::exists(file, status) && !status)
     return fail(Reason::STORE_CORRUPT, file.string(), "the file is missing");
-  TRY_ASSIGN(auto store, connect(file, kind, tables::Database::Mode::kWrite));
+  TRY_ASSIGN(auto store, connect(file, kind, mode));
   TRY_ASSIGN(const bool is_complete, store.has_tables());
   if (!is_complete) return other_kind_of_database();
   return store;

@@ -41,7 +41,8 @@ class Store {
 
   /// Opens an existing file. A missing or empty one is an error, because its records may have been lost. Fails with
   /// STORE_NEWER_FORMAT if a later release wrote it.
-  static Result<Store> open(const std::filesystem::path& file, StoreKind kind = StoreKind::kOffice);
+  static Result<Store> open(const std::filesystem::path& file, StoreKind kind = StoreKind::kOffice,
+                            tables::Database::Mode mode = tables::Database::Mode::kWrite);
   /// Like open(), but first creates a missing or empty file, with mode 0600.
   static Result<Store> create(const std::filesystem::path& file, StoreKind kind = StoreKind::kOffice);
 
@@ -52,6 +53,7 @@ class Store {
   /// then run the work a second time.
   Result<void> read(const Work& work);
 
+  [[nodiscard]] StoreKind kind() const { return kind_; }
   /// Returns the number of transactions that have changed the file. An older copy of the file has a lower number.
   Result<std::int64_t> write_count();
   /// Reads the whole file, and checks its pages and indexes.

@@ -1,5 +1,6 @@
 #include "node/tables/sqlite.h"
 
+#include <absl/strings/str_replace.h>
 #include <fcntl.h>
 #include <sqlite3.h>
 #include <unistd.h>
@@ -219,6 +220,19 @@ std::shared_mutex& removal_mutex() {
   return mutex;
 }
 
+/// Returns the arguments with which SQLite opens the file in that mode.
+std::pair<std::string, int> name_and_flags(const std::filesystem::path& file, Database::Mode mode) {
+  if (mode == Database::Mode::kRead) return {file, SQLITE_OPEN_READONLY};
+  if (mode != Database::Mode::kReadUnused) return {file, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE};
+  std::error_code status;
+  for (const char* journal : {"-wal", "-journal"})
+    if (std::filesystem::file_size(file.string() + journal, status) > 0 && !status)
+      return {file, SQLITE_OPEN_READWRITE};
+  const std::string path =
+      absl::StrReplaceAll(std::filesystem::absolute(file, status).string(), {{"%", "%25"}, {"?", "%3f"}, {"#", "%23"}});
+  return {"file://" + path + "?immutable=1", SQLITE_OPEN_READONLY | SQLITE_OPEN_URI};
+}
+
 }  // namespace
 
 Result<void> Database::attach(const std::filesystem::path& file, const std::string& name) {
@@ -233,11 +247,11 @@ Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
   disable_memory_statistics();
   // SQLite would treat a file that was truncated to zero bytes as a new database, which would hide the data loss.
   std::error_code none;
-  if (mode == Mode::kWrite && std::filesystem::file_size(file, none) == 0 && !none)
+  if ((mode == Mode::kWrite || mode == Mode::kReadUnused) && std::filesystem::file_size(file, none) == 0 && !none)
     return fail(Reason::STORE_CORRUPT, file.string(), "the file is empty");
   sqlite3* opened = nullptr;
-  const int flags = mode == Mode::kRead ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE;
-  const int code = sqlite3_open_v2(file.c_str(), &opened, flags | SQLITE_OPEN_NOMUTEX, nullptr);
+  const auto [name, flags] = name_and_flags(file, mode);
+  const int code = sqlite3_open_v2(name.c_str(), &opened, flags | SQLITE_OPEN_NOMUTEX, nullptr);
   Database database(opened);
   if (code != SQLITE_OK) return std::unexpected(error_of(opened, file.string()));
   sqlite3_busy_timeout(opened, kBusyMs);
@@ -323,13 +337,13 @@ bool is_inaccessible(const std::filesystem::path& file) {
   return false;
 }
 
-bool is_damaged(const std::filesystem::path& file, std::function<bool()> cancel) {
+bool is_damaged(const std::filesystem::path& file, std::function<bool()> cancel, Database::Mode mode) {
   if (is_inaccessible(file)) return true;
   std::error_code none;
   const auto bytes = std::filesystem::file_size(file, none);
   if (none) return false;
   if (bytes == 0) return true;
-  auto database = Database::open(file, Database::Mode::kRead);
+  auto database = Database::open(file, mode);
   if (!database) return database.error().reason == Reason::STORE_CORRUPT;
   database->cancel_when(std::move(cancel));
   auto check = database->prepare("PRAGMA integrity_check(1)");

@@ -72,10 +72,11 @@ struct ColumnDefinition {
 
 class Database {
  public:
-  enum class Mode { kRead, kWrite, kWriteAllowEmpty };
+  enum class Mode { kRead, kWrite, kWriteAllowEmpty, kReadUnused };
   /// Opens a database. Fails with STORE_CORRUPT if the file is not a database, and with STORE_IO if it cannot be opened
   /// or, in `kRead` mode, has no tables yet. `kWrite` creates a missing file, but rejects an empty one as
-  /// STORE_CORRUPT. `kWriteAllowEmpty` treats an empty file as a new database.
+  /// STORE_CORRUPT. `kWriteAllowEmpty` treats an empty file as a new database. `kReadUnused` is for a database that
+  /// no program is using. It creates no journal and needs no writable disk, unless a crash has left a journal to apply.
   static Result<Database> open(const std::filesystem::path& file, Mode mode);
 
   /// Attaches another database file as `name`, which is embedded in SQL and must not be user input. Fails with
@@ -124,7 +125,8 @@ bool is_inaccessible(const std::filesystem::path& file);
 
 /// Returns true if the database is corrupt or inaccessible, and so must be rebuilt. Reads the whole file. Returns false
 /// if the check is inconclusive, such as for a locked file, or if `cancel` interrupts it.
-bool is_damaged(const std::filesystem::path& file, std::function<bool()> cancel);
+bool is_damaged(const std::filesystem::path& file, std::function<bool()> cancel,
+                Database::Mode mode = Database::Mode::kRead);
 
 /// Returns true if another connection's lock keeps readers out of the database for all of `wait`.
 bool is_locked(const std::filesystem::path& file, std::chrono::milliseconds wait);

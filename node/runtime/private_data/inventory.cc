@@ -7,6 +7,7 @@
 
 #include "proto/base/encoding.h"
 #include "proto/confidential/keyring.h"
+#include "storage/read_only_store.h"
 
 namespace kimberlite::runtime::private_data {
 namespace {
@@ -25,8 +26,10 @@ std::string how_to_accept(std::string_view part) {
 
 std::optional<Finding> inspect_store(const Places& places, office::StoreKind kind) {
   if (!read_database_record(places.data_dir, part_of(kind)) && !has_content(places.file(kind))) return std::nullopt;
-  const auto store = open_and_check(places, kind);
-  return Finding{part_of(kind), places.file(kind), store ? "" : store_problem(places, kind, store.error())};
+  auto store = open_and_check(places, kind);
+  auto counts = store ? office::count_records(*store) : std::unexpected(store.error());
+  if (!counts) return Finding{part_of(kind), places.file(kind), store_problem(places, kind, counts.error())};
+  return Finding{part_of(kind), places.file(kind), "", *std::move(counts)};
 }
 
 std::optional<Finding> inspect_viewing_keys(const Places& places) {
@@ -41,7 +44,8 @@ std::optional<Finding> inspect_viewing_keys(const Places& places) {
 
 }  // namespace
 
-std::vector<Finding> inspect(const Places& places) {
+std::vector<Finding> inspect(Places places) {
+  if (!storage::is_in_use(places.data_dir / "store")) places.mode = tables::Database::Mode::kReadUnused;
   std::vector<Finding> findings;
   for (auto finding :
        {inspect_store(places, office::StoreKind::kOffice), inspect_store(places, office::StoreKind::kNotes),
@@ -53,7 +57,7 @@ std::vector<Finding> inspect(const Places& places) {
 Result<office::Store> open_recorded(const Places& places, office::StoreKind kind) {
   // The record is written after each commit. Read in this order, it is never ahead of an intact file.
   const DatabaseRecord record = read_database_record(places.data_dir, part_of(kind)).value_or(DatabaseRecord{});
-  TRY_ASSIGN(auto store, office::Store::open(places.file(kind), kind));
+  TRY_ASSIGN(auto store, office::Store::open(places.file(kind), kind, places.mode));
   if (record.is_replaced)
     return fail(Reason::STORE_CORRUPT, places.file(kind).string(),
                 "the node started with an empty data folder although its key had voted before, so a disk may not be "
@@ -90,7 +94,7 @@ std::optional<Finding> inspect_refusals(const Places& places) {
   const auto record = read_database_record(places.data_dir, kRefusalsPart);
   if (!record && !has_content(file)) return std::nullopt;
   const bool is_lost = (record && record->is_replaced) || !has_content(file) ||
-                       (!tables::is_inaccessible(file) && tables::is_damaged(file, [] { return false; }));
+                       (!tables::is_inaccessible(file) && tables::is_damaged(file, [] { return false; }, places.mode));
   if (!is_lost) return Finding{kRefusalsPart, file, ""};
   return Finding{kRefusalsPart, file,
                  absl::StrCat("the list of events that this node rejected, in ", file.string(),

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "node/office/counts.h"
 #include "node/office/gaps.h"
 #include "node/office/store.h"
 #include "node/runtime/private_data/records.h"
@@ -38,6 +39,7 @@ struct Places {
   std::filesystem::path data_dir;
   std::filesystem::path viewing_keys_dir;
   Digest chain_id;
+  tables::Database::Mode mode = tables::Database::Mode::kWrite;  ///< how to open the databases
 
   [[nodiscard]] std::filesystem::path file(office::StoreKind kind) const { return data_dir / office::file_name(kind); }
   [[nodiscard]] std::filesystem::path refusals_file() const { return data_dir / "tables" / "refusals.sqlite"; }
@@ -45,13 +47,14 @@ struct Places {
 
 struct Finding {
   std::string_view part;
-  std::filesystem::path file;  ///< the part's file or folder
-  std::string problem;         ///< a warning that names the fix; empty if the part is usable
+  std::filesystem::path file;        ///< the part's file or folder
+  std::string problem;               ///< a warning that names the fix; empty if the part is usable
+  office::RecordCounts counts = {};  ///< for a usable store
 };
 
 /// Checks every part that exists or has existed, and reads the databases whole. The node may be running. Creates no
 /// file, and changes no record.
-std::vector<Finding> inspect(const Places& places);
+std::vector<Finding> inspect(Places places);
 
 /// Opens a store, unless the node's record shows that the file lacks records. Fails as office::Store::open() does, and
 /// with STORE_CORRUPT for such a file.

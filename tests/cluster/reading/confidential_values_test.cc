@@ -293,7 +293,9 @@ TEST_F(ConfidentialValues, NoResponseConfirmsAGuess) {
     EXPECT_EQ(responses_to_guess(client, kPrice), responses_to_guess(client, kWrongGuess)) << client.name;
 
   const auto outlier = [](const Client& client) {
-    return json::serialize(complete("BW", client, office("BW"), issue("BW", "IN", 50, "1.00")).at("doubts"));
+    json::object event = issue("BW", "IN", 50, "1.00");
+    event["parcels"] = 2;  // so that it repeats no certificate
+    return json::serialize(complete("BW", client, office("BW"), event).at("doubts"));
   };
   EXPECT_THAT(outlier(office("BW")), HasSubstr("the usual price is US$ 1234.56"));
   for (const Client& client : log_readers()) EXPECT_EQ(outlier(client), "[]") << client.name;
