@@ -60,7 +60,10 @@ class Machine:
     def make_disk(self):
         with self.image.open("wb") as image:
             image.truncate(512 << 20)
-        return run("sh", "-c", 'mkfs.ext4 -q "$0" && mount -o loop "$0" "$1"', self.image, DATA, check=False).returncode == 0
+        return (
+            run("sh", "-c", 'mkfs.ext4 -q "$0" && mount -o loop "$0" "$1"', self.image, DATA, check=False).returncode
+            == 0
+        )
 
     def command(self, *words, check=True):
         return run(self.daemon, *words, *CONFIG, check=check)
@@ -140,8 +143,12 @@ class Office:
 
     def apply(self):
         carats = f"{next(self.serials)}.00"
-        body = {"action": "submit", "event": {"importer": "IN", "carats": carats, "usd": "900.00"},
-                "consignee": CONSIGNEE, "request_id": self.random.randbytes(16).hex()}
+        body = {
+            "action": "submit",
+            "event": {"importer": "IN", "carats": carats, "usd": "900.00"},
+            "consignee": CONSIGNEE,
+            "request_id": self.random.randbytes(16).hex(),
+        }
         response = self.ask(TRADER, "office/applications", body)
         if response and self.random.random() < 0.3:  # The response is lost, and the trader tries again.
             self.done["lost responses"] += 1
@@ -162,19 +169,49 @@ class Office:
     def approve(self):
         if not (application := self.pick(self.applications("submitted"))):
             return
-        number, carats, envelope = application.get("number") or self.free_number(), application["event"]["carats"], self.scratch()
+        number, carats, envelope = (
+            application.get("number") or self.free_number(),
+            application["event"]["carats"],
+            self.scratch(),
+        )
         if not self.change(OFFICER, application, "reserve", number=number):
             return
         self.signed_numbers.add(number)
-        run("kimberlite", "issue", number, "--importer", "IN", "--basis", "production", "--origin", "BW", "--carats", carats,
-            "--usd", "900.00", "--parcels", 1, "--hs", f"710231:{carats}:900.00", "--exporter-trader", "BW-TRADER-01",
-            "--importer-trader", "IN-TRADER-01", "--private-digest", application["private_digest"], "--save", envelope)
+        run(
+            "kimberlite",
+            "issue",
+            number,
+            "--importer",
+            "IN",
+            "--basis",
+            "production",
+            "--origin",
+            "BW",
+            "--carats",
+            carats,
+            "--usd",
+            "900.00",
+            "--parcels",
+            1,
+            "--hs",
+            f"710231:{carats}:900.00",
+            "--exporter-trader",
+            "BW-TRADER-01",
+            "--importer-trader",
+            "IN-TRADER-01",
+            "--private-digest",
+            application["private_digest"],
+            "--save",
+            envelope,
+        )
         fate = self.random.choices(["answered", "response lost", "request lost", "power cut"], [4, 2, 2, 1])[0]
         if fate != "answered":
             self.done["lost responses"] += 1
             self.unanswered.append((application, number, envelope))
         if fate == "power cut":
-            with subprocess.Popen(["kimberlite", "send", envelope], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as client:
+            with subprocess.Popen(
+                ["kimberlite", "send", envelope], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
+            ) as client:
                 time.sleep(self.random.random() * 0.06)
                 client.kill()
                 self.cut_power()
@@ -209,13 +246,32 @@ class Office:
     def enrol(self):
         if self.links and (response := self.submit_key(*(link := self.links.pop(0)))):
             key = response["invitation"]
-            run("kimberlite", "key", "register", key["public_key"], "--as", "BW", "--office", "BW-AUTHORITY", "--kind", "trader",
-                "--holder", key["trader"], "--proof", key["proof"], "--private-digest", key["private_digest"], "--yes")
+            run(
+                "kimberlite",
+                "key",
+                "register",
+                key["public_key"],
+                "--as",
+                "BW",
+                "--office",
+                "BW-AUTHORITY",
+                "--kind",
+                "trader",
+                "--holder",
+                key["trader"],
+                "--proof",
+                key["proof"],
+                "--private-digest",
+                key["private_digest"],
+                "--yes",
+            )
             self.used_links.append(link)
 
     def write_note(self):
         text = f"Note {next(self.serials)}"
-        self.acknowledge("notes", "note", self.ask(OFFICER, "office-notes", {"about": "BW-0000001", "text": text})["id"], text)
+        self.acknowledge(
+            "notes", "note", self.ask(OFFICER, "office-notes", {"about": "BW-0000001", "text": text})["id"], text
+        )
 
     def back_up(self):
         folder = self.scratch()
@@ -245,7 +301,8 @@ class Office:
         if not applications or not invitations:
             return None
         return {("application", one["id"], one["event"]["carats"]) for one in applications["applications"]} | {
-            ("invitation", one["id"], one["trader"]) for one in invitations["invitations"]}
+            ("invitation", one["id"], one["trader"]) for one in invitations["invitations"]
+        }
 
     def lose_file(self):
         part = self.random.choice(["office", "notes"])
@@ -275,8 +332,19 @@ class Office:
                 acknowledged &= stored
 
     def work(self):
-        weights = {self.apply: 12, self.revise: 5, self.approve: 14, self.send_again: 3, self.invite: 4, self.enrol: 3,
-                   self.write_note: 3, self.back_up: 4, self.restore: 4, self.cut_power: 2, self.lose_file: 2}
+        weights = {
+            self.apply: 12,
+            self.revise: 5,
+            self.approve: 14,
+            self.send_again: 3,
+            self.invite: 4,
+            self.enrol: 3,
+            self.write_note: 3,
+            self.back_up: 4,
+            self.restore: 4,
+            self.cut_power: 2,
+            self.lose_file: 2,
+        }
         self.back_up()
         for step in self.random.choices(list(weights), list(weights.values()), k=STEPS):
             step()
@@ -286,7 +354,9 @@ class Office:
         for carats, count in weights_issued.items():
             if count > 1:
                 print(f"FAULT second certificate: the parcel of {carats} ct has {count}")
-        assert len(self.done) > len(weights) and len(weights_issued) >= 5 and self.used_links, "the seed does too little"
+        assert (
+            len(self.done) > len(weights) and len(weights_issued) >= 5 and self.used_links
+        ), "the seed does too little"
         cut = "with a real file system" if self.machine.has_disk else "that only kill the node"
         print(f"{weights_issued.total()} certificates, power cuts {cut}, {dict(self.done)}")
 

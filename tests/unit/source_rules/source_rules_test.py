@@ -196,7 +196,7 @@ class BadTrees(unittest.TestCase):
                     self.assert_breaks("durable-files", path, f"void f() {{ {call}; }}\n")
             allowed = {path: f"void f() {{ {call}; }}\n" for path in (source_rules.DURABLE_FILES, "tests/world/x.cc")}
             self.assertEqual(self.rules_broken_by(allowed), [])
-        harmless = '#include <fstream>\nstd::ifstream a; int b = link(c) + ::unlink(d) + e.rename(f);  // rename(g)\n'
+        harmless = "#include <fstream>\nstd::ifstream a; int b = link(c) + ::unlink(d) + e.rename(f);  // rename(g)\n"
         self.assertEqual(self.rules_broken_by({"cli/home/x.cc": harmless}), [])
 
     def test_pragma_once(self):
