@@ -106,7 +106,8 @@ bool RepeatFinder::add_rows(const std::string& query, Candidates& candidates) co
     candidates.by_digest.emplace(text_at(*row, "private_digest"), candidates.rows.size());
     candidates.rows.push_back({.number = text_at(*row, "number"), .importer = text_at(*row, "importer")});
   }
-  return !found->is_stale;
+  // A search that fills its page may have more rows.
+  return !found->is_stale && (is_bulk_ || rows->get_array().size() < kSearchedRowsMax);
 }
 
 RepeatFinder::Candidates& RepeatFinder::candidates_for(const SigningParty& signer, const v1::CertificateIssue& issue) {

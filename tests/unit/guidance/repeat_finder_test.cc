@@ -158,6 +158,14 @@ TEST_F(RepeatedCertificates, AreReportedAsUncheckedIfTheTablesAreMalformedOrStal
   EXPECT_EQ(check_with(R"({"rows":[7,{},{"number":7,"weight_centicarats":1}]})"), "");
 }
 
+TEST_F(RepeatedCertificates, AreReportedAsUncheckedIfASearchFillsItsPage) {
+  for (std::uint64_t number = 1; number <= 16; ++number) {
+    EXPECT_EQ(check(issue(99)), "") << number;
+    sign(priced(number, test::kValue + 1));
+  }
+  EXPECT_EQ(check(issue(99)), "repeat_unchecked ");
+}
+
 TEST_F(RepeatedCertificates, AreLookedUpAgainAfterAFailureButNotForEveryRow) {
   constexpr std::int64_t kRows = 10;
   for (const int failures : {1, 99}) {
