@@ -230,7 +230,8 @@ Result<void> run_restore(const std::string& file, const BackupArguments& argumen
   print_outcome(restored);
   warn_about_tls(tls_problem_of(configuration));
   if (!contents.manifest().omitted.empty())
-    std::cout << "WARNING: NOT RESTORED: the parts that are marked OMITTED. Keep your earlier backups, and see "
+    std::cout << "WARNING: NOT RESTORED: the parts that are marked OMITTED, unless their records are counted above. "
+                 "Keep your earlier backups, and see "
                  "manual/operations/private-data.md.\n";
   const Signature proof =
       restored.node_key.sign_tagged(kKeyClaimTag, key_claim({}, configuration.participant, kNodeKeyUse));

@@ -1,6 +1,7 @@
 #include "node/commands/folder_owner.h"
 
 #include <grp.h>
+#include <pwd.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -32,8 +33,11 @@ Result<void> as_folder_owner(const std::filesystem::path& folder, const std::fun
   if (!owner) return work();
   const gid_t group = getegid();
   std::vector<gid_t> groups(static_cast<std::size_t>(std::max(getgroups(0, nullptr), 0)));
-  // Root's other groups would let the work read more than the owner can. Some containers forbid changing them.
-  const bool left_groups = getgroups(static_cast<int>(groups.size()), groups.data()) > 0 && setgroups(0, nullptr) == 0;
+  // The work must read what the owner can, and no more. Some containers forbid changing the groups.
+  const passwd* account = getpwuid(owner->user);
+  const bool left_groups = getgroups(static_cast<int>(groups.size()), groups.data()) >= 0 &&
+                           (account != nullptr ? initgroups(std::string(account->pw_name).c_str(), account->pw_gid)
+                                               : setgroups(0, nullptr)) == 0;
   const bool switched = setegid(owner->group) == 0 && seteuid(owner->user) == 0;
   Result<void> done = switched ? work()
                                : fail(Reason::STORE_IO, folder.string(),
