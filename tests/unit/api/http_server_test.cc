@@ -15,6 +15,7 @@
 #include <thread>
 #include <vector>
 
+#include "node/registers/process/reader_process.h"
 #include "node/tables/sqlite.h"
 #include "tests/unit/api/http_client.h"
 #include "tests/unit/api/log_fixture.h"
