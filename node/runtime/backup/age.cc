@@ -18,6 +18,7 @@
 
 #include "proto/base/child_process.h"
 #include "proto/base/files.h"
+#include "proto/base/text_file.h"
 
 namespace kimberlite::runtime::backup {
 namespace {
@@ -142,7 +143,7 @@ Result<AgeIdentity> AgeIdentity::read(const std::filesystem::path& file) {
   TRY(find_age());
   TRY_ASSIGN(auto keys, content_of(file_source(file)));
   if (!keys.starts_with("age-encryption.org/") && !keys.starts_with("-----BEGIN AGE ENCRYPTED FILE"))
-    return AgeIdentity(std::move(keys));
+    return AgeIdentity(normalize_text_file(keys));
   const AgeRun unlock{{"--decrypt"}, keys, file.string(), "Run the command on a terminal, and enter the passphrase."};
   TRY_ASSIGN(auto unlocked, content_of([&unlock](const Sink& sink) { return run_age(unlock, sink); }));
   return AgeIdentity(std::move(unlocked));
