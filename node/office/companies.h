@@ -31,7 +31,7 @@ Result<std::vector<Company>> visible_companies(Session& session);
 /// Adds or changes a company. Fails with EXISTS_ALREADY if `is_new` and the pseudonym has a company, with RECORD_FULL
 /// at kCompaniesMax, and with NOT_A_PARTICIPANT if a trader changes more than its own contact details. If it
 /// changes or removes an e-mail address, it cancels the company's invitations whose keys are not on the ledger, because
-/// their links may have reached a stranger. Returns the number of those invitations.
+/// their links may have reached the wrong person. Returns the number of those invitations.
 Result<std::int64_t> save_company(Session& session, const Company& company, bool is_new);
 
 /// Returns the known foreign parties of these certificates. A trader gets only those of certificates that name it.

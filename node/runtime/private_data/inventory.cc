@@ -139,7 +139,7 @@ std::string keys_problem(const Places& places, const KeysRecord& missing) {
   if (missing.empty()) return {};
   return absl::StrCat(places.viewing_keys_dir.string(), " no longer has ", describe_keys(missing),
                       ", so the node cannot open all of your values: copy the files there from your home folder or a "
-                      "backup. If they are gone for good, ",
+                      "backup. If no copy is left, ",
                       how_to_accept(kViewingKeysPart));
 }
 
