@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 #include <vector>
+#include <map>
 
 namespace kimberlite::registers {
 
@@ -19,6 +20,7 @@ struct Row {
 
   /// Whether any cell that is not blank is struck through, wholly or in part. Conditional formatting is not evaluated.
   bool struck = {};
+  bool hidden = {};  ///< whether the workbook hides the row, filters it out or gives it no height
 
   [[nodiscard]] bool is_merged(std::size_t cell) const { return cell < merged.size() && merged[cell]; }
   [[nodiscard]] bool is_exact(std::size_t cell) const { return cell < exact.size() && exact[cell]; }
@@ -35,6 +37,9 @@ struct Grid {
   std::vector<Row> rows;                   ///< all rows that are not blank
   bool hidden = {};                        ///< whether the workbook hides the sheet
   std::vector<CellComment> comments = {};  ///< in line order
+  /// By column, from 0: the code of another dollar than the US dollar, such as "CAD", that a cell's format states
+  /// although it shows only "$".
+  std::map<std::size_t, std::string> other_dollars = {};
 };
 
 }  // namespace kimberlite::registers

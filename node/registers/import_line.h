@@ -9,6 +9,8 @@
 #include <optional>
 #include <string>
 
+#include "node/registers/company_details.h"
+#include "node/registers/value_marks.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 
@@ -36,6 +38,13 @@ struct ImportLine {
   /// In a register of imports: the cert.record that must precede `event` if the exporter does not use the ledger, or
   /// the reason why the row supplies none. Null in other files, and under rules that record no printed certificates.
   std::shared_ptr<ImportLine> printed;
+  /// The marks of `event`, or null if it has none. Lines with the same marks share one object.
+  std::shared_ptr<const ValueMarks> marks;
+  /// The consignee of an export or the consignor of an import, or null if the row names none.
+  std::shared_ptr<const CompanyDetails> foreign_party;
+  /// What the row states about an existing certificate besides `event`, as a serialized v1::CertificateRecord with only
+  /// those fields. It is compared with the ledger, and is never signed. Empty if the row states nothing more.
+  std::string stated;
   bool has_declared_weight = false;  ///< whether the register lists the printed weight apart from the received one
   bool has_generated_keys = false;   ///< whether the import added keys to the admission in `event`
 };

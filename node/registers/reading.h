@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "node/registers/company_details.h"
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/question.h"
 
@@ -73,6 +74,8 @@ struct SheetReading {
   std::vector<ListedText> texts;
   std::set<std::string> notices;
   Totals totals;
+  /// The names and addresses that the sheet gives for the office's own traders, by pseudonym.
+  std::map<std::string, CompanyDetails> companies;
 
   /// Adds a question, unless it is already open or `limit` questions of its kind are.
   void ask(Question question, std::size_t limit = kQuestionsMax);

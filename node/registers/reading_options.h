@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <functional>
 
 #include "node/registers/mapping/saved_maps.h"
 #include "node/registers/sheet/table.h"
@@ -29,6 +30,12 @@ struct ReadingOptions {
   /// the network's rules version, which decides whether columns can hold the dates of shipment and receipt
   std::uint32_t rules_version = kFirstRulesVersion;
   CompanyNames companies = {};  ///< the companies that a sheet may name instead of their pseudonyms
+  /// Returns true if some participant has registered this pseudonym. It is called once for each cell text that could be
+  /// either a pseudonym or a name. If it is empty, such a text is asked about.
+  std::function<bool(const std::string& pseudonym)> is_registered = {};
+  /// Returns true if the participant does not use the ledger, and so has no traders. It is called at most once for each
+  /// participant, and may be empty.
+  std::function<bool(const std::string& participant)> is_unconnected = {};
 };
 
 }  // namespace kimberlite::registers
