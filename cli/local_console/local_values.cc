@@ -101,6 +101,7 @@ Result<void> add_verdicts(const NodeAddress& node, const std::string& node_parti
     for (const char* key : {"concerns", "unchecked", "stops"}) entries[at]->erase(key);
     for (const char* key : {"refusal", "on_ledger", "concerns", "unchecked", "stops"})
       if (verdict != nullptr && verdict->contains(key)) (*entries[at])[key] = verdict->at(key);
+    if (entries[at]->contains("refusal") || entries[at]->contains("on_ledger")) entries[at]->erase("bytes");
   }
   return {};
 }

@@ -23,6 +23,7 @@
 #include "proto/base/printable.h"
 #include "proto/base/stale_node.h"
 #include "proto/messages/event.h"
+#include "proto/messages/strict.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::guidance {
@@ -210,8 +211,9 @@ class RequestCompleter {
       outcome = std::unexpected(to_sign.error());
     else if (request_.dry_run_key)
       outcome = apply(*to_sign, *request_.dry_run_key, is_left_out);
-    if (outcome) return entry;
-    if (request_.dry_run_key && is_repeated(*one.event, completed.event))
+    if (outcome)
+      entry["bytes"] = to_hex(serialize_canonical(*to_sign));
+    else if (request_.dry_run_key && is_repeated(*one.event, completed.event))
       entry["on_ledger"] = true;
     else if (request_.dry_run_key && !context_.status.is_progressing)
       return std::unexpected(stale_node_error(context_.status.why));

@@ -96,7 +96,8 @@ struct CompletionContext {
 
 /// Returns {"events": [{"event": {...}, "filled": ["usd"], "doubts": [...]}, ...]}. "event" is the event to sign,
 /// "filled" names the fields that were filled in, and "doubts" lists warnings. Each entry also has the other keys of
-/// add_to_json() in concerns/advice.h.
+/// add_to_json() in concerns/advice.h. Unless it has "refusal" or "on_ledger", it has "bytes": the canonical v1::Event
+/// of "event", in hex.
 ///
 /// A dry run applies the events in order. An event that the ledger would refuse then also has "refusal": {"reason":
 /// ..., "field": "carats", "message": ...}. An event that is already on the ledger has "on_ledger": true instead.
