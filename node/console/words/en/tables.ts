@@ -1,6 +1,7 @@
 // The English texts of tables and search.
 export const tableTexts = {
   csv: 'Download CSV',
+  table_workbook: 'Download Excel',
   find: 'Search',
   find_what: 'Certificate, seal or trader',
   find_all: 'All',
