@@ -27,8 +27,6 @@ export const registerTexts = {
   register_total_weight: 'Total weight',
   register_total_value: 'Total value',
   register_price: 'US$ per carat',
-  register_expires: 'Expires',
-  register_period: 'Period',
   register_check: 'Checks',
   register_passed: 'Passed',
   register_has_warning: 'Warning',
@@ -64,15 +62,6 @@ export const registerTexts = {
   register_voided:
       'A certificate with the same details ({id}) was recorded earlier and then voided. Correct or remove this ' +
       'row.',
-  register_contradicts_issue_date:
-      'The date of issue in this row differs from the one recorded for certificate {id}. Correct the row or the ' +
-      'recorded certificate.',
-  register_contradicts_origin:
-      'The countries of origin in this row differ from those recorded for certificate {id}. Correct the row or the ' +
-      'recorded certificate.',
-  register_contradicts_declared_carats:
-      'The declared weight in this row differs from the one recorded for certificate {id}. Correct the row or the ' +
-      'recorded certificate.',
   register_records_only:
       'When you sign, the paper certificate will be recorded, but the receipt will not be confirmed.',
   register_recorded_only: 'The paper certificate was recorded, but the receipt was not confirmed.',
@@ -105,9 +94,8 @@ export const registerTexts = {
   why_unknown_code: 'The code “{name}” was not recognized. Which code should be used for “{field}”?',
   why_ambiguous_company: 'Several companies are named “{name}”. Which trader is meant?',
   why_unknown_company:
-      '“{name}” is not in your office’s list of companies. Which pseudonym (code name) does this trader have on ' +
-      'the ledger?',
-  why_foreign_company: 'Which pseudonym (code name) does the foreign trader “{name}” have on the ledger?',
+      '“{name}” is not in your office’s list of companies. Has your office registered a trader ID for it?',
+  why_foreign_company: 'Has the foreign company “{name}” given you its trader ID?',
   why_total_differs:
       'The total for “{field}” on line {line} is {total}, but the rows above it add up to {sum}. Is a row missing ' +
       'or wrong?',
@@ -124,6 +112,42 @@ export const registerTexts = {
   register_joined: 'Lines combined into one row:',
   register_ignored_columns: 'Columns that are not imported:',
   register_ignored_texts: 'Text that is not imported:',
+  register_marks: 'Values that do not come from the row’s own cells',
+  register_marks_text: 'They are signed like all other values. Select a field to see only the rows where it is marked.',
+  register_search: 'Search by number, country or company',
+  register_filtered: 'Matching rows: {shown} of {count}. The other rows will be signed too.',
+  register_encrypted: 'The values in US dollars go on the ledger in encrypted form.',
+  register_lines: 'Lines {lines}',
+  register_foreign_party: 'Foreign company (stays at your office)',
+  register_names: 'Names and addresses stay at your office',
+  register_names_text:
+      'They will be saved on your own server for the printed certificates, and do not go on the ledger. Names and' +
+      ' addresses that your office already has are kept.',
+  register_names_elsewhere:
+      'The names and addresses in this file will not be saved, because this is not your office’s server. To save ' +
+      'them, import the file again on your own server.',
+  register_names_save: 'Save names and addresses',
+  register_names_saved: 'The names and addresses are saved at your office.',
+  register_names_not_saved: 'The names and addresses could not be saved: {why}',
+  register_name_refused: 'The name and address for {subject} were not saved: {why}',
+  register_name_kept: 'Your office already has other details for {subject}, and keeps them: {kept}',
+  register_contradicts:
+      'This row differs from what was recorded for certificate {id}. Correct the row or the recorded certificate.',
+  register_contradicts_certificate:
+      'This row differs from certificate {id}. Correct the row. If the row is right, contact the office that ' +
+      'entered the certificate.',
+  register_difference: '{column}: the file has “{row}”, but the ledger has “{recorded}”.',
+  register_uncompared:
+      'The column “{column}” was not checked, because the ledger shows you no value to compare it with. Lines: ' +
+      '{lines}.',
+  register_receipt_changed:
+      'The receipt is no longer the one that you checked. Import the file again to check and sign it.',
+  register_suggested: 'For a file with other columns, you answered “{answer}”.',
+  register_use_suggested: 'Use this answer here too',
+  register_trader_hint:
+      'Enter only a registered trader ID, such as BW-TRADER-01. Never enter a company’s name: other governments ' +
+      'can read the ledger, and nothing can be removed from it.',
+  register_no_trader: 'Continue without a trader ID',
   why_unread_column:
       'The column “{name}” was not recognized. It has entries such as “{text}”. Choose what the column contains, or ' +
       'choose “not imported” to skip it.',
@@ -195,6 +219,18 @@ export const registerTexts = {
       'The table has exports, but no imports. Add the imports to the file, or confirm that there were none.',
   why_no_exports:
       'The table has imports, but no exports. Add the exports to the file, or confirm that there were none.',
+  why_hidden_rows: 'Line {line} is hidden in the spreadsheet. What should happen to hidden rows?',
+  why_other_dollar:
+      'The column “{column}” is formatted in another currency ({unit}), but amounts are always imported as US ' +
+      'dollars. If they are not US dollars, convert them in the file first.',
+  why_unknown_choice: '“{name}” was not recognized as a value for “{field}”. What does it mean?',
+  why_empty_measurement:
+      'The column “{name}” has empty cells, for example on line {line}. What should happen to such rows?',
+  why_text_in_column:
+      'Line {line} has no figures, but has “{name}” in the column “{column}”. What should happen to this text?',
+  why_constant_column:
+      'Every row has “{text}” in the column “{name}”. If this changes what the rows mean, correct the file first.' +
+      ' Otherwise choose what the column contains, or choose “not imported”.',
   choice_unit: 'unit of measurement (only rows in carats or US dollars are imported)',
   choice_ignore: 'Ignore it',
   choice_skip_below: 'Skip all rows below it',
@@ -222,9 +258,32 @@ export const registerTexts = {
   choice_declared_carats: 'carats on the certificate',
   choice_declared_usd: 'value on the certificate, in US dollars',
   choice_declared_parcels: 'parcels on the certificate',
+  choice_other_dollar_ignore: 'The amounts are US dollars',
+  choice_hidden_rows_skip: 'Skip them',
+  choice_text_in_column_join: 'Add it to the cell above',
+  choice_declared: 'Use the figure on the certificate',
+  choice_exporter_name: 'exporter’s name (stays at your office)',
+  choice_exporter_address: 'exporter’s address (stays at your office)',
+  choice_importer_name: 'consignee’s name (stays at your office)',
+  choice_importer_address: 'consignee’s address (stays at your office)',
+  choice_source_carats: 'carats drawn from the source',
   left_no_receipt: 'rows without a date of receipt',
   left_section: 'rows that you chose to skip, below a heading or note',
   left_no_figures: 'rows without figures',
   left_other_event: 'statistics that you chose not to import',
   left_other_party: 'figures of other countries',
+  left_hidden: 'hidden rows',
+  left_information: 'listed only for information',
+  mark_default: 'default',
+  mark_default_text: 'Used for every row that has no value of its own.',
+  mark_above: 'row above',
+  mark_above_text: 'Repeated from a row above or from a merged cell.',
+  mark_answer: 'your answer',
+  mark_answer_text: 'Changed by your answer to a question.',
+  mark_company: 'company list',
+  mark_company_text: 'The trader ID that your office has for the company in the cell.',
+  mark_derived: 'derived',
+  mark_derived_text: 'Worked out from other cells.',
+  mark_filled: 'automatic',
+  mark_filled_text: 'Filled in from the ledger, your key or today’s date.',
 };
