@@ -61,10 +61,11 @@ Result<void> GridBuilder::put(std::uint64_t line, std::size_t column, CellValue 
   if (line != last) {
     if (!spend_budget(budget_.rows, 1)) return std::unexpected(too_many_workbook_rows());
     const std::size_t cells = grid_.rows.empty() ? 0 : grid_.rows.back().cells.size();
-    grid_.rows.push_back({.line = line, .cells = {}});
+    grid_.rows.push_back({.line = line, .cells = {}, .hidden = rows_hidden_});
     // reserve the previous row's size, because automatic growth could double the memory use
     grid_.rows.back().cells.reserve(cells);
   }
+  if (!value.other_dollar.empty()) grid_.other_dollars.try_emplace(column, value.other_dollar);
   if (value.struck) struck_cells_.push_back(cell_position(line, column));
   return set(grid_.rows.back(), column, std::move(value));
 }

@@ -60,6 +60,8 @@ class GridBuilder {
   /// Stores a cell, unless it is blank. `line` counts from 1 and `column` from 0. Fails with BAD_REQUEST if the row is
   /// above the previous one, the cell is outside the sheet, or the budget is exhausted.
   Result<void> put(std::uint64_t line, std::size_t column, CellValue value);
+  /// Sets Row::hidden for the rows that put() begins from now on.
+  void set_rows_hidden(bool hidden) { rows_hidden_ = hidden; }
   /// Appends `times` copies of the last row. The copies are charged to the budget now, but take memory only in
   /// finish().
   Result<void> repeat_row(std::size_t times);
@@ -82,6 +84,7 @@ class GridBuilder {
   Grid grid_;
   GridBudget& budget_;
   std::size_t columns_{};
+  bool rows_hidden_{};
   std::vector<MergedArea> merged_;
   std::vector<Repetition> repetitions_;
   std::vector<std::uint64_t> struck_cells_;  ///< positions of struck cells, which pass the mark on to their merged area

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <optional>
 
+#include "node/registers/workbook/dollar_sign.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/utf8.h"
 
@@ -106,6 +107,12 @@ std::string without_sign_marks(std::string literal) {
   return literal;
 }
 
+/// Returns true if the literal has a dollar sign, and no capitals that could name the currency, as in "US$".
+bool is_bare_dollar_sign(std::string_view literal) {
+  return (literal.contains('$') || literal.contains("\uFF04")) &&
+         std::ranges::none_of(literal, [](char sign) { return sign >= 'A' && sign <= 'Z'; });
+}
+
 struct FormatSection {
   std::optional<FormatCondition> condition;
   NumberFormat format;
@@ -127,7 +134,8 @@ class FormatReader {
     if (format_.is_day) return {.is_day = true};
     if (!has_digits_) return {};
     format_.after = unit_after(is_scaled_ || commas_ > 0 ? without_scale_word(literal_) : literal_);
-    if (as_stored_) return {.before = format_.before, .after = format_.after};
+    format_.other_dollar = other_dollar_of_locale(locale_);
+    if (as_stored_) return {.before = format_.before, .after = format_.after, .other_dollar = format_.other_dollar};
     format_.digits_min = zeros_;
     // Convert each literal's position from the number of digits before it to the number of digits after it.
     for (auto& [place, sign] : format_.within) place = digits_ - place;
@@ -201,12 +209,14 @@ class FormatReader {
     return is_exponent || (sign == "/" && has_digits_) || sign == "@";
   }
 
-  /// Handles a bracketed token: "$€-407" is a currency, "h" is elapsed time and ">0" is a condition. Colours and
-  /// locales are ignored.
+  /// Handles a bracketed token: "$€-407" is a currency with its locale, "h" is elapsed time and ">0" is a condition.
+  /// Colours are ignored.
   void take_brackets(std::string_view inside) {
     if (inside.starts_with('$')) {
       inside.remove_prefix(1);
-      literal_ += inside.substr(0, inside.find('-'));
+      const std::size_t dash = inside.find('-');
+      literal_ += inside.substr(0, dash);
+      if (dash != std::string_view::npos && (dash > 0 || locale_.empty())) locale_ = inside.substr(dash + 1);
     } else if (!inside.empty() && inside.find_first_not_of("hHmMsS") == std::string_view::npos) {
       format_.is_day = true;
     } else if (const auto condition = FormatCondition::parse(inside)) {
@@ -234,7 +244,8 @@ class FormatReader {
   std::string_view& code_;
   std::optional<FormatCondition> condition_;
   NumberFormat format_;
-  std::string literal_;  ///< literal text since the last digit
+  std::string literal_;      ///< literal text since the last digit
+  std::string_view locale_;  ///< the locale of the currency, or else that of the whole format
   bool as_stored_{};
   bool is_for_text_{};
   bool is_scaled_{};  ///< a comma precedes the decimal point, as in "0,.0"
@@ -282,6 +293,10 @@ std::string without_scale_word(std::string_view literal) {
     if (!word_continues) return std::string(rest.substr(rest.starts_with('.') ? 1 : 0));
   }
   return std::string(literal);
+}
+
+bool is_zero_length(std::string_view length) {
+  return length.contains('0') && length.find_first_of("123456789") == std::string_view::npos;
 }
 
 std::optional<FormatCondition> FormatCondition::parse(std::string_view text) {
@@ -374,7 +389,8 @@ CellValue format_cell(std::string_view number, const NumberFormat& format, std::
   std::string text = value < 0 ? "-" : "";
   text += before + written_digits(digits, format, is_exact) + after;
   if (format.is_percent) text += '%';
-  return {.text = std::move(text), .exact = is_exact};
+  const bool is_other_dollar = !format.other_dollar.empty() && is_bare_dollar_sign(before + after);
+  return {.text = std::move(text), .exact = is_exact, .other_dollar = is_other_dollar ? format.other_dollar : ""};
 }
 
 }  // namespace kimberlite::registers

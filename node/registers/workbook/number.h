@@ -14,8 +14,9 @@ namespace kimberlite::registers {
 
 struct CellValue {
   std::string text;
-  bool exact{};   ///< `text` is an unambiguous number or date; see Row::exact
-  bool struck{};  ///< see Row::struck
+  bool exact{};                   ///< `text` is an unambiguous number or date; see Row::exact
+  bool struck{};                  ///< see Row::struck
+  std::string other_dollar = {};  ///< see Grid::other_dollars
 };
 
 /// Day 0 of the date system that counts from 1904, in days since 1970-01-01.
@@ -35,6 +36,8 @@ struct NumberFormat {
   std::string before;
   std::string after;
   std::vector<std::pair<int, std::string>> within;
+  /// The currency that "$" stands for in this format, such as "CAD". Empty if it is the US dollar or is not stated.
+  std::string other_dollar;
 
   /// Records text that the format prints inside a number, such as the dash in "000-000". `digits_behind` is the number
   /// of digits that follow the text. Points and thousands separators are ignored, because they would change an amount.
@@ -48,6 +51,9 @@ std::string unit_after(std::string_view literal);
 /// Removes a leading word such as "K" or "million" from the literal behind a number that its format scales. A currency
 /// or unit in the literal stays.
 std::string without_scale_word(std::string_view literal);
+
+/// Returns true for a length of zero in any unit, such as "0" or "0.000cm".
+bool is_zero_length(std::string_view length);
 
 /// The condition under which a section of a number format applies. The default condition always holds.
 struct FormatCondition {

@@ -41,6 +41,10 @@ std::string currency_in(std::string_view amount) {
   return currency;
 }
 
+bool is_currency_code(std::string_view text) {
+  return text.size() == 3 && std::ranges::all_of(text, [](char sign) { return sign >= 'A' && sign <= 'Z'; });
+}
+
 /// Returns the date of a value that can also have a time: "2026-12-23" for "2026-12-23T10:00:00".
 std::string date_part(std::string_view value) {
   return std::string(value.substr(0, value.find('T')));
@@ -48,7 +52,7 @@ std::string date_part(std::string_view value) {
 
 /// Returns true if the element only groups the rows or columns of a sheet.
 bool groups_rows_or_columns(std::string_view name) {
-  return name == "table-rows" || name == "table-row-group" || name == "table-header-rows" || name == "table-columns" ||
+  return name == "table-rows" || name == "table-header-rows" || name == "table-columns" ||
          name == "table-column-group" || name == "table-header-columns";
 }
 
@@ -66,8 +70,7 @@ struct OdsCell {
   std::size_t rows{};
 };
 
-/// Reads content.xml, in which the styles precede the sheets. Rows hidden by a filter are included, because they are
-/// still part of the register.
+/// Reads content.xml, in which the styles precede the sheets. Hidden rows are included, and marked.
 class OdsContent : public PartReader {
  public:
   explicit OdsContent(OdsStyles& styles) : PartReader(Namespaces::kAll), styles_(styles) {}
@@ -112,6 +115,8 @@ class OdsContent : public PartReader {
       next_line_ += row_times_;
     } else if (element.name == "table") {
       in_sheet_ = false;
+    } else if (element.depth == collapsed_depth_) {
+      collapsed_depth_.reset();
     }
   }
 
@@ -170,6 +175,11 @@ class OdsContent : public PartReader {
       row_style_ = attributes["default-cell-style-name"];
       row_has_cells_ = false;
       next_column_ = 0;
+      const std::string_view visibility = attributes["visibility"];
+      sheets_.back().set_rows_hidden(collapsed_depth_ || visibility == "collapse" || visibility == "filter" ||
+                                     styles_.hides_row(attributes["style-name"]));
+    } else if (!in_row && element.name == "table-row-group") {
+      if (!collapsed_depth_ && !attributes.flag("display", true)) collapsed_depth_ = element.depth;
     } else if (in_row && (element.name == "table-cell" || element.name == "covered-table-cell")) {
       cell_.emplace();
       cell_->kind = attributes["value-type"];
@@ -236,12 +246,13 @@ class OdsContent : public PartReader {
     }
     if (cell.kind == "float" || cell.kind == "percentage" || cell.kind == "currency") {
       const NumberFormat& format = styles_.cell_format(style_of(cell), cell.value);
-      if (cell.kind != "currency" || !format.before.empty() || !format.after.empty())
-        return format_cell(cell.value, format, day_zero_);
+      if (cell.kind != "currency") return format_cell(cell.value, format, day_zero_);
+      NumberFormat with_currency = format;
       // A currency format without a symbol uses the currency of the author's locale. If the cell names no currency,
       // take it from the displayed text.
-      NumberFormat with_currency = format;
-      with_currency.before = (cell.currency.empty() ? currency_in(cell.text) : cell.currency) + " ";
+      if (format.before.empty() && format.after.empty())
+        with_currency.before = (cell.currency.empty() ? currency_in(cell.text) : cell.currency) + " ";
+      if (is_currency_code(cell.currency) && cell.currency != "USD") with_currency.other_dollar = cell.currency;
       return format_cell(cell.value, with_currency, day_zero_);
     }
     return {.text = cell.text.empty() ? cell.value : cell.text};
@@ -277,7 +288,8 @@ class OdsContent : public PartReader {
   std::size_t row_times_{1};
   std::size_t next_column_{};
   bool row_has_cells_{};
-  std::vector<Scope> scopes_;  ///< one for each open element inside the cell
+  std::optional<std::size_t> collapsed_depth_;  ///< depth of the outermost open group of rows that is collapsed
+  std::vector<Scope> scopes_;                   ///< one for each open element inside the cell
   bool in_styles_{};
   bool in_sheet_{};
   bool has_sheets_{};

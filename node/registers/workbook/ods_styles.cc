@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "node/registers/workbook/dollar_sign.h"
+
 namespace kimberlite::registers {
 namespace {
 
@@ -34,7 +36,7 @@ std::optional<bool> line_through_in(const PartAttributes& attributes) {
 }  // namespace
 
 bool OdsStyles::on_open(const PartElement& element, const PartAttributes& attributes) {
-  if (formats_.size() + cells_.size() + texts_.size() + hidden_.size() > kOdsStylesMax) {
+  if (formats_.size() + cells_.size() + texts_.size() + hidden_.size() + flat_rows_.size() > kOdsStylesMax) {
     check(std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kOdsStylesMax) +
                                          " styles. Copy the rows that you need into a new workbook.")));
     return false;
@@ -43,6 +45,9 @@ bool OdsStyles::on_open(const PartElement& element, const PartAttributes& attrib
   if (format_ != nullptr) return open_in_format(element, attributes);
   if (element.parent == "style") {
     if (element.name == "table-properties" && !attributes.flag("display", true)) hidden_.insert(style_name_);
+    if (element.name == "table-row-properties" && is_zero_length(attributes["row-height"]) &&
+        !attributes.flag("use-optimal-row-height"))
+      flat_rows_.insert(style_name_);
     if (element.name == "text-properties" && style_ != nullptr) style_->struck = line_through_in(attributes);
     return false;
   }
@@ -53,7 +58,8 @@ bool OdsStyles::on_open(const PartElement& element, const PartAttributes& attrib
   if (!is_format(element.name)) return false;
   format_ = &formats_[std::string(attributes["name"])];
   *format_ = {.own = {.is_day = element.name == "date-style" || element.name == "time-style",
-                      .is_percent = element.name == "percentage-style"}};
+                      .is_percent = element.name == "percentage-style",
+                      .other_dollar = std::string(other_dollar_of_country(attributes["country"]))}};
   literal_.clear();
   has_digits_ = false;
   is_scaled_ = false;
@@ -83,6 +89,8 @@ bool OdsStyles::open_in_format(const PartElement& element, const PartAttributes&
     is_scaled_ = number_in(attributes["display-factor"], 1) > 1;
     return true;
   }
+  if (name == "currency-symbol" && !attributes["country"].empty())
+    format.other_dollar = other_dollar_of_country(attributes["country"]);
   if (name == "text" || name == "currency-symbol" || name == "embedded-text") {
     in_literal_ = true;
     digits_behind_ = digits_in(attributes["position"], 0);

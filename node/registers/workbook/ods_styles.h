@@ -1,5 +1,5 @@
-// Reads the styles of an .ods workbook: the number formats of cells, which text is struck through, and which sheets are
-// hidden. Not thread-safe.
+// Reads the styles of an .ods workbook: the number formats of cells, which text is struck through, and which sheets and
+// rows are hidden. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -32,6 +32,7 @@ class OdsStyles : public PartReader {
   /// Returns whether the style of a paragraph or span strikes text through, or nullopt if it does not decide that.
   [[nodiscard]] std::optional<bool> strikes_text(std::string_view style) const { return strikes(texts_, style); }
   [[nodiscard]] bool hides_sheet(std::string_view style) const { return hidden_.contains(style); }
+  [[nodiscard]] bool hides_row(std::string_view style) const { return flat_rows_.contains(style); }
 
  private:
   struct Style {
@@ -54,10 +55,11 @@ class OdsStyles : public PartReader {
   Styles cells_;
   Styles texts_;
   std::set<std::string, std::less<>> hidden_;
-  std::string style_name_;  ///< name of the style that is being read
-  Style* style_{};          ///< the cell or text style that is being read, or null
-  Format* format_{};        ///< the number format that is being read, or null
-  std::string literal_;     ///< literal text in the current number format since its last digits
+  std::set<std::string, std::less<>> flat_rows_;  ///< row styles without height
+  std::string style_name_;                        ///< name of the style that is being read
+  Style* style_{};                                ///< the cell or text style that is being read, or null
+  Format* format_{};                              ///< the number format that is being read, or null
+  std::string literal_;                           ///< literal text in the current number format since its last digits
   bool in_literal_{};
   int digits_behind_{};  ///< number of digits after a literal that is embedded between digits
   bool has_digits_{};

@@ -290,7 +290,7 @@ struct XlsxCell {
   std::optional<std::string> value;
 };
 
-/// Reads the cells of one sheet. Rows hidden by a filter are included, because they are still part of the register.
+/// Reads the cells of one sheet. Hidden rows are included, and marked.
 class SheetCells : public PartReader {
  public:
   SheetCells(const BookContext& context, GridBuilder& grid) : context_(context), grid_(grid) {}
@@ -343,6 +343,7 @@ class SheetCells : public PartReader {
     row_has_number_ = !attributes["r"].empty();
     line_ = number_in(attributes["r"], line_ + 1);
     next_column_ = 0;
+    grid_.set_rows_hidden(attributes.flag("hidden") || is_zero_length(attributes["ht"]));
     const std::size_t style = number_in(attributes["s"], 0);
     row_style_ = attributes.flag("customFormat", style != 0) ? std::optional(style) : std::nullopt;
   }
