@@ -51,7 +51,7 @@ file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/headings.cc" @ONLY CONTENT
 add_library(kimberlite_registers STATIC ${register_sources} "${CMAKE_BINARY_DIR}/generated/headings.cc")
 target_link_libraries(kimberlite_registers
   PUBLIC kimberlite_proto Boost::headers
-  PRIVATE kimberlite_warnings tomlplusplus::tomlplusplus EXPAT::EXPAT PkgConfig::zip)
+  PRIVATE kimberlite_warnings tomlplusplus::tomlplusplus EXPAT::EXPAT PkgConfig::xlsxwriter PkgConfig::zip)
 
 file(GLOB net_sources CONFIGURE_DEPENDS net/*.cc net/internal/*.cc)
 add_library(kimberlite_net STATIC ${net_sources})

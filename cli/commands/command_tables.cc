@@ -31,6 +31,7 @@
 #include "node/tables/dollars/unknown_dollars.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
+#include "proto/base/files.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
@@ -55,6 +56,7 @@ struct TableOptions {
   std::optional<std::size_t> limit;
   std::optional<std::size_t> offset;
   std::string file;
+  std::string workbook;  ///< the .xlsx file to create; empty to print the result
   bool csv = false;
   bool is_trace = false;  ///< true for the command `trace`, whichever of its tables is selected
 };
@@ -350,11 +352,22 @@ Result<void> print_trace(const Context& context, const TableOptions& options, co
   return {};
 }
 
+Result<void> save_workbook(const Context& context, const Query& query, const std::string& path) {
+  TRY_ASSIGN(const auto workbook, download_workbook(context, query));
+  warn_if_stale(context, workbook.stale_reason);
+  // The file can hold decrypted prices and company names, and must not replace an office's own register.
+  return write_new_file(path, workbook.bytes, kSecretMode);
+}
+
 /// Runs a table query and prints the result. Text output shows `empty_message`, if set, in place of a count of 0 rows.
 ExitCode run_query(const Context& context, const TableOptions& options, std::string_view column,
                    std::string_view empty_message) {
   const auto query = build_query(options, column);
   if (!query) return context.report(query.error(), ExitCode::kUsage);
+  if (!options.workbook.empty()) {
+    const Result<void> saved = save_workbook(context, *query, options.workbook);
+    return saved ? ExitCode::kOk : context.report(saved.error());
+  }
   const auto refused = [&](const Error& why) {
     const bool no_party = why.reason == Reason::BAD_REQUEST && column == "participant" && !options.subject.empty();
     const auto known = no_party ? check_party(context, options.subject, options.file) : Result<void>();
@@ -464,6 +477,11 @@ void add_table_commands(CLI::App& app, Context& context) {
                       "Row filters: COLUMN=VALUE for equality, or COLUMN.from=VALUE and COLUMN.to=VALUE for a range");
   command->add_option("--order", options->order, "Column to sort by. Put - before its name for descending order");
   add_options(*command, *options);
+  command
+      ->add_option("--xlsx", options->workbook,
+                   "Save the certificates in this new Excel workbook (only for the tables certificates and parcels)")
+      ->type_name("FILE")
+      ->excludes("--csv", "--limit", "--offset", "--tables");
   command->callback(
       [&context, options] { context.action = [&context, options] { return run_query(context, *options, "", ""); }; });
 }

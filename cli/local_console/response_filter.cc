@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "node/registers/export/typed_sheet.h"
 #include "proto/base/printable.h"
 #include "proto/messages/document.h"
 
@@ -38,6 +39,7 @@ constexpr ContentKind kContentKinds[] = {
     {"text/event-stream", "text/event-stream"},
     {"text/html", "text/html; charset=utf-8", kPrintablePagePolicy},
     {"image/svg+xml", "image/svg+xml"},  // the QR code on a printed certificate
+    {registers::kXlsxMediaType, registers::kXlsxMediaType, kSandboxPolicy, true},
     kDownload,
 };
 

@@ -158,6 +158,17 @@ Result<void> write_csv(const Context& context, tables::Query query, const std::s
   return written ? *written : std::unexpected(written.error());
 }
 
+Result<DownloadedWorkbook> download_workbook(const Context& context, tables::Query query) {
+  query.format = tables::Format::kXlsx;
+  query.limit = tables::kAllRows;
+  const auto request = [&](HttpGet& http) -> Result<DownloadedWorkbook> {
+    TRY_ASSIGN(auto bytes, http.get("/v1/" + tables::to_target(query)));
+    return DownloadedWorkbook{std::move(bytes), http.stale_reason()};
+  };
+  TableConnections connections;
+  return request_from_nodes<DownloadedWorkbook>(context, query, connections, request);
+}
+
 Result<tables::QueryResult> query_all_rows(const Context& context, tables::Query query, const std::string& file) {
   query.limit = tables::kRowsMax;
   TableConnections connections;

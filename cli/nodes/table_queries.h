@@ -17,6 +17,14 @@ Result<tables::QueryResult> query_tables(const Context& context, const tables::Q
                                          const std::string& file = "");
 /// Like query_tables, but fetches all pages of the result, up to 100,000 rows.
 Result<tables::QueryResult> query_all_rows(const Context& context, tables::Query query, const std::string& file = "");
+struct DownloadedWorkbook {
+  std::string bytes;
+  std::string stale_reason;  ///< see tables::QueryResult
+};
+
+/// Downloads all certificates that the query selects as an .xlsx workbook. Fails like query_tables().
+Result<DownloadedWorkbook> download_workbook(const Context& context, tables::Query query);
+
 /// Streams all rows of the result to standard output as CSV. The rows come from a single state of the ledger.
 Result<void> write_csv(const Context& context, tables::Query query, const std::string& file);
 /// Returns the body of a GET request for something that a node computes from its tables. Fails like query_tables().

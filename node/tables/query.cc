@@ -17,11 +17,9 @@ constexpr std::string_view kFrom = ".from";
 constexpr std::string_view kTo = ".to";
 /// The maximum number of conditions in a query. It keeps the SQL well within SQLite's limit on expression depth.
 constexpr std::size_t kConditionsMax = 100;
-constexpr std::pair<std::string_view, Format> kFormats[] = {{"json", Format::kJson},
-                                                            {"csv", Format::kCsv},
-                                                            {"sheet", Format::kSheet},
-                                                            {"html", Format::kHtml},
-                                                            {"atom", Format::kAtom}};
+constexpr std::pair<std::string_view, Format> kFormats[] = {{"json", Format::kJson},   {"csv", Format::kCsv},
+                                                            {"sheet", Format::kSheet}, {"xlsx", Format::kXlsx},
+                                                            {"html", Format::kHtml},   {"atom", Format::kAtom}};
 
 /// Decodes URL escapes, such as "%2D" to "-" and "+" to a space. Fails with BAD_REQUEST if a % lacks two hex digits.
 Result<std::string> decoded(std::string_view text) {
@@ -77,7 +75,7 @@ Result<Query> parse_query(std::string_view target) {
     } else if (*name == "format") {
       const auto known = std::ranges::find(kFormats, *value, &std::pair<std::string_view, Format>::first);
       if (known == std::end(kFormats))
-        return fail(Reason::BAD_REQUEST, "format", "the format must be json, csv, sheet, html or atom");
+        return fail(Reason::BAD_REQUEST, "format", "the format must be json, csv, sheet, xlsx, html or atom");
       query.format = known->second;
     } else if (*name == "limit" || *name == "offset") {
       constexpr std::size_t kOffsetMax = 100'000'000;

@@ -20,8 +20,9 @@ inline constexpr std::size_t kRowsDefault = 100;
 /// The limit that requests all rows, which are then streamed in chunks.
 inline constexpr std::size_t kAllRows = std::numeric_limits<std::size_t>::max();
 
-/// The output format. `kSheet` is CSV formatted for people. `kAtom` is a feed of the view `today`.
-enum class Format { kJson, kCsv, kSheet, kHtml, kAtom };
+/// The output format. `kSheet` is CSV formatted for people. `kAtom` is a feed of the view `today`. `kXlsx` is a
+/// workbook of certificates.
+enum class Format { kJson, kCsv, kSheet, kHtml, kAtom, kXlsx };
 /// Returns the row limit for a query that specifies none.
 constexpr std::size_t default_limit(Format format) {
   return format == Format::kJson || format == Format::kHtml ? kRowsDefault : kAllRows;

@@ -80,7 +80,8 @@ Result<NamesOfCompanies> company_names_for(const HttpBackend& backend, const acc
 
 Result<std::optional<CompanyColumns>> CompanyColumns::open(const HttpBackend& backend, const access::Reader& reader,
                                                            const tables::Query& query) {
-  const bool is_for_people = query.format == tables::Format::kSheet || query.format == tables::Format::kHtml;
+  const bool is_for_people = query.format == tables::Format::kSheet || query.format == tables::Format::kHtml ||
+                             query.format == tables::Format::kXlsx;
   if (!is_for_people || !office_user(backend, reader).is_officer()) return std::nullopt;
   TRY_ASSIGN(auto store, open_office_unless_locked(backend));
   TRY_ASSIGN(auto names, names_in(store));

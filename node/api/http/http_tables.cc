@@ -12,6 +12,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/caller.h"
+#include "node/api/certificate_workbook.h"
 #include "node/api/http/atom_feed.h"
 #include "node/api/http/check_rate_limiter.h"
 #include "node/api/http/company_names.h"
@@ -21,6 +22,7 @@
 #include "node/guidance/encryption.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
+#include "node/registers/export/typed_sheet.h"
 #include "node/tables/csv.h"
 #include "node/tables/row_filter.h"
 #include "proto/base/civil_time.h"
@@ -241,6 +243,26 @@ std::uint64_t block_being_written(const HttpBackend& backend, const access::Read
   return lags && backend.readiness().tables_stale_reason.empty() ? newest : 0;
 }
 
+/// Renders the certificates that the query selects as a workbook.
+Result<ApiResponse> workbook_response(TableDownload& file, WorkbookRequest request, std::string stale_reason) {
+  // An error of the office's records must not be reported as damage to the tables.
+  std::optional<Error> office_error;
+  request.add_companies = [&](QueryResult& rows) {
+    Result<void> named = file.companies ? file.companies->add_to(rows) : Result<void>();
+    if (!named) office_error = named.error();
+    return named;
+  };
+  auto workbook = certificate_workbook(*file.database, request);
+  if (office_error) return error_response(office::error_for_user(*office_error));
+  TRY(workbook);
+  workbook->as_of.stale_reason = std::move(stale_reason);
+  ApiResponse page = response_with_headers(workbook->as_of, registers::kXlsxMediaType);
+  page.cache_control = kCacheNoStore;
+  page.headers.emplace_back("Content-Disposition", "attachment; filename=\"certificates.xlsx\"");
+  page.body = std::move(workbook->bytes);
+  return page;
+}
+
 ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& reader, const Query& query) {
   const auto failed = [&](const Error& why) {
     if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) backend.report_table_error(why);
@@ -263,6 +285,13 @@ ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& re
   // If the office's records are unreadable, the query still works without their names, and the node warns its operator.
   const tables::NameMatches matches = match_company_names(backend, reader, query).value_or(tables::NameMatches{});
   file->companies = CompanyColumns::open(backend, reader, query).value_or(std::nullopt);
+  if (query.format == Format::kXlsx) {
+    // The folder of the tables already holds the decrypted prices, and is writable in the service's sandbox.
+    auto page = workbook_response(
+        *file, {.reader = reader, .query = query, .matches = matches, .scratch_folder = backend.tables().parent_path()},
+        staleness_warning(backend, lacks_values));
+    return page ? *std::move(page) : failed(page.error());
+  }
   auto rows = tables::open_rows_as(*file->database, reader, query, matches);
   if (!rows) return failed(rows.error());
   file->rows = *std::move(rows);
@@ -337,7 +366,7 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
     return error_response({Reason::OVERLOADED, "number",
                            "your address has exceeded the rate limit for certificate checks. Wait a few seconds, or "
                            "sign in with a key."});
-  if (query->table == tables::kCheck) return handle_check(backend, *reader, *query);
+  if (query->table == tables::kCheck && query->format != Format::kXlsx) return handle_check(backend, *reader, *query);
   return run_after_waiting(backend, *reader, *query, request.table_wait_ms);
 }
 

@@ -252,6 +252,11 @@ export function tableToDownload(ledger: Ledger, table: string, query: Conditions
   return ledger.firstRows(table, query, Infinity);
 }
 
+/// Returns the node's workbook of all certificates that the query selects. Throws Refusal.
+export function workbookToDownload(ledger: Ledger, table: string, query: Conditions): Promise<Uint8Array> {
+  return fetchBytes(ledger, withQuery(`/v1/${table}`, {...query, format: 'xlsx'}));
+}
+
 /// GETs `path` and returns the raw response body. Throws Refusal.
 export async function fetchBytes(ledger: Ledger, path: string): Promise<Uint8Array> {
   return ledger.authorized(path, async (headers) => {

@@ -8,7 +8,7 @@ import {showCertificateList} from '../queue/certificate_list';
 import {describeQuery, pagedQuery, pagingFooter} from '../queue/paging';
 import {isOneSided} from '../records/vouching';
 import {tableLegend, withoutPlaceholders} from '../tables/table_cells';
-import {csvButton, missingIn, shownColumns, tableOf, yearbook} from '../tables/table_view';
+import {csvButton, missingIn, shownColumns, tableOf, workbookButton, yearbook} from '../tables/table_view';
 import {h, link, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
@@ -55,6 +55,7 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   const lead = describeQuery(ledger, conditions, countries);
   const actions = [
     h('button', {type: 'button', click: () => print()}, translate('print')),
+    name === 'certificates' && !('sums' in conditions) ? workbookButton(ledger, name, {...conditions, ...order}) : null,
     csvButton(ledger, name, {...conditions, ...order})
   ];
   const footer = total > rows.length ? pagingFooter(query, rows.length, total) : null;

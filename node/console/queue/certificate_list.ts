@@ -1,4 +1,4 @@
-// The list of certificates, with its search, filters, totals and CSV file.
+// The list of certificates, with its search, filters, totals and downloads.
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row, tableToDownload} from '../api/ledger';
@@ -8,7 +8,7 @@ import {loadConcerns} from '../concerns/load';
 import {certificatesPage, searchKey} from '../frame/search';
 import {certificateLink, papersLink, stateTag} from '../records/certificate_link';
 import {isOneSided} from '../records/vouching';
-import {csvRows, downloadButton, saveCsv} from '../tables/table_view';
+import {csvRows, downloadButton, saveCsv, workbookButton} from '../tables/table_view';
 import {Child, h, link, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
@@ -107,7 +107,7 @@ export async function showCertificateList(ledger: Ledger, page: HTMLElement): Pr
   ];
   const actions = rows.length === 0 ? null : [
     h('button', {type: 'button', class: 'desktop', click: () => print()}, translate('print')),
-    downloadButton(() => saveList(ledger, list))
+    workbookButton(ledger, 'parcels', list.query), downloadButton(() => saveList(ledger, list))
   ];
   const results = rows.length === 0 ?
       whyEmpty(ledger, query) :

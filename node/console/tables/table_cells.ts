@@ -135,16 +135,27 @@ export function unreportedText(name: string, row: Row, column: string): string {
   return total || isUnknownInBook ? translate('not_reported') : '';
 }
 
-/// Returns the rows of the table `name` without the zeros that are not figures. A record of `statistics` has zeros for
-/// all that it does not report: trade in a report of production, production in one of trade, an omitted value, and
-/// everything in a notice of delay.
+/// A record of `statistics` has zeros for all that it does not report: trade in a report of production, production in
+/// one of trade, an omitted value, and everything in a notice of delay.
+function isUnreported(row: Row, column: string): boolean {
+  const [, quantity] = /^(produced|exported|imported)_/.exec(column) ?? [];
+  if (!quantity) return false;
+  const isOtherReport = String(row['period']).includes('Q') === (quantity === 'produced');
+  return !row['version'] || isOtherReport || (column.endsWith('_cents') && Boolean(row[`${quantity}_centicarats`]));
+}
+
+/// A certificate has zeros for the figures of a receipt, an acknowledgement or a correction that has not happened.
+function isUnmeasured(row: Row, column: string): boolean {
+  return (column.startsWith('received_') && row['received'] === undefined) ||
+      (column.startsWith('acknowledgement_') && row['acknowledgement_at'] === undefined) ||
+      column === 'first_weight_centicarats';
+}
+
+/// Returns the rows of the table `name` without the zeros that are not figures.
 export function withoutPlaceholders(name: string, rows: Row[]): Row[] {
-  if (name !== 'statistics') return rows;
-  const isPlaceholder = (row: Row, column: string) => {
-    const [, quantity] = /^(produced|exported|imported)_/.exec(column) ?? [];
-    if (!quantity || row[column] !== 0) return false;
-    const isOtherReport = String(row['period']).includes('Q') === (quantity === 'produced');
-    return !row['version'] || isOtherReport || (column.endsWith('_cents') && Boolean(row[`${quantity}_centicarats`]));
-  };
-  return rows.map((row) => Object.fromEntries(Object.entries(row).filter(([column]) => !isPlaceholder(row, column))));
+  if (!['statistics', 'certificates', 'parcels'].includes(name)) return rows;
+  const isPlaceholder = name === 'statistics' ? isUnreported : isUnmeasured;
+  const figures = (row: Row) =>
+      Object.entries(row).filter(([column, value]) => value !== 0 || !isPlaceholder(row, column));
+  return rows.map((row) => Object.fromEntries(figures(row)));
 }

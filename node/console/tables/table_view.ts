@@ -1,6 +1,6 @@
 // Renders table query results as HTML and CSV, with readable column headings and units.
 import {isConfidential} from '../api/confidentiality';
-import {Ledger, Query, Row, Table, tableToDownload} from '../api/ledger';
+import {Ledger, Query, Row, Table, tableToDownload, workbookToDownload} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
 import {certificateLink} from '../records/certificate_link';
@@ -144,8 +144,8 @@ export function csvRows(ledger: Ledger, name: string, table: Table): string[][] 
   return [columns.map(nameOf), ...rows.map((row) => columns.map((column) => text(row[column], column)))];
 }
 
-/// Renders the button "Download CSV". It is disabled while `save` runs, and any error appears beside it.
-export function downloadButton(save: () => Promise<void>): HTMLElement {
+/// Renders a download button. It is disabled while `save` runs, and any error appears beside it.
+export function downloadButton(save: () => Promise<void>, label = translate('csv')): HTMLElement {
   const problem = h('span', {class: 'error', role: 'alert'});
   const click = () => {
     button.disabled = true;
@@ -153,8 +153,15 @@ export function downloadButton(save: () => Promise<void>): HTMLElement {
         .then(() => replace(problem), (error: unknown) => replace(problem, messageOf(error)))
         .finally(() => button.disabled = false);
   };
-  const button = h('button', {type: 'button', click}, icon('download'), translate('csv'));
+  const button = h('button', {type: 'button', click}, icon('download'), label);
   return h('span', {class: 'row download noprint'}, button, problem);
+}
+
+/// Renders a button that downloads the certificates of a query as an Excel workbook, using the signed-in key.
+export function workbookButton(ledger: Ledger, name: 'certificates'|'parcels', query: Query): HTMLElement {
+  const type = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
+  const save = async () => saveFile('certificates.xlsx', [await workbookToDownload(ledger, name, query)], type);
+  return downloadButton(save, translate('table_workbook'));
 }
 
 /// Renders a button that downloads all rows of a query as CSV, using the signed-in key.

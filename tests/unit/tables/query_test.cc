@@ -86,7 +86,7 @@ TEST_F(QueryTest, ErrorsNameTheAllowedValues) {
   EXPECT_THAT(numbers("parcels?offset=x"), HasSubstr("a whole number"));
   EXPECT_THAT(numbers("parcels?carats"), HasSubstr("column=value"));
   EXPECT_THAT(numbers("parcels?number=%4"), HasSubstr("two hexadecimal digits"));
-  EXPECT_THAT(numbers("parcels?format=xml"), HasSubstr("json, csv, sheet, html or atom"));
+  EXPECT_THAT(numbers("parcels?format=xml"), HasSubstr("json, csv, sheet, xlsx, html or atom"));
   EXPECT_THAT(numbers("trace"), HasSubstr("Set number to a certificate number"));
 }
 
