@@ -1,11 +1,11 @@
-// Example Kimberlite client: signs and submits a certificate, reads its record, and follows the log up to that event.
+// Example Kimberlite client: signs and submits an event, reads its certificate, and follows the log up to that event.
 //
-//     java Client.java NODE PARTY KEYFILE NUMBER
+//     java Client.java NODE PARTY KEYFILE NUMBER [issue|ship|confirm]
 //
 // Example arguments: http://127.0.0.1:7300 BW keys/BW/body-BW-AUTHORITY.key BW-0000001
 //
-// NODE may list several nodes, separated by commas. Requires only JDK 17 or later. The field numbers below are those of
-// the protobuf schema.
+// NODE must be your own government's node, because it sees the price and encodes what you sign. Other nodes may follow
+// it, separated by commas, and get only the signed event. Requires only JDK 17 or later.
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -14,6 +14,7 @@ import java.nio.file.*;
 import java.security.*;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.*;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -36,11 +37,11 @@ class Client {
     return response.body();
   }
 
-  /// Returns the JSON scalar that follows `prefix` in `text`, or "0" if there is none. Use a JSON library in a real
+  /// Returns the JSON scalar that follows `prefix` in `text`, or "" if there is none. Use a JSON library in a real
   /// client.
   static String valueAfter(String prefix, String text) {
     var found = Pattern.compile(prefix + "([^\\s\",}]+)").matcher(text);
-    return found.find() ? found.group(1) : "0";
+    return found.find() ? found.group(1) : "";
   }
 
   static void varint(ByteArrayOutputStream out, long value) {
@@ -97,13 +98,58 @@ class Client {
       Collections.rotate(nodes, -1);
       Thread.sleep(1000);
     }
-    throw new IOException("No node returned an outcome. You can safely run this command again today (UTC).");
+    throw new IOException("No node returned an outcome. You can safely run this command again.");
   }
 
   static String submit(byte[] signed) throws Exception {
     connect();
     String response = send("/v1/envelope", signed, HttpResponse.BodyHandlers.ofString());
     return List.of("final", "refused").contains(valueAfter("\"outcome\":\"", response)) ? response : null;
+  }
+
+  /// Returns an event as JSON. The exporter issues and ships, and India confirms. Without its trader's acknowledgement,
+  /// an office must give a cause.
+  static String event(String number, String step) {
+    String template = switch (step) {
+      case "issue" -> """
+          {"action": "cert.issue", "number": "%1$s", "importer": "IN", "basis": "production", "origin": "%2$s",
+           "carats": "8.00", "usd": "1200.00", "exporter_trader": "%2$s-TRADER-01", "importer_trader": "IN-TRADER-01"}""";
+      case "ship" -> """
+          {"action": "cert.ship", "number": "%1$s", "seals": ["SEAL-%1$s"]}""";
+      case "confirm" -> """
+          {"action": "receipt.confirm", "number": "%1$s", "carats": "8.00", "cause": "The importer signed on paper"}""";
+      default -> throw new IllegalArgumentException("The last argument must be issue, ship or confirm.");
+    };
+    return template.formatted(number, party);
+  }
+
+  /// Has the node fill in the defaults, encrypt the price if necessary, check the event, and encode it.
+  static byte[] encode(String event) throws Exception {
+    String request = "{\"key\": \"%s\", \"day\": \"%s\", \"try\": true, \"events\": [%s]}"
+        .formatted(HexFormat.of().formatHex(publicKey), LocalDate.now(), event);
+    String entry = send("/v1/complete", request.getBytes("UTF-8"), HttpResponse.BodyHandlers.ofString());
+    if (entry.contains("\"on_ledger\":true")) {
+      System.out.println("The ledger already has this event.");
+      System.exit(0);
+    }
+    String bytes = valueAfter("\"bytes\":\"", entry);
+    if (bytes.isEmpty() || !entry.contains("\"stops\":[]"))
+      throw new IllegalStateException("Nothing was signed: " + entry);
+    var warnings = Pattern.compile("\"doubt\":.*?\"text\":\"(.*?)\"[,}]").matcher(entry);
+    while (warnings.find()) System.err.println("warning: " + warnings.group(1));
+    return HexFormat.of().parseHex(bytes);
+  }
+
+  /// Returns a SignedEnvelope (envelope.proto). It uses only the first node, and never fails over.
+  static byte[] signEvent(String number, String step) throws Exception {
+    String status = connect(), host = valueAfter("\"participant\":\"", status);
+    if (!host.equals(party))
+      throw new IllegalStateException("The first node belongs to " + host + ". Name your own government's node first.");
+    byte[] chainId = HexFormat.of().parseHex(valueAfter("\"chain_id\":\"", status));
+    long notAfterMs = (System.currentTimeMillis() / 86_400_000 + 2) * 86_400_000;
+    byte[] nonce = Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest((number + "." + step).getBytes()), 16);
+    byte[] envelope = message(1, chainId, 2, party, 3, notAfterMs, 4, nonce, 5, encode(event(number, step)));
+    return sign("kimberlite/v1/envelope-signature", envelope);
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -116,25 +162,17 @@ class Client {
     publicKey = HexFormat.of().parseHex(valueAfter("# public key ", keyFile));
     var text = HttpResponse.BodyHandlers.ofString();
 
+    // Sign only once, and store the result before sending it. If a response is lost, the ledger may already have the
+    // envelope, so only the same bytes are safe to resend.
+    String step = arguments.length > 4 ? arguments[4] : "issue";
+    var stored = Path.of(number + "." + step + ".signed");
+    if (!Files.exists(stored)) Files.write(stored, signEvent(number, step));
+    byte[] signed = Files.readAllBytes(stored);
     String chain = valueAfter("\"chain_id\":\"", retry(Client::connect));
-    byte[] chainId = HexFormat.of().parseHex(chain);
-    long today = System.currentTimeMillis() / 86_400_000;
-
-    // Build a CertificateIssue (event.proto) that exports 8.00 carats worth US$ 1,200.00, mined by PARTY, to India.
-    // Dates are days since 1970-01-01.
-    byte[] goods = message(1, "710231", 2, 800, 3, 120_000);
-    byte[] certificate = message(1, number, 2, party + "-AUTHORITY", 3, "IN", 4, 1, 5, party, 6, 800, 7, 120_000, 8, 1,
-        9, goods, 11, today, 12, today + 60, 13, party + "-TRADER-01", 14, "IN-TRADER-01");
-    // Derive the nonce from the certificate number. A second run on the same day then sends identical bytes, which the
-    // ledger accepts only once.
-    byte[] nonce = Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(number.getBytes()), 16);
-    byte[] envelope = message(1, chainId, 2, party, 3, (today + 2) * 86_400_000, 4, nonce, 5, message(20, certificate));
-    // Sign only once. If a response is lost, the ledger may already have the envelope, so only the same bytes are safe
-    // to resend.
-    byte[] signed = sign("kimberlite/v1/envelope-signature", envelope);
     String response = retry(() -> submit(signed));
     System.out.print(response);
-    if (!response.contains("\"outcome\":\"final\"")) System.exit(1);
+    if (!response.contains("\"outcome\":\"final\""))
+      throw new IllegalStateException("The ledger refused the event. To sign a new one, delete " + stored + ".");
     System.out.print(send("/v1/record/certificate/" + number, null, text));
 
     // Resume from the index saved in log-place. An index is valid on every node, but only within one network.

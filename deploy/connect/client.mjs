@@ -1,17 +1,17 @@
 #!/usr/bin/env node
-// Example Kimberlite client: signs and submits a certificate, reads its record, and follows the log up to that event.
+// Example Kimberlite client: signs and submits an event, reads its certificate, and follows the log up to that event.
 //
-//     client.mjs NODE PARTY KEYFILE NUMBER
+//     client.mjs NODE PARTY KEYFILE NUMBER [issue|ship|confirm]
 //
 // Example arguments: http://127.0.0.1:7300 BW keys/BW/body-BW-AUTHORITY.key BW-0000001
 //
-// NODE may list several nodes, separated by commas. Requires only Node.js 18 or later. The field numbers below are
-// those of the protobuf schema.
+// NODE must be your own government's node, because it sees the price and encodes what you sign. Other nodes may follow
+// it, separated by commas, and get only the signed event. Requires only Node.js 18 or later.
 import {createHash, createPrivateKey, createPublicKey, sign as signature} from 'node:crypto';
 import {existsSync, readFileSync, writeFileSync} from 'node:fs';
 
 const triesMax = 10;
-const [addresses, party, keyFile, number] = process.argv.slice(2);
+const [addresses, party, keyFile, number, step = 'issue'] = process.argv.slice(2);
 const nodes = addresses.split(',');
 const seed = Buffer.from(/^kimberlite-key-v1 (\S+)/m.exec(readFileSync(keyFile, 'utf8'))[1], 'base64');
 const pkcs8 = Buffer.concat([Buffer.from('302e020100300506032b657004220420', 'hex'), seed]);
@@ -61,7 +61,7 @@ async function retry(request) {
     nodes.push(nodes.shift());
     await new Promise((resolve) => setTimeout(resolve, 1000));
   }
-  throw new Error('No node returned an outcome. You can safely run this command again today (UTC).');
+  throw new Error('No node returned an outcome. You can safely run this command again.');
 }
 
 async function submit(signed) {
@@ -70,44 +70,63 @@ async function submit(signed) {
   return ['final', 'refused'].includes(response.outcome) ? response : undefined;
 }
 
-const status = await retry(connect);
-const chainId = Buffer.from(status.chain_id, 'hex');
+/// Has the node fill in the defaults, encrypt the price if necessary, check the event, and encode it.
+async function encode(event) {
+  const day = new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+  const request = {'key': publicKey.toString('hex'), day, 'try': true, 'events': [event]};
+  const [entry] = (await json('/v1/complete', JSON.stringify(request))).events;
+  if (entry.on_ledger) {
+    console.log('The ledger already has this event.');
+    process.exit();
+  }
+  if (!entry.bytes || entry.stops.length > 0) throw new Error(`Nothing was signed: ${JSON.stringify(entry)}`);
+  for (const warning of entry.doubts) console.error('warning:', warning.text);
+  return Buffer.from(entry.bytes, 'hex');
+}
 
-// Build a CertificateIssue (event.proto) that exports 8.00 carats worth US$ 1,200.00, mined by PARTY, to India. Dates
-// are days since 1970-01-01.
-const today = Math.floor(Date.now() / 86_400_000);
-const goods = message({1: '710231', 2: 800, 3: 120_000});
-const certificate = message({
-  1: number,
-  2: `${party}-AUTHORITY`,
-  3: 'IN',
-  4: 1,
-  5: party,
-  6: 800,
-  7: 120_000,
-  8: 1,
-  9: goods,
-  11: today,
-  12: today + 60,
-  13: `${party}-TRADER-01`,
-  14: 'IN-TRADER-01'
-});
-// Derive the nonce from the certificate number. A second run on the same day then sends identical bytes, which the
-// ledger accepts only once.
-const nonce = createHash('sha256').update(number).digest().subarray(0, 16);
-const envelope = message({1: chainId, 2: party, 3: (today + 2) * 86_400_000, 4: nonce, 5: message({20: certificate})});
-// Sign only once. If a response is lost, the ledger may already have the envelope, so only the same bytes are safe to
-// resend.
-const signed = sign('kimberlite/v1/envelope-signature', envelope);
+/// Returns a SignedEnvelope (envelope.proto). It uses only the first node, and never fails over.
+async function signEvent(event) {
+  const status = await connect();
+  if (status.participant !== party)
+    throw new Error(`The first node belongs to ${status.participant}. Name your own government's node first.`);
+  const notAfterMs = (Math.floor(Date.now() / 86_400_000) + 2) * 86_400_000;
+  const nonce = createHash('sha256').update(`${number}.${step}`).digest().subarray(0, 16);
+  const envelope =
+      message({1: Buffer.from(status.chain_id, 'hex'), 2: party, 3: notAfterMs, 4: nonce, 5: await encode(event)});
+  return sign('kimberlite/v1/envelope-signature', envelope);
+}
+
+// The exporter issues and ships, and India confirms. Without its trader's acknowledgement, an office must give a cause.
+const events = {
+  issue: {
+    action: 'cert.issue',
+    importer: 'IN',
+    basis: 'production',
+    origin: party,
+    carats: '8.00',
+    usd: '1200.00',
+    exporter_trader: `${party}-TRADER-01`,
+    importer_trader: 'IN-TRADER-01',
+  },
+  ship: {action: 'cert.ship', seals: [`SEAL-${number}`]},
+  confirm: {action: 'receipt.confirm', carats: '8.00', cause: 'The importer signed on paper'},
+};
+if (!Object.hasOwn(events, step)) throw new Error('The last argument must be issue, ship or confirm.');
+// Sign only once, and store the result before sending it. If a response is lost, the ledger may already have the
+// envelope, so only the same bytes are safe to resend.
+const stored = `${number}.${step}.signed`;
+if (!existsSync(stored)) writeFileSync(stored, await signEvent({...events[step], number}));
+const signed = readFileSync(stored);
+const status = await retry(connect);
 const response = await retry(() => submit(signed));
 console.log(JSON.stringify(response));
-if (response.outcome !== 'final') process.exit(1);
+if (response.outcome !== 'final') throw new Error(`The ledger refused the event. To sign a new one, delete ${stored}.`);
 console.log(JSON.stringify(await json(`/v1/record/certificate/${number}`)));
 
 // Resume from the index saved in log-place. An index is valid on every node, but only within one network.
 const [chain, from] = existsSync('log-place') ? readFileSync('log-place', 'utf8').split(/\s/) : [status.chain_id, 0];
 if (chain !== status.chain_id) throw new Error('The file log-place is from another network. Delete it to start again.');
-if (from > (response.log_index ?? 0)) process.exit();  // An earlier run has already read past this event.
+if (from > response.log_index) process.exit();  // An earlier run has already read past this event.
 const log = (await send(`/v1/log?from=${from}`)).body.pipeThrough(new TextDecoderStream());
 let rest = '';
 for await (const chunk of log) {
@@ -118,6 +137,6 @@ for await (const chunk of log) {
     if (!leaf.block) continue;
     // A block record follows its events. A real client commits those events and the next index in one transaction.
     writeFileSync('log-place', `${chain} ${leaf.index + 1}\n`);
-    if (leaf.index > (response.log_index ?? 0)) process.exit();
+    if (leaf.index > response.log_index) process.exit();
   }
 }

@@ -1,34 +1,39 @@
 #!/usr/bin/env python3
-"""Example Kimberlite client: signs and submits a certificate, reads its record, and follows the log up to that event.
+"""Example Kimberlite client: signs and submits an event, reads its certificate, and follows the log up to that event.
 
-    client.py NODE PARTY KEYFILE NUMBER      e.g. http://127.0.0.1:7300 BW keys/BW/body-BW-AUTHORITY.key BW-0000001
+    client.py NODE PARTY KEYFILE NUMBER [issue|ship|confirm]
 
-NODE may list several nodes, separated by commas. Requires python3-cryptography. The field numbers below are those of
-the protobuf schema.
+Example arguments: http://127.0.0.1:7300 BW keys/BW/body-BW-AUTHORITY.key BW-0000001
+
+NODE must be your own government's node, because it sees the price and encodes what you sign. Other nodes may follow it,
+separated by commas, and get only the signed event. Requires python3-cryptography.
 """
-import base64, hashlib, http.client, json, os, sys, time, urllib.request
+import base64, hashlib, http.client, json, os, pathlib, sys, time, urllib.request
+from typing import Callable
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 TRIES_MAX = 10
-if len(sys.argv) != 5:
+step = sys.argv[5] if len(sys.argv) == 6 else "issue"
+if len(sys.argv) not in (5, 6) or step not in ("issue", "ship", "confirm"):
     sys.exit(__doc__)
-nodes, party, key_file, number = sys.argv[1].split(","), *sys.argv[2:]
+nodes = sys.argv[1].split(",")
+party, key_file, number = sys.argv[2:5]
 seed = next(line.split()[1] for line in open(key_file) if line.startswith("kimberlite-key-v1 "))
 key = Ed25519PrivateKey.from_private_bytes(base64.b64decode(seed))
 public_key = key.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
 headers: dict[str, str] = {}
 
 
-def send(path, body=None):
+def send(path: str, body: bytes | None = None) -> http.client.HTTPResponse:
     return urllib.request.urlopen(urllib.request.Request(nodes[0] + path, body, headers), timeout=60)
 
 
-def varint(value):
+def varint(value: int) -> bytes:
     return bytes([value]) if value < 128 else bytes([value % 128 + 128]) + varint(value // 128)
 
 
-def message(fields):
+def message(fields: dict[int, int | str | bytes]) -> bytes:
     """Encodes a protobuf message from a dict of ascending field numbers to positive integers, strings or bytes."""
     encoded = b""
     for number, value in fields.items():
@@ -40,11 +45,11 @@ def message(fields):
     return encoded
 
 
-def sign(tag, payload):
+def sign(tag: str, payload: bytes) -> bytes:
     return message({1: payload, 2: public_key, 3: key.sign(tag.encode() + b"\n" + payload)})
 
 
-def connect():
+def connect() -> dict:
     """Returns the node's status, and creates an access token for that node, valid for ten minutes (access.proto)."""
     headers.clear()
     status = json.load(send("/v1/status"))
@@ -55,7 +60,7 @@ def connect():
     return status
 
 
-def retry(request):
+def retry(request: Callable[[], dict | None]) -> dict:
     """Returns the result of request(). Retries on the next node if there is no response or the result is None."""
     for _ in range(TRIES_MAX):
         try:
@@ -67,57 +72,73 @@ def retry(request):
             print(nodes[0], error, file=sys.stderr)
         nodes.append(nodes.pop(0))
         time.sleep(1)
-    sys.exit("No node returned an outcome. You can safely run this command again today (UTC).")
+    sys.exit("No node returned an outcome. You can safely run this command again.")
 
 
-def submit(signed):
+def submit(signed: bytes) -> dict | None:
     connect()
     response = json.load(send("/v1/envelope", signed))
     return response if response["outcome"] in ("final", "refused") else None
 
 
-status = retry(connect)
-chain_id = bytes.fromhex(status["chain_id"])
+def encode(event: dict) -> bytes:
+    """Has the node fill in the defaults, encrypt the price if necessary, check the event, and encode it."""
+    request = {"key": public_key.hex(), "day": time.strftime("%Y-%m-%d"), "try": True, "events": [event]}
+    entry = json.load(send("/v1/complete", json.dumps(request).encode()))["events"][0]
+    if entry.get("on_ledger"):
+        print("The ledger already has this event.")
+        sys.exit()
+    if "bytes" not in entry or entry["stops"]:
+        sys.exit("Nothing was signed: " + json.dumps(entry))
+    for warning in entry["doubts"]:
+        print("warning:", warning["text"], file=sys.stderr)
+    return bytes.fromhex(entry["bytes"])
 
-# Build a CertificateIssue (event.proto) that exports 8.00 carats worth US$ 1,200.00, mined by PARTY, to India. Dates
-# are days since 1970-01-01.
-today = int(time.time()) // 86_400
-goods = message({1: "710231", 2: 800, 3: 120_000})
-certificate = message(
-    {
-        1: number,
-        2: party + "-AUTHORITY",
-        3: "IN",
-        4: 1,
-        5: party,
-        6: 800,
-        7: 120_000,
-        8: 1,
-        9: goods,
-        11: today,
-        12: today + 60,
-        13: party + "-TRADER-01",
-        14: "IN-TRADER-01",
-    }
-)
-# Derive the nonce from the certificate number. A second run on the same day then sends identical bytes, which the
-# ledger accepts only once.
-nonce = hashlib.sha256(number.encode()).digest()[:16]
-envelope = message({1: chain_id, 2: party, 3: (today + 2) * 86_400_000, 4: nonce, 5: message({20: certificate})})
-# Sign only once. If a response is lost, the ledger may already have the envelope, so only the same bytes are safe to
-# resend.
-signed = sign("kimberlite/v1/envelope-signature", envelope)
+
+def sign_event(event: dict) -> bytes:
+    """Returns a SignedEnvelope (envelope.proto). It uses only the first node, and never fails over."""
+    status = connect()
+    if status["participant"] != party:
+        sys.exit(f"The first node belongs to {status['participant']}. Name your own government's node first.")
+    not_after_ms = (int(time.time()) // 86_400 + 2) * 86_400_000
+    nonce = hashlib.sha256(f"{number}.{step}".encode()).digest()[:16]
+    envelope = message({1: bytes.fromhex(status["chain_id"]), 2: party, 3: not_after_ms, 4: nonce, 5: encode(event)})
+    return sign("kimberlite/v1/envelope-signature", envelope)
+
+
+# The exporter issues and ships, and India confirms. Without its trader's acknowledgement, an office must give a cause.
+events: dict[str, dict] = {
+    "issue": {
+        "action": "cert.issue",
+        "importer": "IN",
+        "basis": "production",
+        "origin": party,
+        "carats": "8.00",
+        "usd": "1200.00",
+        "exporter_trader": party + "-TRADER-01",
+        "importer_trader": "IN-TRADER-01",
+    },
+    "ship": {"action": "cert.ship", "seals": ["SEAL-" + number]},
+    "confirm": {"action": "receipt.confirm", "carats": "8.00", "cause": "The importer signed on paper"},
+}
+# Sign only once, and store the result before sending it. If a response is lost, the ledger may already have the
+# envelope, so only the same bytes are safe to resend.
+stored = pathlib.Path(f"{number}.{step}.signed")
+if not stored.exists():
+    stored.write_bytes(sign_event({**events[step], "number": number}))
+signed = stored.read_bytes()
+status = retry(connect)
 response = retry(lambda: submit(signed))
 print(json.dumps(response))
 if response["outcome"] != "final":
-    sys.exit(1)
+    sys.exit(f"The ledger refused the event. To sign a new one, delete {stored}.")
 print(json.dumps(json.load(send("/v1/record/certificate/" + number))))
 
 # Resume from the index saved in log-place. An index is valid on every node, but only within one network.
 position = open("log-place").read().split() if os.path.exists("log-place") else [status["chain_id"], "0"]
 if position[0] != status["chain_id"]:
     sys.exit("The file log-place is from another network. Delete it to start again.")
-if int(position[1]) > response.get("log_index", 0):
+if int(position[1]) > response["log_index"]:
     sys.exit()  # An earlier run has already read past this event.
 for line in send("/v1/log?from=" + position[1]):
     leaf = json.loads(line[6:]) if line.startswith(b"data: ") else {}
@@ -126,5 +147,5 @@ for line in send("/v1/log?from=" + position[1]):
     # A block record follows its events. A real client commits those events and the next index in one transaction.
     if "block" in leaf:
         open("log-place", "w").write(f"{status['chain_id']} {leaf['index'] + 1}\n")
-        if leaf["index"] > response.get("log_index", 0):
+        if leaf["index"] > response["log_index"]:
             break

@@ -61,6 +61,9 @@ add_test(NAME proven_totals COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/proven_totals_t
 add_test(NAME confidential_commands
   COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/confidential/commands_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(confidential_commands PROPERTIES LABELS cluster TIMEOUT 300)
+add_test(NAME confidential_examples
+  COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/confidential/examples_test" "${CMAKE_BINARY_DIR}")
+set_tests_properties(confidential_examples PROPERTIES LABELS cluster TIMEOUT 300)
 add_test(NAME confidential_import
   COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/submitting/confidential_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(confidential_import PROPERTIES LABELS cluster TIMEOUT 300)
@@ -79,7 +82,7 @@ endforeach()
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 300)
 set_tests_properties(few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)
-set_tests_properties(connect PROPERTIES LABELS cluster TIMEOUT 600)  # It may first wait for midnight.
+set_tests_properties(connect PROPERTIES LABELS cluster TIMEOUT 300)
 
 # The agreement test must notice a client whose reviews ignore one kind of concern.
 add_executable(kimberlite_ignoring_parcels $<TARGET_OBJECTS:kimberlite>)

@@ -12,6 +12,7 @@ import urllib.request
 
 node, *command = sys.argv[1:]
 posts = []
+completions = []
 
 
 class Proxy(http.server.BaseHTTPRequestHandler):
@@ -36,6 +37,9 @@ class Proxy(http.server.BaseHTTPRequestHandler):
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
+        if self.path == "/v1/complete":
+            completions.append(self.server.server_port)
+            return self.respond(200, self.forwarded(body).read())
         posts.append((self.server.server_port, body))
         if len(posts) == 1:
             self.forwarded(body).read()
@@ -57,4 +61,5 @@ ports = [proxy.server_port for proxy in proxies]
 addresses = ",".join(f"http://127.0.0.1:{port}" for port in ports)
 subprocess.run([addresses if word == "NODES" else word for word in command], check=True, stdout=subprocess.DEVNULL)
 assert [port for port, _ in posts] == ports * 2, f"the client did not try both nodes in turn: {posts}"
+assert completions == ports[:1], "the client did not have its event encoded once, by the first node"
 assert len({body for _, body in posts}) == 1, "the client sent different bytes"
