@@ -24,8 +24,7 @@ export const signingTexts = {
   country_unconnected: '{who}: does not use this ledger',
   importer_unconnected:
       'The destination country ({who}) does not use this ledger, so you will have to record its import confirmation ' +
-      'yourself. In “{field}”, do not enter the company’s real name. Enter a pseudonym (code name) or ' +
-      'leave the field empty.',
+      'yourself. Leave “{field}” empty, because that country has no registered traders.',
   left_empty: 'Fill in “{field}”.',
   sum: 'Total: {carats} carats, {usd} US dollars',
   sum_carats: 'Total: {carats} carats',

@@ -38,6 +38,23 @@ export const warningTexts = {
       'The certificate has no trader ID for the importing company, so that company cannot see the shipment, confirm ' +
       'delivery or dispute the receipt. An office of the importing country ({importer}) must confirm the receipt.',
   doubt_needs_reason: 'That office must then give a reason for confirming without the importing trader.',
+  doubt_unknown_country:
+      '{code} is not the code of any country. Check it, because bans, embargoes and statistics depend on the exact ' +
+      'code.',
+  doubt_origin_not_participant:
+      'The origin {code} is a country ({country}) that the ledger does not list as a participant. Check that the ' +
+      'diamonds were mined there.',
+  doubt_origin_community: 'On this ledger, the origin EC is the European Community, not Ecuador.',
+  doubt_unregistered_trader:
+      'The trader ID {trader} is not registered in that country ({participant}), so no company can use it to sign ' +
+      'in. Correct it, or leave it out.',
+  doubt_possible_name:
+      '{trader} is not known as a registered trader ID in that country ({participant}). It may be a company’s name,' +
+      ' which must never go on the ledger. Enter a registered ID, or leave it out.',
+  doubt_new_pseudonym:
+      'The trader ID {trader} stays on the ledger permanently. If it reveals the company’s name, choose one such as' +
+      ' BW-TRADER-01.',
+  malformed_trader: 'Enter a registered trader ID, such as BW-TRADER-01. Never enter a company’s name here.',
   doubt_ambiguous: 'Several certificates have the number {number}. Enter one of these IDs instead: {ids}.',
   doubt_unknown_origin: 'Some of these diamonds are of unknown origin. The certificate will state that.',
   doubt_unopened:
