@@ -108,7 +108,19 @@ add_library(kimberlite_console STATIC console/pages.cc "${console_folder}/consol
 target_link_libraries(kimberlite_console PUBLIC kimberlite_proto PRIVATE kimberlite_warnings)
 
 file(GLOB api_sources CONFIGURE_DEPENDS api/*.cc api/http/*.cc api/http/internal/*.cc api/openapi/*.cc)
-add_library(kimberlite_api STATIC ${api_sources})
+# Embeds the schemas of the OpenAPI document that no protobuf message defines.
+file(GLOB schema_files CONFIGURE_DEPENDS api/openapi/schemas/*.json)
+set(schema_texts "")
+foreach(schema_file IN LISTS schema_files)
+  file(READ "${schema_file}" text)
+  string(APPEND schema_texts "R\"schemas(${text})schemas\", ")
+endforeach()
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${schema_files})
+string(CONCAT schema_source
+  "#include \"node/api/openapi/message_schemas.h\"\nconstexpr std::string_view kSchemaTexts[] = {@schema_texts@};\n"
+  "const std::span<const std::string_view> kimberlite::api::kSchemaFiles = kSchemaTexts;\n")
+file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/openapi_schemas.cc" @ONLY CONTENT "${schema_source}")
+add_library(kimberlite_api STATIC ${api_sources} "${CMAKE_BINARY_DIR}/generated/openapi_schemas.cc")
 target_link_libraries(kimberlite_api
   PUBLIC kimberlite_runtime kimberlite_console kimberlite_guidance kimberlite_registers
   PRIVATE kimberlite_warnings kimberlite_rpc gRPC::grpc++ gRPC::grpc++_reflection PkgConfig::qrencode)

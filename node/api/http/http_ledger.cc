@@ -2,6 +2,7 @@
 
 #include <qrencode.h>
 
+#include <array>
 #include <boost/json.hpp>
 #include <optional>
 #include <string>
@@ -39,6 +40,14 @@ std::vector<int> all_fields(const google::protobuf::Message& message) {
   for (int index = 0; index < message.GetDescriptor()->field_count(); ++index)
     numbers.push_back(message.GetDescriptor()->field(index)->number());
   return numbers;
+}
+
+/// Converts an envelope's outcome to JSON. A final one always has its `log_index`, which is 0 for the log's first
+/// entry.
+template <typename Response>
+json::object outcome_to_json(const Response& response) {
+  if (response.outcome() != v1::OUTCOME_FINAL) return message_to_json(response);
+  return message_to_json(response, std::array<int, 1>{Response::kLogIndexFieldNumber});
 }
 
 /// Returns true if the client requested HTTP status 422 for refused envelopes, with "/v1/envelope?refused=422".
@@ -138,7 +147,7 @@ ApiResponse handle_envelope(const HttpBackend& backend, const ApiRequest& reques
   if (!wants) return error_response(wants.error());
   const auto format_response = [&](const auto& response) {
     if (!response) return error_response(response.error());
-    ApiResponse http_response = json_response(message_to_json(*response));
+    ApiResponse http_response = json_response(outcome_to_json(*response));
     if (*wants && response->outcome() == v1::OUTCOME_REFUSED) http_response.status = kUnprocessable;
     return http_response;
   };
@@ -154,7 +163,7 @@ ApiResponse handle_envelopes(const HttpBackend& backend, const ApiRequest& reque
   const auto responses = backend.submit_many(*envelopes);
   if (!responses) return error_response(responses.error());
   json::array list;
-  for (const v1::SubmitResponse& response : *responses) list.push_back(message_to_json(response));
+  for (const v1::SubmitResponse& response : *responses) list.push_back(outcome_to_json(response));
   return json_response({{"envelopes", std::move(list)}});
 }
 

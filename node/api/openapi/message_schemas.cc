@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "kimberlite/v1/service.pb.h"
+#include "proto/base/assert.h"
 #include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
@@ -12,106 +13,6 @@ namespace {
 namespace json = boost::json;
 using google::protobuf::Descriptor;
 using google::protobuf::FieldDescriptor;
-
-/// JSON schemas that have no corresponding protobuf message.
-constexpr std::string_view kOwnSchemas = R"({
-  "Rows": {"type": "object", "properties": {
-    "columns": {"type": "array", "items": {"type": "string"}},
-    "rows": {"type": "array", "items": {"type": "object", "additionalProperties": true}},
-    "more": {"type": "boolean"}, "next": {"type": "string"},
-    "height": {"type": "integer", "format": "int64"}, "time": {"type": "string"},
-    "concerns": {"type": "array", "description": "only from /v1/check", "items": {"$ref": "#/components/schemas/Concern"}},
-    "unchecked": {"type": "array", "description": "only from /v1/check", "items": {"type": "string"}}}},
-  "Concern": {"type": "object", "required": ["code", "level", "title", "text", "values"], "properties": {
-    "code": {"type": "string"}, "level": {"type": "string", "enum": ["stop", "check", "note"]},
-    "title": {"type": "string"}, "text": {"type": "string"}, "values": {"type": "object", "additionalProperties": true},
-    "party": {"type": "string"}, "at": {"type": "string", "format": "date-time"}, "source": {"type": "string"},
-    "withheld": {"type": "boolean"}}},
-  "Concerns": {"type": "object", "required": ["records"], "properties": {
-    "height": {"type": "integer", "format": "int64"}, "time": {"type": "string"},
-    "records": {"type": "array", "items": {"type": "object", "properties": {
-      "number": {"type": "string"}, "concerns": {"type": "array", "items": {"$ref": "#/components/schemas/Concern"}},
-      "unchecked": {"type": "array", "items": {"type": "string"}}}}}}},
-  "Refusal": {"type": "object", "properties": {
-    "reason": {"type": "string"}, "field": {"type": "string"}, "message": {"type": "string"},
-    "refusal": {"$ref": "#/components/schemas/RefusalDetail"}}},
-  "RecordAnswer": {"type": "object", "properties": {
-    "key": {"type": "string"}, "height": {"type": "integer", "format": "int64"},
-    "record": {"$ref": "#/components/schemas/AnyRecord"}}},
-  "Block": {"type": "object", "properties": {
-    "height": {"type": "integer", "format": "int64"}, "digest": {"type": "string"}, "parent": {"type": "string"},
-    "time": {"type": "string", "format": "date-time"}, "epoch": {"type": "integer", "format": "int64"},
-    "view": {"type": "integer", "format": "int64"}, "proposer": {"type": "string"},
-    "first_index": {"type": "integer", "format": "int64"}, "envelopes": {"type": "integer", "format": "int64"},
-    "state_root": {"type": "string"}, "events_root": {"type": "string"}, "ends_epoch": {"type": "boolean"},
-    "recovery": {"type": "boolean", "description": "true if a disaster recovery created this block"}}},
-  "Blocks": {"type": "object", "properties": {
-    "height": {"type": "integer", "format": "int64", "description": "the node's final height"},
-    "blocks": {"type": "array", "items": {"$ref": "#/components/schemas/Block"}}}},
-  "Epoch": {"type": "object", "description": "The last four fields are set once the epoch has ended", "properties": {
-    "epoch": {"type": "integer", "format": "int64"},
-    "validators": {"type": "array", "items": {"type": "object", "properties": {
-      "participant": {"type": "string"}, "node_key": {"type": "string"}}}},
-    "first_height": {"type": "integer", "format": "int64"}, "last_height": {"type": "integer", "format": "int64"},
-    "ended": {"type": "string", "format": "date-time"},
-    "recovery": {"type": "boolean", "description": "true if root keys ended the epoch in a disaster recovery"},
-    "signers": {"type": "array", "items": {"type": "string"}}}},
-  "Epochs": {"type": "object", "properties": {
-    "epoch": {"type": "integer", "format": "int64", "description": "the current epoch"},
-    "epochs": {"type": "array", "items": {"$ref": "#/components/schemas/Epoch"}}}},
-  "Misbehaviour": {"type": "object", "properties": {
-    "evidence": {"type": "array", "items": {"type": "object", "properties": {
-      "participant": {"type": "string"}, "node_key": {"type": "string"},
-      "kind": {"type": "string", "enum": ["votes", "checkpoints"]},
-      "epoch": {"type": "integer", "format": "int64"}, "view": {"type": "integer", "format": "int64"},
-      "log_size": {"type": "integer", "format": "int64"}, "reported_by": {"type": "string"},
-      "at": {"type": "string", "format": "date-time"}, "envelope_id": {"type": "string"}}}},
-    "recovery_conflicts": {"type": "integer", "format": "int64"}, "more": {"type": "boolean"}}},
-  "Envelopes": {"type": "object", "properties": {
-    "envelopes": {"type": "array", "items": {"type": "string", "format": "byte"}}}},
-  "EnvelopesAnswer": {"type": "object", "properties": {
-    "envelopes": {"type": "array", "items": {"$ref": "#/components/schemas/SubmitResponse"}}}},
-  "Opening": {"type": "object", "properties": {
-    "number": {"type": "string"},
-    "values": {"type": "array", "items": {"type": "object", "properties": {
-      "commitment": {"type": "string"}, "seed": {"type": "string"}, "usd": {"type": "string"},
-      "lines": {"type": "array", "items": {"type": "string"}}}}}}},
-  "Completed": {"type": "object", "properties": {
-    "prices_seen_by": {"type": "string"},
-    "events": {"type": "array", "items": {"type": "object", "properties": {
-      "event": {"type": "object", "additionalProperties": true}, "filled": {"type": "array", "items": {"type": "string"}},
-      "doubts": {"type": "array", "items": {"type": "object", "additionalProperties": true}},
-      "concerns": {"type": "array", "items": {"$ref": "#/components/schemas/Concern"}},
-      "unchecked": {"type": "array", "items": {"type": "string"}}, "stops": {"type": "array", "items": {"type": "string"}},
-      "plaintext": {"type": "object", "additionalProperties": true}, "seed": {"type": "string"}, "dropped": {"type": "string"},
-      "plan": {"type": "object", "additionalProperties": true}, "record": {"type": "object", "additionalProperties": true},
-      "on_ledger": {"type": "boolean"}, "refusal": {"$ref": "#/components/schemas/RefusalDetail"}}}}}},
-  "DryRun": {"type": "object", "required": ["accepted"], "properties": {
-    "accepted": {"type": "boolean"},
-    "records": {"type": "object", "additionalProperties": {"$ref": "#/components/schemas/AnyRecord"}},
-    "reason": {"type": "string"}, "field": {"type": "string"}, "message": {"type": "string"},
-    "refusal": {"$ref": "#/components/schemas/RefusalDetail"}}},
-  "Actions": {"type": "object", "required": ["record", "next", "actions"], "properties": {
-    "record": {"type": "string"},
-    "next": {"type": "array", "items": {"type": "object", "properties": {
-      "event": {"type": "string"}, "participant": {"type": "string"}, "duty": {"type": "string"}}}},
-    "actions": {"type": "array", "items": {"type": "object", "properties": {
-      "event": {"type": "string"}, "values": {"type": "object", "additionalProperties": true},
-      "missing": {"type": "array", "items": {"type": "string"}}, "decided": {"type": "boolean"}}}}}},
-  "Notes": {"type": "object", "required": ["notes"], "properties": {
-    "notes": {"type": "array", "items": {"type": "object", "properties": {
-      "id": {"type": "integer", "format": "int64"}, "at": {"type": "string", "format": "date-time"},
-      "public_key": {"type": "string"}, "text": {"type": "string"}, "picture": {"type": "string", "format": "byte"}}}}}},
-  "NoteChange": {"type": "object", "description": "Either a new note, or the id of a note to remove", "properties": {
-    "about": {"type": "string"}, "text": {"type": "string"}, "picture": {"type": "string", "format": "byte"},
-    "remove": {"type": "integer", "format": "int64"}}},
-  "NoteId": {"type": "object", "properties": {"id": {"type": "integer", "format": "int64"}}},
-  "Typed": {"type": "object", "properties": {
-    "key": {"type": "string"}, "day": {"type": "string", "format": "date"}, "try": {"type": "boolean"},
-    "consignee_named": {"type": "boolean"},
-    "rows": {"type": "array", "items": {"type": "object", "additionalProperties": true}},
-    "events": {"type": "array", "items": {"$ref": "#/components/schemas/Event"}}}}
-})";
 
 void add_schema(const Descriptor& type, json::object& schemas);
 
@@ -135,7 +36,11 @@ json::object value_schema(const FieldDescriptor& field, json::object& schemas) {
     for (int index = 0; index < values->value_count(); ++index) names.emplace_back(value_name(*values->value(index)));
     return {{"type", "string"}, {"enum", std::move(names)}};
   }
-  if (field.type() == FieldDescriptor::TYPE_BYTES) return {{"type", "string"}, {"pattern", "^([0-9a-f]{2})*$"}};
+  if (field.type() == FieldDescriptor::TYPE_BYTES) {
+    json::object hex{{"type", "string"}, {"pattern", "^([0-9a-f]{2})*$"}};
+    if (field_option(field).form() != v1::FieldOption::EVENT) return hex;
+    return {{"anyOf", json::array{schema_reference("Event"), std::move(hex)}}};
+  }
   if (field.type() == FieldDescriptor::TYPE_STRING) return {{"type", "string"}};
   if (field.type() == FieldDescriptor::TYPE_BOOL) return {{"type", "boolean"}};
   return {{"type", "integer"}, {"format", "int64"}};
@@ -169,7 +74,7 @@ std::string schema_name(const Descriptor& type) {
 }
 
 json::object message_schemas() {
-  json::object all = json::parse(kOwnSchemas).get_object();
+  json::object all;
   for (const Descriptor* type : {v1::GetStatusResponse::descriptor(), v1::SubmitResponse::descriptor(),
                                  v1::GetEnvelopeResponse::descriptor(), v1::RefusalDetail::descriptor()})
     add_schema(*type, all);
@@ -194,6 +99,13 @@ json::object message_schemas() {
     records.push_back(schema_reference(schema_name(*kind.type)));
   }
   all["AnyRecord"] = json::object{{"anyOf", std::move(records)}};
+  for (const std::string_view file : kSchemaFiles) {
+    const json::value written = json::parse(file);
+    for (const auto& [name, schema] : written.get_object()) {
+      KIMBERLITE_ASSERT(!all.contains(name), "each schema has its own name");
+      all[name] = schema;
+    }
+  }
   return all;
 }
 

@@ -4,10 +4,14 @@
 #include <google/protobuf/descriptor.h>
 
 #include <boost/json.hpp>
+#include <span>
 #include <string>
 #include <string_view>
 
 namespace kimberlite::api {
+
+/// The texts of schemas/*.json, which have the schemas without a protobuf message. The build embeds them.
+extern const std::span<const std::string_view> kSchemaFiles;
 
 /// Returns the schemas by name. Most are generated from the protobuf schema.
 boost::json::object message_schemas();

@@ -31,20 +31,22 @@ struct Operation {
   std::string_view response_type;
 };
 
-constexpr std::string_view kAnyJson = "application/json";
 constexpr std::string_view kAnyBytes = "application/octet-stream";
 constexpr std::string_view kAnyTablePath = "/v1/{table}";
 constexpr std::string_view kPageParameters = "limit# offset# wait_for# format";
 constexpr std::string_view kOrderParameters = "order after sums";
 
 constexpr std::array kOperations{
-    Operation{"listTables", "get", "/v1/", "List the tables and their columns", "", "", "Rows"},
-    Operation{"queryTable", "get", "/v1/{table}", "Query any table, with untyped conditions and rows", "", "", "Rows"},
+    Operation{"listTables", "get", "/v1/", "List the tables and their columns", "", "", "TableList"},
+    Operation{"queryTable", "get", "/v1/{table}",
+              "Query or download any table. Its format is json, csv, sheet or html, or atom for today, or xlsx for "
+              "certificates and parcels",
+              "", "", "Rows"},
     Operation{"checkCertificate", "get", "/v1/check",
               "Check whether a certificate is genuine and currently valid for shipment, by its printed number or by "
               "the id of its record, such as AO-0000123-IN. The token in a receipt's QR code also reveals the "
               "importing trader and the weights",
-              "number! carats receipt_token", "", "Rows"},
+              "number! carats receipt_token", "", "Check"},
     Operation{"listConcerns", "get", "/v1/concerns",
               "List the open concerns of certificates and lots, whose ids are separated by commas", "number!", "",
               "Concerns"},
@@ -85,7 +87,7 @@ constexpr std::array kOperations{
               "", "", kAnyBytes},
     Operation{"uploadDocument", "put", "/v1/document/{document}",
               "Upload a file of your own party, before you submit document.add or to repair a missing file", "",
-              kAnyBytes, kAnyJson},
+              kAnyBytes, "UploadedDocument"},
     Operation{"submitEnvelope", "post", "/v1/envelope",
               "Submit a SignedEnvelope protobuf message and wait for its outcome", "refused#", kAnyBytes,
               "SubmitResponse"},
@@ -94,8 +96,9 @@ constexpr std::array kOperations{
     Operation{"submitEnvelopes", "post", "/v1/envelopes", "Submit several signed envelopes, each in base64", "",
               "Envelopes", "EnvelopesAnswer"},
     Operation{"streamLog", "get", "/v1/log",
-              "Stream log entries as server-sent events, from the given index or else from the end of the log", "from#",
-              "", "text/event-stream"},
+              "Stream log entries as server-sent events, from the given index or else from the end of the log. The "
+              "data of each has the schema LogData",
+              "from#", "", "text/event-stream"},
     Operation{"dryRun", "post", kDryRunPath,
               "Check whether the ledger would accept an unsigned Envelope, without storing it", "key!", kAnyBytes,
               "DryRun"},
@@ -105,52 +108,52 @@ constexpr std::array kOperations{
               "Actions"},
     Operation{
         "completeEvents", "post", "/v1/complete",
-        "Fill in the default values of events, and the ids of recorded certificates, before they are signed. On a "
-        "network with confidential values, also encrypt their prices; send prices only to your own node",
+        "Fill in the default values of events, and the ids of recorded certificates, and encode them for signing. On a "
+        "network with confidential values, also encrypt their prices; use only your own government's node",
         "", "Typed", "Completed"},
     Operation{"draftTradeReport", "get", "/v1/trade-draft",
               "Draft the events that publish a quarter's totals, on a network with confidential values; only for the "
               "node's own government",
-              "period! disclose", "", kAnyJson},
+              "period! disclose", "", "TradeDraft"},
     Operation{"convertRegister", "post", "/v1/register", "Convert a register (an office's spreadsheet) to events", "",
-              kAnyBytes, kAnyJson},
+              kAnyBytes, "Register"},
     Operation{"listNotes", "get", "/v1/office-notes",
               "List an office's private notes on a certificate or a key, or its drafts", "about!", "", "Notes"},
     Operation{"changeNotes", "post", "/v1/office-notes", "Add or remove a private note or photograph", "", "NoteChange",
               "NoteId"},
     Operation{"listCompanies", "get", "/v1/office/companies",
-              "List the companies of this node's traders; a trader gets only its own", "", "", kAnyJson},
-    Operation{"saveCompany", "post", "/v1/office/companies", "Add or change a company", "", kAnyJson, kAnyJson},
+              "List the companies of this node's traders; a trader gets only its own", "", "", "Companies"},
+    Operation{"saveCompany", "post", "/v1/office/companies", "Add or change a company", "", "CompanyChange",
+              "CompanySaved"},
     Operation{"getForeignParties", "get", "/v1/office/foreign-parties",
               "Get the consignees or consignors of certificates, whose numbers are separated by commas", "numbers!", "",
-              kAnyJson},
+              "ForeignParties"},
     Operation{"saveForeignParty", "post", "/v1/office/foreign-parties", "Store a certificate's consignee or consignor",
-              "", kAnyJson, kAnyJson},
-    Operation{"listInvitations", "get", "/v1/office/invitations", "List the invitations to traders", "", "", kAnyJson},
+              "", "ForeignPartyChange", "ForeignPartySaved"},
+    Operation{"listInvitations", "get", "/v1/office/invitations", "List the invitations to traders", "", "",
+              "Invitations"},
     Operation{"changeInvitation", "post", "/v1/office/invitations",
-              "Invite a company to create a key, or cancel an invitation", "", kAnyJson, kAnyJson},
+              "Invite a company to create a key, or cancel an invitation", "", "InvitationChange", "InvitationSaved"},
     Operation{"enrol", "post", "/v1/office/enrolment",
-              "Open an invitation with its token, or submit the trader's new key", "", kAnyJson, kAnyJson},
+              "Open an invitation with its token, or submit the trader's new key", "", "Enrolment", "EnrolmentState"},
     Operation{"listApplications", "get", "/v1/office/applications", "List the applications for certificates",
-              "id state", "", kAnyJson},
+              "id state", "", "Applications"},
     Operation{"changeApplication", "post", "/v1/office/applications",
-              "Submit, withdraw, reject or return an application, or reserve its certificate number", "", kAnyJson,
-              kAnyJson},
+              "Submit, withdraw, reject or return an application, or reserve its certificate number", "",
+              "ApplicationChange", "ApplicationSaved"},
     Operation{"listRemarks", "get", "/v1/office/remarks",
-              "List the traders' remarks on a certificate, or all open discrepancies", "number", "", kAnyJson},
-    Operation{"changeRemark", "post", "/v1/office/remarks", "Send a remark, or close a discrepancy", "", kAnyJson,
-              kAnyJson},
+              "List the traders' remarks on a certificate, or all open discrepancies", "number", "", "Remarks"},
+    Operation{"changeRemark", "post", "/v1/office/remarks", "Send a remark, or close a discrepancy", "", "RemarkChange",
+              "Done"},
     Operation{"renderQrCode", "get", "/v1/code", "Render a text as a QR code", "text!", "", "image/svg+xml"},
     Operation{"getSchema", "get", "/v1/schema", "Get the definitions of all events, records, states and verdicts", "",
-              "", kAnyJson},
-    Operation{"getOpenApi", "get", kOpenApiPath, "Get this OpenAPI document", "", "", kAnyJson},
+              "", "Definitions"},
+    Operation{"getOpenApi", "get", kOpenApiPath, "Get this OpenAPI document", "", "", "OpenApi"},
 };
 
 json::object content(std::string_view what) {
-  if (what.find('/') == std::string_view::npos) return {{kAnyJson, json::object{{"schema", schema_reference(what)}}}};
-  const json::object schema = what == kAnyJson ? json::object{{"type", "object"}, {"additionalProperties", true}}
-                                               : json::object{{"type", "string"}, {"format", "binary"}};
-  return {{what, json::object{{"schema", schema}}}};
+  if (!what.contains('/')) return {{"application/json", json::object{{"schema", schema_reference(what)}}}};
+  return {{what, json::object{{"schema", json::object{{"type", "string"}, {"format", "binary"}}}}}};
 }
 
 json::object parameter(std::string_view name, std::string_view place, bool required, json::value schema) {
@@ -208,6 +211,14 @@ void add_generic_table_parameters(json::array& parameters) {
   parameters.push_back(std::move(conditions));
 }
 
+/// Only the path for any table lists these, so that a generated client gets one type of response from each other path.
+void add_download_formats(json::object& paths) {
+  json::object& formats = paths.at(kAnyTablePath).at("get").at("responses").at("200").at("content").get_object();
+  for (const std::string_view type : {"text/csv", "text/html", "application/atom+xml",
+                                      "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"})
+    formats[type] = content(type).at(type);
+}
+
 /// Converts "event_cert_issue" to "EventCertIssue".
 std::string capitalized_words(std::string_view name) {
   std::string words;
@@ -263,6 +274,7 @@ json::object build_document() {
     json::array& parameters = add_operation(operation, paths);
     if (operation.path == kAnyTablePath) add_generic_table_parameters(parameters);
   }
+  add_download_formats(paths);
   for (const RecordKind& kind : record_kinds()) add_record_path(kind, paths, schemas);
   for (const TableSchema& table : table_schemas()) add_table_path(table, paths, schemas);
   const json::object bearer_scheme{{"type", "http"},

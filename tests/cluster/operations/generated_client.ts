@@ -26,6 +26,11 @@ export async function otherCalls(): Promise<void> {
   await client.POST('/v1/office-notes', {body: {about: 'BW-0000001', text: 'The seal is intact.'}});
   await client.POST('/v1/envelope', {params: {query: {refused: 422}}, body: ''});
   await client.GET('/v1/trace', {params: {query: {number: 'BW-0000001'}}});
+  const completed = await client.POST('/v1/complete', {body: {key: 'BW', day: '2027-01-31', events: []}});
+  const companies = await client.GET('/v1/office/companies');
+  console.log(completed.data!.events[0].bytes?.length, companies.data!.companies[0].name.length);
+  // @ts-expect-error: the day is required.
+  await client.POST('/v1/complete', {body: {key: 'BW', events: []}});
   // @ts-expect-error: a weight is a number.
   await client.GET('/v1/certificates', {params: {query: {weight_centicarats: 'eight'}}});
   // @ts-expect-error: a certificate has no such state.
