@@ -57,7 +57,16 @@ std::optional<Country> country_of(std::string_view text, const ParticipantNames&
 }
 
 bool is_known_country(std::string_view code) {
-  return known_countries().names.contains(std::string(code));
+  return code == kCommunity || (code != kUnion && known_countries().names.contains(std::string(code)));
+}
+
+std::string country_name(std::string_view code) {
+  const auto known = known_countries().names.find(std::string(code));
+  return known == known_countries().names.end() ? std::string(code) : known->second;
+}
+
+bool is_member_state(std::string_view code) {
+  return known_countries().member_states.contains(std::string(code));
 }
 
 std::string representation_notice(const Country& country, const ParticipantNames& participants) {

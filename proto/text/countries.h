@@ -20,11 +20,16 @@ struct Country {
 
 /// Resolves an ISO 3166-1 code (IN, IND or 356), a participant's name, or a name from countries.json, ignoring case.
 /// Returns nullopt if the text is unknown. If `participants` is empty, member states are not mapped to the European
-/// Community.
+/// Community. Three-letter codes that are common words, such as PER and TON, are unknown.
 std::optional<Country> country_of(std::string_view text, const ParticipantNames& participants);
 
-/// Returns true if countries.json lists this code.
+/// Returns true for the two-letter codes of ISO 3166-1. That includes EC, but here it is the European Community, so
+/// country_of() knows no name of Ecuador.
 bool is_known_country(std::string_view code);
+/// Returns the English name that countries.json has for a code, or else the code.
+std::string country_name(std::string_view code);
+/// Returns true if the code is that of a member state of the European Community.
+bool is_member_state(std::string_view code);
 
 /// Returns a note such as "Belgium is represented by the European Community, ...", or "" if the country signs for
 /// itself.

@@ -69,7 +69,7 @@ TEST(ParticipantList, HasSixtyParticipantsThatRepresent86States) {
   std::uint32_t states = 0;
   for (const ShippedParticipant& one : shipped_participants()) {
     states += one.member_states;
-    EXPECT_TRUE(is_known_country(one.prefix)) << one.code;
+    EXPECT_TRUE(is_known_country(one.code)) << one.code;
     EXPECT_THAT(one.role, testing::AnyOf("producer", "trader", "both")) << one.code;
   }
   EXPECT_EQ(shipped_participants().size(), 60U);
