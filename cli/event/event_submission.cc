@@ -25,11 +25,13 @@
 #include "cli/import/line_completion.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/proven_records.h"
+#include "cli/nodes/record_pages.h"
 #include "cli/nodes/trader_messages.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/lookups/recordings.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
@@ -72,6 +74,7 @@ EventSubmission::EventSubmission(const Context& context, ClientConfig config, Ge
       encryption_(context, config_, genesis_),
       attachments_(context, genesis_, config_) {
   completion_.set_repeat_finder(guidance::RepeatFinder(tables_));
+  completion_.set_trader_directory(guidance::TraderDirectory(record_lister(config_, context.timeout_ms())));
 }
 
 Result<std::string> EventSubmission::chair() {
@@ -253,6 +256,7 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   if (event_kind_named(event_name(event))->option->signed_by() != v1::EventOption::TRADER)
     completion_.set_audience(signers_audience(config_, context_.timeout_ms(), *signer, genesis_.chain_id));
   fetch_advice(event);
+  TRY(guidance::check_no_name_converted(advice_.warnings, typed));
   signing_key_ = signer->key->public_key().view();
   action_ = event_name(event);
   number_ = event_certificate_number(event);
@@ -330,17 +334,13 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
     return fail(
         Reason::BAD_REQUEST, "",
         "the event was not sent, because you did not confirm it. To send it, run the command again and confirm.");
-  const std::string trader_message = unknown_trader_message(party, event);
   TRY(attachments_.upload());
   auto verdict = submit_deduplicated(envelope, party);
   if (verdict && !verdict->refusal) attachments_.count_copies();
   if (verdict) encryption_.forget_retry();
   if (verdict && !verdict->refusal) completion_.note_accepted(event);
-  if (!trader_message.empty() && verdict) {
-    if (!verdict->refusal)
-      // Networks founded with rules version 1 accept unregistered traders.
-      context_.err << "warning: " << trader_message << '\n';
-    else if (verdict->refusal->reason == reason_name(Reason::UNKNOWN_TRADER))
+  if (verdict && verdict->refusal && verdict->refusal->reason == reason_name(Reason::UNKNOWN_TRADER)) {
+    if (const std::string trader_message = unknown_trader_message(party, event); !trader_message.empty())
       verdict->refusal->message =
           trader_message + (verdict->refusal->field.ends_with("importer_trader")
                                 ? ". Correct the pseudonym, or omit it if the importer is not enrolled."

@@ -10,7 +10,7 @@
 namespace kimberlite::cli {
 
 /// Returns a message that the trader is not registered, with the closest registered name. Returns "" if the trader is
-/// registered, or if no traders of the participant can be listed.
+/// registered, or if the traders cannot be listed.
 std::string describe_unknown_trader(const ClientConfig& config, std::int64_t timeout_ms, const std::string& participant,
                                     const std::string& trader);
 

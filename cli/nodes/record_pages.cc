@@ -31,4 +31,11 @@ Result<void> for_each_record(const ClientConfig& config, std::int64_t timeout_ms
   });
 }
 
+guidance::RecordLister record_lister(const ClientConfig& config, std::int64_t timeout_ms) {
+  return [config, timeout_ms](const std::string& prefix, const guidance::RecordVisitor& visit) {
+    return for_each_record(config, timeout_ms, prefix,
+                           [&](const std::string&, const std::string& value) { return visit(value); });
+  };
+}
+
 }  // namespace kimberlite::cli

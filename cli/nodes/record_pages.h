@@ -5,6 +5,7 @@
 #include <functional>
 #include <string>
 
+#include "node/guidance/warnings/trader_directory.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {
@@ -18,5 +19,8 @@ Result<void> for_each_record(const ClientConfig& config, std::int64_t timeout_ms
                              const std::function<bool(const std::string& key, const std::string& value)>& visit,
                              const std::function<void(const std::string& value)>& preview = {},
                              std::uint64_t expected = 0);
+
+/// Returns a function that calls for_each_record() with a copy of `config`.
+guidance::RecordLister record_lister(const ClientConfig& config, std::int64_t timeout_ms);
 
 }  // namespace kimberlite::cli

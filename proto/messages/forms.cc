@@ -53,6 +53,13 @@ constexpr std::array kTextForms{
     TextForm{Form::HS_CODE, is_hs_code, Reason::FIELD_OUT_OF_RANGE, "an HS code of six digits"},
 };
 
+// A description of the format would invite the user to retype a company's name so that it fits.
+constexpr TextForm kTraderForm{Form::HOLDER, is_holder_code, Reason::FIELD_OUT_OF_RANGE,
+                               "a trader's pseudonym, such as BW-TRADER-01. Never enter a company's name"};
+constexpr TextForm kKeyHolderForm{
+    Form::HOLDER, is_holder_code, Reason::FIELD_OUT_OF_RANGE,
+    "a code of at most 32 characters, such as BW-AUTHORITY or BW-TRADER-01. Never enter a company's name"};
+
 struct SizedForm {
   Form::Form form;
   std::size_t bytes;
@@ -129,6 +136,8 @@ std::vector<FieldCheck> make_checks(const Descriptor& type) {
     FieldCheck check{type.field(index), &field_option(*type.field(index))};
     const auto written = std::ranges::find(kTextForms, check.option->form(), &TextForm::form);
     if (written != kTextForms.end()) check.written = &*written;
+    if (check.option->form() == Form::HOLDER && check.field->name().ends_with("trader")) check.written = &kTraderForm;
+    if (check.option->form() == Form::HOLDER && check.field->name() == "holder") check.written = &kKeyHolderForm;
     const auto sized = std::ranges::find(kSizedForms, check.option->form(), &SizedForm::form);
     if (sized != kSizedForms.end()) check.bytes = sized->bytes;
     const auto depends = std::ranges::find(kCrossFieldChecks, check.field->full_name(), &CrossFieldCheck::field);

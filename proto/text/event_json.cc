@@ -8,8 +8,10 @@
 #include <memory>
 
 #include "kimberlite/v1/event.pb.h"
+#include "proto/base/text_normalization.h"
 #include "proto/messages/event.h"
 #include "proto/text/countries.h"
+#include "proto/text/pseudonym.h"
 
 namespace kimberlite {
 namespace {
@@ -68,7 +70,9 @@ std::string json_field_path(std::string_view path) {
 std::string trader_pseudonym(std::string_view name) {
   const std::size_t word = name.find(kTraderWord);
   if (word == std::string_view::npos) return std::string(name);
-  return std::string(name.substr(0, word)) + "-TRADER-" + std::string(name.substr(word + kTraderWord.size()));
+  const std::string code =
+      to_upper_ascii(name.substr(0, word)) + "-TRADER-" + std::string(name.substr(word + kTraderWord.size()));
+  return has_pseudonym_form(code) ? code : std::string(name);
 }
 
 Result<v1::Event> event_from_json(const boost::json::object& object, const Notations& notations) {

@@ -1,6 +1,7 @@
 #include "node/api/http/http_completion.h"
 
 #include <boost/json.hpp>
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <utility>
@@ -48,6 +49,7 @@ std::optional<guidance::Usual> load_usual_figures(const HttpBackend& backend, co
 guidance::CompletionContext completion_context(const HttpBackend& backend, const storage::Snapshot& snapshot,
                                                const v1::GetStatusResponse& status, const access::Reader& reader) {
   guidance::CompletionContext context{.state = snapshot, .status = status, .genesis_time = backend.genesis_time};
+  context.list_records = record_lister(snapshot, reader);
   context.host_party = status.participant();
   context.messages = audience_of(backend, snapshot, reader).messages;
   context.usual = [&](const std::string& exporter) { return load_usual_figures(backend, reader, exporter); };
@@ -85,6 +87,20 @@ ApiResponse handle_completion(const HttpBackend& backend, const ApiRequest& requ
   const auto result = guidance::complete_events(completion_context(backend, *snapshot, *status, *reader), *parsed);
   if (!result) return error_response(result.error());
   return ApiResponse{200, "application/json", kCacheRevalidate, false, boost::json::serialize(*result) + "\n"};
+}
+
+guidance::RecordLister record_lister(const storage::Snapshot& snapshot, const access::Reader& reader) {
+  return [&](const std::string& prefix, const guidance::RecordVisitor& visit) -> Result<void> {
+    constexpr std::size_t kPageRecords = 1'000;
+    TRY(access::may_list_records(reader, prefix));
+    for (auto page = snapshot.list(prefix, "", kPageRecords); !page.empty();
+         page = snapshot.list(prefix, page.back().key, kPageRecords))
+      for (storage::StateItem& item : page) {
+        TRY_ASSIGN(const auto value, access::redacted_record(reader, item.key, std::move(item.value)));
+        if (value && !visit(*value)) return {};
+      }
+    return {};
+  };
 }
 
 }  // namespace kimberlite::api

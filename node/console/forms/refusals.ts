@@ -25,5 +25,10 @@ export function fieldErrorOf(error: unknown, controls: Record<string, HTMLElemen
   const control = controls[path] ?? controls[path.replace(/\..*/, '')] ?? controls[path.replace(/[[.].*/, '')];
   // The general advice for this reason speaks of a range, which does not fit a text with a fixed form.
   const isOutOfRange = error instanceof Refusal && error.reason === 'FIELD_OUT_OF_RANGE';
-  return {control, message: (isOutOfRange && optionalText(`malformed_${path}`)) || message, detail: detail.join(' ')};
+  const subject = path.endsWith('trader') ? 'trader' : path;
+  return {
+    control,
+    message: (isOutOfRange && optionalText(`malformed_${subject}`)) || message,
+    detail: detail.join(' ')
+  };
 }

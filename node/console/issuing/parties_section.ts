@@ -5,7 +5,7 @@ import {countryField, countryName} from '../formats/countries';
 import {plainCode} from '../formats/values';
 import {recentTraders, suggest, Suggestion} from '../forms/suggestions';
 import {Fields} from '../proof/wire';
-import {complete} from '../signing/completion';
+import {complete, Warning} from '../signing/completion';
 import {h, replace} from '../ui/dom';
 import {field} from '../ui/fields';
 import {participantName, translate} from '../words/words';
@@ -92,12 +92,12 @@ function recentConsignees(context: FormContext): Map<string, Record<string, stri
   return consignees;
 }
 
-/// Returns the codes of the node's warnings about a certificate that has only these parties. They say which company is
-/// not identified. Returns none if the node rejects a value, which the form reports later.
-async function partyWarnings({ledger}: FormContext, parties: object, hasConsigneeName: boolean): Promise<string[]> {
+/// Returns the node's warnings about a certificate that has only these parties. They say which company is not
+/// identified, or may be named. Returns none if the node rejects a value, which the form reports later.
+async function partyWarnings({ledger}: FormContext, parties: object, hasConsigneeName: boolean): Promise<Warning[]> {
   const [completed] =
       await unlessRefused(complete(ledger, [{action: 'cert.issue', ...parties}], {hasConsigneeName}), []);
-  return completed?.warnings.map(({code}) => code) ?? [];
+  return completed?.warnings ?? [];
 }
 
 /// `asksExporter` is false for an application, whose exporter is the applicant.
@@ -148,17 +148,25 @@ export function partiesSection(context: FormContext, values: Fields, asksExporte
   const read = async (answers: Answers) => {
     // The errors of this first reading are dropped, so that all errors appear in the order of their fields.
     const traders = {exporter_trader: readExporter(new Answers()), importer_trader: readImporter(new Answers())};
-    const warnings = await partyWarnings(context, traders, given(name));
-    if (asksExporter && warnings.includes('no_exporter') && !given(exporter))
+    const warnings =
+        await partyWarnings(context, {...traders, importer: destinationIn(context, destination.value)}, given(name));
+    const isWarned = (code: string) => warnings.some((warning) => warning.code === code);
+    const rejectName = (control: HTMLInputElement) => {
+      const warning = warnings.find((one) => one.code === 'possible_name' && one.field === control.name);
+      if (warning) answers.reject(control, warning.text);
+    };
+    rejectName(exporter);
+    if (asksExporter && isWarned('no_exporter') && !given(exporter))
       answers.reject(exporter, translate('exporter_missing'));
     const parties = {
       exporter_trader: readExporter(answers),
       importer: answers.required(destination, 'destination_missing', (text) => parseDestination(context, text)),
     };
     // A website that cannot store the name must still accept a consignee that is not enrolled. Its review warns.
-    const needsName = storesNames && (warnings.includes('no_importer') || given(name) || given(address));
+    const needsName = storesNames && (isWarned('no_importer') || given(name) || given(address));
     if (needsName) answers.required(name, 'consignee_name_missing', String);
     if (needsName && isTrader) answers.required(address, 'consignee_address_missing', String);
+    rejectName(importer);
     return {...parties, importer_trader: readImporter(answers)};
   };
   return {element, read, typed: () => Object.fromEntries(inputs.map((one) => [one.name, one.value]))};

@@ -78,7 +78,7 @@ Concerns concerns_before(const AdviceContext& context, const v1::Event& event) {
 }  // namespace
 
 Advice advise(const AdviceContext& context, const v1::Event& event) {
-  Advice advice{.warnings = warnings_about(context.state, event, context.usual, context.signer),
+  Advice advice{.warnings = warnings_about(context.state, event, context.usual, context.signer, context.traders),
                 .concerns = concerns_before(context, event),
                 .releases_goods = releases_goods(event)};
   if (context.repeats != nullptr)

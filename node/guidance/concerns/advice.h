@@ -26,6 +26,8 @@ struct AdviceContext {
   bool is_weight_copied = false;
   /// Finds repeated certificates, if it is set. It remembers the events, so use one for a whole request or file.
   RepeatFinder* repeats = nullptr;
+  /// Tells which traders are registered, if it is set. It also remembers the events.
+  TraderDirectory* traders = nullptr;
 };
 
 struct Advice {

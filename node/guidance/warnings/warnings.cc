@@ -9,7 +9,9 @@
 #include "node/guidance/warnings/membership_warnings.h"
 #include "node/guidance/warnings/party_warnings.h"
 #include "node/guidance/warnings/receipt_warnings.h"
+#include "node/guidance/warnings/territory_warnings.h"
 #include "node/guidance/warnings/trade_warnings.h"
+#include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/decimal.h"
 
@@ -98,7 +100,8 @@ Usual usual_among(const std::vector<const v1::Event*>& events) {
 }
 
 std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Event& event,
-                                         const UsualLookup& lookup_usual, const std::optional<SigningParty>& signer) {
+                                         const UsualLookup& lookup_usual, const std::optional<SigningParty>& signer,
+                                         TraderDirectory* traders) {
   std::vector<EventWarning> warnings;
   if (event.has_certificate_issue())
     add_unusual(stated_figures(state, event.certificate_issue()), lookup_usual(""), warnings);
@@ -112,6 +115,9 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
   add_receipt_warnings(state, signer ? signer->ledger_time : TimeMs{}, event, warnings);
   if (!signer) return warnings;
   add_trade_warnings(state, event, *signer, warnings);
+  add_territory_warnings(state, event, signer->party, warnings);
+  TraderDirectory unknown;
+  add_trader_warnings(state, event, signer->party, traders != nullptr ? *traders : unknown, warnings);
   add_party_warnings(state, event, *signer, warnings);
   add_membership_warnings(state, event, *signer, warnings);
   return warnings;

@@ -1,5 +1,5 @@
 // Warns about unusual events before they are signed, such as an outlying price or weight, or a receipt that differs
-// from the declaration. A warning never causes a rejection. Thread-safe: pure functions.
+// from the declaration. The ledger ignores warnings. Thread-safe: pure functions.
 #pragma once
 
 #include <boost/json.hpp>
@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "kimberlite/v1/event.pb.h"
+#include "node/guidance/warnings/trader_directory.h"
 #include "proto/base/types.h"
 #include "proto/state/state_reader.h"
 
@@ -49,9 +50,10 @@ struct SigningParty {
 
 /// Returns the warnings about a completed event. `state` is the state before the event. Without `signer`, only the
 /// event's figures are checked. With it, the genesis state must be applied. A confidential price that the event
-/// or the state does not have in plaintext is not compared.
+/// or the state does not have in plaintext is not compared. `traders` may be null.
 std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Event& event, const UsualLookup& usual,
-                                         const std::optional<SigningParty>& signer = {});
+                                         const std::optional<SigningParty>& signer = {},
+                                         TraderDirectory* traders = nullptr);
 
 /// Returns the warnings in their API form: [{"doubt": "price", "values": {...}, "text": "..."}, ...].
 boost::json::array warnings_to_json(const std::vector<EventWarning>& warnings);

@@ -3,11 +3,16 @@
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
 #include <gtest/gtest.h>
 
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/roll.pb.h"
+#include "node/guidance/warnings/territory_warnings.h"
+#include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/voting_set.h"
+#include "proto/text/countries.h"
+#include "proto/text/event_json.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/world/ledger.h"
 
@@ -155,6 +160,61 @@ TEST(Warnings, SayWhichCompaniesACertificateLacks) {
   test::accept(world, test::office_key("BW"), nameless, test::ship(test::kNumber), test::lost(test::kNumber));
   EXPECT_EQ(names(warnings_for(world, "BW", test::replace(world.today(), "BW-0000002", test::kNumber, "EC"))),
             "no_exporter no_importer importer_not_enrolled");
+}
+
+TEST(Warnings, FlagMistypedTerritoriesInEveryKindOfEvent) {
+  const test::World world = ledger::partial_world();
+  const auto warned = [&](const std::string& json) {
+    std::vector<EventWarning> warnings;
+    add_territory_warnings(world.state(), event_from_json(boost::json::parse(json).as_object()).value(), "BW",
+                           warnings);
+    return warnings;
+  };
+  const std::pair<const char*, bool> kEventsAndWhetherMined[] = {
+      {R"({"action":"cert.issue","origin":"@"})", true},
+      {R"({"action":"cert.record","origins":["AO","@"]})", true},
+      {R"({"action":"participant.admit","code":"KE","stock":[{"origin":"KE"},{"origin":"@"}]})", true},
+      {R"({"action":"ban.impose","origin":"@"})", false},
+      {R"({"action":"measure.impose","target":"@"})", false},
+      {R"({"action":"motion.open","event":{"action":"measure.impose","target":"@"}})", false},
+      {R"({"action":"stats.trade","exports_to":[{"partner":"@"},{"partner":"@"}]})", false}};
+  for (const auto& entry : kEventsAndWhetherMined) {
+    SCOPED_TRACE(entry.first);
+    const auto with = [&](const char* code) { return names(warned(absl::StrReplaceAll(entry.first, {{"@", code}}))); };
+    EXPECT_EQ(with("XQ"), "unknown_country");
+    EXPECT_EQ(with("SA"), entry.second ? "origin_not_participant" : "");
+    EXPECT_EQ(with("ZA") + with("AO") + with("Finland"), "");
+  }
+  EXPECT_EQ(warned(R"({"action":"cert.issue","origin":"SA"})").at(0).values.at("country"), "Saudi Arabia");
+  EXPECT_EQ(names(warned(R"({"action":"ban.impose","origin":"EC"})")), "origin_community");
+  EXPECT_EQ(names(warned(R"({"action":"cert.issue","importer":"EC"})")), "");
+}
+
+TEST(Warnings, KnowEveryCountryButNoNameOfEcuador) {
+  int known = 0;
+  for (char first = 'A'; first <= 'Z'; ++first)
+    for (char second = 'A'; second <= 'Z'; ++second) known += is_known_country(std::string{first, second}) ? 1 : 0;
+  EXPECT_EQ(known, 249);
+  for (const char* code : {"EU", "UK", "RF", "XX", "SU"}) EXPECT_FALSE(is_known_country(code)) << code;
+  for (const char* name : {"Hong Kong", "HKG", "344"}) EXPECT_EQ(country_of(name, {}), (Country{"HK", ""}));
+  for (const char* name : {"Ecuador", "ECU", "218", "per"}) EXPECT_FALSE(country_of(name, {})) << name;
+}
+
+TEST(Warnings, TellAPossibleNameFromAnUnregisteredPseudonym) {
+  const test::World world = ledger::partial_world();
+  const auto warned = [&](const char* importer, const char* trader) {
+    return warnings_for(world, "BW",
+                        test::with(test::production(world, test::kNumber, importer), {{"importer_trader", trader}}));
+  };
+  EXPECT_EQ(names(warned("AO", "AO-TRADER-07")), "unregistered_trader");
+  EXPECT_EQ(names(warned("IN", "IN-TRADER-77")), "") << "the rules refuse it";
+  EXPECT_EQ(names(warned("IN", "IN-CODE")), "") << "the record may be hidden from this reader";
+  const auto warnings = warned("AO", "Gems24");
+  EXPECT_EQ(names(warnings), "possible_name");
+  EXPECT_TRUE(check_no_name_converted(warnings, {{"importer_trader", "GEMS24"}}));
+  EXPECT_FALSE(check_no_name_converted(warnings, {{"importer_trader", "Gems24"}}));
+  EXPECT_FALSE(check_no_name_converted(warnings, {{"importer_name", "GEMS24"}}));
+  EXPECT_EQ(trader_pseudonym("Gem trader Ltd"), "Gem trader Ltd");
 }
 
 TEST(Warnings, SayWhatTheOfficeOfAnUnenrolledImporterMustGive) {
