@@ -39,7 +39,7 @@ target_link_libraries(kimberlite_tables
 file(GLOB office_sources CONFIGURE_DEPENDS office/*.cc)
 add_library(kimberlite_office STATIC ${office_sources})
 target_link_libraries(kimberlite_office
-  PUBLIC kimberlite_proto kimberlite_tables Boost::headers PRIVATE kimberlite_ledger kimberlite_warnings)
+  PUBLIC kimberlite_proto kimberlite_tables Boost::headers PRIVATE kimberlite_guidance kimberlite_ledger kimberlite_warnings)
 
 file(GLOB register_sources CONFIGURE_DEPENDS registers/*.cc registers/*/*.cc)
 # Embeds the list of column headings that offices use in their registers.

@@ -129,4 +129,21 @@ Result<std::shared_ptr<const AccessKey>> load_document_access_key(const GlobalOp
   return std::make_shared<const AccessKey>(named.party, named.file, genesis.chain_id);
 }
 
+Result<std::shared_ptr<const AccessKey>> load_officers_access_key(const GlobalOptions& options,
+                                                                  const GenesisDocument& genesis,
+                                                                  const std::string& party) {
+  if (!options.read_as.empty()) {
+    TRY_ASSIGN(auto named, load_document_access_key(options, genesis));
+    if (named->party() == party && named->is_governments()) return named;
+  }
+  const std::filesystem::path folder = std::filesystem::path(options.home) / "keys" / party;
+  std::set<std::pair<int, std::filesystem::path>> candidates;
+  std::error_code status;
+  for (const auto& file : std::filesystem::directory_iterator(folder, status))
+    if (const auto rank = key_preference(file.path())) candidates.emplace(*rank, file.path());
+  for (const auto& [rank, file] : candidates)
+    if (auto key = std::make_shared<const AccessKey>(party, file, genesis.chain_id); key->is_governments()) return key;
+  return fail(Reason::BAD_REQUEST, folder.string(), "this folder has no key of an office. Check --home.");
+}
+
 }  // namespace kimberlite::cli

@@ -65,4 +65,10 @@ Result<std::shared_ptr<const AccessKey>> load_access_key(const GlobalOptions& op
 Result<std::shared_ptr<const AccessKey>> load_document_access_key(const GlobalOptions& options,
                                                                   const GenesisDocument& genesis);
 
+/// Returns a key that may use the office records of `party`: the one that --read-as names, or else the party's best
+/// office key or root key. Fails with BAD_REQUEST if the home folder has none.
+Result<std::shared_ptr<const AccessKey>> load_officers_access_key(const GlobalOptions& options,
+                                                                  const GenesisDocument& genesis,
+                                                                  const std::string& party);
+
 }  // namespace kimberlite::cli

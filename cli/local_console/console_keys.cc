@@ -174,4 +174,11 @@ Result<Signature> ConsoleKeys::sign(std::string_view public_key, std::string_vie
   return signature;
 }
 
+std::optional<ConsoleUser> ConsoleKeys::caller(std::string_view authorization) const {
+  if (!chain_id_) return std::nullopt;
+  const auto token = open_access_token(bearer_token(authorization), *chain_id_);
+  const auto holder = token ? user(token->key.hex()) : std::unexpected(token.error());
+  return holder ? std::optional(*holder) : std::nullopt;
+}
+
 }  // namespace kimberlite::cli

@@ -1,5 +1,5 @@
 // The home folder's keys, as the local console uses them. The browser can list the keys and request signatures, but a
-// secret key never leaves this process. Only user() and parties() are thread-safe.
+// secret key never leaves this process. Only user(), caller() and parties() are thread-safe.
 #pragma once
 
 #include <boost/json/fwd.hpp>
@@ -22,6 +22,9 @@ struct ConsoleUser {
   std::string party;
   std::string holder;  ///< the office or trader; empty for the party's own key
   bool is_trader{};
+
+  /// Returns the value of --read-as that selects this user's key.
+  [[nodiscard]] std::string key_name() const { return holder.empty() ? party : party + "/" + holder; }
 };
 
 class ConsoleKeys {
@@ -37,6 +40,8 @@ class ConsoleKeys {
   [[nodiscard]] boost::json::array list() const;
   /// Returns the holder of a public key, which is given in hex. Fails with UNKNOWN_KEY.
   [[nodiscard]] Result<ConsoleUser> user(std::string_view public_key) const;
+  /// Returns the holder of the key that signed the access token in an Authorization header, if it is a loaded key.
+  [[nodiscard]] std::optional<ConsoleUser> caller(std::string_view authorization) const;
   /// Returns the parties of the loaded keys.
   [[nodiscard]] std::set<std::string> parties() const;
   /// Returns the party that the access token in an Authorization header names. Without a valid token, returns

@@ -27,6 +27,7 @@
 #include "cli/local_console/login_code.h"
 #include "cli/local_console/own_node.h"
 #include "cli/local_console/price_routing.h"
+#include "cli/local_console/register_request.h"
 #include "cli/local_console/stream_slots.h"
 #include "node/console/pages.h"
 #include "node/registers/process/reader_process.h"
@@ -235,7 +236,7 @@ class ConsoleServer {
   bool handle_prices(BrowserConnection& browser, const ConsoleRequest& request) {
     const auto route = route_of_request(std::string(request.target()), request.body());
     if (route == PriceRoute::kAnyNode) return false;
-    const auto user = values_->user_of(std::string(request[http::field::authorization]));
+    const auto user = keys_.caller(std::string(request[http::field::authorization]));
     std::optional<Result<boost::json::object>> result;
     if (!route) {
       result = std::unexpected(route.error());
@@ -270,7 +271,8 @@ class ConsoleServer {
     if (error == http::error::body_limit)
       return reject_and_drain(browser, too_large_response(request, registers::kReaderRequestBytesMax));
     if (error) return;
-    auto response = registers::run_reader_process(request.body());
+    auto response = registers::run_reader_process(
+        with_known_traders(request.body(), options_.global, keys_, std::string(request[http::field::authorization])));
     if (!response) {
       const bool later = response.error().reason == Reason::UNAVAILABLE;
       const auto status = later ? http::status::service_unavailable : http::status::bad_request;

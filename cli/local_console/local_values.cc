@@ -11,6 +11,7 @@
 #include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/proven_records.h"
+#include "cli/nodes/record_pages.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/trader_messages.h"
 #include "cli/nodes/value_reader.h"
@@ -24,7 +25,6 @@
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/keys/access_token.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
@@ -108,19 +108,13 @@ Result<void> add_verdicts(const NodeAddress& node, const std::string& node_parti
 
 }  // namespace
 
-std::optional<ConsoleUser> LocalValues::user_of(std::string_view authorization) const {
-  const auto token = open_access_token(bearer_token(authorization), genesis_.chain_id);
-  const auto user = token ? keys_.user(token->key.hex()) : std::unexpected(token.error());
-  return user ? std::optional(*user) : std::nullopt;
-}
-
 std::optional<std::size_t> LocalValues::own_node(const std::optional<ConsoleUser>& user) const {
   return find_own_node(selector_.nodes(), user ? std::set{user->party} : keys_.parties());
 }
 
 Result<LocalValues::Session> LocalValues::session_of(const ConsoleUser& user) {
   Session session{options_, {}};
-  session.options.read_as = user.holder.empty() ? user.party : user.party + "/" + user.holder;
+  session.options.read_as = user.key_name();
   session.options.timeout_s = std::min(options_.timeout_s, kOwnRequestTimeoutSeconds);
   session.config.nodes = selector_.nodes().addresses;
   session.config.default_node = session.config.nodes.at(selector_.selected()).name;
@@ -175,6 +169,7 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
                                           .open = values.opener(),
                                           .proven_state = &verified,
                                           .messages = office_audience(session.config, timeout_ms).messages};
+      context.list_records = record_lister(session.config, timeout_ms);
       if (user.is_trader)
         context.may_open = [&](const v1::CertificateRecord& certificate) { return is_named_trader(user, certificate); };
       return guidance::complete_events(context, local);

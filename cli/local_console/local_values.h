@@ -27,9 +27,6 @@ class LocalValues {
   LocalValues(GlobalOptions options, GenesisDocument genesis, const ConsoleKeys& keys, NodeSelector& selector)
       : options_(std::move(options)), genesis_(std::move(genesis)), keys_(keys), selector_(selector) {}
 
-  /// Returns the user whose key signed the access token in an Authorization header, or nullopt if that is not one of
-  /// the console's keys.
-  [[nodiscard]] std::optional<ConsoleUser> user_of(std::string_view authorization) const;
   /// Returns the index of the node that belongs to the government of the user, or else of the console's only party.
   /// Returns nullopt if no such node is configured.
   [[nodiscard]] std::optional<std::size_t> own_node(const std::optional<ConsoleUser>& user) const;

@@ -1,11 +1,7 @@
 #include "cli/local_console/own_node.h"
 
-#include <algorithm>
-
 #include "cli/nodes/http_get.h"
-#include "proto/base/formats.h"
-#include "proto/base/json_object.h"
-#include "proto/text/message_json.h"
+#include "cli/nodes/office_client.h"
 
 namespace kimberlite::cli {
 
@@ -15,14 +11,11 @@ bool is_for_own_node(std::string_view target) {
 
 std::optional<std::size_t> find_own_node(const ConsoleNodes& nodes, const std::set<std::string>& parties) {
   if (parties.size() != 1) return std::nullopt;
-  const auto named = std::ranges::find(nodes.addresses, *parties.begin(), &NodeAddress::name);
-  if (named != nodes.addresses.end()) return static_cast<std::size_t>(named - nodes.addresses.begin());
-  // Only the default node may state whose it is, and only if client.toml does not.
-  const NodeAddress& first = nodes.addresses.front();
-  if (is_participant_code(first.name)) return std::nullopt;
-  const auto body = HttpGet(first.http, kOwnRequestTimeoutSeconds * 1000, {}, first.tls).get("/v1/status");
-  const auto status = body ? parse_object(*body, "status") : std::unexpected(body.error());
-  return status && parties.contains(text_at(*status, "participant")) ? std::optional<std::size_t>(0) : std::nullopt;
+  const auto own = possible_own_node(nodes.addresses, *parties.begin());
+  if (!own || parties.contains(nodes.addresses[*own].name)) return own;
+  const NodeAddress& node = nodes.addresses[*own];
+  const auto host = HttpGet(node.http, kOwnRequestTimeoutSeconds * 1000, {}, node.tls).participant();
+  return host && parties.contains(*host) ? own : std::nullopt;
 }
 
 }  // namespace kimberlite::cli

@@ -27,7 +27,9 @@ namespace {
 constexpr unsigned kHttpOk = 200;
 constexpr unsigned kHttpNotFound = 404;
 constexpr unsigned kHttpGone = 410;
+constexpr unsigned kHttpUriTooLong = 414;
 constexpr unsigned kHttpTooManyRequests = 429;
+constexpr unsigned kHttpHeadersTooLarge = 431;
 constexpr unsigned kHttpServerErrorMin = 500;
 constexpr std::size_t kErrorExcerptBytesMax = 200;
 
@@ -51,6 +53,9 @@ Error error_of_status(const HttpResponse& response, std::string url) {
   if (response.status == kHttpNotFound || response.status == kHttpGone)
     return {Reason::NOT_FOUND, std::move(url),
             "the server has no resource at this URL. Check the URL, or use another node or mirror."};
+  if (response.status == kHttpUriTooLong || response.status == kHttpHeadersTooLarge)
+    return {Reason::BAD_REQUEST, url.substr(0, url.find('?')),
+            "the request is longer than the server accepts. Shorten the search text or the conditions."};
   // Quote the start of the body, which may explain the failure, for example that only members may read the log.
   std::string message = "the server responded with HTTP status " + std::to_string(response.status);
   std::string_view excerpt = utf8_prefix(response.body, kErrorExcerptBytesMax);
@@ -93,6 +98,18 @@ HttpGet::~HttpGet() = default;
 Result<void> HttpGet::check_release() {
   TRY(fetch_status());
   return release_check_;
+}
+
+Result<std::string> HttpGet::participant() {
+  TRY(fetch_status());
+  return node_.value_or("");
+}
+
+Result<std::string> HttpGet::post(const std::string& target, std::string body) {
+  TRY_ASSIGN(HttpRequest request, make_request("POST", target));
+  request.headers.emplace_back("Content-Type", "application/json");
+  request.body = std::move(body);
+  return body_of(client_->send(std::move(request)), target);
 }
 
 Result<void> HttpGet::fetch_status() {

@@ -1,5 +1,5 @@
-// Reads from a node or a web server with GET and HEAD. It attaches access tokens, decompresses gzip responses and turns
-// error responses into errors. Not thread-safe.
+// Reads from a node or a web server with GET and HEAD, and posts JSON. It attaches access tokens, decompresses gzip
+// responses and turns error responses into errors. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -70,6 +70,10 @@ class HttpGet {
   /// Fails with RELEASE_TOO_OLD if the node's status shows that, or with UNAVAILABLE if the node does not respond. The
   /// status is read only once, and a client with an access key needs it anyway.
   Result<void> check_release();
+  /// Returns the participant that the node's status names, or "". Fails with UNAVAILABLE if the node does not respond.
+  Result<std::string> participant();
+  /// Posts a JSON text. Returns and fails as get() does.
+  Result<std::string> post(const std::string& target, std::string body);
 
  private:
   Result<HttpRequest> make_request(const std::string& method, const std::string& target);

@@ -12,6 +12,7 @@
 #include "proto/messages/forms.h"
 #include "proto/messages/strict.h"
 #include "proto/text/event_json.h"
+#include "proto/text/pseudonym.h"
 
 namespace kimberlite::office {
 namespace {
@@ -58,6 +59,11 @@ Result<std::string> read_proposed_event(boost::json::object event, const std::st
     return fail(Reason::WRONG_PARTY, "exporter_trader", "you can apply only for your own exports. Remove this field.");
   issue.set_exporter_trader(applicant);
   TRY(check_proposed_formats(issue));
+  if (const std::string& code = issue.importer_trader();
+      !code.empty() && !has_pseudonym_form(code) && code != text_at(event, "importer_trader"))
+    return fail(Reason::UNKNOWN_TRADER, "importer_trader",
+                "this may be a company's name, which must never go on the ledger. Give the name in \"consignee\", and "
+                "here only a registered pseudonym.");
   if (issue.weight_centicarats() <= 0)
     return fail(Reason::BAD_AMOUNT, "carats", "the weight must be greater than 0. Enter the weight in carats.");
   if (issue.value_cents() <= 0)
@@ -124,10 +130,18 @@ Result<bool> RequestFields::flag(std::string_view name) const {
   return value != nullptr && value->get_bool();
 }
 
+Result<std::vector<RequestFields>> RequestFields::objects(std::string_view name, std::size_t entries_max) const {
+  const auto* value = find(name);
+  if (value == nullptr || !value->is_array() || value->get_array().size() > entries_max ||
+      !std::ranges::all_of(value->get_array(), &boost::json::value::is_object))
+    return wrong_format(name, "a list of at most " + std::to_string(entries_max) + " objects");
+  std::vector<RequestFields> entries;
+  for (const boost::json::value& entry : value->get_array()) entries.emplace_back(entry.get_object());
+  return entries;
+}
+
 Result<std::string> RequestFields::trader() const {
-  return code("trader", is_holder_code,
-              "a pseudonym of up to " + std::to_string(kHolderCodeBytesMax) +
-                  " capital letters, digits and hyphens, such as IN-TRADER-04");
+  return code("trader", is_holder_code, "a pseudonym such as IN-TRADER-04, and never a company's name");
 }
 
 Result<std::string> RequestFields::certificate_id() const {

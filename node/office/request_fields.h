@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "node/office/records.h"
 #include "node/office/texts.h"
@@ -37,6 +38,8 @@ class RequestFields {
   [[nodiscard]] Result<std::int64_t> id(std::string_view name) const;
   /// Returns false if the field is missing.
   [[nodiscard]] Result<bool> flag(std::string_view name) const;
+  /// Returns views of the objects in a required list.
+  [[nodiscard]] Result<std::vector<RequestFields>> objects(std::string_view name, std::size_t entries_max) const;
 
   [[nodiscard]] Result<std::string> trader() const;
   [[nodiscard]] Result<std::string> certificate_id() const;

@@ -12,6 +12,7 @@
 #include "node/office/applications.h"
 #include "node/office/companies.h"
 #include "node/office/gaps.h"
+#include "node/office/imported_names.h"
 #include "node/office/invitations.h"
 #include "node/office/remarks.h"
 #include "node/office/request_fields.h"
@@ -112,6 +113,7 @@ Response get_companies(Session& session, const RequestFields& /*fields*/) {
 }
 
 Response post_company(Session& session, const RequestFields& fields) {
+  if (fields.has("fill")) return fill_companies(session, fields);
   TRY_ASSIGN(const auto company, fields.company());
   TRY_ASSIGN(const bool is_new, fields.flag("is_new"));
   TRY_ASSIGN(const auto cancelled, save_company(session, company, is_new));
@@ -132,6 +134,7 @@ Response get_foreign_parties(Session& session, const RequestFields& fields) {
 }
 
 Response post_foreign_party(Session& session, const RequestFields& fields) {
+  if (fields.has("fill")) return fill_foreign_parties(session, fields);
   TRY_ASSIGN(const auto number, fields.certificate_id());
   TRY_ASSIGN(const auto party, fields.foreign_party());
   TRY(save_foreign_party(session, number, party));

@@ -6,6 +6,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/company_names.h"
+#include "node/api/http/http_completion.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/json_object.h"
 
@@ -25,15 +26,18 @@ Result<access::Reader> uploader(const HttpBackend& backend, const access::Caller
   return backend.authorize(caller, [](const access::Reader&) { return Result<void>(); });
 }
 
-/// Runs the register reader. For an officer, it first adds the office's companies to the request's line of JSON.
+/// Runs the register reader. It first adds the traders and companies that the caller may read to the request's line of
+/// JSON.
 Result<std::string> read_with_companies(const HttpBackend& backend, const ApiRequest& request) {
   TRY_ASSIGN(const auto reader, uploader(backend, request.caller));
   const auto names = company_names_for(backend, reader);
   if (!names) return std::unexpected(office::error_for_user(names.error()));
-  if (names->empty()) return backend.read_register(request.body);
   const std::string_view line = std::string_view(request.body).substr(0, request.body.find('\n'));
-  TRY_ASSIGN(auto header, parse_object(line, "question"));
-  header["companies"] = boost::json::value_from(*names);
+  auto parsed = parse_object(line, "question");
+  if (!parsed) return backend.read_register(request.body);  // The reader explains a malformed request.
+  boost::json::object& header = *parsed;
+  guidance::add_traders_to_request(record_lister(*backend.snapshot(), reader), header);
+  if (!names->empty()) header["companies"] = boost::json::value_from(*names);
   return backend.read_register(boost::json::serialize(header).append(request.body, line.size()));
 }
 

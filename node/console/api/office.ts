@@ -2,7 +2,7 @@
 // stored on the participant's own node, and never on the ledger. Every function throws Refusal. Times are in ISO 8601.
 import {Fields} from '../proof/wire';
 
-import {Ledger} from './ledger';
+import {Ledger, RefusalJson} from './ledger';
 
 /// A company that the node's participant has enrolled as a trader.
 export interface Company {
@@ -145,6 +145,40 @@ export async function foreignParties(ledger: Ledger, numbers: string[]): Promise
 /// Stores the foreign party of a certificate that is on the ledger. Empty texts remove it. Only for officers.
 export async function saveForeignParty(ledger: Ledger, number: string, party: ForeignParty): Promise<void> {
   await post(ledger, 'foreign-parties', {number, ...party});
+}
+
+/// What became of one name of a register. If it `differs`, the office's records still have `kept`.
+export interface FillResult {
+  outcome: 'stored'|'unchanged'|'differs'|'refused';
+  kept?: ForeignParty;
+  refusal?: RefusalJson;
+}
+
+/// These keep a request within the node's limits of 500 entries and 128 KiB. A letter has at most three bytes.
+const fillEntriesMax = 500;
+const fillLettersMax = 20_000;
+/// The node refuses a text of this length. Cutting a longer one lets it refuse only that entry, and not the request.
+const fillTextLettersMax = 1_000;
+
+/// Fills in the names and addresses that the office's records lack, and returns one result for each entry. It replaces
+/// nothing, and can be repeated. Only for officers.
+export async function fillNames(
+    ledger: Ledger, resource: 'companies'|'foreign-parties',
+    entries: (ForeignParty&({trader: string} | {number: string}))[]): Promise<FillResult[]> {
+  const cut = (text = '') => [...text].slice(0, fillTextLettersMax).join('');
+  const results: FillResult[] = [];
+  for (let at = 0; at < entries.length;) {
+    const fill = [];
+    let letters = 0;
+    for (const entry of entries.slice(at, at + fillEntriesMax)) {
+      fill.push({...entry, name: cut(entry.name), address: cut(entry.address)});
+      letters += JSON.stringify(fill[fill.length - 1]).length;
+      if (letters >= fillLettersMax) break;
+    }
+    results.push(...(await post<{results: FillResult[]}>(ledger, resource, {fill})).results);
+    at += fill.length;
+  }
+  return results;
 }
 
 /// Returns the invitations, newest first. Only for officers.

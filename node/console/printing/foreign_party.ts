@@ -41,5 +41,5 @@ export function foreignPartyControl(ledger: Ledger, certificate: Row, companies:
   const known = companies.details(certificate, side);
   const click = () => openForm(ledger, String(certificate['number']), side, known);
   const button = h('button', {type: 'button', class: 'link', click}, translate(`paper_edit_${side}`));
-  return known ? h('p', {}, button) : alertBox('attention', translate(`paper_no_${side}`), ' ', button);
+  return known?.name ? h('p', {}, button) : alertBox('attention', translate(`paper_no_${side}`), ' ', button);
 }

@@ -178,6 +178,8 @@ with contextlib.ExitStack() as consoles:
     assert "refusal" in second, second
     expect(officer.call("/v1/office/companies", COMPANY), (200, {}))
     expect(officer.call("/v1/office/companies")[1]["companies"][0]["name"], COMPANY["name"])
+    register = b'{"file":"a.csv","party":"BW"}\nnumber,carats,Exporter\nBW-0000007,8.00,Sample Gems NV\n'
+    expect(officer.call("/v1/register", register)[1]["lines"][0]["event"]["exporter_trader"], COMPANY["trader"])
 
     os.kill(own_node_pid, signal.SIGTERM)
     deadline = time.monotonic() + WAIT_SECONDS_MAX
@@ -185,6 +187,7 @@ with contextlib.ExitStack() as consoles:
         assert time.monotonic() < deadline, "the console did not fail over"
         time.sleep(0.1)
 
+    assert "unknown_company" in [one["why"] for one in officer.call("/v1/register", register)[1]["questions"]]
     accepted, repeated, mistyped = officer.complete(issue(PRICE), issue(PRICE), issue(PRICE) | {"unknown": 1})
     expect((accepted["plaintext"]["usd"], accepted.get("refusal"), "usd" in accepted["event"]), (PRICE, None, False))
     expect(repeated["refusal"]["reason"], "DUPLICATE_NUMBER")

@@ -1,6 +1,9 @@
 // Tests companies, foreign parties and the validation of their texts.
 #include "node/office/companies.h"
 
+#include <array>
+
+#include "node/office/imported_names.h"
 #include "node/office/texts.h"
 #include "tests/unit/office/office_fixture.h"
 
@@ -133,6 +136,31 @@ TEST_F(Companies, AForeignPartyIsShownOnlyToOfficersAndTheCertificatesOwnTrader)
   EXPECT_EQ(parties({User::Role::kTrader, "IN-TRADER-01"}), json::object()) << "BW's namesake of IN's trader";
   accepted(post(kOfficer, "foreign-parties", {{"number", "BW-0000001"}}));
   EXPECT_EQ(parties(kOfficer), json::object());
+}
+
+TEST_F(Companies, AnImportFillsInWhatIsMissingAndReplacesNothing) {
+  test::accept(world_, test::office_key("BW"), test::production(world_, "BW-0000001", "IN"));
+  test::accept(world_, test::office_key("ZA"), test::production(world_, "ZA-0000001", "IN"));
+  for (const auto& [resource, key, own, foreign] :
+       {std::array{"foreign-parties", "number", "BW-0000001", "ZA-0000001"},
+        std::array{"companies", "trader", "BW-TRADER-01", "IN-TRADER-01"}}) {
+    const json::array entries{json::object{{key, own}, {"name", std::string(201, 'x')}},
+                              json::object{{key, own}, {"name", "Sample Gems"}},
+                              json::object{{key, own}, {"name", "Another Buyer"}, {"address", "Mumbai"}},
+                              json::object{{key, own}, {"name", "SAMPLE GEMS"}, {"address", "Surat"}},
+                              json::object{{key, own}, {"name", "Sample Gems"}},
+                              json::object{{key, own}, {"address", "Mumbai"}},
+                              json::object{{key, foreign}, {"name", "Sample Gems"}}};
+    EXPECT_EQ(outcome(post(kTrader, resource, {{"fill", entries}})), "NOT_A_PARTICIPANT key");
+    const json::array results = accepted(post(kOfficer, resource, {{"fill", entries}})).at("results").as_array();
+    std::string outcomes;
+    for (const json::value& result : results) outcomes.append(result.at("outcome").as_string()).append(" ");
+    EXPECT_EQ(outcomes, "refused stored differs stored unchanged differs refused ") << resource;
+    EXPECT_EQ(results.at(5).at("kept"), (json::object{{"name", "Sample Gems"}, {"address", "Surat"}}));
+    EXPECT_EQ(outcome(post(kOfficer, resource, {{"fill", json::array(kFillEntriesMax + 1, entries[1])}})),
+              "BAD_REQUEST fill");
+    EXPECT_EQ(outcome(post(kOfficer, resource, {{"fill", json::array{1, 2}}})), "BAD_REQUEST fill");
+  }
 }
 
 TEST_F(Companies, OneRequestNamesALimitedNumberOfCertificates) {

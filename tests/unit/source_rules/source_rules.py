@@ -27,7 +27,7 @@ MAY_INCLUDE = {
     "node/access": TEXTS | {"node/ledger"},
     "node/custody": PROTOCOL | {"node/ledger"},
     "node/tables": TEXTS | {"node/access", "node/custody", "node/ledger"},
-    "node/office": TEXTS | {"node/ledger", "node/tables"},
+    "node/office": TEXTS | {"node/guidance", "node/ledger", "node/tables"},
     "node/registers": TEXTS,
     "node/console": PROTOCOL,
     "node/net": PROTOCOL,
