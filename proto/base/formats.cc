@@ -44,6 +44,19 @@ std::string typed_number_text(std::string_view text) {
   return typed;
 }
 
+/// Returns true if the text after a prefix can only be one serial number, whatever its leading zeros. A further group
+/// of digits may be a year, and a letter may belong to a code, so joining them would name another certificate.
+bool is_one_serial(std::string_view rest) {
+  constexpr std::size_t kThousandsDigits = 3;
+  const std::size_t first = rest.find_first_not_of(std::string(kNumberSeparators) + '0');
+  if (first == std::string_view::npos) return false;
+  if (std::ranges::all_of(rest.substr(first), is_digit)) return true;
+  // Spaces can also group the thousands of a complete number.
+  return std::ranges::all_of(rest, [](char c) { return is_digit(c) || c == ' '; }) &&
+         std::cmp_equal(std::ranges::count_if(rest, is_digit), kNumberDigits) &&
+         rest.size() - rest.rfind(' ') == kThousandsDigits + 1;
+}
+
 }  // namespace
 
 bool is_participant_code(std::string_view text) {
@@ -94,7 +107,7 @@ TypedNumber parse_typed_number(std::string_view text) {
   const bool is_whole = rest.size() == digits.size() && is_certificate_number(prefix + "-" + digits);
   const std::string number = is_whole ? prefix + "-" + digits : "";
   digits.erase(0, digits.find_first_not_of('0'));
-  if (number.size() == kPrefixLetters + 1 + kNumberDigits || digits.empty() || digits.size() > kNumberDigits)
+  if (number.size() == kPrefixLetters + 1 + kNumberDigits || !is_one_serial(rest) || digits.size() > kNumberDigits)
     return {.number = number, .suggestion = {}};
   return {.number = number, .suggestion = prefix + "-" + std::string(kNumberDigits - digits.size(), '0') + digits};
 }
