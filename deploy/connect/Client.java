@@ -113,7 +113,9 @@ class Client {
     String template = switch (step) {
       case "issue" -> """
           {"action": "cert.issue", "number": "%1$s", "importer": "IN", "basis": "production", "origin": "%2$s",
-           "carats": "8.00", "usd": "1200.00", "exporter_trader": "%2$s-TRADER-01", "importer_trader": "IN-TRADER-01"}""";
+           "carats": "8.00", "usd": "1200.00", "parcels": 1,
+           "hs": [{"hs": "710231", "carats": "8.00", "usd": "1200.00"}],
+           "exporter_trader": "%2$s-TRADER-01", "importer_trader": "IN-TRADER-01"}""";
       case "ship" -> """
           {"action": "cert.ship", "number": "%1$s", "seals": ["SEAL-%1$s"]}""";
       case "confirm" -> """

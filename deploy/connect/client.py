@@ -115,6 +115,8 @@ events: dict[str, dict] = {
         "origin": party,
         "carats": "8.00",
         "usd": "1200.00",
+        "parcels": 1,
+        "hs": [{"hs": "710231", "carats": "8.00", "usd": "1200.00"}],
         "exporter_trader": party + "-TRADER-01",
         "importer_trader": "IN-TRADER-01",
     },

@@ -223,6 +223,8 @@ def check_tables() -> None:
     for name in ("trace", "shares", "mining_trace", "custody_links"):
         call("/v1/" + name, f"?number={NUMBER}")
     call("/v1/search", f"?text={NUMBER}")
+    for name in ("refusals", "refusals_a24", "refusals_odd"):
+        call("/v1/" + name)
     for name in ("json", "csv", "sheet", "html", "xlsx"):
         call("/v1/{table}", "certificates?format=" + name)
     call("/v1/{table}", "today?participant=BW&format=atom")
@@ -232,7 +234,9 @@ def check_signing() -> None:
     content = b"An invented guideline\n"
     digest = hashlib.sha256(content).hexdigest()
     call("/v1/document/{document}", "BW-" + digest, content, "put")
-    accepted = envelope_of({"action": "document.add", "digest": digest, "bytes": len(content), "type": "text", "audience": "public"})
+    accepted = envelope_of(
+        {"action": "document.add", "digest": digest, "bytes": len(content), "type": "text", "audience": "public"}
+    )
     refused = envelope_of({"action": "cert.ship", "number": "BW-9999999", "seals": ["S1"]})
     for path, envelope in (("/v1/dry-run", accepted), ("/v1/trial", refused)):
         result = call(path, "?key=" + officer.public_key.hex(), envelope)
@@ -262,6 +266,7 @@ AO-0000123,AO,8.00,1200.00,{TODAY},1
     call("/v1/register", body=b'{"file": "empty.xlsx"}\nPK\x03\x04', code=400)
     for event, text in (("cert.issue", exports), ("receipt.confirm", imports)):
         head = {"file": "register.csv", "party": "BW", "event": event, "rules": status["rules"]}
+        head["map"] = {"event": event, "values": {"Example Cutters": "IN-TRADER-01"}}
         lines = call("/v1/register", body=f"{json.dumps(head)}\n{text}".encode())["lines"]
         valid = [line for line in lines if "fault" not in line]
         assert len(valid) == 2, lines

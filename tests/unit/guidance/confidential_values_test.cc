@@ -10,6 +10,7 @@
 #include "node/guidance/actions.h"
 #include "node/guidance/completion_request.h"
 #include "proto/base/encoding.h"
+#include "proto/messages/strict.h"
 #include "proto/text/event_json.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/world/confidential.h"
@@ -83,6 +84,20 @@ TEST_F(ConfidentialCompletion, RepeatsTheDeclaredValueInAReceipt) {
   EXPECT_EQ(again.at("event"), result.at("event")) << "an encrypted event passes through";
   EXPECT_FALSE(again.contains("seed") || again.contains("refusal")) << again;
   accept(world_, office_key("IN"), event_from_json(result.at("event").as_object()).value());
+}
+
+TEST_F(ConfidentialCompletion, ReturnsTheEncryptedBytesOnlyOfAnEventThatShouldBeSigned) {
+  EXPECT_FALSE(entry(office_key("IN"), receipt(), false).contains("bytes")) << "the value cannot be encrypted";
+  EXPECT_FALSE(entry(office_key("BW"), receipt()).contains("bytes")) << "the rules refuse the exporter";
+
+  const json::object result = entry(office_key("IN"), receipt({{"usd", "1000000.00"}}));
+  v1::Event event;
+  ASSERT_TRUE(parse_strict(from_hex(text_at(result, "bytes")).value(), event));
+  EXPECT_EQ(event_to_json(event), result.at("event"));
+  EXPECT_EQ(event.receipt_confirm().value_cents(), 0);
+
+  accept(world_, office_key("IN"), event);
+  EXPECT_FALSE(entry(office_key("IN"), result.at("event").as_object()).contains("bytes")) << "it is on the ledger";
 }
 
 TEST_F(ConfidentialCompletion, AsksForAValueThatItCannotOpen) {
@@ -203,9 +218,39 @@ TEST_F(ConfidentialCompletion, PlansTheRowsOfARegisterInOrder) {
   EXPECT_FALSE(first.contains("refusal")) << first;
   EXPECT_FALSE(first.at("record").at("event").as_object().contains("usd"));
   const json::object& second = response.at("events").at(1).as_object();
-  EXPECT_EQ(second.at("plan"), json::parse(R"({"step":"reject","why":"contradicts","values":{"id":"AO-0000123-IN"}})"));
+  EXPECT_EQ(second.at("plan"), json::parse(R"({"step":"reject","why":"contradicts","values":{"id":"AO-0000123-IN"},)"
+                                           R"("differences":[{"field":"declared_carats","row":"60.00","ledger":")" +
+                                           text_at(record, "carats") + R"("}]})"));
   EXPECT_EQ(second.at("refusal").at("field"), "declared_carats");
   EXPECT_FALSE(second.at("event").as_object().contains("usd"));
+}
+
+TEST_F(ConfidentialCompletion, ComparesARowsPriceOnlyForAReaderWhoCanOpenIt) {
+  const auto entry = [&](const char* usd, const ValueOpener& open) {
+    const json::object body{{"key", office_key("IN").public_key().hex()},
+                            {"day", format_date(world_.today())},
+                            {"try", true},
+                            {"events", json::array{receipt({{"usd", "5.00"}})}},
+                            {"rows", json::array{json::object{{"stated", json::object{{"usd", usd}}}}}}};
+    const CompletionContext context{
+        .state = world_.state(), .status = WorldStatus{world_.now()}, .genesis_time = {}, .open = open};
+    return complete_events(context, parse_completion_request(json::serialize(body)).value()).value().at("events").at(0);
+  };
+  for (const char* usd : {"7.00", "1000000.00"}) {
+    const json::value blind = entry(usd, {});
+    EXPECT_EQ(blind.at("plan"), json::parse(R"({"step":"send","uncompared":["usd"]})"));
+    EXPECT_FALSE(json::serialize(blind).contains("1000000"));
+  }
+  EXPECT_EQ(entry("1000000.00", keyring_.opener()).at("plan"), json::parse(R"({"step":"send"})"));
+  const json::object refused = entry("7.00", keyring_.opener()).as_object();
+  EXPECT_EQ(refused.at("plan").at("differences"),
+            json::parse(R"([{"field":"declared_usd","row":"7.00","ledger":"1000000.00"}])"));
+  EXPECT_FALSE(refused.contains("bytes"));
+}
+
+TEST_F(ConfidentialCompletion, KeepsATypedZero) {
+  const std::string response = json::serialize(completed(office_key("IN"), json::array{receipt({{"parcels", 0}})}));
+  EXPECT_TRUE(response.contains(R"("parcels":0)")) << response;
 }
 
 TEST(RegisterRows, NameTheMalformedFieldOfARequest) {
@@ -223,6 +268,8 @@ TEST(RegisterRows, NameTheMalformedFieldOfARequest) {
   EXPECT_EQ(fault("[]"), "rows");
   EXPECT_EQ(fault("[1]"), "rows[0]");
   EXPECT_EQ(fault(R"([{"day":"today"}])"), "rows[0].day");
+  EXPECT_EQ(fault(R"([{"stated":{"carats":"many"}}])"), "rows[0].stated.carats");
+  EXPECT_EQ(fault(R"([{"stated":{"parcels":0}}])"), "rows[0].stated");
   EXPECT_EQ(fault(R"([{"has_declared_weight":"yes"}])"), "rows[0].has_declared_weight");
   EXPECT_EQ(fault(R"([{"record":{"action":"cert.ship"}}])"), "rows[0].record");
   EXPECT_EQ(fault(R"([{"record_fault":{}}])"), "rows[0].record_fault");
