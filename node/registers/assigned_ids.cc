@@ -67,6 +67,9 @@ void assign_ids(ImportFile& file, const std::string& default_actor, std::uint32_
                                        hides_prices ? without_prices(*line.event) : *line.event);
     const Digest own = sha256(same.view(), std::to_string(++occurrences[same]));
     *line.event = with_id(*line.event, std::string(kIdPrefix) + own.hex().substr(0, kIdDigits));
+    ValueMarks marks = line.marks ? *line.marks : ValueMarks();
+    marks.emplace(field->name(), ValueMark::kDerived);
+    line.marks = std::make_shared<const ValueMarks>(std::move(marks));
   }
 }
 

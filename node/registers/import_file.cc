@@ -16,6 +16,7 @@
 #include "proto/base/json_object.h"
 #include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"
+#include "proto/messages/file_kind.h"
 #include "proto/messages/schema.h"
 #include "proto/text/event_countries.h"
 #include "proto/text/event_json.h"
@@ -36,7 +37,7 @@ void read_event(ImportLine& line, const Notations& notations, bool of_sheet, Fil
     line.fault = event.error();
     return;
   }
-  line.event = std::make_shared<v1::Event>(of_sheet ? with_complete_goods(*event) : *std::move(event));
+  line.event = std::make_shared<v1::Event>(of_sheet ? with_complete_goods(*event, line.fields) : *std::move(event));
   field_sets.record_names(line);
 }
 
@@ -130,11 +131,13 @@ Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingO
     file.lines = read_event_sheet(std::move(sheet.table), options, reading);
     read_events(file, options.participants, true);
   }
+  suggest_answers(sheet.other_layouts, reading);
   file.notices.merge(reading.notices);
   std::ranges::sort(reading.skipped, {}, &SkippedRow::line);
   std::ranges::sort(reading.texts, {}, &ListedText::line);
   const RegisterMap& map = reading.map;
-  if (reading.kind != SheetKind::kEvents || !map.notation.empty() || !map.rounding.empty() || !map.swapped.empty())
+  if (reading.kind != SheetKind::kEvents || !map.notation.empty() || !map.rounding.empty() || !map.swapped.empty() ||
+      !reading.joined.empty())
     file.digest = sha256(file.digest.view(), register_map_digest_input(map));
   return {};
 }
@@ -157,7 +160,7 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
   }
   ImportFile file{.digest = sha256(bytes)};
   if (options.format == ImportFormat::kSheet) {
-    TRY(read_sheet(file, bytes, options));
+    TRY(explain_wrong_file(read_sheet(file, bytes, options), bytes, FileKind::kRegister, "file"));
   } else {
     TRY_ASSIGN(const auto text, text_of_file(bytes, options.source.encoding, options.source.name));
     if (count_lines(text) > kRowsMax) return std::unexpected(too_many_rows_error());

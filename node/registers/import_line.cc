@@ -56,6 +56,24 @@ void FilledFieldSets::record_names(ImportLine& line) {
   line.filled_fields = shared;
 }
 
+void FilledFieldSets::record_marks(ImportLine& line, ValueMarks marks) {
+  const boost::json::object& filled = line.filled_fields ? *line.filled_fields : line.fields;
+  if (const auto origin = marks.find("origin"); origin != marks.end())
+    marks.insert({{"origins", origin->second}, {"unknown_origin", origin->second}});
+  std::erase_if(marks, [&](const auto& mark) { return !filled.contains(mark.first); });
+  if (marks.empty()) return;
+  std::shared_ptr<const ValueMarks>& shared = marks_[marks];
+  if (!shared) shared = std::make_shared<const ValueMarks>(std::move(marks));
+  line.marks = shared;
+}
+
+void FilledFieldSets::record_foreign_party(ImportLine& line, const CompanyDetails& party) {
+  if (party == CompanyDetails()) return;
+  std::shared_ptr<const CompanyDetails>& shared = parties_[party];
+  if (!shared) shared = std::make_shared<const CompanyDetails>(party);
+  line.foreign_party = shared;
+}
+
 void FilledFieldSets::join(ImportLine& line, const ImportLine& more) {
   for (const auto& [name, value] : *line.filled_fields) line.fields[name] = value;
   for (const auto& [name, value] : *more.filled_fields) line.fields[name] = value;

@@ -56,7 +56,7 @@ void reject_line(ImportLine& line, Error fault);
 /// Reads the actor, action, time and expected outcome from `line.fields`. Stores any error in `line.fault`.
 void read_line_metadata(ImportLine& line);
 
-/// Deduplicates ImportLine::filled_fields, so that lines with the same fields share one object.
+/// Deduplicates ImportLine::filled_fields, `marks` and `foreign_party`, so that lines share equal objects.
 class FilledFieldSets {
  public:
   /// Sets `line.filled_fields` from `line.fields`, and clears `line.fields`. REQUIRES: `line.event` is set.
@@ -65,7 +65,13 @@ class FilledFieldSets {
   /// one event.
   void join(ImportLine& line, const ImportLine& more);
 
+  /// Sets `line.marks`. A mark of the key "origin" applies to each field of origins that the line fills in.
+  void record_marks(ImportLine& line, ValueMarks marks);
+  void record_foreign_party(ImportLine& line, const CompanyDetails& party);
+
  private:
+  std::map<ValueMarks, std::shared_ptr<const ValueMarks>> marks_;
+  std::map<CompanyDetails, std::shared_ptr<const CompanyDetails>> parties_;
   std::map<std::string, std::shared_ptr<const boost::json::object>> by_names_;
 };
 

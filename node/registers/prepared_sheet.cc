@@ -3,13 +3,17 @@
 #include <algorithm>
 #include <utility>
 
+#include "node/registers/export/ledger_download.h"
 #include "node/registers/mapping/columns.h"
+#include "node/registers/mapping/headings.h"
 #include "node/registers/mapping/map_proposal.h"
 #include "node/registers/mapping/unread_columns.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/number_prefix.h"
 #include "node/registers/sheet/heading_rows.h"
+#include "node/registers/sheet/row_content.h"
 #include "node/registers/sheet/side_text.h"
+#include "node/registers/statistics/flow_sections.h"
 #include "node/registers/statistics/statistics_keys.h"
 #include "node/registers/statistics/statistics_map.h"
 
@@ -23,7 +27,10 @@ Result<SavedMaps> load_layout(const Table& table, const ReadingOptions& options,
   labels.resize(std::min(labels.size(), width(std::ranges::max(table.header, {}, width))));
   reading.event_of_layout = options.event;
   reading.layout = layout_id(labels, options.event);
-  return options.saved ? options.saved(reading.layout) : SavedMaps();
+  if (!options.saved) return SavedMaps();
+  TRY_ASSIGN(SavedMaps saved, options.saved(reading.layout));
+  if (!saved.own) saved.own = map_of_same_headings(saved.others, labels, options.event);
+  return saved;
 }
 
 /// Joins a header of several rows, unless the user has already imported this sheet by its main row of headings.
@@ -61,18 +68,16 @@ Result<void> map_event_sheet(const Table& table, RegisterMap& known, SheetReadin
 }
 
 /// Sets `reading.map`. Returns the earlier answers that were applied.
-Result<RegisterMap> map_columns(Table& table, const SavedMaps& saved, const RegisterMap& answers,
-                                const ReadingOptions& options, SheetReading& reading) {
-  const std::vector<std::string> labels = column_labels(table.names);
+Result<RegisterMap> map_columns(Table& table, const RegisterMap& answers, const ReadingOptions& options,
+                                SheetReading& reading) {
   if (reading.kind == SheetKind::kRegister) {
     add_number_prefixes(table, answers, options.participants, reading);
     const std::string& event =
         options.event.empty() && !is_statistics_event(answers.event) ? answers.event : options.event;
-    TRY(propose_register_map(table, {event, saved, options.participants, options.party}, reading));
-    return saved_answers(saved, labels, reading.map.event);
+    TRY(propose_register_map(table, {event, answers, options.participants, options.party}, reading));
+    return answers;
   }
-  RegisterMap known = saved_answers(saved, labels, reading.kind == SheetKind::kEvents ? "" : kProductionEvent);
-  known.notes = answers.notes;
+  RegisterMap known = answers;
   if (reading.kind == SheetKind::kEvents) {
     TRY(map_event_sheet(table, known, reading));
     return known;
@@ -81,6 +86,24 @@ Result<RegisterMap> map_columns(Table& table, const SavedMaps& saved, const Regi
   TRY(check_statistics_shape(table, known, options.event));
   map_statistics(table, known, options, reading);
   return known;
+}
+
+/// Refuses a table that only resembles a register or statistics, because no answer would make it one.
+Result<void> check_is_about_diamonds(const Table& table, const SheetReading& reading) {
+  // With fewer questions, the user can still assign the columns in little time.
+  constexpr std::size_t kQuestionsOfUnknownTable = 10;
+  const auto is_evidence = [&](const auto& column) {
+    return column.second.contains("carats") ||
+           meaning_of_heading(column.first).keys == std::vector{std::string(kNumberKey)};
+  };
+  if (reading.kind == SheetKind::kEvents || reading.questions.size() < kQuestionsOfUnknownTable ||
+      std::ranges::any_of(reading.map.columns, is_evidence) ||
+      2 * static_cast<std::size_t>(std::ranges::count_if(table.rows, has_certificate)) > table.rows.size())
+    return {};
+  return fail(Reason::BAD_REQUEST, "header",
+              "this table is neither a register nor statistics of diamonds, because it has no column of certificate "
+              "numbers and none of carats. Check that it is the right file. If it is, give such a column the heading "
+              "\"Certificate number\" or \"Carats\".");
 }
 
 void add_examples(const Table& table, SheetReading& reading) {
@@ -99,14 +122,19 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
   SheetReading reading;
   reading.rules_version = options.rules_version;
   TRY_ASSIGN(SavedMaps saved, settle_header(table, options, reading));
-  const std::vector<std::string> labels = column_labels(table.names);
-  const RegisterMap usual = saved_answers(saved, labels, sheet_answers(saved, labels).event);
-  const std::string opposite = opposite_event(table, usual, options.participants, options.party);
-  if (options.event.empty() && !opposite.empty() && !has_event_column(table.names)) {
+  const std::string opposite =
+      opposite_event(table, saved.own.value_or(RegisterMap()), options.participants, options.party);
+  reading.is_download = is_ledger_download(table.names);
+  if (reading.is_download && options.event.starts_with("receipt."))
+    return fail(Reason::BAD_REQUEST, "event",
+                "this workbook was downloaded from the ledger, and has the declared figures. Import a list of the "
+                "goods that have arrived, with the weights that you found.");
+  if (options.event.empty() && !opposite.empty() && !reading.is_download && !has_event_column(table.names)) {
     options.event = opposite;
     TRY_ASSIGN(saved, load_layout(table, options, reading));
   }
-  RegisterMap answers = sheet_answers(saved, labels);
+  RegisterMap answers = saved.own.value_or(RegisterMap());
+  if (reading.is_download) answers.event = kIssueEvent;
   if (!options.event.empty()) answers.event = options.event;
   const bool is_saved_register = saved.own && !saved.own->event.empty() && !is_statistics_event(saved.own->event);
   reading.kind = kind_of_sheet(table, options.event.empty() && is_saved_register ? saved.own->event : options.event);
@@ -117,16 +145,19 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
     answers.sheets.emplace(kEveryName, kIgnore);
   }
   review_other_sheets(table, !options.source.sheet.empty(), answers, reading);
-  SideText(answers, reading).separate(table);
-  TRY_ASSIGN(const RegisterMap known, map_columns(table, saved, answers, options, reading));
-  reading.is_reviewed = has_fixed_format || saved.own || std::ranges::all_of(reading.map.columns, [&](const auto& one) {
-                          return known.has_column(one.first);
-                        });
+  if (reading.kind == SheetKind::kStatistics && !has_flows_in_columns(table, answers)) add_flow_column(table);
+  SideText side_text(answers, reading);
+  side_text.separate(table);
+  TRY_ASSIGN(const RegisterMap known, map_columns(table, answers, options, reading));
+  side_text.settle_texts(table);
+  reading.is_reviewed = has_fixed_format || saved.own;
   review_unread_columns(table, known, options.participants, reading);
+  review_other_dollars(table, reading);
+  if (!saved.own && options.event.empty()) TRY(check_is_about_diamonds(table, reading));
   add_examples(table, reading);
   if (!table.encoding.empty())
     reading.notices.insert("The file is not UTF-8, so it was read with the encoding " + table.encoding);
-  return PreparedSheet{std::move(table), std::move(reading)};
+  return PreparedSheet{std::move(table), std::move(reading), std::move(saved.others)};
 }
 
 }  // namespace kimberlite::registers

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string_view>
+#include <vector>
 
 #include "node/registers/reading.h"
 #include "node/registers/reading_options.h"
@@ -14,6 +15,7 @@ namespace kimberlite::registers {
 struct PreparedSheet {
   Table table;  ///< its rows are those with data
   SheetReading reading;
+  std::vector<RegisterMap> other_layouts;  ///< as in SavedMaps::others
 };
 
 /// Fails with BAD_REQUEST or NOT_UTF8 if the file has no table that can be imported. Errors from `options.saved` are

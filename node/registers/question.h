@@ -3,6 +3,7 @@
 #pragma once
 
 #include <boost/json.hpp>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,6 +23,8 @@ struct Question {
   std::vector<std::string> choices;  ///< possible answers, the most likely first; empty: free text
   /// If true, the sheet could be misread without an answer, so nothing may be signed. If false, only some rows fail.
   bool blocking{};
+  /// The answer that the user gave for another layout. It is also the first of `choices`, if there are any.
+  std::optional<std::string> suggested = {};
 
   /// Returns true if the answer is an option of the import, and is not stored in a map.
   [[nodiscard]] bool is_option() const { return part == kSheetOption || part == kEventOption; }

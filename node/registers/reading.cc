@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "node/registers/mapping/columns.h"
 #include "proto/base/printable.h"
 #include "proto/crypto/digest.h"
 #include "proto/text/typed_value.h"
@@ -17,12 +18,17 @@ void SheetReading::ask(Question question, std::size_t limit) {
   if (alike < limit) questions.push_back(std::move(question));
 }
 
+std::string SheetReading::key_of_column(const std::string& label) const {
+  const bool names_field = kind == SheetKind::kEvents && !map.has_column(label) && is_known_heading(label);
+  return names_field ? column_key(label) : map.key_of(label);
+}
+
 bool SheetReading::has_blocking_questions() const {
   return std::ranges::any_of(questions, &Question::blocking);
 }
 
 bool is_amount_key(std::string_view key) {
-  return key.ends_with("carats") || key.ends_with("usd");
+  return key.contains("carats") || key.contains("usd");
 }
 
 std::string excerpt_of(std::string_view text) {

@@ -31,6 +31,8 @@ enum class SheetKind {
 
 /// A row that produces no event. `why` is one of:
 /// - "cancelled": the row is marked as cancelled, or belongs to a cancelled certificate.
+/// - "hidden": the workbook hides the row, and the user chose to skip such rows.
+/// - "information": the row of a downloaded workbook is no certificate that the office has issued anew.
 /// - "total", "heading" (repeated headings or column numbers) or "note".
 /// - "number": the row has a certificate number and no other data.
 /// - "no_receipt": the row has no date of receipt, in a register of import confirmations that came back on paper.
@@ -66,6 +68,7 @@ struct SheetReading {
   RegisterMap map;
   /// True if the user has seen every column before, or if the sheet's format has fixed headings.
   bool is_reviewed{};
+  bool is_download{};                 ///< whether the sheet is a workbook of certificates that a node wrote
   std::vector<std::string> examples;  ///< a sample cell for each column of `map`
   std::vector<Question> questions;
   std::vector<SkippedRow> skipped;
@@ -80,6 +83,8 @@ struct SheetReading {
   /// Adds a question, unless it is already open or `limit` questions of its kind are.
   void ask(Question question, std::size_t limit = kQuestionsMax);
   void skip(std::uint64_t line, std::string_view why) { skipped.push_back({line, why}); }
+  /// Returns the key of the column with this label, also in an event sheet, whose map lists only the other columns.
+  [[nodiscard]] std::string key_of_column(const std::string& label) const;
   /// Returns true if the user must answer a question before anything may be signed.
   [[nodiscard]] bool has_blocking_questions() const;
 };

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
-#include <functional>
 
 #include "node/registers/mapping/saved_maps.h"
 #include "node/registers/sheet/table.h"
@@ -29,7 +29,9 @@ struct ReadingOptions {
   LoadSavedMaps saved;            ///< may be empty
   /// the network's rules version, which decides whether columns can hold the dates of shipment and receipt
   std::uint32_t rules_version = kFirstRulesVersion;
-  CompanyNames companies = {};  ///< the companies that a sheet may name instead of their pseudonyms
+  /// Returns the companies that a sheet may name instead of their pseudonyms. It is called at most once, when a cell
+  /// needs them, and may be empty.
+  std::function<CompanyNames()> companies = {};
   /// Returns true if some participant has registered this pseudonym. It is called once for each cell text that could be
   /// either a pseudonym or a name. If it is empty, such a text is asked about.
   std::function<bool(const std::string& pseudonym)> is_registered = {};

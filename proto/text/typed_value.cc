@@ -145,7 +145,8 @@ std::string normalize_hs_code(std::string_view text) {
   std::string digits;
   for (const char c : code)
     if (c != '.' && c != ',' && c != ' ') digits += c;
-  if (!only_digits(digits)) return code;
+  // Two codes have as many digits as one national code.
+  if (!only_digits(digits) || digits.find(kDiamonds, kSubheading) == kSubheading || code.contains(", ")) return code;
   // A spreadsheet treats 7102.10 as a number and drops the last zero.
   if (code.size() == kHeading + 2 && is_point_or_comma(code[kHeading])) return digits + "0";
   // National tariffs subdivide the six-digit HS code, in codes of up to twelve digits. Other long numbers are kept, so

@@ -31,6 +31,9 @@ constexpr const char* kRegister =
 constexpr const char* kAnnotated =
     "Values in EUR\nCertificate No,Date of issue,Carats,Value,,Status\n,,,BWP,US$,\n2601,02/11/26,1.234567,5,6,Void\n"
     "Certificate No,Carats,Date of issue,Value\nCANCELLED BW-0002602,1,,2\n,Signed: the registrar\n";
+constexpr const char* kReexports =
+    "KPC No.,Origin,Origin 2,7102.31 ct,7102.31 USD,Import KPC No.,Carats drawn,Importer,Importer address\n"
+    "BW-0002601,Mixed (BW / NA),,3,50,AO-0000123,1,Fictive Ltd,Surat\n,,Russia,,,,,,\n,,,,,AO-0000124 (2 ct),,,\n";
 constexpr const char* kStatistics =
     "Country,Year,Quarter,Flow,Partner,HS code,Certificates,Carats,Value\nBW,2026,1,Export,India,710231,1,2.50,30\n"
     "BW,2026,1,Import,World,,1,2,3\nBW,2026,2,Production,,,,4,50\n";
@@ -84,6 +87,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check(text, {});
   check(fuzz::apply_edits(kRegister, data, size), {.party = "BW"});
   check(fuzz::apply_edits(kAnnotated, data, size), {.party = "BW"});
+  for (const char* party : {"BW", "IN"})
+    check(fuzz::apply_edits(kReexports, data, size), {.party = party, .rules_version = kNewestRulesVersion});
   check(fuzz::apply_edits(kStatistics, data, size), {.signers = {"BW"}});
   const auto map = registers::parse_register_map(text, "columns.toml");
   KIMBERLITE_ASSERT(map || !map.error().message.empty(), "the error for an invalid column map has a message");

@@ -27,11 +27,6 @@ constexpr std::string_view kHsChapter = "71";
 /// A column clearly matches a field if this many cells out of ten parse. The margin allows for typing errors.
 constexpr std::size_t kClearMatchTenths = 9;
 
-bool is_country(std::string_view text, const ParticipantNames& participants) {
-  const auto country = country_of(text, participants);
-  return country && (participants.contains(country->code) || is_known_country(country->code));
-}
-
 /// Returns "BW" for "BW-TRADER-01", or an empty string if the text is not a trader or office code.
 std::string prefix_of(std::string_view text) {
   const std::string code = to_upper_ascii(normalize_characters(text));
@@ -63,14 +58,15 @@ bool parses_as_field(const FieldDescriptor& field, const std::string& text, cons
       return count && !count->empty() && count->find_first_not_of("0123456789") == std::string::npos;
     }
     case FieldDescriptor::CPPTYPE_ENUM:
-      return enum_value_named(*field.enum_type(), text) != nullptr;
+      return enum_value_named(*field.enum_type(), english_choice(field, text)) != nullptr;
     default:
       break;
   }
   if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER) return !number_in_cell(text).empty();
   if (option.form() == v1::FieldOption::HS_CODE) return normalize_code(option, text).starts_with(kHsChapter);
-  if (field.name() == "origins") return parse_origin_cell(text, participants).unreadable.empty();
-  return option.form() != v1::FieldOption::CODE || is_country(text, participants);
+  if (field.name() == "origins" || field.name() == "origin")
+    return parse_origin_cell(text, participants).unreadable.empty();
+  return option.form() != v1::FieldOption::CODE || known_country_of(text, participants);
 }
 
 /// Returns true if the field's values can be recognized by their format: enum names, certificate numbers and HS codes.

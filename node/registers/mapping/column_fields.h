@@ -1,14 +1,18 @@
-// Relates the keys of a register's columns to event fields. A key is usually the JSON name of a field of the register's
-// event. A register of imports (receipt.confirm) also has printed keys, which hold what the printed certificate states.
-// They supply a cert.record if the exporter does not use the ledger. Thread-safe: pure.
+// Relates the keys of a register's columns to event fields. Thread-safe: pure.
+//
+// A key is usually the JSON name of a field of the register's event. There are three other kinds:
+// - Printed keys hold what an existing certificate states, and are compared with the ledger. In a register of imports
+//   (receipt.confirm), they also supply a cert.record if the exporter does not use the ledger.
+// - Part keys hold one amount of a list's entry: the carats drawn from a source, or the figures of one HS code.
+// - Company keys hold names and addresses, which stay at the office.
 #pragma once
 
 #include <google/protobuf/descriptor.h>
-
 #include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "proto/messages/schema.h"
 
@@ -17,24 +21,42 @@ namespace kimberlite::registers {
 inline constexpr std::string_view kReceiptEvent = "receipt.confirm";
 inline constexpr std::string_view kRecordEvent = "cert.record";
 inline constexpr std::string_view kPaperReceiptEvent = "receipt.record";
+inline constexpr std::string_view kIssueEvent = "cert.issue";
 
 /// The key of the column of origins, whether the event takes one origin or a list.
 inline constexpr std::string_view kOriginKey = "origin";
 inline constexpr std::string_view kIssueDateKey = "issue_date";
 inline constexpr std::string_view kReceiptDateKey = "receipt_date";
+inline constexpr std::string_view kSourcesKey = "sources";
+inline constexpr std::string_view kDrawnKey = "source_carats";
 /// Precedes the key of a received figure to form the key of the printed figure.
 inline constexpr std::string_view kDeclaredPrefix = "declared_";
-inline constexpr std::array<std::string_view, 9> kPrintedKeys{kIssueDateKey,     "expiry_date",  "hs",
-                                                              kOriginKey,        "seals",        "importer_trader",
-                                                              "declared_carats", "declared_usd", "declared_parcels"};
+/// The HS subheadings of rough diamonds.
+inline constexpr std::array<std::string_view, 3> kRoughCodes{"710210", "710221", "710231"};
 
 /// Returns true if a register of this event can record printed certificates under this rules version.
 bool records_printed_certificates(std::string_view event, std::uint32_t rules_version);
-/// Returns true if `key` is a printed key in a register of this event.
+/// Returns the printed keys of a register of this event.
+const std::vector<std::string>& printed_keys(std::string_view event);
+/// Returns true for a printed key, and for the part keys of printed goods.
 bool is_printed_key(std::string_view event, std::string_view key);
+
+/// Returns the part keys and the company keys of a register of this event.
+std::vector<std::string> extra_keys(const EventKind& event);
+/// Returns "carats_710231" for "carats" and "710231".
+std::string goods_key(std::string_view figure, std::string_view code);
+bool is_goods_key(std::string_view key);
+bool is_part_key(std::string_view key);
+bool is_company_key(std::string_view key);
+/// Returns true if a column with this key names a trader.
+bool is_trader_key(std::string_view key);
+/// Returns true if several columns can have this key. Their cells are read as one.
+bool is_repeatable_key(std::string_view key);
+
 /// Returns the field that a column with this key supplies in a register of `event`, or null if there is none.
 const google::protobuf::FieldDescriptor* column_field(const EventKind& event, std::string_view key);
-/// Returns the key of the column that supplies `field` in a register of `event`. It is the inverse of column_field().
+/// Returns the key of the column that supplies `field` in a register of `event`. It is the inverse of column_field(),
+/// except for part keys.
 std::string key_of_field(const EventKind& event, const google::protobuf::FieldDescriptor& field);
 
 }  // namespace kimberlite::registers

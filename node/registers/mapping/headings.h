@@ -55,6 +55,12 @@ enum class Word {
   kAnd,
   kMixed,    ///< stands for several origins
   kUnknown,  ///< stands for an unknown origin
+  kReexport,
+  kCumulative,  ///< says that each figure includes the earlier ones
+  kException,   ///< says that goods did not arrive as usual, or are no rough diamonds, such as "detained"
+  kRough,       ///< a name for the goods that the scheme covers
+  kFurther,     ///< tells several columns of one kind apart, as in "Origin 2"
+  kGoods,       ///< may accompany an HS code in a heading
 };
 
 /// Returns true if the whole text is a word or phrase of the list.

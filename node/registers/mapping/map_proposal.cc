@@ -10,6 +10,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/registers/mapping/column_cells.h"
 #include "node/registers/mapping/columns.h"
+#include "node/registers/mapping/compound_headings.h"
 #include "node/registers/mapping/headings.h"
 #include "proto/base/digits.h"
 #include "proto/messages/schema.h"
@@ -45,7 +46,7 @@ constexpr std::array<std::string_view, 14> kTemplate{"Certificate number",
 std::vector<const FieldDescriptor*> fields_of_event(const EventKind& event, std::uint32_t rules_version) {
   std::vector<const FieldDescriptor*> fields;
   for (const std::string& key : column_keys(event.name, rules_version))
-    if (is_value_key(key)) fields.push_back(column_field(event, key));
+    if (is_value_key(key) && !is_part_key(key) && !is_company_key(key)) fields.push_back(column_field(event, key));
   return fields;
 }
 
@@ -77,26 +78,30 @@ class Proposer {
       : table_(table),
         event_(event),
         rules_version_(rules_version),
+        known_(hints.known),
+        extra_keys_(extra_keys(event)),
         unassigned_(fields_of_event(event, rules_version)) {
     const std::vector<std::string> labels = column_labels(table.names);
-    known_ = saved_answers(hints.saved, labels, event.name);
     for (std::size_t at = 0; at < labels.size(); ++at) {
       columns_.push_back({labels[at], meaning_of_heading(table.names[at]), column_key(table.names[at]),
                           ColumnCells(table.rows, at, hints.participants), "", false});
       if (std::string key = local_date_key_of(table.names[at]); field_named(key) != nullptr)
         columns_.back().meaning = {{std::move(key)}, false, {}};
       // In a register of imports, "Date" is as likely the date of receipt as the date of issue.
-      if (event.name == kReceiptEvent && is_bare_date_heading(table.names[at])) columns_.back().meaning = {};
+      if (is_printed_key(event.name, kIssueDateKey) && is_bare_date_heading(table.names[at]))
+        columns_.back().meaning = {};
     }
   }
 
   MapProposal run() {
     if (event_.name.starts_with("receipt.")) ask_about_weights();
     assign_known();
+    assign_company_names();
     // Assign columns with one possible field before those with several. Columns whose cells contradict their heading
     // come last.
     for (const NameMatch least : {NameMatch::kSynonym, NameMatch::kNameOnly})
       for (const bool certain : {true, false}) assign_by_names(least, certain);
+    assign_compound_headings();
     assign_by_cells();
     ask_about_units();
     ask_about_rest();
@@ -114,8 +119,7 @@ class Proposer {
   /// Returns the answers for one of several columns that could hold the field `key`.
   [[nodiscard]] std::vector<std::string> choices_for(const std::string& key) const {
     const std::string declared = std::string(kDeclaredPrefix) + key;
-    if (records_printed_certificates(event_.name, rules_version_) && is_printed_key(event_.name, declared))
-      return {key, declared, ""};
+    if (is_printed_key(event_.name, declared)) return {key, declared, ""};
     return {key, ""};
   }
 
@@ -135,20 +139,17 @@ class Proposer {
       const std::string key = known_.key_of(column.label);
       const bool is_open = key.empty() ? !known_.is_dismissed(column.label) : key == kUndecidedKey;
       const bool is_weight = contains_word(Word::kWeight, column.label) && other_unit_in(column.label).empty() &&
-                             column.cells.may_be(*field);
+                             column.cells.may_be(*field) && !is_ledger_heading(column.label) &&
+                             compound_key_of(column.label).empty();
       if (key == "carats" || (is_open && is_weight)) weights.push_back(&column);
     }
     if (weights.size() < 2) return;
     // If the user has just chosen one of the columns, ask only about those that are still open.
     const bool is_chosen =
         std::ranges::all_of(weights, [&](const ProposedColumn* one) { return !known_.key_of(one->label).empty(); });
-    const std::string text = absl::StrCat(
+    const std::string text =
         "Several columns hold weights. Is this the weight that was found on arrival? Answer \"carats\" for that "
-        "column only, ",
-        records_printed_certificates(event_.name, rules_version_)
-            ? "\"declared_carats\" for the weight on the printed certificate, "
-            : "",
-        "and \"\" for the others.");
+        "column only, \"declared_carats\" for the weight on the printed certificate, and \"\" for the others.";
     for (ProposedColumn* column : weights) {
       if (is_chosen && known_.key_of(column->label) == "carats") continue;
       ask(*column, "received_weight", {}, text, choices_for("carats"));
@@ -160,10 +161,12 @@ class Proposer {
   /// answers may have resolved them.
   void assign_known() {
     for (ProposedColumn& column : columns_) {
-      if (column.own_key == kProblemKey) column.settled = true;
+      if (column.own_key == kProblemKey || (is_ledger_heading(column.label) && known_.key_of(column.label).empty()))
+        column.settled = true;
       const std::string key = known_.key_of(column.label);
       if (column.settled || !known_.has_column(column.label) || key == kUndecidedKey) continue;
-      if (!is_value_key(key) || field_named(key) != nullptr || key == "actor" || key == "t" || needs_newer_rules(key))
+      if (!is_value_key(key) || field_named(key) != nullptr || key == "actor" || key == "t" || needs_newer_rules(key) ||
+          takes_further_column(key))
         settle(column, key);
     }
   }
@@ -171,7 +174,6 @@ class Proposer {
   /// Returns true if the event has the field only under a newer rules version. The user's choice of such a field
   /// stands, because the network's version is unknown while its nodes are offline.
   [[nodiscard]] bool needs_newer_rules(std::string_view key) const {
-    if (is_printed_key(event_.name, key)) return !records_printed_certificates(event_.name, rules_version_);
     const FieldDescriptor* field = column_field(event_, key);
     return field != nullptr && !can_be_column(*field, rules_version_);
   }
@@ -257,10 +259,53 @@ class Proposer {
     std::erase(unassigned_, &field);
   }
 
+  /// Returns true if a column can still get this key, although no unassigned field has it.
+  [[nodiscard]] bool takes_further_column(const std::string& key) const {
+    if (key == kOriginKey) return has_field(key);
+    return std::ranges::count(extra_keys_, key) > 0 &&
+           (is_repeatable_key(key) || std::ranges::count(columns_, key, &ProposedColumn::key) == 0);
+  }
+
+  /// Assigns a column of companies as names, if another column has their pseudonyms or the event has no such trader.
+  void assign_company_names() {
+    for (const auto& keys : {std::pair{"exporter_trader", "exporter_name"}, {"importer_trader", "importer_name"}}) {
+      const auto names_trader = [&](const ProposedColumn& column) {
+        return !column.settled &&
+               (column.own_key == keys.first || std::ranges::count(column.meaning.keys, keys.first) > 0);
+      };
+      const auto pseudonyms = std::ranges::find_if(columns_, [&](const ProposedColumn& column) {
+        return names_trader(column) && column.own_key != keys.second &&
+               (!column.cells.prefixes().empty() || column.cells.example().empty());
+      });
+      if (pseudonyms == columns_.end() && field_named(keys.first) != nullptr) continue;
+      for (auto column = columns_.begin(); column != columns_.end(); ++column) {
+        const FieldDescriptor* country = field_named(column->own_key);
+        if (column != pseudonyms && names_trader(*column) && column->cells.prefixes().empty() &&
+            (country == nullptr || !column->cells.may_be(*country)) && takes_further_column(keys.second))
+          settle(*column, keys.second);
+      }
+    }
+  }
+
+  void assign_compound_headings() {
+    for (std::size_t at = 0; at < columns_.size(); ++at) {
+      ProposedColumn& column = columns_[at];
+      if (column.settled) continue;
+      std::string key = compound_key_of(table_.names[at]);
+      if (!takes_further_column(key)) continue;
+      // The totals follow from these parts, so no other amount needs to be taken for them.
+      if (is_part_key(key)) std::erase(unassigned_, field_named("carats"));
+      if (is_goods_key(key)) std::erase(unassigned_, field_named("usd"));
+      settle(column, std::move(key));
+    }
+  }
+
   /// Assigns fields that the format of a column's cells identifies clearly, regardless of its heading.
   void assign_by_cells() {
     for (const FieldDescriptor* field : std::vector(unassigned_)) {
-      if (is_declared(*field)) continue;
+      if (is_declared(*field) ||
+          (key_of(*field) == "hs" && std::ranges::any_of(columns_, is_goods_key, &ProposedColumn::key)))
+        continue;
       std::vector<ProposedColumn*> matching;
       for (ProposedColumn& column : columns_)
         if (!column.settled && column.meaning.other_unit.empty() && column.cells.clearly_match(*field))
@@ -333,6 +378,8 @@ class Proposer {
       if (mentions_cancellation(column.label) || is_word(Word::kUnit, column.label) || is_ledger_unit(example) ||
           (!only_digits(example) && (is_word(Word::kNo, example) || is_word(Word::kYes, example))))
         continue;
+      // Reference numbers also pass as amounts, and as a spreadsheet's count of days.
+      if (only_digits(example) && contains_word(Word::kRowNumber, column.label)) continue;
       const auto ask_which = [&](std::string_view why, std::string_view what, std::vector<std::string> choices) {
         if (choices.empty() || column.settled) return;
         choices.emplace_back("");
@@ -363,13 +410,14 @@ class Proposer {
   }
 
   [[nodiscard]] bool has_field(std::string_view key) const {
-    return key == "actor" || key == "t" || column_field(event_, key) != nullptr;
+    return key == "actor" || key == "t" || is_company_key(key) || column_field(event_, key) != nullptr;
   }
 
   const Table& table_;
   const EventKind& event_;
   std::uint32_t rules_version_;
-  RegisterMap known_;
+  const RegisterMap& known_;
+  std::vector<std::string> extra_keys_;
   std::vector<const FieldDescriptor*> unassigned_;
   std::vector<ProposedColumn> columns_;
   std::vector<Question> questions_;
@@ -378,7 +426,7 @@ class Proposer {
 /// Returns the number of columns that supply the map's own event. Printed keys fit any list of certificates.
 std::size_t columns_read(const RegisterMap& map) {
   return static_cast<std::size_t>(std::ranges::count_if(map.columns, [&](const auto& column) {
-    return is_value_key(column.second) && !is_printed_key(map.event, column.second);
+    return is_value_key(column.second) && !is_company_key(column.second) && !is_printed_key(map.event, column.second);
   }));
 }
 

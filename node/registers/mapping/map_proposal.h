@@ -6,7 +6,6 @@
 #include <string_view>
 
 #include "node/registers/mapping/column_fields.h"
-#include "node/registers/mapping/saved_maps.h"
 #include "node/registers/reading.h"
 #include "node/registers/sheet/table.h"
 #include "proto/base/error.h"
@@ -14,14 +13,13 @@
 
 namespace kimberlite::registers {
 
-inline constexpr std::string_view kIssueEvent = "cert.issue";
 /// A list for this event is expected to mention cancellations.
 inline constexpr std::string_view kVoidEvent = "cert.void";
 
 /// The context for mapping a register's columns.
 struct MappingHints {
   const std::string& event;              ///< the event that each row becomes; empty: inferred from the columns
-  const SavedMaps& saved;                ///< the user's earlier answers
+  const RegisterMap& known;              ///< the user's earlier answers
   const ParticipantNames& participants;  ///< empty if unknown
   /// The participant whose office keeps the register, or empty if unknown. If the register lists certificates of other
   /// participants, its rows are read as receipts (receipt.confirm) instead of newly issued certificates.

@@ -44,7 +44,8 @@ const std::vector<AnswerPart>& answer_parts() {
   static const std::vector<AnswerPart> kParts{
       {"default",
        &RegisterMap::defaults,
-       "Default values, used when a cell is empty or the sheet has no column for the field.",
+       "Default values, used when a cell is empty or the sheet has no column for the field.\n# They never replace an "
+       "empty weight or value.",
        {}},
       {"values", &RegisterMap::values, R"(Translations of your own codes, such as "ANTW" = "EC".)", {}},
       {"notation",
@@ -54,7 +55,7 @@ const std::vector<AnswerPart>& answer_parts() {
       {"empty",
        &RegisterMap::empty,
        R"(The meaning of empty cells in a column: "above" (repeat the cell above) or "none" (no value).)",
-       {"above", "none"}},
+       {"above", kNoValue, kReject, kAsDeclared}},
       {"totals", &RegisterMap::totals, "Totals that may differ from the sum of their rows.", {}},
       {"ignored",
        &RegisterMap::ignored,
@@ -74,7 +75,7 @@ const std::vector<AnswerPart>& answer_parts() {
       {"notes",
        &RegisterMap::notes,
        R"(Titles and notes. "*" = "ignore" ignores all that mention neither a unit nor a cancellation.)",
-       {kIgnore, kSkipBelow}},
+       {kIgnore, kSkipBelow, kJoin}},
       {"sheets", &RegisterMap::sheets, R"(Other sheets that are not imported. "*" stands for all.)", {kIgnore}},
   };
   return kParts;
@@ -116,7 +117,10 @@ std::string quoted_choices(const Texts& choices) {
 /// Formats a question as the comment at the end of a line.
 std::string question_comment(const Question& question) {
   return "  # " + printable(question.text) +
-         (question.choices.empty() ? "" : " (" + quoted_choices(question.choices) + ")");
+         (question.choices.empty() ? "" : " (" + quoted_choices(question.choices) + ")") +
+         (question.suggested
+              ? " For other headings, you answered " + quoted(std::string_view(*question.suggested)) + "."
+              : "");
 }
 
 /// Returns a commented line for each missing field, except those that `questions` asks for.
@@ -159,7 +163,8 @@ std::string faults_of(const RegisterMap& map) {
   for (const auto& [name, field] : map.columns) {
     if (!is_value_key(field)) continue;
     check_field("columns", name, field);
-    if (!taken.insert(field).second) fault("columns", name, "\"" + field + "\" is assigned to more than one column");
+    if (!taken.insert(field).second && !is_repeatable_key(field))
+      fault("columns", name, "\"" + field + "\" is assigned to more than one column");
   }
   for (const auto& [field, value] : map.defaults) check_field("default", field, field);
   for (const AnswerPart& part : answer_parts())
@@ -188,6 +193,11 @@ std::string_view answer_in(const RegisterMap::Answers& answers, std::string_view
   return found == answers.end() ? std::string_view() : found->second;
 }
 
+std::string_view answer_to(const Question& question, const RegisterMap& map) {
+  const auto part = std::ranges::find(answer_parts(), question.part, &AnswerPart::name);
+  return part == answer_parts().end() ? std::string_view() : answer_in(map.*part->answers, question.name);
+}
+
 std::vector<std::string> column_keys(std::string_view event, std::uint32_t rules_version) {
   std::vector<std::string> keys;
   if (is_statistics_event(event)) {
@@ -200,8 +210,7 @@ std::vector<std::string> column_keys(std::string_view event, std::uint32_t rules
           can_be_column(*kind.type->field(index), rules_version))
         keys.push_back(std::move(key));
     }
-    if (records_printed_certificates(event, rules_version))
-      keys.insert(keys.end(), kPrintedKeys.begin(), kPrintedKeys.end());
+    for (const auto& more : {printed_keys(event), extra_keys(kind)}) keys.insert(keys.end(), more.begin(), more.end());
   }
   keys.emplace_back(kCancelledKey);
   keys.emplace_back(kUnitKey);
@@ -217,7 +226,7 @@ std::vector<std::string> RegisterMap::missing() const {
     const std::string key = json_name(field);
     const bool needed = (option.form() != v1::FieldOption::ANY && !option.optional()) || option.asked();
     // `body` is the signing office, which needs no column
-    if (needed && !defaults.contains(key) && !has_key(key) && field.name() != "body") names.push_back(key);
+    if (needed && !supplies(key) && field.name() != "body") names.push_back(key);
   }
   return names;
 }
@@ -234,6 +243,12 @@ bool RegisterMap::has_column(std::string_view column) const {
 
 bool RegisterMap::has_key(std::string_view key) const {
   return std::ranges::any_of(columns, [&](const auto& one) { return one.second == key; });
+}
+
+bool RegisterMap::supplies(std::string_view key) const {
+  if (has_key(key) || defaults.contains(key) || (key == "carats" && has_key(kDrawnKey))) return true;
+  return (key == "carats" || key == "usd" || key == "hs") &&
+         std::ranges::any_of(columns, [](const auto& one) { return is_goods_key(one.second); });
 }
 
 bool RegisterMap::is_dismissed(std::string_view column) const {
@@ -265,7 +280,9 @@ std::string format_register_map(const RegisterMap& map, std::span<const Question
     for (const auto& [name, value] : map.*part.answers) text << assignment(name, value) << '\n';
     for (const Question& question : questions) {
       if (question.part != part.name) continue;
-      text << "# " << assignment(question.name, question.choices.empty() ? "" : question.choices.front())
+      text << "# "
+           << assignment(question.name,
+                         question.choices.empty() ? question.suggested.value_or("") : question.choices.front())
            << question_comment(question) << '\n';
     }
     if (part.name == "default") text << missing_fields(map, questions);
@@ -283,7 +300,8 @@ std::string register_map_digest_input(const RegisterMap& map) {
     std::string lines;
     for (const auto& [name, value] : map.*part.answers) {
       // Leave out the answers that upgrade_from_version_1 adds, so that an interrupted import keeps its journal.
-      const bool changes_nothing = part.name == "ignored" || value == kIgnore || value == kJoin;
+      const bool changes_nothing =
+          part.name == "ignored" || value == kIgnore || (value == kJoin && part.name == "rows");
       if (at < kPartsAlwaysWritten || !changes_nothing) lines += assignment(name, value) + '\n';
     }
     if (at < kPartsAlwaysWritten)

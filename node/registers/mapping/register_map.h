@@ -37,10 +37,14 @@ inline constexpr std::string_view kSkip = "skip";
 inline constexpr std::string_view kImport = "import";
 inline constexpr std::string_view kJoin = "join";
 inline constexpr std::string_view kReject = "reject";
+inline constexpr std::string_view kNoValue = "none";
+/// The answer in RegisterMap::empty that an empty received figure equals the certificate's.
+inline constexpr std::string_view kAsDeclared = "declared";
 /// The key in RegisterMap::notes and RegisterMap::sheets that stands for every note or sheet.
 inline constexpr std::string_view kEveryName = "*";
 /// The keys of RegisterMap::rows.
 inline constexpr std::string_view kStruckRows = "struck through";
+inline constexpr std::string_view kHiddenRows = "hidden";
 inline constexpr std::string_view kRowsWithoutNumber = "without a number";
 inline constexpr std::string_view kRepeatedPeriods = "repeated periods";
 /// The value in RegisterMap::ignored for a column that may hold anything but cancellations, units and found weights.
@@ -58,7 +62,7 @@ struct RegisterMap {
   Answers notation;  ///< by column: an example of its format, such as "1234,56" or "31/12/2026"
   Answers empty;     ///< by column: whether empty cells repeat the value above ("above") or have none ("none")
   Answers totals;    ///< totals that the user allows to differ from the rows; each value is "differs"
-  /// By column: why it was ignored without a question, such as "empty" or "always Issued". An ignored column that is
+  /// By column: the condition on which it is ignored, such as "empty" or "always Issued". An ignored column that is
   /// not listed here was dismissed by the user.
   Answers ignored;
   Answers rounding;  ///< by column: how to round amounts with more than two decimals
@@ -66,7 +70,7 @@ struct RegisterMap {
   Answers prefix;    ///< by column: the prefix of certificate numbers that lack one
   Answers status;    ///< by "column: text": whether rows with this status are skipped or imported
   Answers rows;      ///< how to treat kinds of rows, such as kStruckRows
-  Answers notes;     ///< by the text of a title or note: kIgnore or kSkipBelow
+  Answers notes;     ///< by the text of a title or note: kIgnore, kSkipBelow or kJoin
   Answers sheets;    ///< the other sheets that the user dismissed; each value is kIgnore
 
   /// Returns the required fields of a register's event that have neither a column nor a default.
@@ -76,6 +80,8 @@ struct RegisterMap {
   [[nodiscard]] bool has_column(std::string_view column) const;
   /// Returns true if a column has this key.
   [[nodiscard]] bool has_key(std::string_view key) const;
+  /// Returns true if a column or a default has this key, or if the field follows from columns with part keys.
+  [[nodiscard]] bool supplies(std::string_view key) const;
   /// Returns true if the user chose to ignore this column.
   [[nodiscard]] bool is_dismissed(std::string_view column) const;
   friend bool operator==(const RegisterMap&, const RegisterMap&) = default;
@@ -83,6 +89,8 @@ struct RegisterMap {
 
 /// Returns the answer with this name, or "" if there is none.
 std::string_view answer_in(const RegisterMap::Answers& answers, std::string_view name);
+/// Returns the map's answer to a question that is not about a column's key, or "" if there is none.
+std::string_view answer_to(const Question& question, const RegisterMap& map);
 
 /// Returns the keys that a column can have in a sheet of this event. `event` is empty for an event sheet. REQUIRES:
 /// any other `event` is a known event.

@@ -1,33 +1,41 @@
 #include "node/registers/mapping/saved_maps.h"
 
 #include <algorithm>
+#include <ranges>
 
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
-#include "node/registers/statistics/statistics_keys.h"
 #include "proto/crypto/digest.h"
 
 namespace kimberlite::registers {
 namespace {
 
-/// Returns true if the labels include all columns of the map, or the map has all the labels.
-bool is_variant_of(const RegisterMap& map, const std::vector<std::string>& labels) {
-  const auto shared = static_cast<std::size_t>(
-      std::ranges::count_if(labels, [&](const std::string& label) { return map.has_column(label); }));
-  return !map.event.empty() && shared > 0 && (shared == map.columns.size() || shared == labels.size());
+/// Returns the labels that are headings of the user's own, sorted.
+std::vector<std::string> sorted_headings(std::vector<std::string> labels) {
+  std::erase_if(labels, [](const std::string& label) {
+    return label.starts_with("column ") || column_key(label) == kProblemKey;
+  });
+  std::ranges::sort(labels);
+  return labels;
 }
 
-/// Copies the columns of `from` that the sheet has and that are still free, with their answers. Returns whether there
-/// were any.
-bool inherit_columns(const RegisterMap& from, const std::vector<std::string>& labels, RegisterMap& into) {
-  const std::size_t before = into.columns.size();
-  for (const auto& [name, key] : from.columns) {
-    const bool is_free = !into.has_column(name) && !(is_value_key(key) && into.has_key(key));
-    if (!is_free || key == kUndecidedKey || std::ranges::count(labels, name) == 0) continue;
-    into.columns.emplace_back(name, key);
-    for (const auto part : {&RegisterMap::notation, &RegisterMap::empty, &RegisterMap::ignored, &RegisterMap::rounding})
-      if (const auto answer = (from.*part).find(name); answer != (from.*part).end()) (into.*part).insert(*answer);
+std::optional<std::string> earlier_answer(const Question& question, const RegisterMap& other,
+                                          const SheetReading& reading) {
+  if (question.part != "columns") {
+    const std::string answer(answer_to(question, other));
+    const bool is_valid =
+        question.part == "values" || question.choices.empty() || std::ranges::count(question.choices, answer) > 0;
+    return !answer.empty() && is_valid ? std::optional(answer) : std::nullopt;
   }
-  return into.columns.size() > before;
+  const std::string key = other.key_of(question.name);
+  // These questions are about the cells of this file, which the user had not seen when ignoring the column.
+  const bool is_alarm = question.why == "unread_cancelled" || question.why == "unread_unit";
+  if (key.empty()) return other.is_dismissed(question.name) && !is_alarm ? std::optional(key) : std::nullopt;
+  const bool is_free = !is_value_key(key) || is_repeatable_key(key) || !reading.map.has_key(key);
+  // Between rival columns, the key in a layout that had only one of them was no choice.
+  const bool has_rivals = question.why == "two_columns" || question.why == "received_weight";
+  const bool is_valid = std::ranges::count(column_keys(reading.map.event, reading.rules_version), key) > 0;
+  return is_free && is_valid && !has_rivals ? std::optional(key) : std::nullopt;
 }
 
 }  // namespace
@@ -40,36 +48,26 @@ std::string layout_id(const std::vector<std::string>& labels, const std::string&
   return sha256(all).hex().substr(0, kDigits);
 }
 
-RegisterMap sheet_answers(const SavedMaps& saved, const std::vector<std::string>& labels) {
-  if (saved.own) return *saved.own;
-  RegisterMap all;
-  for (const RegisterMap& other : saved.others) {
-    const bool is_variant = is_variant_of(other, labels);
-    for (const auto part : {&RegisterMap::notes, &RegisterMap::sheets})
-      for (const auto& answer : other.*part)
-        if (is_variant || answer.first != kEveryName) (all.*part).insert(answer);
-    if (!is_variant || !all.event.empty()) continue;
-    all.event = other.event;
-    all.prefix = other.prefix;
+std::optional<RegisterMap> map_of_same_headings(const std::vector<RegisterMap>& others,
+                                                const std::vector<std::string>& labels, const std::string& event) {
+  const std::vector<std::string> headings = sorted_headings(labels);
+  for (const RegisterMap& other : others) {
+    const auto theirs = other.columns | std::views::keys;
+    if (!other.event.empty() && (event.empty() || event == other.event) &&
+        sorted_headings({theirs.begin(), theirs.end()}) == headings)
+      return other;
   }
-  return all;
+  return std::nullopt;
 }
 
-RegisterMap saved_answers(const SavedMaps& saved, const std::vector<std::string>& labels, std::string_view event) {
-  RegisterMap all = sheet_answers(saved, labels);
-  if (saved.own) return all;
-  for (const RegisterMap& other : saved.others) {
-    const bool is_alike =
-        other.event.empty() || other.event == event || (is_statistics_event(other.event) && is_statistics_event(event));
-    if (!is_alike || !inherit_columns(other, labels, all)) continue;
-    for (const auto part : {&RegisterMap::values, &RegisterMap::status, &RegisterMap::swapped})
-      (all.*part).insert((other.*part).begin(), (other.*part).end());
-    // Two tables of statistics that share a column may still be about different flows.
-    if (is_statistics_event(event) && !is_variant_of(other, labels)) continue;
-    for (const auto part : {&RegisterMap::defaults, &RegisterMap::rows})
-      (all.*part).insert((other.*part).begin(), (other.*part).end());
+void suggest_answers(const std::vector<RegisterMap>& others, SheetReading& reading) {
+  for (Question& question : reading.questions) {
+    for (auto other = others.begin(); other != others.end() && !question.suggested; ++other)
+      question.suggested = earlier_answer(question, *other, reading);
+    if (!question.suggested || question.choices.empty()) continue;
+    std::erase(question.choices, *question.suggested);
+    question.choices.insert(question.choices.begin(), *question.suggested);
   }
-  return all;
 }
 
 }  // namespace kimberlite::registers

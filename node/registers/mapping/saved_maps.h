@@ -1,5 +1,5 @@
 // Selects the user's earlier answers that apply to a sheet. Each set of column headings, called a layout, has its own
-// saved map. A new layout inherits answers from the others, so that no question is asked twice. Thread-safe: pure.
+// saved map. The answers about other layouts are only suggestions. Thread-safe: pure.
 #pragma once
 
 #include <cstddef>
@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "node/registers/mapping/register_map.h"
+#include "node/registers/reading.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::registers {
@@ -19,7 +20,7 @@ inline constexpr std::size_t kLayoutsMax = 100;
 
 struct SavedMaps {
   std::optional<RegisterMap> own;   ///< the map of the sheet's own layout
-  std::vector<RegisterMap> others;  ///< the maps of other layouts, newest first; not used if `own` is set
+  std::vector<RegisterMap> others;  ///< the maps of other layouts, newest first
 };
 
 /// A callback that loads the saved maps for the layout with this id.
@@ -28,11 +29,12 @@ using LoadSavedMaps = std::function<Result<SavedMaps>(const std::string& layout)
 /// Returns 16 hexadecimal digits that identify these column labels. `event` is the event that the user chose, or empty.
 std::string layout_id(const std::vector<std::string>& labels, const std::string& event);
 
-/// Returns the answers that apply before the sheet's event is known: those about notes and other sheets. If the sheet
-/// has the columns of a saved layout, with some added or removed, the result also has that layout's event and prefix.
-RegisterMap sheet_answers(const SavedMaps& saved, const std::vector<std::string>& labels);
-/// Returns all answers that apply to a sheet with these labels, when it is read as `event`. Newer layouts take
-/// precedence.
-RegisterMap saved_answers(const SavedMaps& saved, const std::vector<std::string>& labels, std::string_view event);
+/// Returns the map of another layout that has the same headings in another order, or nullopt. `event` is the event that
+/// the user chose, or empty.
+std::optional<RegisterMap> map_of_same_headings(const std::vector<RegisterMap>& others,
+                                                const std::vector<std::string>& labels, const std::string& event);
+
+/// Sets Question::suggested from the newest other layout that has a valid answer to the question.
+void suggest_answers(const std::vector<RegisterMap>& others, SheetReading& reading);
 
 }  // namespace kimberlite::registers

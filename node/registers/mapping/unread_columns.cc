@@ -10,9 +10,11 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/registers/mapping/column_cells.h"
 #include "node/registers/mapping/columns.h"
+#include "node/registers/mapping/compound_headings.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/mapping/map_proposal.h"
 #include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/register_columns.h"
 #include "node/registers/sheet/row_content.h"
 #include "node/registers/statistics/statistics_keys.h"
 #include "proto/base/digits.h"
@@ -28,6 +30,10 @@ constexpr std::string_view kEmptyColumn = "empty";
 constexpr std::string_view kRowNumbers = "row numbers";
 constexpr std::string_view kRecordDates = "dates of entry";
 constexpr std::string_view kAlways = "always ";
+/// Like kAlways, for a text that the user was asked about.
+constexpr std::string_view kOnly = "only ";
+constexpr std::string_view kUnitPrice = "price per carat";
+constexpr std::string_view kFromLedger = "from the ledger";
 constexpr std::string_view kCopyOf = "copy of ";
 
 /// The maximum number of distinct texts per column that are searched for cancellations and units. A column with more
@@ -40,7 +46,7 @@ struct ColumnContent {
   std::string first;
   std::size_t filled{};
   bool only_whole_numbers = true;
-  std::string cancellation;  ///< the first cell that mentions one
+  std::string cancellation;  ///< the first cell that mentions one, or an exception such as "detained"
   std::string other_unit;    ///< the first cell that names a unit that the ledger does not use
 };
 
@@ -61,7 +67,12 @@ class UnreadColumns {
   /// Reviews one column. `before` is the reason for which it was ignored earlier, or empty. Returns its new key.
   std::string review(const std::string& label, std::string_view before) {
     const auto column = static_cast<std::size_t>(std::ranges::find(labels_, label) - labels_.begin());
+    if (is_ledger_heading(label)) {
+      reading_.map.ignored[label] = kFromLedger;
+      return {};
+    }
     const ColumnContent content = content_of(column, before == kAnyText);
+    if (answers_cancellation(label, content)) return std::string(kCancelledKey);
     const std::vector<std::string> reasons = reasons_to_ignore(column, content, !before.empty());
     std::optional<Question> question;
     if (content.filled > 0 && std::ranges::count(reasons, before) == 0) {
@@ -70,6 +81,9 @@ class UnreadColumns {
         question = question_about(column, content, before);
     }
     if (question) {
+      // The answer "" then holds only while the text stays the same.
+      if (question->why == "constant_column")
+        reading_.map.ignored[label] = std::string(kOnly) + excerpt_of(content.first);
       reading_.ask(*std::move(question));
       return std::string(kUndecidedKey);
     }
@@ -83,6 +97,15 @@ class UnreadColumns {
     const EventKind* kind = event_kind_named(event);
     return kind != nullptr &&
            (field_named(*kind->type, "carats") != nullptr || field_named(*kind->type, "usd") != nullptr);
+  }
+
+  /// Returns true for a column "Cancelled" whose cells say yes or no.
+  [[nodiscard]] bool answers_cancellation(const std::string& label, const ColumnContent& content) const {
+    const auto is_answer = [](const std::string& text) {
+      return is_word(Word::kYes, text) || is_word(Word::kNo, text);
+    };
+    return reading_.kind == SheetKind::kRegister && reading_.map.event != kVoidEvent &&
+           is_word(Word::kCancelled, label) && std::ranges::all_of(content.texts, is_answer);
   }
 
   [[nodiscard]] std::size_t place_of_key(std::string_view key) const {
@@ -104,7 +127,8 @@ class UnreadColumns {
                                                                      0, cell.size() - (cell.ends_with('.') ? 1 : 0)));
       if (content.texts.contains(cell)) continue;
       if (content.texts.size() < kDistinctTextsMax) content.texts.insert(cell);
-      if (content.cancellation.empty() && mentions_cancellation(cell)) content.cancellation = cell;
+      if (content.cancellation.empty() && (mentions_cancellation(cell) || begins_with_word(Word::kException, cell)))
+        content.cancellation = cell;
       if (content.other_unit.empty() && content.texts.size() < kDistinctTextsMax && names_other_unit(cell, holds_units))
         content.other_unit = cell;
     }
@@ -131,6 +155,10 @@ class UnreadColumns {
     });
   }
 
+  [[nodiscard]] bool is_constant(const ColumnContent& content) const {
+    return content.texts.size() == 1 && content.filled >= records_;
+  }
+
   /// Returns every reason for which the column adds nothing. `is_known` is true if it was ignored before.
   [[nodiscard]] std::vector<std::string> reasons_to_ignore(std::size_t column, const ColumnContent& content,
                                                            bool is_known) const {
@@ -141,13 +169,15 @@ class UnreadColumns {
     if (content.only_whole_numbers && numbers_rows) reasons.emplace_back(kRowNumbers);
     if (reading_.kind == SheetKind::kStatistics && is_word(Word::kRecordDate, name)) reasons.emplace_back(kRecordDates);
     const std::string& text = content.first;
-    // One row does not show that a column is constant. A figure, a yes or a status may matter even if every row has it.
-    const bool is_plain = std::ranges::none_of(text, is_decimal_digit) && !is_word(Word::kYes, text) &&
-                          !is_word(Word::kNo, text) && other_unit_in(text).empty() &&
-                          !contains_word(Word::kStatus, name);
-    const bool is_harmless = is_word(Word::kValid, text) || is_ledger_unit(text) || (is_plain && content.filled > 1);
-    if (content.texts.size() == 1 && content.filled >= records_ && (is_harmless || is_known))
+    const bool is_harmless = is_word(Word::kValid, text) || is_word(Word::kRough, text) || is_ledger_unit(text);
+    // A stored map may ignore any constant text. That keeps working, unless the text marks an exception.
+    if (is_constant(content) && (is_harmless || (is_known && !contains_word(Word::kException, text))))
       reasons.push_back(std::string(kAlways) + excerpt_of(text));
+    if (is_constant(content) && is_known) reasons.push_back(std::string(kOnly) + excerpt_of(text));
+    const auto is_value = [](const auto& one) { return one.second.contains("usd"); };
+    if (other_unit_in(name) == "per carat" && std::ranges::any_of(reading_.map.columns, is_value) &&
+        std::ranges::all_of(content.texts, is_figure))
+      reasons.emplace_back(kUnitPrice);
     for (std::size_t other = 0; other < labels_.size(); ++other) {
       const std::string key = reading_.map.key_of(labels_[other]);
       // A second weight in a list of receipts may be the one that was found, even while it equals the first.
@@ -170,7 +200,7 @@ class UnreadColumns {
                       label,
                       "unread_cancelled",
                       {{"text", example}},
-                      "This column may mark rows as cancelled, with cells such as \"" + example +
+                      "This column may mark rows that must not be imported, with cells such as \"" + example +
                           "\". Answer \"cancelled\" to skip such rows, or \"\" to import them.",
                       {std::string(kCancelledKey), ""},
                       true};
@@ -195,12 +225,32 @@ class UnreadColumns {
   }
 
   /// Returns true if a column with these cells is likely to have the key. The user can also choose any other key.
-  [[nodiscard]] bool is_likely(const std::string& key, const ColumnCells& cells, bool has_figures) const {
+  [[nodiscard]] bool is_likely(const std::string& key, const std::string& label, const ColumnCells& cells,
+                               bool has_figures) const {
     const RegisterMap& map = reading_.map;
     const bool is_statistics = reading_.kind == SheetKind::kStatistics;
     const auto* field = is_statistics ? statistics_field(key) : column_field(*event_kind_named(map.event), key);
+    const std::string& example = cells.example();
+    const bool holds_dates = parse_typed_date(example, {0, 'd'}) && !only_digits(example);
+    if (holds_dates && !is_statistics && (field == nullptr || shape_of(*field) != Shape::kDate)) return false;
+    if (is_printed_key(map.event, key) && !local_date_key_of(label).empty()) return false;
+    if (is_company_key(key))
+      return !has_figures && !map.has_key(key) && example.contains(' ') && !contains_word(Word::kStatus, label) &&
+             !country_of(example, participants_);
+    if (is_goods_key(key))
+      return !rough_code_in(label).empty() && key.ends_with(rough_code_in(label)) && !map.has_key(key);
+    if (key == kSourcesKey && cells.certificate().empty()) return false;
+    if (key == kDrawnKey && !map.has_key(kSourcesKey)) return false;
+    // A column of whole numbers may be a second amount only if its heading says so. Most hold reference numbers.
+    const bool is_second = map.has_key(key) || key.starts_with(kDeclaredPrefix) || key == kDrawnKey;
+    const bool is_named = contains_word(key.ends_with("usd") ? Word::kAmount : Word::kWeight, label);
+    if (is_amount_key(key) && is_second && (!other_unit_in(label).empty() || (only_digits(example) && !is_named)))
+      return false;
+    if (key == "declared_parcels" && meaning_of_heading(label).keys.empty()) return false;
     // The column may be the right one for an amount that another column has.
-    if (map.has_key(key)) return is_amount_key(key) && cells.may_be(*field);
+    if (map.has_key(key)) return (is_amount_key(key) || key == kOriginKey) && cells.may_be(*field);
+    if (field != nullptr && !can_sum(field) && !field->is_repeated() && only_digits(example))
+      return key == "hs" && cells.may_be(*field);
     if (is_statistics && field != nullptr && key.contains('_')) return has_flow_of(key) && cells.may_be(*field);
     if (is_statistics && field == nullptr) return !has_figures && (key == "category" || key == "source");
     const v1::FieldOption& option = field_option(*field);
@@ -214,7 +264,7 @@ class UnreadColumns {
     const ColumnCells cells(table_.rows, column, participants_);
     const bool has_figures = is_figure(content.first);
     for (const std::string& key : column_keys(reading_.map.event, reading_.rules_version))
-      if (is_value_key(key) && is_likely(key, cells, has_figures)) choices.push_back(key);
+      if (is_value_key(key) && is_likely(key, labels_[column], cells, has_figures)) choices.push_back(key);
     if (!has_figures) choices.emplace_back(kCancelledKey);
     return choices;
   }
@@ -225,8 +275,22 @@ class UnreadColumns {
     if (reading_.kind == SheetKind::kStatistics && !meaning.other_unit.empty() && meaning.other_unit != "per carat" &&
         !meaning.keys.empty())
       return other_unit_question(labels_[column], meaning.other_unit, meaning.keys.front());
-    const auto differs = std::ranges::find_if(
-        content.texts, [&](const std::string& text) { return std::string(kAlways) + excerpt_of(text) != before; });
+    if (before.empty() && is_constant(content) &&
+        (content.filled > 1 || contains_word(Word::kStatus, labels_[column])) && !is_figure(content.first)) {
+      const std::string text = excerpt_of(content.first);
+      return {"columns",
+              labels_[column],
+              "constant_column",
+              {{"text", text}},
+              "Every row says \"" + text +
+                  "\" in this column, which would not be imported. Answer \"\" if that does not change what the rows "
+                  "mean, or choose what the column holds.",
+              choices_for(column, content),
+              true};
+    }
+    const auto differs = std::ranges::find_if(content.texts, [&](const std::string& text) {
+      return before.substr(before.find(' ') + 1) != excerpt_of(text);
+    });
     const std::string example = excerpt_of(before.empty() || differs == content.texts.end() ? content.first : *differs);
     return {"columns",
             labels_[column],
@@ -256,8 +320,11 @@ void review_unread_columns(const Table& table, const RegisterMap& known, const P
   const auto is_unread = [&](const auto& one) { return one.second.empty() && !known.is_dismissed(one.first); };
   if (std::ranges::none_of(map.columns, is_unread)) return;
   UnreadColumns columns(table, participants, reading);
-  for (auto& column : map.columns)
-    if (is_unread(column)) column.second = columns.review(column.first, answer_in(known.ignored, column.first));
+  for (auto& column : map.columns) {
+    const bool is_open = known.key_of(column.first) == kUndecidedKey;
+    if (is_unread(column))
+      column.second = columns.review(column.first, is_open ? "" : answer_in(known.ignored, column.first));
+  }
 }
 
 }  // namespace kimberlite::registers

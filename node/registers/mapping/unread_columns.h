@@ -1,5 +1,6 @@
 // Decides what happens to the columns that supply no field. Each must be dismissed by the user, unless it adds nothing
-// to the rows: it is empty, constant, a copy of another column, or only numbers the rows. Thread-safe: pure.
+// to the rows: it is empty, repeats a harmless word, follows from other columns, or only numbers the rows. Thread-safe:
+// pure.
 #pragma once
 
 #include <string_view>

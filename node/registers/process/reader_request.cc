@@ -4,9 +4,12 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
+#include <functional>
+#include <set>
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/state.pb.h"
 #include "node/registers/failed_rows.h"
 #include "node/registers/import_file.h"
 #include "node/registers/mapping/map_proposal.h"
@@ -28,9 +31,22 @@ json::object to_json(const Error& error) {
 }
 
 json::object to_json(const Question& question) {
-  return {{"part", question.part},     {"name", question.name}, {"why", question.why},
-          {"values", question.values}, {"text", question.text}, {"choices", json::value_from(question.choices)},
-          {"must", question.blocking}};
+  json::object object{{"part", question.part},    {"name", question.name},
+                      {"why", question.why},      {"values", question.values},
+                      {"text", question.text},    {"choices", json::value_from(question.choices)},
+                      {"must", question.blocking}};
+  if (question.suggested) object["suggested"] = *question.suggested;
+  return object;
+}
+
+json::object to_json(const ValueMarks& marks) {
+  json::object object;
+  for (const auto& [field, mark] : marks) object[field] = mark_name(mark);
+  return object;
+}
+
+json::object to_json(const CompanyDetails& company) {
+  return {{"name", company.name}, {"address", company.address}};
 }
 
 /// Returns the line's event as JSON. Fields that the user set to 0 are included, so that no default replaces them
@@ -51,7 +67,12 @@ json::object to_json(const ImportLine& line) {
   if (line.last != line.number) object["last"] = line.last;
   if (!line.actor.empty()) object["actor"] = line.actor;
   if (line.time) object["day"] = format_date(day_of(*line.time));
+  if (line.event && line.marks) object["marks"] = to_json(*line.marks);
+  if (line.foreign_party) object["foreign_party"] = to_json(*line.foreign_party);
+  if (v1::CertificateRecord stated; !line.stated.empty() && stated.ParseFromString(line.stated))
+    object["stated"] = message_to_json(stated);
   if (line.event && line.printed) {
+    if (line.printed->marks) object["record_marks"] = to_json(*line.printed->marks);
     if (line.has_declared_weight) object["has_declared_weight"] = true;
     if (line.printed->fault)
       object["record_fault"] = to_json(*line.printed->fault);
@@ -111,6 +132,9 @@ void add_reading(const SheetReading& reading, json::object& response) {
   response["joined"] = std::move(joined);
   response["texts"] = std::move(texts);
   response["totals"] = to_json(reading.totals);
+  json::object companies;
+  for (const auto& [trader, details] : reading.companies) companies[trader] = to_json(details);
+  if (!companies.empty()) response["companies"] = std::move(companies);
   if (reading.kind != SheetKind::kEvents) return;
   json::array unread;
   for (const auto& [name, key] : reading.map.columns)
@@ -155,6 +179,15 @@ json::object csv_file(const std::string& name, std::string text) {
   return {{"file", name}, {"csv", std::move(text)}};
 }
 
+/// Returns a function that tells whether the request lists a text under `key`.
+std::function<bool(const std::string&)> listed_in(const json::object& request, std::string_view key) {
+  std::set<std::string> texts;
+  if (const auto* list = request.if_contains(key); list != nullptr && list->is_array())
+    for (const json::value& text : list->get_array())
+      if (text.is_string()) texts.emplace(text.get_string());
+  return [texts = std::move(texts)](const std::string& text) { return texts.contains(text); };
+}
+
 Result<ReadingOptions> options_of(const json::object& request, std::string_view bytes) {
   ReadingOptions options{.format = format_of(text_at(request, "file"), bytes),
                          .source = {text_at(request, "file"), text_at(request, "encoding"), text_at(request, "sheet")},
@@ -166,12 +199,16 @@ Result<ReadingOptions> options_of(const json::object& request, std::string_view 
   if (const auto* participants = request.if_contains("roll"); participants != nullptr && participants->is_object())
     for (const auto& [code, name] : participants->get_object())
       if (name.is_string()) options.participants.emplace(code, name.get_string());
+  CompanyNames names;
   if (const auto* companies = request.if_contains("companies"); companies != nullptr && companies->is_object())
     for (const auto& [trader, name] : companies->get_object())
-      if (name.is_string()) options.companies.emplace(trader, name.get_string());
+      if (name.is_string()) names.emplace(trader, name.get_string());
+  options.companies = [names = std::move(names)] { return names; };
   if (const auto* version = request.if_contains("rules"); version != nullptr && version->is_int64())
     options.rules_version = static_cast<std::uint32_t>(
         std::clamp<std::int64_t>(version->get_int64(), kFirstRulesVersion, kNewestRulesVersion));
+  options.is_registered = listed_in(request, "traders");
+  options.is_unconnected = listed_in(request, "unconnected");
   if (!options.party.empty()) options.signers = {options.party};
   if (const auto* stored = request.if_contains("layouts"); stored != nullptr && stored->is_array())
     options.saved = stored_layouts(stored->get_array());

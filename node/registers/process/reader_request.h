@@ -17,6 +17,7 @@ namespace kimberlite::registers {
 /// "party" is the participant whose office imports the file. A register of another participant's certificates is read
 /// as arrivals. "rules" is the network's rules version; without it, no column is read as a date of shipment or receipt.
 /// "companies" lets the file name the office's traders by their company names; a node adds it for its officers.
+/// "traders" lists registered pseudonyms, and "unconnected" the participants that do not use the ledger.
 /// With "confidential_values", true or false as in the node's status, rows get their ids from assign_ids().
 /// "map" is the map from an earlier response with the user's corrections, or a partial map:
 ///
@@ -30,7 +31,7 @@ namespace kimberlite::registers {
 ///
 /// RegisterMap describes the other sections. Instead of "map", a request may have "layouts": a list of the maps from
 /// earlier responses, newest first, each with the response's "layout" as a further key. The reader then selects the
-/// answers that apply to the file.
+/// map with the file's headings. An answer from another map is only a question's "suggested".
 ///
 /// The response is a line of JSON:
 ///
@@ -55,7 +56,12 @@ namespace kimberlite::registers {
 /// If the rules can record printed certificates, each valid line of a register of imports also has "record", a
 /// cert.record event, or "record_fault", the reason why the row supplies none. It has "has_declared_weight": true
 /// if the register lists the printed weight apart from the received one. A line with a time has its date in "day".
-/// /v1/complete takes these keys, and decides what the row needs.
+/// "stated" has what a row says about an existing certificate. /v1/complete takes these keys, and decides what the row
+/// needs.
+///
+/// A line's "marks" and "record_marks" name the fields that did not come from its own cells (value_marks.h). Its
+/// "foreign_party", and the response's "companies" by pseudonym, have a "name" and an "address" for the office's
+/// records.
 ///
 /// Nothing may be signed while a question with "must" is open. Other open questions only make some rows fail. The
 /// user's answer goes into map[part][name] of the next request, or into its "sheet" or "event" if that is the part.

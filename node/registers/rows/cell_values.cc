@@ -48,13 +48,27 @@ std::vector<std::string_view> entries_of(const FieldDescriptor& list, std::strin
   return entries;
 }
 
-/// Copies the event's totals into each list that has a single entry without amounts.
-void complete_goods(google::protobuf::Message& event) {
+/// Rewrites sources such as "AO-0000123 (10.50 ct), AO-0000124 = 2 ct" with colons and semicolons.
+std::string with_plain_sources(std::string_view cell) {
+  std::string text;
+  bool is_closed = false;
+  for (const char c : cell) {
+    if (is_closed && std::string_view(" ,+&/").contains(c)) continue;
+    is_closed = c == ')';
+    text += is_closed ? ';' : c == '(' || c == '=' ? ':' : c;
+  }
+  return text;
+}
+
+/// Copies the event's totals into each list for which `fields` has a single entry without amounts.
+void complete_goods(google::protobuf::Message& event, const json::object& fields) {
   const auto& type = *event.GetDescriptor();
   const auto& reflection = *event.GetReflection();
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor* list = type.field(index);
     if (!list->is_repeated() || list->message_type() == nullptr || reflection.FieldSize(event, list) != 1) continue;
+    const json::value* typed = fields.if_contains(json_name(*list));
+    if (typed == nullptr || !is_bare_entry(*typed)) continue;
     auto& entry = *reflection.MutableRepeatedMessage(&event, list, 0);
     const auto& parts = *entry.GetDescriptor();
     for (int part = 1; part < parts.field_count(); ++part) {
@@ -113,9 +127,14 @@ bool has_only_label_before_number(std::string_view cell) {
 Result<json::value> value_of_cell(const FieldDescriptor* field, std::string_view cell) {
   if (field == nullptr || !field->is_repeated()) return json::value(cell);
   if (is_list_of_codes(*field)) return json::array{json::value(cell)};
-  const auto entries = entries_of(*field, cell);
+  const std::string text =
+      field->message_type() == v1::Source::descriptor() ? with_plain_sources(cell) : std::string(cell);
+  const auto entries = entries_of(*field, text);
   if (field->message_type() != nullptr && entries.size() == 1 && entries[0].find(':') == std::string_view::npos)
     return json::array{json::object{{json_name(*field->message_type()->field(0)), entries[0]}}};
+  if (entries.empty())
+    return fail(Reason::BAD_REQUEST, json_name(*field),
+                quoted_excerpt(cell) + " lists nothing. Complete the cell, or leave it empty.");
   json::array list;
   for (const auto entry : entries) {
     auto value = entry_from_text(*field, entry);
@@ -125,11 +144,48 @@ Result<json::value> value_of_cell(const FieldDescriptor* field, std::string_view
   return list;
 }
 
-v1::Event with_complete_goods(const v1::Event& event) {
+std::optional<Error> entry_fault(const FieldDescriptor& list, const json::array& entries) {
+  const bool is_goods = list.message_type() == v1::HsLine::descriptor();
+  if (!is_goods && list.message_type() != v1::Source::descriptor()) return std::nullopt;
+  for (const json::value& entry : entries) {
+    const std::string text = text_at(entry.get_object(), is_goods ? "hs" : "number");
+    if (begins_entry(list, text + ":")) continue;
+    return Error{
+        Reason::FIELD_OUT_OF_RANGE, json_name(list),
+        quoted_excerpt(text) +
+            (is_goods
+                 ? " is not one HS code, such as 7102.31. Give each code a row of its own, with its weight and value."
+                 : " is not one certificate or lot. Write each source with its weight, as in AO-0000123 (10.50 ct).")};
+  }
+  return std::nullopt;
+}
+
+bool is_bare_entry(const json::value& list) {
+  const json::array* entries = list.if_array();
+  return entries != nullptr && entries->size() == 1 && entries->front().is_object() &&
+         entries->front().get_object().size() == 1;
+}
+
+std::optional<Country> known_country_of(std::string_view text, const ParticipantNames& participants) {
+  // Names are compared without their signs, but these say that the cell is uncertain or incomplete.
+  if (text.find_first_of("?*%") != std::string_view::npos || text.contains("..") || text.contains("\u2026"))
+    return std::nullopt;
+  auto country = country_of(text, participants);
+  return country && (participants.contains(country->code) || is_known_country(country->code)) ? country : std::nullopt;
+}
+
+std::string english_choice(const FieldDescriptor& field, const std::string& cell) {
+  if (field.enum_type() != v1::Basis_descriptor() || cell == "production") return cell;
+  if (is_word(Word::kReexport, cell)) return "reexport";
+  // In statistics, "no production" also names that flow.
+  return is_word(Word::kProduction, cell) && !begins_with_word(Word::kNo, cell) ? "production" : cell;
+}
+
+v1::Event with_complete_goods(const v1::Event& event, const json::object& fields) {
   const auto content = open_event(event);
   const std::unique_ptr<google::protobuf::Message> message(content->message->New());
   message->CopyFrom(*content->message);
-  complete_goods(*message);
+  complete_goods(*message, fields);
   return make_event(*message);
 }
 

@@ -5,11 +5,13 @@
 #include <google/protobuf/descriptor.h>
 
 #include <boost/json.hpp>
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "node/registers/grid.h"
 #include "proto/base/error.h"
+#include "proto/text/countries.h"
 
 namespace kimberlite::v1 {
 class Event;
@@ -34,11 +36,24 @@ bool has_only_label_before_number(std::string_view cell);
 ///
 /// List entries are separated by semicolons, commas or line breaks, and their parts by colons. For example,
 /// "710231:12,50:500,25; 710221:3:90" lists two kinds of goods as HS code, carats and dollars. A single HS code without
-/// amounts applies to all the goods. Fails with BAD_REQUEST if an entry has the wrong number of parts.
+/// amounts applies to all the goods. A source may also have its weight in brackets. Fails with BAD_REQUEST if an entry
+/// has the wrong number of parts.
 Result<boost::json::value> value_of_cell(const google::protobuf::FieldDescriptor* field, std::string_view cell);
 
-/// Returns a copy of the event. If its goods are a single HS code without amounts, that entry gets the event's total
-/// carats and dollars.
-v1::Event with_complete_goods(const v1::Event& event);
+/// Returns an error if a result of value_of_cell() has an HS code or a source that is malformed.
+std::optional<Error> entry_fault(const google::protobuf::FieldDescriptor& list, const boost::json::array& entries);
+
+/// Returns true if a result of value_of_cell() is a single HS code or source without amounts.
+bool is_bare_entry(const boost::json::value& list);
+
+/// Like country_of(), but returns nullopt for two letters that are no country's code, and for a text such as "India?".
+std::optional<Country> known_country_of(std::string_view text, const ParticipantNames& participants);
+
+/// Returns the name of the value of an enum field for which the cell has a known translation, or else the cell.
+std::string english_choice(const google::protobuf::FieldDescriptor& field, const std::string& cell);
+
+/// Returns a copy of the event, which was parsed from `fields`. If its goods are a single HS code without amounts, that
+/// entry gets the event's total carats and dollars.
+v1::Event with_complete_goods(const v1::Event& event, const boost::json::object& fields);
 
 }  // namespace kimberlite::registers

@@ -1,15 +1,18 @@
 #include "node/registers/rows/company_cells.h"
 
 #include <absl/strings/str_cat.h>
-
 #include <algorithm>
 #include <utility>
 
-#include "node/registers/mapping/map_proposal.h"
+#include "kimberlite/v1/options.pb.h"
+#include "node/registers/mapping/headings.h"
+#include "node/registers/rows/event_sheet.h"
 #include "proto/base/digits.h"
 #include "proto/base/formats.h"
 #include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"
+#include "proto/text/pseudonym.h"
+#include "proto/text/typed_value.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -17,54 +20,122 @@ namespace {
 /// The maximum number of open questions about company names.
 constexpr std::size_t kCompanyQuestionsMax = 50;
 
-/// Returns true if the trader belongs to the participant that signs the event. Only an export names a foreign trader.
-bool is_own_trader(std::string_view event, std::string_view key) {
-  return event != kIssueEvent || key == "exporter_trader";
+std::string code_of_text(const std::string& text) {
+  return to_upper_ascii(normalize_characters(text));
+}
+
+/// Returns true for a text such as "C-1042", which is more likely a code than a name.
+bool is_numbered_code(const std::string& text) {
+  return is_holder_code(text) && std::ranges::count_if(text, is_decimal_digit) > 0;
 }
 
 }  // namespace
 
-bool is_trader_key(std::string_view key) {
-  return key == "exporter_trader" || key == "importer_trader";
-}
+CompanyCells::CompanyCells(const ReadingOptions& options, SheetReading& reading)
+    : options_(options), reading_(reading) {}
 
-CompanyCells::CompanyCells(const CompanyNames& companies, SheetReading& reading)
-    : companies_(companies), reading_(reading) {
-  for (const auto& [trader, name] : companies)
+const CompanyNames& CompanyCells::companies() {
+  if (companies_) return *companies_;
+  companies_ = options_.companies ? options_.companies() : CompanyNames();
+  for (const auto& [trader, name] : *companies_)
     if (const std::string key = search_key(name); !key.empty()) pseudonyms_[key].push_back(trader);
+  return *companies_;
 }
 
-Result<std::string> CompanyCells::resolve(std::string_view event, const std::string& key, const std::string& cell) {
-  if (companies_.empty() || !is_trader_key(key) || !is_utf8(cell)) return cell;
-  std::string code = to_upper_ascii(normalize_characters(cell));
-  if (companies_.contains(code)) return code;
-  const auto named = pseudonyms_.find(search_key(cell));
-  const bool is_name = named != pseudonyms_.end();
-  const bool is_own = is_own_trader(event, key);
-  if (is_name && is_own && named->second.size() == 1) return named->second.front();
-  if (is_name && is_own) return ask(key, cell, "ambiguous_company", "is the name of several companies", named->second);
-  // A name of one word has the form of a pseudonym, and some networks accept any pseudonym.
-  if (!is_name && is_holder_code(code) && (std::ranges::any_of(code, is_decimal_digit) || is_answer(cell))) return code;
-  if (is_own) return ask(key, cell, "unknown_company", "is not the name of a company that your office has enrolled");
-  return ask(key, cell, "foreign_company", "is a foreign trader, whose pseudonym your office's records do not have");
+bool CompanyCells::is_pseudonym(const std::string& code) {
+  if (!is_holder_code(code)) return false;
+  if (has_pseudonym_form(code)) return true;
+  const auto [known, is_new] = registered_.try_emplace(code);
+  if (is_new) known->second = (options_.is_registered && options_.is_registered(code)) || companies().contains(code);
+  return known->second;
 }
 
-bool CompanyCells::is_answer(const std::string& cell) const {
-  return std::ranges::any_of(reading_.map.values, [&](const auto& answer) { return answer.second == cell; });
+bool CompanyCells::has_no_traders(const std::string& country) {
+  const auto participant = country_of(country, options_.participants);
+  if (!participant || !options_.is_unconnected) return false;
+  const auto [known, is_new] = unconnected_.try_emplace(participant->code);
+  if (is_new) known->second = options_.is_unconnected(participant->code);
+  return known->second;
 }
 
-std::unexpected<Error> CompanyCells::ask(const std::string& key, const std::string& cell, std::string_view why,
-                                         const std::string& problem, std::vector<std::string> choices) {
-  const std::string statement = absl::StrCat(quoted_excerpt(cell), " ", problem, ". ");
+/// Returns the pseudonym that the user gave for the text, or "" for none. An answer that may be a name does not count.
+std::optional<std::string> CompanyCells::answer_about(const std::string& text) {
+  const std::string answer(answer_in(reading_.map.values, text));
+  if (answer.empty() && !reading_.map.values.contains(text)) return std::nullopt;
+  if (answer.empty() || answer == kNoValue) return "";
+  const std::string code = code_of_text(answer);
+  const bool is_code = is_numbered_code(code) && (code == text || !search_key(code).contains(search_key(text)));
+  if (is_code || is_pseudonym(code)) return code;
+  reading_.notices.insert(absl::StrCat("The answer ", quoted_excerpt(answer),
+                                       " is not used, because no such trader is registered and it may be a name"));
+  reading_.map.values.erase(text);
+  return std::nullopt;
+}
+
+void CompanyCells::resolve_name(const CompanyCell& cell, const std::string& name, bool is_own,
+                                ResolvedCompany& company) {
+  const auto named = is_own && !companies().empty() ? pseudonyms_.find(search_key(name)) : pseudonyms_.end();
+  const bool is_known = named != pseudonyms_.end();
+  if (is_known && named->second.size() == 1) {
+    company.pseudonym = named->second.front();
+    company.mark = ValueMark::kCompany;
+    return;
+  }
+  if (cell.is_optional) return;
+  const auto [why, problem] =
+      is_known ? std::pair{"ambiguous_company", " is the name of several companies. "}
+      : is_own
+          ? std::pair{"unknown_company", " is not the name of a company that your office has enrolled. "}
+          : std::pair{"foreign_company", " is a foreign trader, whose pseudonym your office's records do not have. "};
+  const std::string statement = quoted_excerpt(name) + problem;
   reading_.ask({"values",
-                cell,
+                name,
                 why,
-                {{"field", key}},
-                statement + "Which pseudonym does it stand for?",
-                std::move(choices),
+                {{"field", cell.key}},
+                statement + "Which registered pseudonym does it stand for? Answer \"none\" if it has none.",
+                is_known ? named->second : std::vector<std::string>(),
                 false},
                kCompanyQuestionsMax);
-  return fail(Reason::UNKNOWN_TRADER, key, statement + "Enter the trader's pseudonym, such as BW-TRADER-01.");
+  company.fault =
+      Error{Reason::UNKNOWN_TRADER, cell.key,
+            statement + "Answer the question about it, or enter its registered pseudonym, such as BW-TRADER-01."};
+}
+
+ResolvedCompany CompanyCells::resolve(const EventKind& event, CompanyCell cell, const std::string& destination) {
+  ResolvedCompany company;
+  if (!is_utf8(cell.text) || !is_utf8(cell.details.name) || !is_utf8(cell.details.address))
+    return {.fault = not_utf8_error(cell.key)};
+  const bool is_own = (event.option->signed_by() == v1::EventOption::EXPORTING_BODY) == (cell.key == "exporter_trader");
+  // The lines below a name are its address, as on a printed certificate.
+  const std::size_t end = std::min(cell.text.find('\n'), cell.text.size());
+  const std::string text(trimmed(std::string_view(cell.text).substr(0, end)));
+  if (const std::string_view rest = trimmed(std::string_view(cell.text).substr(end)); !rest.empty())
+    cell.details.address.insert(0, std::string(rest).append(cell.details.address.empty() ? "" : "\n"));
+
+  const std::string code = code_of_text(text);
+  const bool is_code = (reading_.is_download && is_holder_code(text)) || is_pseudonym(code);
+  const bool is_name = !is_code && !text.empty() && text != "-" && code != "NONE" && !is_word(Word::kUnknown, text);
+  if (!is_name && end < cell.text.size())
+    return {.fault = Error{Reason::UNKNOWN_TRADER, cell.key,
+                           "the cell has further lines below " + quoted_excerpt(text) +
+                               ". Move names and addresses to columns of their own."}};
+  if (auto answer = answer_about(text)) {
+    company.pseudonym = *std::move(answer);
+    company.mark = ValueMark::kAnswer;
+  } else if (is_name) {
+    cell.is_optional = cell.is_optional || (!is_own && !is_numbered_code(text) && has_no_traders(destination));
+    resolve_name(cell, text, is_own, company);
+  } else if (is_code) {
+    company.pseudonym = code;
+  }
+  const bool is_own_code = is_numbered_code(text) && !company.pseudonym.empty();
+  if (is_name && !is_own_code && company.mark != ValueMark::kCompany && cell.details.name.empty())
+    cell.details.name = text;
+  if (!is_own)
+    company.foreign_party = std::move(cell.details);
+  else if (!company.pseudonym.empty() && cell.details != CompanyDetails())
+    reading_.companies.emplace(company.pseudonym, std::move(cell.details));
+  return company;
 }
 
 }  // namespace kimberlite::registers

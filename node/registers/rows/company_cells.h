@@ -1,39 +1,61 @@
-// Replaces company names in a register's trader columns with pseudonyms, so that no name reaches the ledger. Not
+// Separates the pseudonyms in a sheet's trader columns from company names, so that no name reaches the ledger. Not
 // thread-safe.
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
+#include "node/registers/company_details.h"
 #include "node/registers/reading.h"
 #include "node/registers/reading_options.h"
+#include "node/registers/value_marks.h"
 #include "proto/base/error.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::registers {
 
-/// Returns true if a column with this key names a trader.
-bool is_trader_key(std::string_view key);
+/// What a row says about its exporting or its importing company.
+struct CompanyCell {
+  std::string key;         ///< "exporter_trader" or "importer_trader"
+  std::string text;        ///< the cell with that key: a pseudonym, a name or nothing
+  CompanyDetails details;  ///< the cells with company keys
+  /// True if the trader is not signed, but only compared. A name is then not asked about.
+  bool is_optional{};
+};
+
+struct ResolvedCompany {
+  std::string pseudonym;  ///< empty if the ledger gets no trader
+  std::optional<ValueMark> mark;
+  std::optional<Error> fault;
+  CompanyDetails foreign_party;  ///< empty for a company of the office's own participant
+};
 
 class CompanyCells {
  public:
   /// Both arguments must outlive this object.
-  CompanyCells(const CompanyNames& companies, SheetReading& reading);
+  CompanyCells(const ReadingOptions& options, SheetReading& reading);
 
-  /// Returns the pseudonym that a cell of `event` stands for. Names are compared without case, accents and punctuation.
-  /// Returns the cell unchanged if `key` names no trader, or if the office has no companies. Fails with UNKNOWN_TRADER,
-  /// and adds a question, if several companies have the name or if the cell may be a name that none has.
-  Result<std::string> resolve(std::string_view event, const std::string& key, const std::string& cell);
+  /// Resolves a company in a row of `event`. `destination` is the text that names the row's importing country. Names
+  /// are compared without case, accents and punctuation. The details of an own company go to SheetReading::companies.
+  /// Sets `fault`, and adds a question, if the pseudonym is needed and not known.
+  ResolvedCompany resolve(const EventKind& event, CompanyCell cell, const std::string& destination);
 
  private:
-  [[nodiscard]] bool is_answer(const std::string& cell) const;
-  std::unexpected<Error> ask(const std::string& key, const std::string& cell, std::string_view why,
-                             const std::string& problem, std::vector<std::string> choices = {});
+  const CompanyNames& companies();
+  bool is_pseudonym(const std::string& code);
+  bool has_no_traders(const std::string& country);
+  std::optional<std::string> answer_about(const std::string& text);
+  void resolve_name(const CompanyCell& cell, const std::string& name, bool is_own, ResolvedCompany& company);
 
-  const CompanyNames& companies_;
+  const ReadingOptions& options_;
   SheetReading& reading_;
+  std::optional<CompanyNames> companies_;
   std::map<std::string, std::vector<std::string>> pseudonyms_;  ///< by the search key of the company's name
+  // The results of the callbacks in `options_`. Each has at most one entry for each cell.
+  std::map<std::string, bool> registered_;
+  std::map<std::string, bool> unconnected_;
 };
 
 }  // namespace kimberlite::registers

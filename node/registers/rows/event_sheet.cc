@@ -1,8 +1,10 @@
 #include "node/registers/rows/event_sheet.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/company_cells.h"
@@ -11,6 +13,7 @@
 #include "node/registers/rows/row_marks.h"
 #include "proto/base/utf8.h"
 #include "proto/messages/schema.h"
+#include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 #include "proto/text/typed_value.h"
 
@@ -19,39 +22,91 @@ namespace {
 
 constexpr std::string_view kEventKey = "action";
 
-ImportLine line_of_row(const std::vector<std::string>& keys, const RegisterColumns& columns, Row row,
-                       const ParticipantNames& participants, CompanyCells& companies, SheetReading& reading) {
-  ImportLine line;
-  line.number = line.last = row.line;
-  line.fault = check_row_width(row, keys.size());
-  if (!line.fault) line.fault = mark_fault(row, columns);
-  if (line.fault) return line;
-  const auto event_column = std::ranges::find(keys, kEventKey);
-  const EventKind* event = event_kind_named(cell_text(row, static_cast<std::size_t>(event_column - keys.begin())));
-  for (std::size_t column = 0; column < keys.size(); ++column) {
-    const std::string cell = columns.value(row, column);
-    if (cell.empty() || keys[column].empty()) continue;
-    if (event != nullptr && is_utf8(cell) && takes_origin_list(*event, keys[column], reading.rules_version)) {
-      line.fault = read_origin_cell(cell, *event, participants, reading, line.fields);
-      if (line.fault) return line;
-      continue;
+class EventSheetReader {
+ public:
+  EventSheetReader(const Table& table, const ReadingOptions& options, SheetReading& reading)
+      : keys_(event_columns(table.names, reading.rules_version).value()),
+        columns_(table, reading),
+        companies_(options, reading),
+        participants_(options.participants),
+        reading_(reading) {
+    for (const Row& row : table.rows) {
+      const EventKind* event = event_of(row);
+      for (std::size_t at = 0; event != nullptr && at < keys_.size(); ++at)
+        if (!cell_text(row, at).empty()) used_columns_.emplace(event->name, at);
     }
-    const auto text = companies.resolve(event == nullptr ? "" : event->name, keys[column], cell);
-    if (!text) {
-      line.fault = text.error();
-      return line;
-    }
-    auto value = is_utf8(cell)
-                     ? value_of_cell(event == nullptr ? nullptr : field_named(*event->type, keys[column]), *text)
-                     : std::unexpected(not_utf8_error(keys[column]));
-    if (!value) {
-      line.fault = value.error();
-      return line;
-    }
-    line.fields[keys[column]] = std::move(*value);
   }
-  return line;
-}
+
+  void read(Row row, std::vector<ImportLine>& lines) {
+    if (const auto why = reason_to_skip(row, columns_, reading_); !why.empty()) return reading_.skip(row.line, why);
+    ImportLine& line = lines.emplace_back();
+    line.number = line.last = row.line;
+    line.fault = check_row_width(row, keys_.size());
+    if (!line.fault) line.fault = mark_fault(row, columns_);
+    const EventKind* event = event_of(row);
+    ValueMarks marks;
+    // The meaning of an origin depends on the sources.
+    for (const bool origins : {false, true})
+      for (std::size_t at = 0; at < keys_.size() && !line.fault; ++at)
+        if (!keys_[at].empty() && keys_[at].starts_with(kOriginKey) == origins)
+          line.fault = read_cell(row, at, event, line, marks);
+    for (const std::string_view side : {"exporter", "importer"})
+      if (event != nullptr && !line.fault) line.fault = read_company(row, std::string(side), *event, line, marks);
+    shared_.record_marks(line, std::move(marks));
+  }
+
+ private:
+  [[nodiscard]] std::string cell_of(const Row& row, std::string_view key) const {
+    return columns_.value(row, static_cast<std::size_t>(std::ranges::find(keys_, key) - keys_.begin()));
+  }
+  [[nodiscard]] const EventKind* event_of(const Row& row) const { return event_kind_named(cell_of(row, kEventKey)); }
+
+  std::optional<Error> read_cell(const Row& row, std::size_t column, const EventKind* event, ImportLine& line,
+                                 ValueMarks& marks) {
+    const std::string& key = keys_[column];
+    const std::string cell = columns_.value(row, column);
+    // A column may exist for the sake of other events, so an empty cell counts only if this event uses the column.
+    if (cell.empty() && (event == nullptr || !used_columns_.contains({event->name, column}))) return std::nullopt;
+    const auto* field = event == nullptr ? nullptr : field_named(*event->type, key);
+    if (cell.empty()) {
+      if (!is_measurement(field) || describe_default(*field).empty()) return std::nullopt;
+      return empty_measurement_fault({columns_.all()[column].label, key, field}, row.line, reading_);
+    }
+    if (!is_utf8(cell)) return not_utf8_error(key);
+    if (const auto mark = columns_.mark_of(row, column)) marks.emplace(key, *mark);
+    if (is_trader_key(key) || is_company_key(key)) return std::nullopt;
+    if (event != nullptr && takes_origin_list(*event, key, reading_.rules_version)) {
+      const std::string other = cell_of(row, key == kOriginKey ? "origins" : kOriginKey);
+      return read_origin_cell(other.empty() ? cell : cell + ";" + other, *event, participants_, reading_, line.fields,
+                              marks);
+    }
+    auto value = value_of_cell(field, cell);
+    if (!value) return value.error();
+    line.fields[key] = *std::move(value);
+    return std::nullopt;
+  }
+
+  std::optional<Error> read_company(const Row& row, const std::string& side, const EventKind& event, ImportLine& line,
+                                    ValueMarks& marks) {
+    const std::string key = side + "_trader";
+    CompanyCell cell{.key = key, .text = cell_of(row, key), .details = {.name = cell_of(row, side + "_name")}};
+    if (cell.text.empty()) cell.text = trader_pseudonym(std::exchange(cell.details.name, {}));
+    if (cell.text.empty()) return std::nullopt;
+    const ResolvedCompany company = companies_.resolve(event, std::move(cell), text_at(line.fields, "importer"));
+    if (!company.pseudonym.empty()) line.fields[key] = company.pseudonym;
+    if (company.mark) marks.emplace(key, *company.mark);
+    shared_.record_foreign_party(line, company.foreign_party);
+    return company.fault;
+  }
+
+  std::vector<std::string> keys_;
+  RegisterColumns columns_;
+  CompanyCells companies_;
+  const ParticipantNames& participants_;
+  SheetReading& reading_;
+  FilledFieldSets shared_;
+  std::set<std::pair<std::string_view, std::size_t>> used_columns_;  ///< each event with the columns that it fills in
+};
 
 }  // namespace
 
@@ -73,15 +128,9 @@ std::optional<Error> check_row_width(Row& row, std::size_t names) {
 }
 
 std::vector<ImportLine> read_event_sheet(Table table, const ReadingOptions& options, SheetReading& reading) {
-  const std::vector<std::string> keys = event_columns(table.names, reading.rules_version).value();
-  const RegisterColumns columns(table, reading);
-  CompanyCells companies(options.companies, reading);
+  EventSheetReader reader(table, options, reading);
   std::vector<ImportLine> lines;
-  for (Row& row : table.rows)
-    if (is_cancelled_row(row, columns, reading))
-      reading.skip(row.line, "cancelled");
-    else
-      lines.push_back(line_of_row(keys, columns, std::move(row), options.participants, companies, reading));
+  for (Row& row : table.rows) reader.read(std::move(row), lines);
   return lines;
 }
 

@@ -45,6 +45,7 @@ void add_number_prefixes(Table& table, const RegisterMap& answers, const Partici
     const auto country = country_of(exporter < labels.size() ? cell_text(row, exporter) : answer, participants);
     if (country) {
       row.cells[column] = country->code + "-" + digits;
+      table.completed[{row.line, column}] = exporter < labels.size() ? ValueMark::kDerived : ValueMark::kAnswer;
     } else if (exporter == labels.size()) {
       reading.ask({"prefix",
                    labels[column],

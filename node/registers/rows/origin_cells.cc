@@ -2,12 +2,16 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <vector>
 
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/headings.h"
+#include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/row_marks.h"
+#include "proto/base/digits.h"
 #include "proto/base/formats.h"
+#include "proto/base/text_normalization.h"
 #include "proto/rules_features.h"
 #include "proto/text/message_json.h"
 #include "proto/text/typed_value.h"
@@ -32,7 +36,7 @@ void add_origin_parts(std::string_view text, std::vector<std::string_view>& part
   const bool has_only_codes = std::ranges::all_of(words, is_participant_code);
   bool begins_part = true;
   for (const std::string_view word : words) {
-    const bool is_and = !has_only_codes && words.size() > 1 && is_word(Word::kAnd, word);
+    const bool is_and = !has_only_codes && word.end() != words.back().end() && is_word(Word::kAnd, word);
     if (!is_and && begins_part)
       parts.push_back(word);
     else if (!is_and)
@@ -57,20 +61,42 @@ std::vector<std::string_view> origin_parts(std::string_view cell) {
   return parts;
 }
 
+/// Returns true for a code of a country outside the scheme that mines no diamonds. It is more likely a typing error or
+/// an abbreviation, as "SA" is.
+bool is_unlikely_code(std::string_view name, const Country& country, const ParticipantNames& participants) {
+  constexpr std::size_t kCodeLettersMax = 3;
+  // A small network may not list these as participants.
+  constexpr std::string_view kProducers =
+      "AO AU BR BW CA CD CF CG CI CM CN GA GH GN GY ID IN LR LS ML MZ NA RU SL TG TZ VE ZA ZW";
+  return !participants.contains(country.code) && !kProducers.contains(country.code) &&
+         name_key(name).size() <= kCodeLettersMax;
+}
+
 /// Adds the origin that `name` stands for. Returns false if there is none.
-bool add_origin(std::string_view name, const ParticipantNames& participants, OriginCell& origins) {
-  // The words come first, because "N/A" would otherwise be Namibia.
-  if (is_word(Word::kMixed, name)) return true;
-  if (is_word(Word::kUnknown, name)) {
-    origins.has_unknown = true;
-    return true;
+bool add_origin(std::string_view name, const ParticipantNames& participants, const RegisterMap::Answers& own_codes,
+                OriginCell& origins) {
+  if (const std::string_view translation = answer_in(own_codes, name); !translation.empty()) {
+    name = translation;
+    origins.is_translated = true;
   }
-  const auto country = country_of(name, participants);
+  // The words come first, because "N/A" would otherwise be Namibia.
+  if (is_word(Word::kMixed, name)) return origins.is_mixed = true;
+  if (is_word(Word::kUnknown, name)) return origins.has_unknown = true;
+  const auto country = known_country_of(name, participants);
   if (!country) return false;
-  // Any two letters pass as a code, but "Eq." in "Guinea, Eq." is none.
-  if (!participants.contains(country->code) && !is_known_country(country->code) && name != country->code) return false;
+  if (is_unlikely_code(name, *country, participants) && std::ranges::count(own_codes | std::views::values, name) == 0)
+    return false;
   origins.codes.insert(country->member_state.empty() ? country->code : country->member_state);
   return true;
+}
+
+/// Returns true if the only word for "mixed" labels the other parts, as in "Mixed: BW, NA" or "BW, NA (mixed)".
+bool has_mixed_as_label(std::string_view cell, const std::vector<std::string_view>& parts) {
+  const auto is_mixed = [](std::string_view part) { return is_word(Word::kMixed, part); };
+  if (std::ranges::count_if(parts, is_mixed) != 1) return false;
+  const std::string_view after_first = trimmed({parts.front().end(), cell.end()});
+  if (is_mixed(parts.front())) return after_first.find_first_of("(:-") == 0;
+  return is_mixed(parts.back()) && trimmed({cell.begin(), parts.back().begin()}).ends_with('(');
 }
 
 }  // namespace
@@ -79,17 +105,22 @@ OriginCell parse_origin_cell(std::string_view cell, const ParticipantNames& part
                              const RegisterMap::Answers& own_codes) {
   OriginCell origins;
   const std::vector<std::string_view> parts = origin_parts(cell);
-  if (parts.empty()) origins.unreadable = cell;
+  // Beside a name, a number is a share or a weight, and not a country's numeric code.
+  const bool has_figure =
+      std::ranges::any_of(cell, is_decimal_digit) && std::ranges::any_of(parts, [&](std::string_view part) {
+        return only_digits(name_key(part)) && part != cell && !own_codes.contains(part);
+      });
+  if (parts.empty() || has_figure || cell.ends_with('+') || cell.ends_with('&')) origins.unreadable = cell;
   for (std::size_t first = 0; first < parts.size() && origins.unreadable.empty();) {
     std::size_t count = std::min(kNamePartsMax, parts.size() - first);
-    for (; count > 0; --count) {
-      const std::string_view name(parts[first].begin(), parts[first + count - 1].end());
-      const std::string_view translation = answer_in(own_codes, name);
-      if (add_origin(translation.empty() ? name : translation, participants, origins)) break;
-    }
+    while (count > 0 &&
+           !add_origin({parts[first].begin(), parts[first + count - 1].end()}, participants, own_codes, origins))
+      --count;
     if (count == 0) origins.unreadable = parts[first];
     first += count;
   }
+  if (origins.is_mixed && !origins.codes.empty() && (origins.codes.size() == 1 || !has_mixed_as_label(cell, parts)))
+    origins.has_unknown = true;
   return origins;
 }
 
@@ -100,18 +131,19 @@ bool takes_origin_list(const EventKind& event, std::string_view key, std::uint32
 
 std::optional<Error> read_origin_cell(const std::string& cell, const EventKind& event,
                                       const ParticipantNames& participants, SheetReading& reading,
-                                      boost::json::object& fields) {
+                                      boost::json::object& fields, ValueMarks& marks) {
   const OriginCell origins = parse_origin_cell(cell, participants, reading.map.values);
   if (!origins.unreadable.empty()) {
     fields[kOriginKey] = cell;
     return unknown_value({.label = {}, .key = std::string(kOriginKey)}, origins.unreadable, "unknown_country", reading);
   }
+  if (origins.is_translated) marks.emplace(kOriginKey, ValueMark::kAnswer);
   const bool is_issue = field_named(*event.type, kOriginKey) != nullptr;
   if (is_issue && origins.codes.size() == 1 && !origins.has_unknown)
     fields[kOriginKey] = *origins.codes.begin();
   else if (!origins.codes.empty())
     fields["origins"] = boost::json::value_from(origins.codes);
-  if (origins.has_unknown || (!is_issue && origins.codes.empty())) fields["unknown_origin"] = true;
+  if (origins.has_unknown || (origins.codes.empty() && !fields.contains(kSourcesKey))) fields["unknown_origin"] = true;
   return std::nullopt;
 }
 

@@ -3,6 +3,7 @@
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
+#include <algorithm>
 #include <array>
 #include <string>
 #include <string_view>
@@ -30,14 +31,10 @@ constexpr std::array<NecessaryCell, 6> kNecessaryCells{{{kIssueDateKey, "the dat
 constexpr std::array<std::string_view, 6> kSharedKeys{"body", "exporter", "late_cause", "carats", "usd", "parcels"};
 constexpr std::string_view kMustRecord = "the certificate must be recorded from paper, but ";
 
-bool supplies_key(const RegisterMap& map, std::string_view key) {
-  return map.has_key(key) || map.defaults.contains(key);
-}
-
 /// Returns the key of the column that holds the printed value of the record's field `key`.
 std::string printed_key_of(const RegisterMap& map, std::string_view key) {
   const std::string declared = std::string(kDeclaredPrefix).append(key);
-  return supplies_key(map, declared) ? declared : std::string(key);
+  return map.supplies(declared) ? declared : std::string(key);
 }
 
 }  // namespace
@@ -46,7 +43,7 @@ PrintedRows::PrintedRows(const RegisterMap& map) : map_(map) {
   std::vector<std::string> missing;
   std::string first;
   for (const auto& [key, name] : kNecessaryCells) {
-    if (supplies_key(map, printed_key_of(map, key))) continue;
+    if (map.supplies(printed_key_of(map, key))) continue;
     if (missing.empty()) first = key;
     missing.push_back(std::string(name).append(" (").append(key).append(")"));
   }
@@ -67,6 +64,13 @@ void PrintedRows::share_fields(const ImportLine& receipt, ImportLine& printed) c
   for (const std::string_view key : kSharedKeys)
     if (const auto* value = receipt.fields.if_contains(key); value != nullptr && printed_key_of(map_, key) == key)
       printed.fields[key] = *value;
+}
+
+void PrintedRows::share_marks(const ValueMarks& receipt, ValueMarks& printed) const {
+  for (const auto& mark : receipt)
+    if (mark.first == kNumberKey ||
+        (std::ranges::count(kSharedKeys, mark.first) > 0 && printed_key_of(map_, mark.first) == mark.first))
+      printed.insert(mark);
 }
 
 void PrintedRows::check_filled(ImportLine& printed) const {

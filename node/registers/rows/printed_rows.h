@@ -20,6 +20,8 @@ class PrintedRows {
   /// Copies the fields that the record shares with the receipt, such as the number. A received figure is also the
   /// printed one, unless the register has a column for that. REQUIRES: neither line is parsed yet.
   void share_fields(const ImportLine& receipt, ImportLine& printed) const;
+  /// Copies the marks of the fields that share_fields() copies.
+  void share_marks(const ValueMarks& receipt, ValueMarks& printed) const;
   /// Rejects the line if its rows leave a necessary cell empty. Call it after all rows of a certificate are joined.
   void check_filled(ImportLine& printed) const;
 

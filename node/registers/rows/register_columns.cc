@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "kimberlite/v1/options.pb.h"
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/rows/cell_values.h"
@@ -67,7 +68,10 @@ ReadColumn read_column(std::string label, const SheetReading& reading) {
     field = statistics_field(key);
   else if (is_value_key(key))
     field = column_field(*event_kind_named(reading.map.event), key);
-  return {std::move(label), std::move(key), field};
+  const std::string& event = reading.map.event;
+  const bool is_detail = is_company_key(key) ||
+                         (is_printed_key(event, key) && !records_printed_certificates(event, reading.rules_version));
+  return {std::move(label), std::move(key), field, is_detail};
 }
 
 }  // namespace
@@ -77,12 +81,20 @@ bool can_sum(const FieldDescriptor* field) {
          (shape_of(*field) == Shape::kHundredths || field->cpp_type() == FieldDescriptor::CPPTYPE_UINT32);
 }
 
-RegisterColumns::RegisterColumns(const Table& table, SheetReading& reading) : reading_(reading) {
+bool is_measurement(const FieldDescriptor* field) {
+  return can_sum(field) &&
+         (shape_of(*field) == Shape::kHundredths || field_option(*field).default_() == v1::FieldOption::AS_DECLARED);
+}
+
+RegisterColumns::RegisterColumns(const Table& table, SheetReading& reading) : table_(table), reading_(reading) {
   // A file of failed rows already has the values of the rows that were above its own.
   const bool has_failed_rows = problem_column(table.names) < table.names.size();
   for (std::string& label : column_labels(table.names)) {
-    traits_.push_back({.repeats_above = !has_failed_rows && answer_in(reading.map.empty, label) == "above"});
-    columns_.push_back(read_column(std::move(label), reading));
+    const ReadColumn& column = columns_.emplace_back(read_column(std::move(label), reading));
+    const std::string key = reading.key_of_column(column.label);
+    traits_.push_back({.repeats_above = !has_failed_rows && !is_measurement(column.field) &&
+                                        answer_in(reading.map.empty, column.label) == "above",
+                       .names_companies = is_trader_key(key) || is_company_key(key)});
   }
   number_ = find(kNumberKey);
   for (std::size_t at = 0; at < columns_.size(); ++at) {
@@ -101,7 +113,7 @@ std::size_t RegisterColumns::find(std::string_view key) const {
 /// Infers the decimal separator and date order separately for each column, because weighing scales and spreadsheets
 /// format numbers differently.
 void RegisterColumns::learn_notation(const Table& table, std::size_t column) {
-  const auto& [label, key, field] = columns_[column];
+  const auto& [label, key, field, is_detail] = columns_[column];
   const bool is_day = shape_of(*field) == Shape::kDate;
   if (field->message_type() == nullptr && !is_day && !can_sum(field)) return;
   FileNotationLearner learner;
@@ -117,7 +129,9 @@ void RegisterColumns::learn_notation(const Table& table, std::size_t column) {
   if (field->message_type() != nullptr) return notations_.merge(learned);
   if (is_day && learned[field].date_order != '\0') ask_about_swapped_dates(table, column);
   const Notation known = with_saved_notation(learned[field], answer_in(reading_.map.notation, label));
-  notations_[field] = traits_[column].notation = known;
+  traits_[column].notation = known;
+  // Several columns of parts share one field.
+  if (!is_part_key(key)) notations_[field] = known;
   const std::string example = excerpt_of(learner.first_ambiguous(*field));
   if (example.empty() || (is_day ? known.date_order : known.decimal_separator) != '\0') return;
   reading_.ask({"notation",
@@ -189,7 +203,7 @@ void RegisterColumns::ask_about_short_dates(const Table& table, std::size_t colu
 }
 
 void RegisterColumns::ask_about_rounding(const Table& table, std::size_t column) {
-  const auto& [label, key, field] = columns_[column];
+  const auto& [label, key, field, is_detail] = columns_[column];
   if (reading_.map.rounding.contains(label)) return;
   for (const Row& row : table.rows) {
     const std::string cell = cell_text(row, column);
@@ -232,7 +246,7 @@ std::string RegisterColumns::resolved_date(std::string cell, std::size_t column)
 
 std::string RegisterColumns::value(const Row& row, std::size_t column) const {
   std::string cell = column < columns_.size() ? cell_text(row, column) : std::string();
-  if (cell.empty()) return cell;
+  if (cell.empty() || traits_[column].names_companies) return cell;
   if (column == number_)
     if (std::string number = number_in_cell(cell); !number.empty() && has_only_label_before_number(cell)) return number;
   if (traits_[column].swaps_day_and_month && row.is_exact(column)) return swap_day_and_month(cell);
@@ -247,6 +261,26 @@ std::string RegisterColumns::value_or_above(const Row& row, std::size_t column) 
   if (column >= columns_.size() || !traits_[column].repeats_above) return cell;
   if (!cell.empty()) traits_[column].above = std::move(cell);
   return traits_[column].above;
+}
+
+std::optional<ValueMark> RegisterColumns::mark_of(const Row& row, std::size_t column) const {
+  if (column >= columns_.size()) return std::nullopt;
+  const ColumnTraits& traits = traits_[column];
+  const auto& [label, key, field, is_detail] = columns_[column];
+  if (const auto how = table_.completed.find({row.line, column}); how != table_.completed.end()) return how->second;
+  const RegisterMap& map = reading_.map;
+  // Most registers need none of these, and this runs for every cell.
+  if (!traits.repeats_above && !traits.swaps_day_and_month && row.merged.empty() && map.values.empty() &&
+      map.rounding.empty())
+    return std::nullopt;
+  const std::string cell = cell_text(row, column);
+  if (cell.empty()) return traits.above.empty() ? std::nullopt : std::optional(ValueMark::kAbove);
+  if (row.is_merged(column) && column != number_) return ValueMark::kAbove;
+  const bool is_swapped = traits.swaps_day_and_month && row.is_exact(column) && swap_day_and_month(cell) != cell;
+  const bool is_rounded =
+      can_sum(field) && map.rounding.contains(label) && long_amount(cell, traits.notation, unit_of(*field));
+  const bool is_translated = !traits.names_companies && map.values.contains(cell);
+  return is_swapped || is_rounded || is_translated ? std::optional(ValueMark::kAnswer) : std::nullopt;
 }
 
 Result<std::int64_t> RegisterColumns::amount(const Row& row, std::size_t column) const {

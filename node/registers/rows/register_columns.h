@@ -23,15 +23,19 @@ struct ReadColumn {
   std::string key;  ///< the column's key in the map; empty if the column is ignored
   /// the field whose format the cells have; null if the column is ignored or holds no such field, as "actor" does
   const google::protobuf::FieldDescriptor* field{};
+  bool is_detail{};  ///< the column only describes the certificate, and nothing is signed from it
 };
 
 /// Returns true for fields that can be summed: amounts and counts. `field` may be null.
 bool can_sum(const google::protobuf::FieldDescriptor* field);
 
+/// Returns true for fields whose empty cell takes no other value: weights, values, and counts of what has arrived.
+bool is_measurement(const google::protobuf::FieldDescriptor* field);
+
 class RegisterColumns {
  public:
   /// Infers each column's notation from all rows, and adds a question to `reading` for each ambiguity. REQUIRES:
-  /// `reading` has its map, and outlives this object.
+  /// `reading` has its map, and both arguments outlive this object.
   RegisterColumns(const Table& table, SheetReading& reading);
 
   [[nodiscard]] const std::vector<ReadColumn>& all() const { return columns_; }
@@ -49,6 +53,9 @@ class RegisterColumns {
   /// Like value(), but fills an empty cell from the row above if the user chose that. Call it for the rows in file
   /// order.
   std::string value_or_above(const Row& row, std::size_t column);
+  /// Returns why the result of value_or_above() is not what the row's own cell says, or nullopt if it is.
+  [[nodiscard]] std::optional<ValueMark> mark_of(const Row& row, std::size_t column) const;
+
   /// Parses the result of value(). Amounts are in hundredths. Fails with BAD_AMOUNT, also for an empty cell. REQUIRES:
   /// can_sum() is true for the column's field.
   [[nodiscard]] Result<std::int64_t> amount(const Row& row, std::size_t column) const;
@@ -60,6 +67,7 @@ class RegisterColumns {
     char short_date_order{};     ///< one of kDateOrders, or 0 if it is unknown
     bool swaps_day_and_month{};  ///< the spreadsheet swapped day and month in the cells that it stores as dates
     bool repeats_above{};        ///< an empty cell repeats the value above it
+    bool names_companies{};      ///< CompanyCells translates the cells, because it also needs the names
     std::string above;
   };
   void learn_notation(const Table& table, std::size_t column);
@@ -69,6 +77,7 @@ class RegisterColumns {
   [[nodiscard]] std::string resolved_amount(std::string cell, std::size_t column) const;
   [[nodiscard]] std::string resolved_date(std::string cell, std::size_t column) const;
 
+  const Table& table_;
   SheetReading& reading_;
   std::vector<ReadColumn> columns_;
   std::vector<ColumnTraits> traits_;  ///< one entry per column

@@ -8,13 +8,11 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "node/registers/export/ledger_download.h"
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/rows/cell_values.h"
-#include "node/registers/rows/company_cells.h"
-#include "node/registers/rows/event_sheet.h"
-#include "node/registers/rows/origin_cells.h"
-#include "node/registers/rows/printed_rows.h"
+#include "node/registers/rows/certificate_rows.h"
 #include "node/registers/rows/register_columns.h"
 #include "node/registers/rows/register_sums.h"
 #include "node/registers/rows/row_kind.h"
@@ -22,12 +20,8 @@
 #include "node/registers/rows/same_certificate.h"
 #include "node/registers/sheet/side_text.h"
 #include "proto/base/decimal.h"
-#include "proto/base/formats.h"
-#include "proto/base/utf8.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
-#include "proto/text/event_countries.h"
-#include "proto/text/event_json.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -38,6 +32,10 @@ using google::protobuf::FieldDescriptor;
 bool occurs_once(const EventKind& event) {
   const bool is_note = !event.option->on().empty() && event.option->to_size() == 0;
   return !is_note && event.type->FindFieldByName("id") == nullptr;
+}
+
+bool is_date_field(const FieldDescriptor* field) {
+  return field != nullptr && shape_of(*field) == Shape::kDate;
 }
 
 void add_to_totals(const v1::Event& event, Totals& totals) {
@@ -67,24 +65,28 @@ class RegisterReader {
  public:
   RegisterReader(Table& table, const ReadingOptions& options, SheetReading& reading)
       : table_(table),
-        participants_(options.participants),
         reading_(reading),
         event_(*event_kind_named(reading.map.event)),
         columns_(table, reading),
-        companies_(options.companies, reading),
+        certificates_(columns_, options, reading),
         sums_(columns_),
         side_text_(reading.map, reading),
+        downloaded_(table.names, options.party),
         problem_column_(problem_column(table.names)) {
-    if (records_printed_certificates(event_.name, reading.rules_version)) printed_rows_.emplace(reading.map);
+    lines_.reserve(table.rows.size());
+    // A missing date becomes today's, so it is asked about in the first row too.
+    for (std::size_t at = 0; at < columns_.all().size(); ++at)
+      has_values_.push_back(
+          is_date_field(columns_.all()[at].field) &&
+          std::ranges::any_of(table.rows, [&](const Row& row) { return !cell_text(row, at).empty(); }));
   }
 
   std::vector<ImportLine> run() {
     for (Row& row : table_.rows) process_row(std::move(row));
+    finish_certificate();
     if (occurs_once(event_)) reject_duplicate_numbers(lines_);
-    for (const ImportLine& line : lines_) {
+    for (const ImportLine& line : lines_)
       if (line.event) add_to_totals(*line.event, reading_.totals);
-      if (line.printed && printed_rows_) printed_rows_->check_filled(*line.printed);
-    }
     return std::move(lines_);
   }
 
@@ -97,19 +99,20 @@ class RegisterReader {
   /// users normally fill in.
   void ask_about_empty_cells(const Row& row) {
     if (row.cells.size() < table_.names.size() || problem_column_ < table_.names.size()) return;
-    has_values_.resize(columns_.all().size());
+    if (reading_.is_download) return;
     // An office may fill in the printed columns only for the certificates that it must record.
-    const bool is_recordable = printed_rows_ && !printed_rows_->missing_columns() && has_cell(row, kIssueDateKey);
+    const bool is_recordable = certificates_.can_record() && has_cell(row, kIssueDateKey);
     for (std::size_t at = 0; at < columns_.all().size(); ++at) {
-      const auto& [label, key, field] = columns_.all()[at];
-      if (field == nullptr || (!is_recordable && is_printed_key(event_.name, key))) continue;
+      const auto& [label, key, field, is_detail] = columns_.all()[at];
+      if (field == nullptr || ((!is_recordable || key == "exporter_trader") && is_printed_key(event_.name, key)))
+        continue;
       const bool is_empty = cell_text(row, at).empty();
       has_values_[at] = has_values_[at] || !is_empty;
       if (!is_empty || !has_values_[at] || reading_.map.empty.contains(label)) continue;
       const v1::FieldOption& option = field_option(*field);
       const bool goes_unnoticed = option.default_() == v1::FieldOption::OFFICE_DAY ||
                                   option.default_() == v1::FieldOption::VALIDITY ||
-                                  (option.optional() && option.asked());
+                                  (option.optional() && (option.asked() || is_date_field(field)));
       const bool is_required_country =
           option.form() == v1::FieldOption::CODE && !option.optional() && !reading_.map.defaults.contains(key);
       if (goes_unnoticed || is_required_country) ask_about_empty_column(label, goes_unnoticed, reading_);
@@ -129,6 +132,11 @@ class RegisterReader {
   }
 
   void process_row(Row row) {
+    if (event_.name == kIssueEvent && downloaded_.is_for_information(row)) {
+      sums_.add(row, false);
+      begin(Above::kNothing, {});
+      return reading_.skip(row.line, "information");
+    }
     const RowKind kind = kind_of_row(row, columns_);
     const bool is_bare = kind == RowKind::kContinued && has_only_sums(row, columns_);
     if (kind == RowKind::kNote || (is_bare && !has_rows_)) return side_text_.review_note(row);
@@ -144,10 +152,12 @@ class RegisterReader {
     // A cancelled number may be followed by a valid row with the same number, unless both rows share one cell.
     const bool follows_cancelled =
         above_ == Above::kCancelled && continues && (number.empty() || row.is_merged(columns_.number()));
-    if (follows_cancelled || is_cancelled_row(row, columns_, reading_)) {
+    if (const auto why = follows_cancelled ? skip_reason_ : reason_to_skip(row, columns_, reading_); !why.empty()) {
       sums_.add(row, false);
       if (!continues) begin(Above::kCancelled, std::move(number));
-      return reading_.skip(row.line, "cancelled");
+      if (above_ == Above::kCertificate && why == kHiddenRows) reject_as_partly_hidden();
+      skip_reason_ = why;
+      return reading_.skip(row.line, why);
     }
     if (kind == RowKind::kNumberOnly) {
       if (!continues) begin(Above::kNothing, {});
@@ -161,8 +171,16 @@ class RegisterReader {
     if (continues && above_ == Above::kCertificate && occurs_once(event_) && (!number.empty() || may_join(row)))
       return join(std::move(row));
     if (kind == RowKind::kCertificate) ask_about_empty_cells(row);
+    const bool follows_hidden = continues && above_ == Above::kCancelled && skip_reason_ == kHiddenRows;
     begin(Above::kCertificate, std::move(number));
     add(std::move(row));
+    if (follows_hidden) reject_as_partly_hidden();
+  }
+
+  /// A filter can hide some goods or sources of a certificate, which must not be signed without them.
+  void reject_as_partly_hidden() {
+    reject_line(draft_->line, {Reason::BAD_REQUEST, "row",
+                               "another row with this certificate is hidden. Show that row, or delete it."});
   }
 
   void begin(Above kind, std::string number) {
@@ -204,17 +222,20 @@ class RegisterReader {
     // A cell that is merged across the rows of one certificate must count only once.
     for (std::size_t at = 0; at < row.cells.size(); ++at)
       if (row.is_merged(at) && at != columns_.number()) row.cells[at].clear();
+    certificates_.settle_repeats(*draft_, row);
     sums_.add(row, true);
-    reading_.joined[lines_.back().number].push_back(row.line);
-    const std::int64_t weight = weight_in(row);
-    const bool completes_first_row =
-        weight > 0 && weight == unmatched_weight_ && lines_.back().last > lines_.back().number;
+    ImportLine& line = draft_->line;
+    reading_.joined[line.number].push_back(row.line);
+    // The shares of sources may add up to the first one by chance, and a total would name no source.
+    const std::int64_t weight =
+        has_cell(draft_->first_row, kSourcesKey) && has_cell(row, kSourcesKey) ? 0 : weight_in(row);
+    const bool completes_first_row = weight > 0 && weight == unmatched_weight_ && line.last > line.number;
     unmatched_weight_ = std::max<std::int64_t>(unmatched_weight_ - weight, -1);
-    join_rows(lines_.back(), line_of(std::move(row), true), event_, field_sets_);
-    if (!completes_first_row || lines_.back().fault) return;
-    reject_line(lines_.back(), {Reason::BAD_AMOUNT, "carats",
-                                "the further rows of this certificate add up to its first row, which may be their "
-                                "total. Put all goods in one row, each as CODE:CARATS:USD."});
+    certificates_.join(*draft_, std::move(row));
+    if (!completes_first_row || line.fault) return;
+    reject_line(line, {Reason::BAD_AMOUNT, "carats",
+                       "the further rows of this certificate add up to its first row, which may be their "
+                       "total. Put all goods in one row, each as CODE:CARATS:USD."});
   }
 
   void add(Row row) {
@@ -223,117 +244,32 @@ class RegisterReader {
       if (shared.empty() && can_sum(columns_.all()[at].field) && row.is_merged(at)) shared = columns_.all()[at].key;
     sums_.add(row, true);
     unmatched_weight_ = weight_in(row);
-    ImportLine line = line_of(std::move(row), false);
+    finish_certificate();
+    draft_ = certificates_.begin(std::move(row));
     if (!shared.empty()) {
       const Error fault{
           Reason::BAD_AMOUNT, shared,
           "one cell is merged across several certificates. Unmerge it and enter each certificate's own amount."};
-      reject_line(line, fault);
+      reject_line(draft_->line, fault);
       if (!lines_.empty()) reject_line(lines_.back(), fault);
     }
-    lines_.push_back(std::move(line));
   }
 
-  ImportLine line_of(Row row, bool continues) {
-    ImportLine line;
-    line.number = line.last = row.line;
-    line.fields["action"] = reading_.map.event;
-    line.fault = check_row_width(row, table_.names.size());
-    if (!line.fault) line.fault = mark_fault(row, columns_);
-    const bool has_printed = printed_rows_ && !printed_rows_->missing_columns();
-    ImportLine printed;
-    std::set<std::string> filled;
-    const auto read = [&](const ReadColumn& column, const std::string& cell) {
-      if (cell.empty() || !filled.insert(column.key).second) return;
-      if (!is_printed_key(event_.name, column.key))
-        read_cell(column, cell, event_, line);
-      else if (has_printed)
-        read_cell(column, cell, *event_kind_named(kRecordEvent), printed);
-    };
-    for (std::size_t at = 0; at < columns_.all().size(); ++at)
-      if (is_value_key(columns_.all()[at].key)) read(columns_.all()[at], columns_.value_or_above(row, at));
-    for (const auto& [key, value] : reading_.map.defaults) {
-      if (is_printed_key(event_.name, key) || takes_origin_list(event_, key, reading_.rules_version) ||
-          is_trader_key(key)) {
-        read({key, key, column_field(event_, key)}, value);
-      } else if (!line.fields.contains(key)) {
-        auto parsed = value_of_cell(column_field(event_, key), value);
-        line.fields[key] = parsed ? *std::move(parsed) : boost::json::value(value);
-      }
-    }
-    if (!line.fault && !line.fields.contains(kNumberKey) && !continues)
-      line.fault = Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey),
-                         "the row has no certificate number. Enter the number, such as BW-0002601."};
-    read_line_metadata(line);
-    if (has_printed) {
-      printed_rows_->share_fields(line, printed);
-      if (!printed.fault) read_event(printed);
-      line.printed = std::make_shared<ImportLine>(std::move(printed));
-      line.has_declared_weight = reading_.map.has_key("declared_carats");
-    } else if (printed_rows_) {
-      line.printed = printed_rows_->missing_columns();
-    }
-    if (!line.fault) read_event(line);
-    return line;
-  }
-
-  /// Adds the cell's value to the fields of `line`, whose event is `event`. Keeps the line's first error.
-  void read_cell(const ReadColumn& column, const std::string& cell, const EventKind& event, ImportLine& line) {
-    std::optional<Error> fault;
-    if (is_utf8(cell) && takes_origin_list(event, column.key, reading_.rules_version)) {
-      fault = read_origin_cell(cell, event, participants_, reading_, line.fields);
-    } else if (const auto text = companies_.resolve(event.name, column.key, cell)) {
-      auto value = is_utf8(cell) ? value_of_cell(column.field, *text) : std::unexpected(not_utf8_error(column.key));
-      fault = value ? code_fault(column, *text) : std::optional(value.error());
-      if (value) line.fields[column.field == nullptr ? column.key : json_name(*column.field)] = std::move(*value);
-    } else {
-      fault = text.error();
-    }
-    if (fault && !line.fault) line.fault = std::move(fault);
-  }
-
-  void read_event(ImportLine& line) {
-    auto event = event_from_json(line.fields, columns_.notations());
-    if (!event) {
-      line.fault = event.error();
-      return;
-    }
-    line.event = std::make_shared<v1::Event>(with_complete_goods(*event));
-    field_sets_.record_names(line);
-    if (std::string notice = normalize_countries(participants_, *line.event); !notice.empty())
-      reading_.notices.insert(std::move(notice));
-  }
-
-  /// Returns an error if the cell is not a valid certificate number, country or trader code. For a country or trader
-  /// code, it also adds a question about what the text means.
-  std::optional<Error> code_fault(const ReadColumn& column, const std::string& cell) {
-    if (column.field == nullptr || column.field->is_repeated()) return std::nullopt;
-    const v1::FieldOption& option = field_option(*column.field);
-    if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER &&
-        !(option.as_printed() ? is_certificate_number(cell) : is_certificate_id(cell))) {
-      const std::string_view words = words_before_number(cell);
-      return Error{Reason::MALFORMED_NUMBER, column.key,
-                   words.empty() ? invalid_number_message(cell)
-                                 : quoted_excerpt(words) + " precedes the certificate number. Remove that text."};
-    }
-    if (option.form() == v1::FieldOption::CODE && !country_of(cell, participants_))
-      return unknown_value(column, cell, "unknown_country", reading_);
-    if (option.form() == v1::FieldOption::HOLDER && !is_holder_code(normalize_code(option, cell)))
-      return unknown_value(column, cell, "unknown_code", reading_);
-    return std::nullopt;
+  void finish_certificate() {
+    if (draft_) lines_.push_back(certificates_.finish(*std::exchange(draft_, std::nullopt)));
   }
 
   Table& table_;
-  const ParticipantNames& participants_;
   SheetReading& reading_;
   const EventKind& event_;
   RegisterColumns columns_;
-  CompanyCells companies_;
+  CertificateRows certificates_;
   RegisterSums sums_;
   SideText side_text_;
+  DownloadedRows downloaded_;
   std::size_t problem_column_;
-  std::optional<PrintedRows> printed_rows_;  ///< set if the rows can record printed certificates
-  FilledFieldSets field_sets_;
+  std::optional<CertificateRows::Draft> draft_;  ///< the last certificate, to which further rows may belong
+  std::string_view skip_reason_;                 ///< why the last cancelled or hidden row was skipped
   std::vector<ImportLine> lines_;
   std::vector<bool> has_values_;  ///< for each column, whether a certificate so far had a value in it
   Above above_ = Above::kNothing;

@@ -11,7 +11,7 @@ enum class RowKind {
   kContinued,   ///< has no number, and adds goods or list entries to the certificate above it
   kTotal,       ///< has a cell that begins with a word for "total"
   kNote,        ///< has figures, but none that an event could use
-  kNumberOnly,  ///< has a certificate number and no other data
+  kNumberOnly,  ///< has a certificate number and no other data for its event
 };
 
 RowKind kind_of_row(const Row& row, const RegisterColumns& columns);

@@ -1,12 +1,15 @@
 #include "node/registers/rows/row_marks.h"
 
+#include <absl/strings/str_join.h>
 #include <string>
 
+#include "kimberlite/v1/options.pb.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/short_dates.h"
 #include "proto/base/formats.h"
 #include "proto/base/utf8.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -25,7 +28,9 @@ bool has_cancelled_status(const Row& row, const std::string& label, const std::s
   const bool is_date = parse_typed_date(cell, {0, 'd'}) || is_short_date(cell);
   if (names_cancellation && (is_word(Word::kYes, cell) || is_date)) return true;
   if (names_cancellation && is_word(Word::kNo, cell)) return false;
-  if (!names_cancellation && reading.map.notes.contains(kEveryName) && !mentions_cancellation(cell)) return false;
+  if (!names_cancellation && reading.map.notes.contains(kEveryName) && !mentions_cancellation(cell) &&
+      !contains_word(Word::kException, cell))
+    return false;
   reading.ask({"status",
                name,
                "unknown_status",
@@ -51,7 +56,20 @@ bool is_skipped_as_struck(const Row& row, SheetReading& reading) {
   return true;
 }
 
-}  // namespace
+bool is_skipped_as_hidden(const Row& row, SheetReading& reading) {
+  const std::string_view answer = answer_in(reading.map.rows, kHiddenRows);
+  if (answer == kImport) reading.notices.insert("The workbook has hidden rows, which are imported, as you chose");
+  if (!answer.empty()) return answer != kImport;
+  reading.ask({"rows",
+               std::string(kHiddenRows),
+               "hidden_rows",
+               {{"line", row.line}},
+               "The workbook hides line " + std::to_string(row.line) +
+                   ", or filters it out. Should such rows be skipped or imported?",
+               {std::string(kSkip), std::string(kImport)},
+               true});
+  return true;
+}
 
 bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReading& reading) {
   for (std::size_t at = 0; at < columns.all().size(); ++at) {
@@ -69,9 +87,16 @@ bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReadi
   return row.struck && is_skipped_as_struck(row, reading);
 }
 
+}  // namespace
+
+std::string_view reason_to_skip(const Row& row, const RegisterColumns& columns, SheetReading& reading) {
+  if (is_cancelled_row(row, columns, reading)) return "cancelled";
+  return row.hidden && is_skipped_as_hidden(row, reading) ? kHiddenRows : std::string_view();
+}
+
 std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) {
   for (std::size_t at = 0; at < columns.all().size(); ++at) {
-    const auto& [label, key, field] = columns.all()[at];
+    const auto& [label, key, field, is_detail] = columns.all()[at];
     const bool is_figure = can_sum(field) || (field != nullptr && shape_of(*field) == Shape::kDate);
     if (key != kUnitKey && !is_figure) continue;
     const std::string cell = cell_text(row, at);
@@ -104,6 +129,41 @@ void ask_about_empty_column(const std::string& label, bool blocking, SheetReadin
                blocking});
 }
 
+std::optional<Error> empty_measurement_fault(const ReadColumn& column, std::uint64_t line, SheetReading& reading) {
+  // Many offices note a value or a count only if it differs from the certificate, but they weigh every shipment.
+  const bool is_weight = shape_of(*column.field) == Shape::kHundredths && unit_of(*column.field) == AmountUnit::kCarats;
+  const bool may_be_declared = !is_weight && field_option(*column.field).default_() == v1::FieldOption::AS_DECLARED;
+  const std::string_view answer = answer_in(reading.map.empty, column.label);
+  if (may_be_declared && answer == kAsDeclared) return std::nullopt;
+  if (may_be_declared && answer != kReject)
+    reading.ask(
+        {"empty",
+         column.label,
+         "empty_measurement",
+         {{"line", line}},
+         "This column is empty on line " + std::to_string(line) +
+             ". Should such rows be rejected, or does an empty cell mean that you found what the certificate declares?",
+         {std::string(kReject), std::string(kAsDeclared)},
+         false});
+  return Error{Reason::BAD_AMOUNT, column.key,
+               "the cell is empty, and no default replaces a measurement. Enter the figure."};
+}
+
+Error unknown_choice(const std::string& key, const std::string& cell, std::vector<std::string> choices,
+                     SheetReading& reading) {
+  const std::string statement = quoted_excerpt(cell) + " is not one of: " + absl::StrJoin(choices, ", ");
+  if (is_utf8(cell))
+    reading.ask({"values",
+                 cell,
+                 "unknown_choice",
+                 {{"field", key}},
+                 statement + ". Which of them does it stand for?",
+                 std::move(choices),
+                 false},
+                kUnknownCodesMax);
+  return {Reason::FIELD_OUT_OF_RANGE, key, statement + ". Write one of these words."};
+}
+
 Error unknown_value(const ReadColumn& column, const std::string& cell, std::string_view what, SheetReading& reading) {
   if (is_utf8(cell)) {
     reading.ask(
@@ -119,8 +179,8 @@ Error unknown_value(const ReadColumn& column, const std::string& cell, std::stri
   return {Reason::FIELD_OUT_OF_RANGE, column.key,
           quoted_excerpt(cell) +
               (what == "unknown_country"
-                   ? " is not a known country name or code. Use a name such as Botswana or a code such as BW."
-                   : " is not a valid code. Use capital letters, digits and hyphens, as in BW-TRADER-01.")};
+                   ? " is not a known country name or code in the scheme. Write the name in full, such as Botswana."
+                   : " is not a valid code. Enter the code that the ledger has for it, and not a name.")};
 }
 
 }  // namespace kimberlite::registers

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <vector>
 
 #include "node/registers/grid.h"
 #include "node/registers/reading.h"
@@ -11,9 +12,10 @@
 
 namespace kimberlite::registers {
 
-/// Returns true if the row is struck through, or is marked as cancelled in a status column or before its certificate
-/// number. If the meaning of a mark is unknown, adds a question to `reading` and returns true.
-bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReading& reading);
+/// Returns "cancelled" if the row is struck through, or is marked as cancelled in a status column or before its
+/// certificate number. Returns "hidden" for a hidden row that is not imported, and "" for a row that is. If the meaning
+/// of a mark is unknown, adds a question to `reading` and skips the row.
+std::string_view reason_to_skip(const Row& row, const RegisterColumns& columns, SheetReading& reading);
 
 /// Returns an error if a column of units names another unit than carats or US dollars for this row, or if the file
 /// holds a formula or scientific notation instead of a value.
@@ -21,6 +23,14 @@ std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns);
 
 /// Asks whether the empty cells of a column repeat the value above them.
 void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading);
+/// Returns the error for an empty cell in a column of weights, values or counts, unless the user has answered that it
+/// stands for the certificate's figure. REQUIRES: can_sum() is true for the column's field.
+std::optional<Error> empty_measurement_fault(const ReadColumn& column, std::uint64_t line, SheetReading& reading);
+
+/// Asks which of `choices` the text of a cell stands for, and returns the error for its row.
+Error unknown_choice(const std::string& key, const std::string& cell, std::vector<std::string> choices,
+                     SheetReading& reading);
+
 /// Adds a question about what the text of a cell stands for, and returns the error for its row. `what` is
 /// "unknown_country" or "unknown_code".
 Error unknown_value(const ReadColumn& column, const std::string& cell, std::string_view what, SheetReading& reading);

@@ -44,9 +44,20 @@ class RowJoiner {
   /// Merges the second row's message into the first. If they conflict, returns the field and a description instead.
   std::optional<std::pair<std::string, std::string>> run() {
     const auto& type = *into_.GetDescriptor();
-    if (goods_ != nullptr && entries(more_) == 0)
-      return std::pair(json_name(*goods_), std::string("lists no goods. If that row is a total, write Total in it."));
-    if (has_same_amounts())
+    const bool adds_goods = goods_ != nullptr && (states(more_, "weight_centicarats") || states(more_, "value_cents"));
+    if (adds_goods && entries(more_) == 0)
+      return std::pair(json_name(*goods_),
+                       std::string("lists no goods. Enter its HS code or, if that row is a total, write Total in it."));
+    for (const char* name : {"weight_centicarats", "value_cents"}) {
+      // The first row of a re-export may have the value of all its sources.
+      if (!adds_goods || states(into_, name) == states(more_, name) ||
+          (is_source_without_value() && states(into_, name)))
+        continue;
+      return std::pair(
+          json_name(*type.FindFieldByName(name)),
+          std::string("states this amount and the first does not, or the reverse. Enter it in every row of goods."));
+    }
+    if (adds_goods && has_same_amounts())
       return std::pair(json_name(*goods_),
                        std::string("repeats the carats and value, which could be the total or the amount for each HS "
                                    "code. Put all goods in one row, each as CODE:CARATS:USD."));
@@ -77,6 +88,14 @@ class RowJoiner {
   static bool has(const Message& message, const FieldDescriptor& field) {
     return message.GetReflection()->HasField(message, &field);
   }
+  static bool states(const Message& message, const char* name) {
+    const FieldDescriptor* field = message.GetDescriptor()->FindFieldByName(name);
+    return field != nullptr &&
+           (field->is_repeated() ? message.GetReflection()->FieldSize(message, field) > 0 : has(message, *field));
+  }
+  [[nodiscard]] bool is_source_without_value() const {
+    return states(more_, "sources") && !states(more_, "value_cents");
+  }
   static std::int64_t number(const Message& message, const FieldDescriptor& field) {
     if (field.cpp_type() == FieldDescriptor::CPPTYPE_INT64) return message.GetReflection()->GetInt64(message, &field);
     if (field.cpp_type() == FieldDescriptor::CPPTYPE_UINT32) return message.GetReflection()->GetUInt32(message, &field);
@@ -96,7 +115,6 @@ class RowJoiner {
   }
 
   [[nodiscard]] bool has_same_amounts() const {
-    if (goods_ == nullptr) return false;
     const auto& type = *into_.GetDescriptor();
     for (int index = 0; index < type.field_count(); ++index)
       if (is_amount(*type.field(index)) && number(into_, *type.field(index)) != number(more_, *type.field(index)))
@@ -131,7 +149,7 @@ class RowJoiner {
     // MergeFrom fills in the fields that the first row omitted, and appends to its lists.
     Message* const into = &into_;
     into->MergeFrom(more_);
-    if (goods_ != nullptr) join_equal_goods();
+    if (goods_ != nullptr && entries(more_) > 0) join_equal_goods();
     if (const FieldDescriptor* origins = type.FindFieldByName("origins")) {
       const auto list = into->GetReflection()->GetRepeatedFieldRef<std::string>(*into, origins);
       const std::set<std::string> distinct(list.begin(), list.end());
@@ -151,6 +169,20 @@ class RowJoiner {
   bool is_split_;
 };
 
+/// Moves the single origins of two rows of a re-export to their lists, unless they are the same. Each source may have
+/// its own origin.
+void list_origins(v1::CertificateIssue& first, v1::CertificateIssue& next) {
+  const auto has_list = [](const v1::CertificateIssue& issue) {
+    return issue.origins_size() > 0 || issue.unknown_origin();
+  };
+  const bool differ = !first.origin().empty() && !next.origin().empty() && first.origin() != next.origin();
+  if (!has_list(first) && !has_list(next) && !(differ && first.sources_size() > 0)) return;
+  for (v1::CertificateIssue* issue : {&first, &next}) {
+    if (!issue->origin().empty()) issue->add_origins(issue->origin());
+    issue->clear_origin();
+  }
+}
+
 }  // namespace
 
 void join_rows(ImportLine& first, ImportLine next, const EventKind& event, FilledFieldSets& field_sets) {
@@ -166,6 +198,10 @@ void join_rows(ImportLine& first, ImportLine next, const EventKind& event, Fille
   const bool has_own_weight = has_printed && next.printed->event && next.printed->filled_fields->contains("carats");
   if (has_printed) join_rows(*first.printed, *next.printed, *event_kind_named(kRecordEvent), field_sets);
   const bool is_split = has_own_weight && first.printed->event;
+  if (first.event->has_certificate_issue()) {
+    list_origins(*first.event->mutable_certificate_issue(), *next.event->mutable_certificate_issue());
+    if (first.event->certificate_issue().origins_size() > 0) first.fields["origins"] = true;
+  }
   const auto content = open_event(*first.event);
   const auto more = open_event(*next.event);
   const std::unique_ptr<Message> joined(content->message->New());

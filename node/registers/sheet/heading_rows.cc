@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "node/registers/mapping/columns.h"
+#include "node/registers/mapping/compound_headings.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/sheet/row_content.h"
@@ -25,7 +26,7 @@ std::set<std::string> heading_texts(const Row& row) {
   std::set<std::string> texts;
   for (std::size_t at = 0; at < row.cells.size(); ++at) {
     std::string text = cell_text(row, at);
-    if (!is_utf8(text) || is_figure(text)) return {};
+    if (!is_utf8(text) || (is_figure(text) && rough_code_in(text).empty())) return {};
     if (!text.empty()) texts.insert(std::move(text));
   }
   return has_certificate(row) || is_total_row(row) ? std::set<std::string>() : texts;

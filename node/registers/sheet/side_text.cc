@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/mapping/map_proposal.h"
 #include "node/registers/rows/cell_values.h"
@@ -49,6 +50,28 @@ Question note_question(std::uint64_t line, const std::string& text, std::string_
   return question;
 }
 
+/// Returns true for a row above the header that only groups its columns, such as "Certificate, Goods, Exporter".
+bool is_group_headings(const Row& row) {
+  return has_several_texts(row) && risk_of(text_of_row(row)) < Risk::kUnit &&
+         std::ranges::all_of(
+             row.cells,
+             [](const std::string& cell) {
+               return !meaning_of_heading(cell).keys.empty() ||
+                      (risk_of(cell) == Risk::kNone && countries_in(cell).empty());
+             });
+}
+
+/// Returns true for a title such as "Register of re-exports" above a table that says so itself, by naming sources.
+bool is_title_of_reexports(const Row& title, const Table& table) {
+  const std::string text = text_of_row(title);
+  const auto names_sources = [](const std::string& name) {
+    return std::ranges::count(meaning_of_heading(name).keys, kSourcesKey) > 0;
+  };
+  return contains_word(Word::kReexport, text) && risk_of(text) <= Risk::kUnknown &&
+         risk_of(without_words(Word::kReexport, text)) == Risk::kNone &&
+         std::ranges::any_of(table.names, names_sources);
+}
+
 /// Returns true if the row is a note about a certificate, such as "Cancelled: BW-0002601".
 bool is_note_on_certificate(const Row& row) {
   return !has_several_texts(row) && !words_before_number(text_of_row(row)).empty();
@@ -68,7 +91,7 @@ bool SideText::review(std::uint64_t line, const std::string& text, Place place) 
   const auto answer = answers_.find(masked_text(excerpt_of(text), place == Place::kAmongFigures));
   const bool is_table = place == Place::kHeadings;
   const bool may_head_rows = is_table || place == Place::kTitle || place == Place::kSection;
-  if (answer == answers_.end()) {
+  if (answer == answers_.end() || answer->second == kJoin) {
     Risk risk = risk_of(text);
     if (risk == Risk::kCancelled && expects_cancellations_) risk = Risk::kUnknown;
     // A table below the last certificate, such as a summary, can be skipped like any other unknown text.
@@ -77,6 +100,7 @@ bool SideText::review(std::uint64_t line, const std::string& text, Place place) 
     const bool names_flow = contains_word(Word::kExports, text) || contains_word(Word::kImports, text);
     if (place == Place::kSection && names_flow && reading_.kind == SheetKind::kRegister)
       risk = std::max(risk, Risk::kUnknown);
+    if (place == Place::kComment && !countries_in(text).empty()) risk = std::max(risk, Risk::kAmounts);
     if (is_table || risk > (ignores_all_ ? Risk::kUnknown : Risk::kNone)) {
       const std::string_view why = is_table ? "second_table" : place == Place::kComment ? "comment" : "note";
       reading_.ask(note_question(line, text, why, risk, may_head_rows));
@@ -119,6 +143,11 @@ bool SideText::take_data_row(Row& row, const Table& table) {
       const bool repeats_title =
           std::ranges::any_of(table.titles, [&](const Row& title) { return text_of_row(title) == text; });
       const bool is_header = is_table && !begins_with_word(Word::kSignature, text);
+      if (!is_table && !repeats_title && may_continue_cells(text)) {
+        reorder_cells(row, order_);
+        texts_.push_back(std::move(row));
+        return false;
+      }
       skips_rows_ = review(row.line, text,
                            is_header       ? Place::kHeadings
                            : repeats_title ? Place::kTitle
@@ -137,9 +166,14 @@ void SideText::separate(Table& table) {
     const auto last = std::find_if(table.rows.rbegin(), table.rows.rend(), has_certificate);
     if (last != table.rows.rend()) last_certificate_line_ = last->line;
   }
-  if (risk_of(table.sheet) >= Risk::kUnit) review(0, table.sheet, Place::kLabel);
+  if (risk_of(table.sheet) >= Risk::kUnit || contains_word(Word::kCumulative, table.sheet) ||
+      contains_word(Word::kException, table.sheet))
+    review(0, table.sheet, Place::kLabel);
   for (const Row& title : table.titles)
-    skips_rows_ = review(title.line, text_of_row(title), Place::kTitle) || skips_rows_;
+    if (is_group_headings(title) || is_title_of_reexports(title, table))
+      reading_.texts.push_back({title.line, excerpt_of(text_of_row(title))});
+    else
+      skips_rows_ = review(title.line, text_of_row(title), Place::kTitle) || skips_rows_;
   for (const CellComment& comment : table.comments) review(comment.line, comment.text, Place::kComment);
   std::size_t kept = 0;
   for (Row& row : table.rows) {
@@ -147,6 +181,70 @@ void SideText::separate(Table& table) {
     if (&row != &table.rows[kept]) table.rows[kept] = std::move(row);
     ++kept;
   }
+  table.rows.resize(kept);
+}
+
+std::string_view SideText::answer_about(const std::string& text) const {
+  const auto answer = answers_.find(masked_text(excerpt_of(text), false));
+  return answer == answers_.end() ? std::string_view() : answer->second;
+}
+
+bool SideText::may_continue_cells(const std::string& text) const {
+  if (reading_.kind == SheetKind::kStatistics) return false;
+  if (const std::string_view answer = answer_about(text); !answer.empty()) return answer == kJoin;
+  return risk_of(text) < Risk::kUnit && !begins_with_word(Word::kSignature, text);
+}
+
+/// Returns true if the row has text in a mapped column. That text is then joined to the row above, or asked about.
+bool SideText::take_continued_cells(const Row& row, Row* above, const ContinuedCells& cells, Table& table) {
+  const std::string label = cells.first_column(row);
+  if (label.empty() || !may_continue_cells(text_of_row(row))) return false;
+  const bool can_join = above != nullptr && !is_total_row(*above) && !row.struck && row.hidden == above->hidden;
+  if (can_join && answer_about(text_of_row(row)) == kJoin) {
+    cells.join(row, *above, table);
+    reading_.joined[above->line].push_back(row.line);
+    return true;
+  }
+  std::vector<std::string> choices{std::string(kIgnore)};
+  if (can_join) choices.emplace(choices.begin(), kJoin);
+  if (figures_in(row) == 0) choices.emplace_back(kSkipBelow);
+  reading_.ask({"notes",
+                excerpt_of(text_of_row(row)),
+                "text_in_column",
+                {{"line", row.line}, {"column", label}},
+                absl::StrCat("Line ", row.line, " has this text in the column \"", excerpt_of(label),
+                             "\", but no certificate of its own. ",
+                             can_join ? "Answer \"join\" if it continues the cell above it, or"
+                                      : "Move it to the rows that it belongs to, or answer",
+                             " \"ignore\" if it is only a note."),
+                std::move(choices),
+                true});
+  reading_.skip(row.line, "note");
+  return true;
+}
+
+void SideText::settle_texts(Table& table) {
+  if (reading_.kind == SheetKind::kStatistics) return;
+  const ContinuedCells cells(table, reading_);
+  std::size_t kept = 0;
+  const auto take = [&](const Row& row) {
+    return take_continued_cells(row, kept == 0 ? nullptr : &table.rows[kept - 1], cells, table);
+  };
+  auto text = texts_.begin();
+  const auto settle_above = [&](std::uint64_t line) {
+    for (; text != texts_.end() && text->line < line; ++text) {
+      if (take(*text)) continue;
+      review(text->line, text_of_row(*text), Place::kSection);
+      reading_.skip(text->line, "note");
+    }
+  };
+  for (Row& row : table.rows) {
+    settle_above(row.line);
+    if (reading_.kind == SheetKind::kRegister && take(row)) continue;
+    if (&row != &table.rows[kept]) table.rows[kept] = std::move(row);
+    ++kept;
+  }
+  settle_above(UINT64_MAX);
   table.rows.resize(kept);
 }
 
@@ -159,6 +257,25 @@ void SideText::review_total(const Row& row) {
   for (const std::string& cell : row.cells)
     if (!is_figure(cell) && risk_of(cell) == Risk::kUnit) review(row.line, cell, Place::kLabel);
   reading_.skip(row.line, "total");
+}
+
+void review_other_dollars(const Table& table, SheetReading& reading) {
+  const std::vector<std::string> labels = column_labels(table.names);
+  for (const auto& [column, unit] : table.other_dollars) {
+    if (column >= labels.size()) continue;
+    const std::string& label = labels[column];
+    const std::string name = absl::StrCat(excerpt_of(label), ": ", unit);
+    if (!reading.key_of_column(label).contains("usd") || reading.map.notes.contains(name)) continue;
+    reading.ask({"notes",
+                 name,
+                 "other_dollar",
+                 {{"column", label}, {"unit", unit}},
+                 absl::StrCat("The workbook formats cells of this column as ", unit,
+                              ", but the ledger records US dollars. Convert the amounts and change the format, or "
+                              "answer \"ignore\" if they are US dollars."),
+                 {std::string(kIgnore)},
+                 true});
+  }
 }
 
 void review_other_sheets(const Table& table, bool is_chosen, const RegisterMap& answers, SheetReading& reading) {

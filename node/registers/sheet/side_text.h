@@ -12,6 +12,7 @@
 
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/reading.h"
+#include "node/registers/sheet/continued_cells.h"
 #include "node/registers/sheet/table.h"
 
 namespace kimberlite::registers {
@@ -25,6 +26,9 @@ class SideText {
   /// below the table's own headings in another order are reordered. Rows below other headings are removed, unless the
   /// user answered that they have the same columns.
   void separate(Table& table);
+  /// Finishes separate() once `reading.map` is set. Text in a mapped column is data, so a row that has only such text
+  /// is joined to the row above it or asked about.
+  void settle_texts(Table& table);
   /// Reviews a row that has figures but produces no event.
   void review_note(const Row& row);
   /// Reviews the label of a total, which may name a unit.
@@ -43,6 +47,9 @@ class SideText {
   /// Lists the text, or asks about it. Returns true if the rows below it must be skipped.
   bool review(std::uint64_t line, const std::string& text, Place place);
   bool take_data_row(Row& row, const Table& table);
+  [[nodiscard]] std::string_view answer_about(const std::string& text) const;
+  [[nodiscard]] bool may_continue_cells(const std::string& text) const;
+  bool take_continued_cells(const Row& row, Row* above, const ContinuedCells& cells, Table& table);
 
   SheetReading& reading_;
   std::map<std::string, std::string> answers_;  ///< by text, as masked_text() returns it
@@ -52,7 +59,11 @@ class SideText {
   bool skips_table_{};  ///< the skipped rows belong to another table, not to a section of this one
   std::uint64_t last_certificate_line_ = UINT64_MAX;
   std::vector<std::size_t> order_;
+  std::vector<Row> texts_;  ///< the rows without figures that wait for settle_texts()
 };
+
+/// Asks about each column of values that the workbook formats as another country's dollars.
+void review_other_dollars(const Table& table, SheetReading& reading);
 
 /// Asks about the workbook's other sheets. If the user chose the sheet (`is_chosen`), they are only listed.
 void review_other_sheets(const Table& table, bool is_chosen, const RegisterMap& answers, SheetReading& reading);

@@ -217,6 +217,7 @@ Result<Table> table_of_workbook(std::string_view bytes, const std::string& wante
   table->sheet = chosen->name;
   table->sheets = std::move(visible);
   table->other_sheets = std::move(others);
+  table->other_dollars = std::move(chosen->other_dollars);
   table->comments = std::move(chosen->comments);
   return table;
 }

@@ -3,11 +3,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "node/registers/grid.h"
+#include "node/registers/value_marks.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::registers {
@@ -32,6 +35,9 @@ struct Table {
   std::vector<std::string> names;     ///< trimmed column headings; may be empty or repeated
   std::vector<Row> rows;              ///< the rows below the header; in a workbook, each has one cell for each heading
   std::vector<CellComment> comments;  ///< workbooks only
+  std::map<std::size_t, std::string> other_dollars;  ///< as in Grid
+  /// The cells that were completed from outside their row, by line number and column.
+  std::map<std::pair<std::uint64_t, std::size_t>, ValueMark> completed;
 };
 
 /// Options for reading a table.

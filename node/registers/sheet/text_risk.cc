@@ -50,7 +50,10 @@ Countries split_countries(std::string_view text) {
       const std::string name = absl::StrJoin(std::span(words).subspan(at, count), " ");
       const auto country = name.contains(kUnknownLetter) || only_digits(name) ? std::nullopt : country_of(name, {});
       if (country && name.size() > kCodeBytesMax) found.named.insert(country->code);
-      if (country && (is_known_country(country->code) || name.size() > 2)) break;
+      // Many short words are also codes, so a code counts only in capitals.
+      if (country &&
+          (name.size() > kCodeBytesMax || (is_known_country(country->code) && text.contains(to_upper_ascii(name)))))
+        break;
     }
     if (count == 0) found.rest.append(words[at]).append(" ");
     at += std::max<std::size_t>(count, 1);
@@ -124,6 +127,8 @@ Risk risk_of(std::string_view text) {
   const std::string_view start = utf8_prefix(text, kAnalyzedBytesMax);
   if (!is_utf8(start)) return Risk::kUnknown;
   if (mentions_cancellation(start)) return Risk::kCancelled;
+  if (contains_word(Word::kCumulative, start) || contains_word(Word::kException, start))
+    return states_other_unit(start) ? Risk::kUnit : Risk::kAmounts;
   if (start.size() == text.size() && is_signature(text)) return Risk::kNone;
   if (states_other_unit(start)) return Risk::kUnit;
   if (may_name_other_dollar(start)) return Risk::kAmounts;

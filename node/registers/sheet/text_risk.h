@@ -11,7 +11,7 @@ namespace kimberlite::registers {
 enum class Risk {
   kNone,     ///< the text is an ordinary title or a signature line
   kUnknown,  ///< the text has words whose meaning is unknown
-  kAmounts,  ///< the text has such words, and refers to the amounts
+  kAmounts,  ///< the text has such words, and refers to the amounts or the goods
   kUnit,     ///< the text names a unit that the ledger does not use
   kCancelled,
 };

@@ -19,8 +19,16 @@ std::string_view flow_named(std::string_view text) {
   // X and M are the codes of customs statistics.
   const std::string code = to_upper_ascii(text);
   if (is_word(Word::kProduction, text)) return kProductionFlow;
-  if (code == "X" || is_word(Word::kExports, text)) return kExportFlow;
+  if (code == "X" || is_word(Word::kExports, text) || is_word(Word::kReexport, text)) return kExportFlow;
   return code == "M" || is_word(Word::kImports, text) ? kImportFlow : std::string_view();
+}
+
+std::vector<std::string_view> flows_in(std::string_view text) {
+  std::vector<std::string_view> flows;
+  if (contains_word(Word::kProduction, text)) flows.push_back(kProductionFlow);
+  if (contains_word(Word::kExports, text) || contains_word(Word::kReexport, text)) flows.push_back(kExportFlow);
+  if (contains_word(Word::kImports, text)) flows.push_back(kImportFlow);
+  return flows;
 }
 
 std::string figure_key(std::string_view flow, std::string_view figure) {

@@ -26,6 +26,8 @@ bool is_statistics_event(std::string_view event);
 std::string_view event_of_flow(std::string_view flow);
 /// Returns the flow that a cell names, such as kExportFlow for "Export" or "X", or "".
 std::string_view flow_named(std::string_view text);
+/// Returns the flows that a text mentions anywhere.
+std::vector<std::string_view> flows_in(std::string_view text);
 /// Returns "exports_carats" for kExportFlow and "carats".
 std::string figure_key(std::string_view flow, std::string_view figure);
 

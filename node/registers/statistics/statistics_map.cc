@@ -81,7 +81,7 @@ bool names_flows(const Table& table, std::size_t column) {
   std::size_t named = 0;
   for (std::size_t at = 0; at < rows; ++at) {
     const std::string cell = cell_text(table.rows[at], column);
-    named += cell.size() > 1 && !flow_named(cell).empty() ? 1 : 0;
+    named += cell.size() > 1 && filled_cells(table.rows[at]) > 1 && !flow_named(cell).empty() ? 1 : 0;
   }
   return 2 * named > rows;
 }
@@ -187,13 +187,13 @@ void ask_about_sections(const Table& table, const std::set<std::string>& signers
   std::set<std::string> countries;
   for (const auto& [line, text] : texts) {
     if (map.notes.contains(text)) continue;
-    for (std::size_t at = 0; at < kFlows.size() && !flows.empty() && !map.has_key("flow"); ++at) {
-      if (flows.contains(kFlows.at(at)) || !contains_word(kFlowWords.at(at), text)) continue;
+    for (const std::string_view flow : flows_in(text)) {
+      if (flows.empty() || map.has_key("flow") || flows.contains(flow)) continue;
       reading.ask({"notes",
                    text,
                    "note_flow",
                    {{"line", line}, {"field", *flows.begin()}},
-                   "This text mentions " + std::string(kFlows.at(at)) + ", but the rows are read as " +
+                   "This text mentions " + std::string(flow) + ", but the rows are read as " +
                        std::string(*flows.begin()) +
                        ". Add a column \"Flow\" with Production, Export or Import, or answer \"ignore\".",
                    {std::string(kIgnore)},
@@ -259,6 +259,11 @@ bool is_statistics(const Table& table) {
            const std::string key = key_of_heading(name);
            return is_period_key(key) || key == "flow" || !flow_of_key(key).empty();
          });
+}
+
+bool has_flows_in_columns(const Table& table, const RegisterMap& known) {
+  return std::ranges::any_of(keys_of_columns(table, known),
+                             [](const std::string& key) { return key == "flow" || !flow_of_key(key).empty(); });
 }
 
 bool has_fixed_headings(const Table& table) {

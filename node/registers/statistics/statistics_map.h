@@ -14,6 +14,9 @@ namespace kimberlite::registers {
 /// Returns true if the table has no certificate numbers, and has headings for periods or flows.
 bool is_statistics(const Table& table);
 
+/// Returns true if a column or its heading says which flow the figures belong to.
+bool has_flows_in_columns(const Table& table, const RegisterMap& known);
+
 /// Returns true if the table has the columns year, iso2 and carats. These headings are a fixed format, so the table is
 /// imported without a review of its layout.
 bool has_fixed_headings(const Table& table);

@@ -11,6 +11,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/reports.pb.h"
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
@@ -31,9 +32,6 @@
 namespace kimberlite::registers {
 namespace {
 
-/// The HS subheadings of rough diamonds.
-constexpr std::array<std::string_view, 3> kRoughCodes{"710210", "710221", "710231"};
-
 /// The keys of the columns that tell which report and which of its lines a row belongs to.
 constexpr std::array<std::string_view, 7> kReportKeys{"actor",   "period", "year",   "half_year",
                                                       "quarter", "flow",   "partner"};
@@ -52,6 +50,7 @@ struct Report {
   std::string source;
   std::string cause;
   std::optional<Error> fault;
+  ValueMarks marks;
 };
 
 class StatisticsReader {
@@ -109,7 +108,7 @@ class StatisticsReader {
   Row with_values_above(Row row) {
     row.cells.resize(std::max(row.cells.size(), table_.names.size()));
     for (std::size_t at = 0; at < columns_.all().size(); ++at) {
-      const auto& [label, key, field] = columns_.all()[at];
+      const auto& [label, key, field, is_detail] = columns_.all()[at];
       if (!is_value_key(key) || can_sum(field)) continue;
       std::string cell = columns_.value_or_above(row, at);
       if (cell_text(row, at).empty()) row.cells[at] = std::move(cell);
@@ -118,7 +117,8 @@ class StatisticsReader {
   }
 
   void process_row(const Row& written) {
-    if (is_cancelled_row(written, columns_, reading_)) return reading_.skip(written.line, "cancelled");
+    if (const auto why = reason_to_skip(written, columns_, reading_); !why.empty())
+      return reading_.skip(written.line, why);
     const std::string actor = text_of(written, "actor");
     const bool is_subtotal =
         is_world_or_total(text_of(written, "partner")) || is_world_or_total(text_of(written, "category"));
@@ -191,6 +191,8 @@ class StatisticsReader {
       period = {period.year, WrittenPeriod::Kind::kHalfYear, (period.number + 1) / 2};
     report.period = period_name(period);
     if (!flow.empty()) return {};
+    if (const std::string text = text_of(row, "flow"); !text.empty() && is_own(report.actor))
+      return std::unexpected(unknown_choice("flow", text, {kFlows.begin(), kFlows.end()}, reading_));
     return fail(Reason::BAD_REQUEST, "flow",
                 quoted_excerpt(text_of(row, "flow")) + " is not a flow. Write Production, Export or Import.");
   }
@@ -218,7 +220,7 @@ class StatisticsReader {
     const auto places = figure_columns(part);
     for (std::size_t at = 0; at < figures.size(); ++at) {
       if (places.at(at) == columns_.all().size() || (at == 0 && report.event == kProductionEvent)) continue;
-      const auto& [label, key, field] = columns_.all()[places.at(at)];
+      const auto& [label, key, field, is_detail] = columns_.all()[places.at(at)];
       if (row.is_merged(places.at(at)))
         return fail(Reason::BAD_AMOUNT, key, "one cell is merged across several rows. Enter each row's own figure.");
       if (columns_.value(row, places.at(at)).empty()) {
@@ -253,7 +255,7 @@ class StatisticsReader {
     if (!has("partner") || figures.is_total) return {};
     if (partner.empty())
       return fail(Reason::BAD_REQUEST, "partner", "the row names no trading partner. Enter one, such as India.");
-    const auto country = country_of(partner, options_.participants);
+    const auto country = known_country_of(partner, options_.participants);
     if (!country) return std::unexpected(unknown_value({"", "partner"}, partner, "unknown_country", reading_));
     if (std::string notice = representation_notice(*country, options_.participants); !notice.empty())
       reading_.notices.insert(std::move(notice));
@@ -277,12 +279,34 @@ class StatisticsReader {
       TRY_ASSIGN(const bool is_new, report.figures.add(figures));
       if (!is_new) TRY(check_repeated_row(row, report));
       flows_.insert(figures.flow);
+      add_marks(written, part, figures.flow, report);
     }
     for (auto [key, text] : {std::pair{"source", &report.source}, {"cause", &report.cause}}) {
       if (text->empty()) *text = text_of(row, key);
       if (!is_utf8(*text)) return std::unexpected(not_utf8_error(key));
     }
     return {};
+  }
+
+  /// Marks the fields of the report to which the row adds something that its own cells do not state.
+  void add_marks(const Row& written, std::string_view part, std::string_view flow, Report& report) const {
+    const auto mark = [&](std::string_view key, std::string_view field, bool is_figure) {
+      const std::size_t column = columns_.find(key);
+      std::optional<ValueMark> how = columns_.mark_of(written, column);
+      if (!how && columns_.value(written, column).empty() && (is_figure || reading_.map.defaults.contains(key)))
+        how = ValueMark::kDefault;
+      if (how) report.marks.emplace(field, *how);
+    };
+    const bool is_trade = flow != kProductionFlow;
+    for (const std::string_view figure : kFigures)
+      if (is_trade || figure != "certs")
+        mark(part.empty() ? std::string(figure) : figure_key(part, figure), is_trade ? flow : figure, true);
+    for (const std::string_view key : {"period", "year", "half_year", "quarter"}) mark(key, "period", false);
+    for (const std::string_view key : {"source", "cause"}) mark(key, key, false);
+    if (!is_trade) return;
+    mark("flow", flow, false);
+    for (const std::string_view key : {"partner", "hs"})
+      mark(key, flow == kExportFlow ? "exports_to" : "imports_from", false);
   }
 
   /// A second row for the same period may add to the first, correct it, or be a copy of it.
@@ -385,6 +409,10 @@ class StatisticsReader {
       add_to_totals(report);
     }
     line.fields = event_to_json(*event);
+    ValueMarks marks = report.marks;
+    for (const std::string_view flow : {kExportFlow, kImportFlow})
+      if (report.event == kTradeEvent && !flows_.contains(flow)) marks.emplace(flow, ValueMark::kAnswer);
+    if (!marks.empty()) line.marks = std::make_shared<const ValueMarks>(std::move(marks));
     line.event = std::make_shared<v1::Event>(*std::move(event));
     field_sets_.record_names(line);
     return line;

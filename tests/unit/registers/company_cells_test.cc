@@ -16,10 +16,12 @@ namespace {
 class CompanyCellsTest : public testing::Test {
  protected:
   CompanyCellsTest() {
-    office_.options.companies = {{"BW-TRADER-01", "Échantillon Gems (Pty) Ltd"},
-                                 {"BW-TRADER-02", "Sample Stones"},
-                                 {"BW-TRADER-03", "Sample-Stones"},
-                                 {"BW-TRADER-04", "Gems24"}};
+    office_.options.companies = [] {
+      return CompanyNames{{"BW-TRADER-01", "Échantillon Gems (Pty) Ltd"},
+                          {"BW-TRADER-02", "Sample Stones"},
+                          {"BW-TRADER-03", "Sample-Stones"},
+                          {"BW-TRADER-04", "Gems24"}};
+    };
   }
 
   /// Reads an export with one trader. Returns the trader in the event, or the code of the question if there is none.
@@ -54,7 +56,10 @@ TEST_F(CompanyCellsTest, AnUnknownNameIsNotTakenForAPseudonym) {
   EXPECT_EQ(trader("exporter_trader", "FICTIVE"), "unknown_company");
   EXPECT_THAT(office_.file().lines.at(0).fault->message, testing::HasSubstr("'FICTIVE' is not the name of a company"));
   office_.answer("values", "FICTIVE", "FICTIVE");
-  EXPECT_EQ(trader("exporter_trader", "FICTIVE"), "FICTIVE");
+  EXPECT_EQ(trader("exporter_trader", "FICTIVE"), "unknown_company");
+  office_.answer("values", "FICTIVE", "BW-TRADER-09");
+  EXPECT_EQ(trader("exporter_trader", "FICTIVE"), "BW-TRADER-09");
+  EXPECT_EQ(office_.file().reading->companies.at("BW-TRADER-09").name, "FICTIVE");
 }
 
 TEST_F(CompanyCellsTest, AForeignTraderIsNeverAnOwnCompany) {
@@ -62,9 +67,38 @@ TEST_F(CompanyCellsTest, AForeignTraderIsNeverAnOwnCompany) {
   EXPECT_EQ(trader("importer_trader", "IN-TRADER-01"), "IN-TRADER-01");
 }
 
-TEST_F(CompanyCellsTest, AnOfficeWithoutCompaniesMayUseAnyPseudonym) {
-  office_.options.companies.clear();
+TEST_F(CompanyCellsTest, AWordIsAPseudonymOnlyIfItIsRegistered) {
+  office_.options.companies = nullptr;
+  for (const char* name : {"Fictive", "SAMPLE-DIAM", "AB-GEMS", "GEMS4U"})
+    EXPECT_EQ(trader("exporter_trader", name), "unknown_company");
+  office_.options.is_registered = [](const std::string& code) { return code == "FICTIVE"; };
   EXPECT_EQ(trader("exporter_trader", "Fictive"), "FICTIVE");
+}
+
+TEST_F(CompanyCellsTest, AConsigneeStaysAtTheOffice) {
+  office_.options.is_unconnected = [](const std::string& code) { return code == "AO"; };
+  const std::string text =
+      "KPC No.,Destination,Carats,Importer,Consignee address\n"
+      "BW-0000001,Angola,1,Examplegems,1 Sample Road\nBW-0000002,India,2,\"Fictive Ltd\nUnit 4\",Surat\n";
+  EXPECT_EQ(office_.read(text),
+            "BW-0000001 AO 1.00ct $0.00 0\n! 3 importer_trader\n? values Fictive Ltd: foreign_company\n");
+  office_.answer("values", "Fictive Ltd", "none");
+  EXPECT_EQ(office_.read(text), "BW-0000001 AO 1.00ct $0.00 0\nBW-0000002 IN 2.00ct $0.00 0\n");
+  office_.read(office_.failed({2, 3}));
+  EXPECT_EQ(*office_.file().lines.at(0).foreign_party, (CompanyDetails{"Examplegems", "1 Sample Road"}));
+  EXPECT_EQ(*office_.file().lines.at(1).foreign_party, (CompanyDetails{"Fictive Ltd", "Unit 4\nSurat"}));
+
+  EXPECT_EQ(office_.read("event,number,importer,importer_name\ncert.issue,BW-0000001,AO,Examplegems\n"),
+            "BW-0000001 AO 0.00ct $0.00 0\n");
+  EXPECT_EQ(office_.file().lines.at(0).foreign_party->name, "Examplegems");
+}
+
+TEST_F(CompanyCellsTest, NamesMayStandBesidePseudonyms) {
+  EXPECT_EQ(office_.read("KPC No.,Consignee,Importer ID\nBW-0000001,Fictive Ltd,IN-TRADER-01\n"),
+            "BW-0000001  0.00ct $0.00 0 to IN-TRADER-01\n");
+  EXPECT_EQ(office_.file().lines.at(0).foreign_party->name, "Fictive Ltd");
+  EXPECT_EQ(office_.read("KPC No.,Exporter,Carats\nAO-0000001,Amostra Lda,1\n"), "[receipt.confirm AO-0000001 1.00]\n");
+  EXPECT_EQ(office_.file().lines.at(0).foreign_party->name, "Amostra Lda");
 }
 
 }  // namespace

@@ -123,8 +123,10 @@ std::string workbook_of(const std::string& text) {
     } else {
       if (sheets.empty()) sheets.push_back({"name='Register'"});
       const bool is_struck = line.starts_with('~');
-      sheets.back().rows += "<row>";
-      for (const std::string& cell : std::vector<std::string>(absl::StrSplit(line.substr(is_struck ? 1 : 0), ',')))
+      const bool is_hidden = line.starts_with('^');
+      sheets.back().rows += is_hidden ? "<row hidden='1'>" : "<row>";
+      for (const std::string& cell :
+           std::vector<std::string>(absl::StrSplit(line.substr(is_struck || is_hidden ? 1 : 0), ',')))
         sheets.back().rows += cell_xml(cell, is_struck);
       sheets.back().rows += "</row>";
     }

@@ -36,7 +36,8 @@ class Office {
 };
 
 /// Returns an .xlsx workbook. Each line of `text` is a row with cells separated by commas. Numbers and dates such as
-/// 2026-12-01 are stored as numbers, with a format that hides decimals. A row that begins with "~" is struck through.
+/// 2026-12-01 are stored as numbers, with a format that hides decimals. A row that begins with "~" is struck through,
+/// and one that begins with "^" is hidden.
 /// The line "#NAME" begins a sheet, "#hidden NAME" a hidden one, and "#merge A1:B2" merges cells.
 std::string workbook_of(const std::string& text);
 

@@ -66,7 +66,19 @@ TEST(OriginCells, ListCountriesByCodeOrName) {
       {"BW / unknown", "BW?"},
       {"BW, Atlantis", "! Atlantis"},
       {"Guinea, Eq.", "! Eq."},
-      {"Equatorial Guinea", "! Equatorial Guinea"},
+      {"Equatorial Guinea", "GQ"},
+      {"Botswana, mixed", "BW?"},
+      {"Botswana + various", "BW?"},
+      {"Botswana and others", "BW?"},
+      {"Mixed (Botswana)", "BW?"},
+      {"BW, NA, various", "BW NA?"},
+      {"BW, NA (mixed)", "BW NA"},
+      {"Botswana, RF", "! RF"},
+      {"SA", "! SA"},
+      {"XX", "! XX"},
+      {"Botswana?", "! Botswana?"},
+      {"Botswana, ***", "! ***"},
+      {"Botswana (100)", "! Botswana (100)"},
       {"BW 60%, NA 40%", "! BW 60%"},
       {",", "! ,"}};
   for (const auto& [cell, expected] : cells) {
@@ -90,7 +102,7 @@ TEST(OriginCells, FillTheFieldsOfANewCertificateOnlyUnderRulesWithOriginSets) {
   const std::vector<ImportLine>& lines = office.file().lines;
   expect_event_fields(lines.at(0), R"({"number":"BW-0000001","basis":"production","origin":"BW"})");
   expect_event_fields(lines.at(1), R"({"number":"BW-0000002","basis":"production","origins":["BW","NA"]})");
-  expect_event_fields(lines.at(2), R"({"number":"BW-0000003","basis":"production"})");
+  expect_event_fields(lines.at(2), R"({"number":"BW-0000003","basis":"production","unknown_origin":true})");
   expect_event_fields(lines.at(3),
                       R"({"number":"BW-0000004","basis":"production","origins":["BW"],"unknown_origin":true})");
   expect_event_fields(lines.at(4), R"({"number":"BW-0000005","basis":"production","origins":["BW","NA"]})");
@@ -137,7 +149,7 @@ TEST(RegisterOfImports, KeepsPrintedAndReceivedFiguresApart) {
   office.answer("columns", "Declared carats", "declared_carats");
   office.answer("columns", "Carats received", "carats");
   EXPECT_EQ(office.read(text),
-            "[receipt.confirm AO-0000001 9.00 50.00 1]\n[receipt.confirm AO-0000002 50.00 1]\n"
+            "[receipt.confirm AO-0000001 9.00 50.00 1]\n! 3 carats\n"
             "[receipt.confirm AO-0000003 9.00 50.00 1]\n");
   const std::vector<ImportLine>& lines = office.file().lines;
   EXPECT_THAT(fields_or_fault(*lines.at(0).printed), ::testing::HasSubstr(R"("carats":"10.00","usd":"50.00")"));
@@ -173,7 +185,8 @@ TEST(RegisterOfImports, GivesTheConsoleTheRecordOrItsError) {
   const auto lines = [](std::uint32_t version) {
     const std::string request = R"({"file":"in.csv","party":"BW","rules":)" + std::to_string(version) + "}\n" +
                                 std::string(kPrintedRegister) +
-                                "AO-0000002;32/12/2026;13/02/2027;1,50;2,00;2;7102.31;AO;;BW-TRADER-01;21/12/2026\n";
+                                "AO-0000002;;13/02/2027;1,50;2,00;2;7102.31;AO;;BW-TRADER-01;21/12/2026\n"
+                                "AO-0000003;32/12/2026;13/02/2027;1,50;2,00;2;7102.31;AO;;BW-TRADER-01;21/12/2026\n";
     return boost::json::parse(handle_reader_request(request)).at("lines").as_array();
   };
   const boost::json::array newer = lines(kWithRecordings);
@@ -181,7 +194,12 @@ TEST(RegisterOfImports, GivesTheConsoleTheRecordOrItsError) {
   EXPECT_EQ(newer.at(0).at("record").at("issue_date"), "2026-12-13");
   EXPECT_EQ(newer.at(1).at("record_fault").at("field"), "issue_date");
   EXPECT_FALSE(newer.at(1).as_object().contains("fault"));
-  EXPECT_EQ(lines(kWithoutRecordings).at(0).as_object().size(), 2);
+  EXPECT_EQ(newer.at(2).at("fault").at("field"), "issue_date");
+  const boost::json::object older = lines(kWithoutRecordings).at(0).as_object();
+  EXPECT_FALSE(older.contains("record") || older.contains("record_fault"));
+  EXPECT_EQ(older.at("stated"),
+            boost::json::parse(R"({"hs":[{"hs":"710231"}],"issue_date":"2026-12-13","expiry_date":"2027-02-13",)"
+                               R"("importer_trader":"BW-TRADER-01","seals":["S1","S2"],"origins":["AO","NA"]})"));
 }
 
 TEST(RegisterOfExports, SuppliesTheImportConfirmationsThatCameBack) {

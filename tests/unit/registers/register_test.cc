@@ -286,7 +286,7 @@ TEST(RegisterMap, ReportsErrors) {
   EXPECT_EQ(error_text(begin + "[default]\n"), "read");
   EXPECT_THAT(error_text(begin + "\"B\" = \"number\"\n[default]\n"),
               HasSubstr("\"number\" is assigned to more than one column"));
-  EXPECT_THAT(error_text(begin + "\"B\" = \"carats\"\n[default]\n"), HasSubstr("cert.ship has no field \"carats\""));
+  EXPECT_THAT(error_text(begin + "\"B\" = \"zone\"\n[default]\n"), HasSubstr("cert.ship has no field \"zone\""));
   EXPECT_THAT(error_text(begin + "\"B\" = 1\n[default]\n"), HasSubstr("text in quotes"));
   EXPECT_THAT(error_text(begin + "[default]\n[notation]\n\"A\" = \"1.234\"\n"), HasSubstr("must be \"1234.56\""));
 }

@@ -167,7 +167,8 @@ TEST(Statistics, TotalsAreNeverAddedToTheirParts) {
 
 TEST(Statistics, AReportIsNotSentWithoutOneOfItsRows) {
   const std::string rows = kTrade + "2026Q1,Import,Angola,710210,1,2,3\n2026Q1,Export,India,710231,1,10,500\n";
-  EXPECT_EQ(Office().read(rows + "2026Q1,Re-export,Angola,710231,1,5,9\n"), "! 2 flow\n+ 2 3 4\n");
+  EXPECT_EQ(Office().read(rows + "2026Q1,Transit,Angola,710231,1,5,9\n"),
+            "! 2 flow\n? values Transit: unknown_choice\n+ 2 3 4\n");
   Office office;
   EXPECT_EQ(office.read(rows + ",,Angola,710231,1,5,9\n"),
             "! 2 period\n? empty Period: empty_cells\n? empty Flow: empty_cells\n+ 2 3 4\n");

@@ -34,14 +34,16 @@ TEST(UnreadColumns, AreAskedAboutOnceAndStayDismissed) {
   office.answer("columns", "Remarks", "");
   EXPECT_EQ(office.read(with_column("Remarks", "cancelled", "EUR")), kEvents);
   EXPECT_EQ(office.read("Officer," + kHead + ",Remarks\nA," + kFirstRow + ",x\nB," + kSecondRow + ",y\n"),
-            kEvents + "?? columns Officer: unread_column\n")
-      << "the answer also holds for another layout";
+            kEvents + "?? columns Officer: unread_column\n?? columns Remarks: unread_column\n");
+  EXPECT_EQ(office.file().reading->questions.back().suggested, "");
 }
 
 TEST(UnreadColumns, ThatAddNothingNeedNoQuestion) {
-  for (const std::string& text : {with_column("Remarks", "", ""), with_column("Status", "Issued", "Issued"),
-                                  with_column("Office", "North", "North"), with_column("Currency", "USD", "USD"),
-                                  with_column("S/N", "1.", "2."), with_column("Gross", "134.52", "264.20")})
+  for (const std::string& text :
+       {with_column("Remarks", "", ""), with_column("Status", "Issued", "Issued"),
+        with_column("Goods", "Rough diamonds", "Rough diamonds"), with_column("US$/ct", "78.12", "81.94"),
+        with_column("Price per carat", "78.12", "81.94"), with_column("Currency", "USD", "USD"),
+        with_column("S/N", "1.", "2."), with_column("Gross", "134.52", "264.20")})
     EXPECT_EQ(Office().read(text), kEvents) << text;
 }
 
@@ -54,8 +56,9 @@ TEST(UnreadColumns, AreAskedAboutWhenTheyChange) {
   EXPECT_EQ(next_month("Issued", "Issued", "Issued"), kEvents);
   EXPECT_EQ(next_month("Issued", "", ""), kEvents);
   EXPECT_THAT(next_month("Issued", "Issued", "Cancelled"), HasSubstr("?? columns Status: unread_cancelled"));
-  EXPECT_THAT(next_month("Issued", "Issued", "On hold"), HasSubstr("?? columns Status: changed_column"));
-  EXPECT_THAT(next_month("Issued", "On hold", "On hold"), HasSubstr("?? columns Status: changed_column"));
+  EXPECT_THAT(next_month("Issued", "Issued", "On hold"), HasSubstr("?? columns Status: unread_cancelled"));
+  EXPECT_THAT(next_month("Issued", "Issued", "Pending"), HasSubstr("?? columns Status: changed_column"));
+  EXPECT_THAT(next_month("Issued", "Pending", "Pending"), HasSubstr("?? columns Status: changed_column"));
   EXPECT_THAT(next_month("Issued", "Issued", ""), HasSubstr("?? columns Status: changed_column"));
   EXPECT_THAT(next_month("", "", "short"), HasSubstr("?? columns Status: changed_column"));
 }
@@ -128,10 +131,10 @@ TEST(ReceivedWeight, AnOfficesOwnRegisterDoesNotMakeArrivalsIssues) {
 }
 
 TEST(Cancellations, AreRecognizedInManyForms) {
-  for (const auto& [name, first, second] : {std::tuple{"Cancelled", "No", "Yes"},
-                                            {"Cancelled", "", "X"},
-                                            {"Date cancelled", "", "2026-12-01"},
-                                            {"Status", "Issued", "Draft"}}) {
+  for (const std::string& text : {with_column("Cancelled", "No", "Yes"), with_column("Cancelled", "", "X")})
+    EXPECT_EQ(Office().read(text), kFirstEvent + "- 3 cancelled\n");
+  for (const auto& [name, first, second] :
+       {std::tuple{"Date cancelled", "", "2026-12-01"}, {"Status", "Issued", "Draft"}}) {
     Office office;
     EXPECT_THAT(office.read(with_column(name, first, second)), HasSubstr(": unread_cancelled")) << name;
     office.answer("columns", name, "cancelled");

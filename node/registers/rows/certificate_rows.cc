@@ -1,0 +1,316 @@
+#include "node/registers/rows/certificate_rows.h"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <tuple>
+#include <utility>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/options.pb.h"
+#include "node/registers/mapping/column_fields.h"
+#include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/event_sheet.h"
+#include "node/registers/rows/origin_cells.h"
+#include "node/registers/rows/row_marks.h"
+#include "node/registers/rows/same_certificate.h"
+#include "node/registers/rows/stated_details.h"
+#include "proto/base/decimal.h"
+#include "proto/base/formats.h"
+#include "proto/base/utf8.h"
+#include "proto/text/event_countries.h"
+#include "proto/text/event_json.h"
+
+namespace kimberlite::registers {
+
+struct CertificateRows::RowFields {
+  Draft draft;
+  ImportLine printed;  ///< the values of the printed keys
+  std::array<CompanyCell, 2> companies{{{.key = "exporter_trader"}, {.key = "importer_trader"}}};
+  bool continues{};  ///< whether the row is a further row of its certificate
+
+  void keep_first(std::optional<Error> fault) {
+    if (!draft.line.fault) draft.line.fault = std::move(fault);
+  }
+};
+
+CertificateRows::CertificateRows(RegisterColumns& columns, const ReadingOptions& options, SheetReading& reading)
+    : columns_(columns),
+      participants_(options.participants),
+      reading_(reading),
+      event_(*event_kind_named(reading.map.event)),
+      companies_(options, reading),
+      parts_(columns) {
+  if (records_printed_certificates(event_.name, reading.rules_version)) printed_rows_.emplace(reading.map);
+  for (std::size_t at = 0; at < columns.all().size(); ++at) {
+    if (!is_value_key(columns.all()[at].key)) continue;
+    Input& input = input_of(columns.all()[at].key);
+    input.column.label = columns.all()[at].label;
+    input.places.push_back(at);
+  }
+  for (const auto& [key, text] : reading.map.defaults)
+    if (Input& input = input_of(key); input.places.empty() || !is_measurement(input.column.field))
+      input.default_text = text;
+  // What these keys mean for a row depends on its sources and amounts.
+  std::ranges::sort(inputs_, {}, [](const Input& input) {
+    return std::tuple(input.name == kOriginKey || input.name == "basis" || input.name == "hs", input.places.empty(),
+                      input.places, input.name);
+  });
+}
+
+CertificateRows::Input& CertificateRows::input_of(const std::string& key) {
+  const auto known = std::ranges::find_if(inputs_, [&](const Input& input) { return input.column.key == key; });
+  if (known != inputs_.end()) return *known;
+  Input input{.column = {key, key, column_field(event_, key)}, .is_printed = is_printed_key(event_.name, key)};
+  input.lists_origins = input.is_printed ? key == kOriginKey : takes_origin_list(event_, key, reading_.rules_version);
+  if (is_part_key(key))
+    input.name = key == kDrawnKey ? kSourcesKey : "hs";
+  else if (input.lists_origins)
+    input.name = kOriginKey;
+  else
+    input.name = input.column.field == nullptr ? key : json_name(*input.column.field);
+  return inputs_.emplace_back(std::move(input));
+}
+
+CertificateRows::Draft CertificateRows::begin(Row row) {
+  Draft draft = read(row, nullptr);
+  draft.first_row = std::move(row);
+  return draft;
+}
+
+void CertificateRows::settle_repeats(Draft& draft, Row& row) const {
+  const auto settled = parts_.settle_further_source(draft.first_row, row);
+  if (!settled && !draft.line.fault) reject_line(draft.line, settled.error());
+}
+
+void CertificateRows::join(Draft& draft, Row row) {
+  Draft next = read(row, &draft);
+  if (const auto joined = join_stated(draft.stated, next.stated); !joined && !next.line.fault)
+    reject_line(next.line, joined.error());
+  for (const auto text : {&CompanyDetails::name, &CompanyDetails::address}) {
+    std::string& first = draft.foreign_party.*text;
+    const std::string& more = next.foreign_party.*text;
+    if (first.empty()) first = more;
+    if (!more.empty() && more != first && !next.line.fault)
+      reject_line(
+          next.line,
+          {Reason::BAD_REQUEST, "row",
+           "the foreign company's name or address differs from the first row. Enter all of it in the first row."});
+  }
+  // A further row that repeats the row above only repeats its own certificate.
+  for (const auto marks : {&Draft::marks, &Draft::printed_marks})
+    for (const auto& mark : next.*marks)
+      if (mark.second != ValueMark::kAbove) (draft.*marks).insert(mark);
+  join_rows(draft.line, std::move(next.line), event_, field_sets_);
+}
+
+ImportLine CertificateRows::finish(Draft draft) {
+  ImportLine& line = draft.line;
+  for (const Input& input : inputs_) {
+    if (!line.event || input.is_printed || is_part_key(input.column.key) || !is_measurement(input.column.field))
+      continue;
+    const v1::FieldOption& option = field_option(*input.column.field);
+    if (input.places.empty() || line.filled_fields->contains(input.name) ||
+        (!option.asked() && describe_default(*input.column.field).empty()))
+      continue;
+    if (auto fault = empty_measurement_fault(input.column, line.number, reading_)) reject_line(line, *std::move(fault));
+  }
+  if (can_record()) {
+    printed_rows_->check_filled(*line.printed);
+    printed_rows_->share_marks(draft.marks, draft.printed_marks);
+    field_sets_.record_marks(*line.printed, std::move(draft.printed_marks));
+  }
+  field_sets_.record_marks(line, std::move(draft.marks));
+  field_sets_.record_foreign_party(line, draft.foreign_party);
+  line.stated = draft.stated.SerializeAsString();
+  return std::move(line);
+}
+
+/// Reads one row. `first` has the certificate's earlier rows, or is null.
+CertificateRows::Draft CertificateRows::read(Row& row, const Draft* first) {
+  RowFields fields{.continues = first != nullptr};
+  ImportLine& line = fields.draft.line;
+  line.number = line.last = row.line;
+  line.fields["action"] = reading_.map.event;
+  line.fault = check_row_width(row, columns_.all().size());
+  fields.keep_first(mark_fault(row, columns_));
+  for (const Input& input : inputs_) read_input(input, row, fields);
+  const bool has_destination = first != nullptr && first->line.event;
+  read_companies(
+      fields, has_destination ? first->line.event->certificate_issue().importer() : text_at(line.fields, "importer"));
+  if (const auto parts = read_parts(row, fields, first); !parts) fields.keep_first(parts.error());
+  if (!line.fields.contains(kNumberKey) && first == nullptr)
+    fields.keep_first(Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey),
+                            "the row has no certificate number. Enter the number, such as BW-0002601."});
+  read_line_metadata(line);
+  read_printed(fields);
+  if (!line.fault) read_event(line);
+  return std::move(fields.draft);
+}
+
+void CertificateRows::read_input(const Input& input, const Row& row, RowFields& fields) {
+  const std::string& key = input.column.key;
+  const boost::json::object& own = fields.draft.line.fields;
+  ValueMarks& marks = input.is_printed ? fields.draft.printed_marks : fields.draft.marks;
+  std::string cell;
+  for (const std::size_t at : input.places) {
+    const std::string more = columns_.value_or_above(row, at);
+    // A dash says that there is no further origin, or no source.
+    if (more.empty() || (more == "-" && (!cell.empty() || key == kSourcesKey))) continue;
+    cell.append(cell.empty() ? "" : "\n").append(more);
+    if (const auto mark = columns_.mark_of(row, at)) marks.emplace(input.name, *mark);
+  }
+  if (is_part_key(key)) return;
+  if (cell.empty()) {
+    const bool has_sources = own.contains(kSourcesKey);
+    // A further row takes its other values from the first row, and a re-export takes its origins from its sources.
+    if (fields.continues ? key != "hs" || (!own.contains("carats") && !own.contains("usd"))
+                         : has_sources && input.name == kOriginKey)
+      return;
+    const bool is_reexport = has_sources && key == "basis";
+    cell = is_reexport ? "reexport" : input.default_text;
+    if (cell.empty()) return;
+    marks.emplace(input.name, is_reexport ? ValueMark::kDerived : ValueMark::kDefault);
+  }
+  if (is_trader_key(key) || is_company_key(key)) {
+    CompanyCell& company = fields.companies.at(key.starts_with("exporter") ? 0 : 1);
+    (is_trader_key(key)      ? company.text
+     : key.ends_with("name") ? company.details.name
+                             : company.details.address) = std::move(cell);
+  } else {
+    fields.keep_first(
+        read_value(input, std::move(cell), (input.is_printed ? fields.printed : fields.draft.line).fields, marks));
+  }
+}
+
+std::optional<Error> CertificateRows::read_value(const Input& input, std::string cell, boost::json::object& fields,
+                                                 ValueMarks& marks) {
+  const ReadColumn& column = input.column;
+  if (!is_utf8(cell)) return not_utf8_error(column.key);
+  if (input.lists_origins)
+    return read_origin_cell(cell, input.is_printed ? *event_kind_named(kRecordEvent) : event_, participants_, reading_,
+                            fields, marks);
+  if (column.field != nullptr && column.field->enum_type() != nullptr) cell = english_choice(*column.field, cell);
+  auto value = value_of_cell(column.field, cell);
+  if (!value) return value.error();
+  const boost::json::value& stored = fields[input.name] = *std::move(value);
+  return stored.is_array() ? entry_fault(*column.field, stored.get_array()) : code_fault(column, cell);
+}
+
+/// Returns an error if the cell is not a valid certificate number, country, code or choice. Except for a number,
+/// it also adds a question about what the text means.
+std::optional<Error> CertificateRows::code_fault(const ReadColumn& column, const std::string& cell) {
+  if (column.field == nullptr) return std::nullopt;
+  const v1::FieldOption& option = field_option(*column.field);
+  if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER &&
+      !(option.as_printed() ? is_certificate_number(cell) : is_certificate_id(cell))) {
+    const std::string_view words = words_before_number(cell);
+    return Error{Reason::MALFORMED_NUMBER, column.key,
+                 words.empty() ? invalid_number_message(cell)
+                               : quoted_excerpt(words) + " precedes the certificate number. Remove that text."};
+  }
+  if (column.key == kOriginKey && parse_origin_cell(cell, participants_, reading_.map.values).codes.size() != 1)
+    return unknown_value(column, cell, "unknown_country", reading_);
+  if (option.form() == v1::FieldOption::CODE && !known_country_of(cell, participants_))
+    return unknown_value(column, cell, "unknown_country", reading_);
+  if (option.form() == v1::FieldOption::HOLDER && !is_holder_code(normalize_code(option, cell)))
+    return unknown_value(column, cell, "unknown_code", reading_);
+  if (const auto* type = column.field->enum_type(); type != nullptr && enum_value_named(*type, cell) == nullptr) {
+    std::vector<std::string> choices;
+    for (int index = 1; index < type->value_count(); ++index) choices.push_back(value_name(*type->value(index)));
+    return unknown_choice(column.key, cell, std::move(choices), reading_);
+  }
+  return std::nullopt;
+}
+
+void CertificateRows::read_companies(RowFields& fields, const std::string& destination) {
+  for (CompanyCell& cell : fields.companies) {
+    if (cell.text.empty() && cell.details == CompanyDetails()) continue;
+    const std::string key = cell.key;
+    const bool is_printed = is_printed_key(event_.name, key);
+    cell.is_optional = is_printed && !(can_record() && key == "importer_trader");
+    ResolvedCompany company = companies_.resolve(event_, std::move(cell), destination);
+    ImportLine& line = is_printed ? fields.printed : fields.draft.line;
+    if (!company.pseudonym.empty()) line.fields[key] = company.pseudonym;
+    if (company.mark) (is_printed ? fields.draft.printed_marks : fields.draft.marks).emplace(key, *company.mark);
+    if (company.foreign_party != CompanyDetails()) fields.draft.foreign_party = std::move(company.foreign_party);
+    // An unknown name matters only if the certificate must be recorded.
+    if (is_printed && can_record() && key == "importer_trader")
+      line.fault = std::move(company.fault);
+    else
+      fields.keep_first(std::move(company.fault));
+  }
+}
+
+Result<void> CertificateRows::read_parts(const Row& row, RowFields& fields, const Draft* first) {
+  boost::json::object& own = fields.draft.line.fields;
+  const auto derive = [&](std::string_view key, std::int64_t hundredths) {
+    if (!reading_.map.has_key(key) && !is_printed_key(event_.name, key) &&
+        own.emplace(key, format_hundredths(hundredths)).second)
+      fields.draft.marks.emplace(key, ValueMark::kDerived);
+  };
+  TRY_ASSIGN(PartColumns::Goods goods, parts_.goods_of(row));
+  if (!goods.entries.empty()) {
+    boost::json::object& target = is_printed_key(event_.name, "hs") ? fields.printed.fields : own;
+    if (!target.emplace("hs", std::move(goods.entries)).second)
+      return fail(Reason::BAD_REQUEST, "hs",
+                  "the row has both an HS code and figures in the columns of each code. Keep only one of the two.");
+    derive("carats", goods.weight_centicarats);
+    derive("usd", goods.value_cents);
+  }
+  TRY_ASSIGN(const std::int64_t drawn, parts_.add_drawn_weight(row, own));
+  const bool has_other_weight = std::ranges::any_of(inputs_, [&](const Input& input) {
+    return drawn > 0 && (input.name == "carats" || is_goods_key(input.column.key));
+  });
+  if (drawn == 0 || has_other_weight) return {};
+  derive("carats", drawn);
+  if (first != nullptr && first->line.event && first->line.event->certificate_issue().hs_lines_size() == 1)
+    own.emplace("hs", boost::json::array{
+                          boost::json::object{{"hs", first->line.event->certificate_issue().hs_lines(0).code()}}});
+  return {};
+}
+
+/// Sets what the row states about its certificate, and the event that records a printed one.
+void CertificateRows::read_printed(RowFields& fields) {
+  ImportLine& line = fields.draft.line;
+  ImportLine& printed = fields.printed;
+  if (!printed.fields.empty() && !line.fault) {
+    // A default completes the certificates that must be recorded, and says nothing about the others.
+    boost::json::object cells = printed.fields;
+    for (const auto& [name, mark] : fields.draft.printed_marks) {
+      if (mark != ValueMark::kDefault) continue;
+      cells.erase(name == kOriginKey ? "origins" : name);
+      if (name == kOriginKey) cells.erase("unknown_origin");
+    }
+    if (auto stated = parse_stated(std::move(cells), columns_.notations(), participants_)) {
+      fields.draft.stated = *std::move(stated);
+    } else {
+      line.fault = stated.error();
+      if (std::string key = std::string(kDeclaredPrefix) + line.fault->field; reading_.map.has_key(key))
+        line.fault->field = std::move(key);
+    }
+  }
+  if (!printed_rows_) return;
+  line.printed = printed_rows_->missing_columns();
+  if (line.printed) return;
+  printed.fields.erase("exporter_trader");
+  printed_rows_->share_fields(line, printed);
+  if (line.fault) printed.fault = line.fault;
+  if (!printed.fault) read_event(printed);
+  line.printed = std::make_shared<ImportLine>(std::move(printed));
+  line.has_declared_weight = reading_.map.has_key("declared_carats");
+}
+
+void CertificateRows::read_event(ImportLine& line) {
+  auto event = event_from_json(line.fields, columns_.notations());
+  if (!event) {
+    line.fault = event.error();
+    return;
+  }
+  line.event = std::make_shared<v1::Event>(with_complete_goods(*event, line.fields));
+  field_sets_.record_names(line);
+  if (std::string notice = normalize_countries(participants_, *line.event); !notice.empty())
+    reading_.notices.insert(std::move(notice));
+}
+
+}  // namespace kimberlite::registers
