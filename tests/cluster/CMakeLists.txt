@@ -71,6 +71,8 @@ add_test(NAME company_names COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/submitting/comp
 set_tests_properties(company_names PROPERTIES LABELS cluster TIMEOUT 300)
 add_test(NAME document_commands COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/documents/commands_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(document_commands PROPERTIES LABELS cluster TIMEOUT 300)
+add_test(NAME workbook COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/reading/workbook_test" "${CMAKE_BINARY_DIR}")
+set_tests_properties(workbook PROPERTIES LABELS cluster TIMEOUT 300)
 add_test(NAME card COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys/card_test" "${CMAKE_BINARY_DIR}")
 foreach(name IN ITEMS backup backup_options locked_office reload later_peer mirror web_proxy generated_client)
   add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/operations/${name}_test" "${CMAKE_BINARY_DIR}")
