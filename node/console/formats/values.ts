@@ -65,7 +65,8 @@ export function plainCount(text: string): string {
 export function plainGoods(text: string): string {
   const code = plainSigns(text);
   const digits = code.replace(/[ .,]/g, '');
-  if (!/^\d+$/.test(digits)) return code;
+  // Two codes have as many digits as one national code.
+  if (!/^\d+$/.test(digits) || /^\d{6}7102/.test(digits) || code.includes(', ')) return code;
   if (/^\d{4}[.,]\d$/.test(code)) return `${digits}0`;
   return /^(\d{6}0+|7102\d{3,8})$/.test(digits) ? digits.slice(0, 6) : digits;
 }
