@@ -252,7 +252,7 @@ bool RegisterMap::supplies(std::string_view key) const {
 }
 
 bool RegisterMap::is_dismissed(std::string_view column) const {
-  return has_column(column) && key_of(column).empty() && !ignored.contains(column);
+  return has_column(column) && key_of(column).empty() && answer_in(ignored, column).empty();
 }
 
 std::string format_register_map(const RegisterMap& map, std::span<const Question> questions) {
