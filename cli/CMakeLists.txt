@@ -1,5 +1,5 @@
 # The command-line client. It talks gRPC and HTTP to nodes, and can verify their responses without trusting them.
-file(GLOB cli_sources CONFIGURE_DEPENDS *.cc */*.cc)
+file(GLOB cli_sources CONFIGURE_DEPENDS *.cc */*.cc */*/*.cc)
 list(FILTER cli_sources EXCLUDE REGEX "/main\\.cc$")
 # Embeds the list of the Kimberley Process's participants.
 set(participant_list "${CMAKE_CURRENT_SOURCE_DIR}/network/participants-2026.toml")

@@ -71,8 +71,16 @@ constexpr std::array kImportColumns{
                "In a spreadsheet: NUMBER:CARATS entries separated by semicolons, or one number for the whole weight."},
     ColumnHelp{"origin",
                "In a spreadsheet: a country or, from rules version 4, a list such as \"BW, NA\", \"mixed\" or "
-               "\"unknown\"."},
+               "\"unknown\". Several columns of a register may hold origins."},
     ColumnHelp{"seals, approvers", "In a spreadsheet: values separated by semicolons or commas."},
+    ColumnHelp{"source_carats", "In a register with one row for each source: the carats drawn from that source."},
+    ColumnHelp{"carats_710231, usd_710231",
+               "In a register: the weight and value of one HS code. Likewise for 710210 and 710221."},
+    ColumnHelp{"declared_carats, ...",
+               "In a register of receipts: the weight on the certificate. Likewise declared_usd and declared_parcels."},
+    ColumnHelp{"exporter_name, ...",
+               "In a register: a company's name, for your office's own records. It never goes on the ledger. Likewise "
+               "exporter_address, importer_name and importer_address."},
 };
 
 constexpr std::string_view kImportExample =
@@ -84,6 +92,10 @@ constexpr std::string_view kImportExample =
     "(Production, Export or Import), Partner, HS code and Certificates.\n"
     "\nA register of imports confirms receipts. If the exporter does not use this ledger, a row first records the\n"
     "printed certificate. It then needs Date of issue, Carats, Value, Parcels, HS code and Countries of origin.\n"
+    "\nA row about an existing certificate may repeat its details, such as origin, issue_date, hs, seals and the\n"
+    "traders. They are compared with the ledger, and a row that differs is not sent.\n"
+    "\n`kimberlite import --check FILE` shows every field that would be signed, and marks each value that does not\n"
+    "come from the row's own cells. It shows 50 rows, or up to 1,000 with --lines or --json.\n"
     "\nCSV:     event,actor,number,seals\n         cert.ship,BW,BW-0002601,S1;S2\n"
     "NDJSON:  {\"action\":\"cert.ship\",\"actor\":\"BW\",\"number\":\"BW-0002601\",\"seals\":[\"S1\",\"S2\"]}\n";
 

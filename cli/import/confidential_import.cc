@@ -127,7 +127,7 @@ void ConfidentialImport::open_ahead(const UpcomingLine& upcoming, const std::str
     const registers::ImportLine* line = upcoming(offset);
     if (line == nullptr) break;
     if (!covered_lines_.insert(line->number).second || !line->event || line->fault ||
-        event_kind_named(event_name(*line->event))->price_fields.empty())
+        (line->stated.empty() && event_kind_named(event_name(*line->event))->price_fields.empty()))
       continue;
     const std::string& party = line->actor.empty() ? default_actor : line->actor;
     auto unopened = unopened_certificates(party, *line->event);

@@ -101,10 +101,11 @@ class AcceptedEventIndex {
   /// Excludes an envelope that is already matched with a line.
   void mark_used(const Digest& envelope) { unclaimed_.erase(envelope); }
   /// Returns an unused event that matches the line and marks it as used, or returns nullopt.
-  std::optional<AcceptedEvent> claim_match(const v1::Event& line, const Digest& identity) {
+  std::optional<AcceptedEvent> claim_match(const v1::Event& line, const boost::json::object& typed,
+                                           const Digest& identity) {
     const auto [first, last] = by_identity_.equal_range(identity);
     for (auto found = first; found != last; ++found)
-      if (matches_line(found->second.event, line) && unclaimed_.erase(found->second.entry.verdict->id) > 0)
+      if (matches_line(found->second.event, line, typed) && unclaimed_.erase(found->second.entry.verdict->id) > 0)
         return found->second;
     return std::nullopt;
   }
@@ -145,12 +146,13 @@ Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile
   for (const registers::ImportLine& line : file.lines) {
     if (!expects_acceptance(line) || journal.find(line.number, ImportStep::kEvent) != nullptr) continue;
     const v1::Event stated = form.of(*line.event);
-    const auto event = accepted.claim_match(stated, identity_of(party_of(line), stated));
+    const auto event = accepted.claim_match(stated, *line.filled_fields, identity_of(party_of(line), stated));
     // The journal does not show whether the row's printed details have changed, so the ledger must be asked.
     if (!event || (line.printed && is_recorded_id(event_certificate_number(event->event)))) continue;
     auto written = journal.record_envelope(line.number, ImportStep::kEvent, event->entry.envelope, event->entry.seed);
     if (written) written = journal.record_verdict(line.number, ImportStep::kEvent, *event->entry.verdict);
     TRY(written);
+    if (!line.stated.empty()) continue;
     ++carried_over.events;
     carried_over.files.insert(event->file);
   }

@@ -16,7 +16,8 @@
 
 namespace kimberlite::cli {
 
-/// Summary of the events that were carried over from earlier versions of a file.
+/// Summary of the events that were carried over from earlier versions of a file. It omits the rows that have further
+/// columns, because only the importer can tell whether those agree with the ledger.
 struct CarriedOver {
   std::uint64_t events{};
   std::set<std::string> files;  ///< file names of those versions

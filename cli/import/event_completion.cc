@@ -87,7 +87,8 @@ Result<guidance::Advice> EventCompletion::advise(const guidance::SigningParty& s
                              .usual = usual,
                              .audience = audience_,
                              .is_weight_copied = is_weight_copied,
-                             .repeats = &repeats_},
+                             .repeats = &repeats_,
+                             .traders = &traders_},
                             event);
   };
   return read(signer.party, assess, can_have_prices(event));
@@ -134,8 +135,9 @@ Result<bool> EventCompletion::signs_for_other_side(const std::string& party, con
   return std::unexpected(record.error());
 }
 
-Result<bool> EventCompletion::is_on_ledger(const std::string& party, const v1::Event& event) {
-  const auto compare = [&](const StateReader& state) { return guidance::is_on_ledger(state, event, party); };
+Result<guidance::EarlierEvent> EventCompletion::find_on_ledger(const std::string& party, const v1::Event& event,
+                                                               const boost::json::object& typed) {
+  const auto compare = [&](const StateReader& state) { return guidance::find_on_ledger(state, event, party, typed); };
   return read(party, compare, can_have_prices(event));
 }
 

@@ -22,7 +22,9 @@
 #include "cli/nodes/submitter.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/concerns/advice.h"
+#include "node/guidance/on_ledger.h"
 #include "node/guidance/warnings/repeat_finder.h"
+#include "node/guidance/warnings/trader_directory.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/confidential/prices.h"
@@ -59,6 +61,8 @@ class EventCompletion {
   void set_usual_in_file(std::map<std::string, guidance::Usual> usual) { usual_in_file_ = std::move(usual); }
   /// Sets how advise() finds repeated certificates. The default compares the events only with each other.
   void set_repeat_finder(guidance::RepeatFinder finder) { repeats_ = std::move(finder); }
+  /// Sets how advise() finds registered traders.
+  void set_trader_directory(guidance::TraderDirectory traders) { traders_ = std::move(traders); }
 
   /// Returns the event with its defaults filled in for `signer`. `typed` is the JSON from which the event was parsed,
   /// and fields set there are kept. `written` is the date given in the import file, which replaces today's date in
@@ -79,9 +83,9 @@ class EventCompletion {
   /// Returns true if `party` would sign the event for the other side of its certificate, as the rules allow if that
   /// side is not connected. Fails with the errors of the nodes.
   Result<bool> signs_for_other_side(const std::string& party, const v1::Event& event);
-  /// Returns whether the ledger already reflects the event (`guidance::is_on_ledger`). Fails with the errors of the
-  /// nodes.
-  Result<bool> is_on_ledger(const std::string& party, const v1::Event& event);
+  /// Returns the result of guidance::find_on_ledger(). Fails with the errors of the nodes.
+  Result<guidance::EarlierEvent> find_on_ledger(const std::string& party, const v1::Event& event,
+                                                const boost::json::object& typed);
   /// Returns a record as the ledger stores it, without revealed prices. Fails with the errors of the nodes.
   Result<std::optional<std::string>> stored_record(const std::string& party, const std::string& key);
   /// Returns the party for which the current or latest read was made.
@@ -124,6 +128,7 @@ class EventCompletion {
   ValueOpener open_;  ///< empty on a network with plaintext values
   guidance::Audience audience_;
   guidance::RepeatFinder repeats_;
+  guidance::TraderDirectory traders_;
   UsualFiguresLookup usual_of_;
   std::map<std::string, guidance::Usual> usual_in_file_;
   /// cache of each exporter's typical weight and price

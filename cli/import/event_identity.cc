@@ -57,14 +57,16 @@ v1::Event without_defaults(const v1::Event& event) {
   return clear_defaulted_fields(registers::without_assigned_id(printed), [](const auto&) { return true; });
 }
 
-bool matches_line(const v1::Event& accepted, const v1::Event& line) {
+bool matches_line(const v1::Event& accepted, const v1::Event& line, const boost::json::object& typed) {
   const auto line_content = open_event(line);
   if (!line_content) return false;
+  const bool has_origin = guidance::states_origin(line.certificate_issue());
   const auto is_left_out = [&](const FieldDescriptor& field) {
-    return guidance::is_empty(*line_content->message, field);
+    if (field_option(field).default_() == v1::FieldOption::FROM_SOURCES) return !has_origin;
+    return guidance::is_omitted(*line_content->message, field, typed);
   };
   v1::Event written = registers::has_assigned_id(line) ? accepted : registers::without_assigned_id(accepted);
-  if (line.certificate_issue().origin().empty()) written = without_derived_origin(std::move(written));
+  if (!has_origin) written = without_derived_origin(std::move(written));
   // An id stays only if the line names it too.
   std::set<std::string> named;
   guidance::with_references(line, [&](const std::string& number) { return *named.insert(number).first; });

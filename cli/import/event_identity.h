@@ -1,6 +1,8 @@
 // Recognizes the same event across versions of a file, across machines, and on the ledger. Thread-safe: pure.
 #pragma once
 
+#include <boost/json.hpp>
+
 #include "kimberlite/v1/event.pb.h"
 
 namespace kimberlite::cli {
@@ -9,7 +11,7 @@ namespace kimberlite::cli {
 /// re-export, and the endings that turn printed numbers into ids.
 v1::Event without_defaults(const v1::Event& event);
 /// Returns whether the event `accepted` equals the event `line` from an import file, ignoring the fields that the
-/// import filled in.
-bool matches_line(const v1::Event& accepted, const v1::Event& line);
+/// import filled in. A field that is 0 in `typed`, the JSON from which `line` was parsed, is not among those.
+bool matches_line(const v1::Event& accepted, const v1::Event& line, const boost::json::object& typed = {});
 
 }  // namespace kimberlite::cli

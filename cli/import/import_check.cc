@@ -36,6 +36,14 @@ std::optional<Error> key_fault(SignerChoice& choice, const registers::ImportLine
   return signer ? std::nullopt : std::optional(signer.error());
 }
 
+/// Only the ledger can tell whether a printed certificate must be recorded, so the review shows every such record.
+void add_uncompleted(const registers::ImportLine& line, const std::string& default_actor, SigningReview& review) {
+  if (!review.has_room_for(line.number)) return review.omit(line.number);
+  const std::string& party = line.actor.empty() ? default_actor : line.actor;
+  if (line.printed && line.printed->event) review.add(line.number, review_uncompleted(*line.printed, party));
+  review.add(line.number, review_uncompleted(line, party));
+}
+
 }  // namespace
 
 json::object ImportCheck::to_json() const {
@@ -48,11 +56,8 @@ json::object ImportCheck::to_json() const {
                                 {"message", fault.message},
                                 {"stops", json::value_from(fault.advice.stops)}});
   }
-  json::object result{{"can_be_sent", can_be_sent},
-                      {"on_ledger", on_ledger},
-                      {"left_out", left_out},
-                      {"other_times", time_mismatches},
-                      {"faults", std::move(list)}};
+  json::object result{{"can_be_sent", can_be_sent},     {"on_ledger", on_ledger},    {"left_out", left_out},
+                      {"other_times", time_mismatches}, {"faults", std::move(list)}, {"review", review.to_json()}};
   advice.add_to(result);
   if (confidential) confidential->add_to(result);
   return result;
@@ -88,7 +93,8 @@ ImportCheck summarize_dry_run(ImportReport report) {
                     .time_mismatches = report.time_mismatches,
                     .faults = std::move(report.differing),
                     .advice = std::move(report.advice),
-                    .confidential = std::move(report.confidential)};
+                    .confidential = std::move(report.confidential),
+                    .review = std::move(report.review)};
   for (LineResult& fault : check.faults) {
     if (fault.outcome == LineOutcome::kStopped) fault.reason = kStoppedReason;
     if (fault.reason.empty() && fault.outcome != LineOutcome::kAccepted)
@@ -101,6 +107,7 @@ ImportCheck summarize_dry_run(ImportReport report) {
 
 ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& options, SignerChoice* choice) {
   ImportCheck check;
+  check.review = SigningReview(options.reviewed_rows);
   for (const registers::ImportLine& line : file.lines) {
     if (line.number < options.first_line || line.number > options.last_line) continue;
     const bool is_event = line.event || line.fault || is_genesis_line(line);
@@ -112,6 +119,7 @@ ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& opt
                              : "this event is unknown. Run `kimberlite help events` for a list."};
     const bool is_sound = !fault;
     if (is_sound && choice != nullptr) fault = key_fault(*choice, line, options.default_actor);
+    if (!fault && line.event) add_uncompleted(line, options.default_actor, check.review);
     if (!fault)
       ++check.can_be_sent;
     else if (!line.expect.empty() && (!is_event || is_sound))

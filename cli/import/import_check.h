@@ -12,6 +12,7 @@
 #include "cli/import/import_file.h"
 #include "cli/import/import_report.h"
 #include "cli/import/importer.h"
+#include "cli/import/review/signing_review.h"
 
 namespace kimberlite::cli {
 
@@ -23,6 +24,7 @@ struct ImportCheck {
   std::vector<LineResult> faults;
   ImportAdvice advice;
   std::optional<ConfidentialCounts> confidential = {};
+  SigningReview review = SigningReview();  ///< part of to_json(), but not of print()
 
   [[nodiscard]] boost::json::object to_json() const;
   void print(std::ostream& out) const;

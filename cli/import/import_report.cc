@@ -120,6 +120,7 @@ void ImportAdvice::add(const LineResult& result) {
 
 void ImportAdvice::add_to(json::object& report) const {
   guidance::add_to_json(unchecked, report);
+  if (!uncompared.empty()) report["uncompared"] = json::value_from(uncompared);
   report["doubts"] = json::array();
   for (const LineResult& result : lines) {
     json::object own;
@@ -138,6 +139,10 @@ void ImportAdvice::print_checks(std::ostream& out) const {
   print_line_texts(lines, "Check the goods of these rows:", "concern", checks, out);
   if (const std::string text = guidance::describe_unchecked(unchecked); !text.empty()) out << '\n' << text << '\n';
   if (has_unchecked_repeats) out << '\n' << guidance::repeat_unchecked_warning().text << '\n';
+  if (!uncompared.empty()) out << '\n';
+  for (const auto& [column, rows] : uncompared)
+    out << "The column " << column << " was not compared in " << format_count(rows) << (rows == 1 ? " row" : " rows")
+        << ", because the certificate on the ledger does not state it.\n";
 }
 
 void ImportAdvice::print_rows(std::ostream& out) const {

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/import/review/signing_review.h"
 #include "cli/terminal/exit_code.h"
 #include "node/guidance/concerns/advice.h"
 #include "proto/base/error.h"
@@ -48,10 +49,12 @@ struct ImportAdvice {
   std::vector<LineResult> lines;       ///< only those with a warning or a concern
   guidance::Concerns unchecked;        ///< the facts that were not checked for at least one line; its list is empty
   bool has_unchecked_repeats = false;  ///< Only the first of `lines` that this applies to keeps that warning.
+  /// the number of rows with a value that the ledger cannot confirm, by column; confidential prices are counted apart
+  std::map<std::string, std::uint64_t> uncompared;
 
   void add(const LineResult& result);
-  /// Sets "unchecked", and the lists "doubts" and "concerns". Their entries are those of guidance::add_to_json(), each
-  /// with "line", "action" and "number".
+  /// Sets "unchecked", "uncompared" if it has entries, and the lists "doubts" and "concerns". Their entries are those
+  /// of guidance::add_to_json(), each with "line", "action" and "number".
   void add_to(boost::json::object& report) const;
   /// Prints the checks, the overridden stops, and what was not checked. They belong above all other rows.
   void print_checks(std::ostream& out) const;
@@ -97,6 +100,7 @@ struct ImportReport {
   std::uint64_t left_out{};
   std::vector<LineResult> differing;
   ImportAdvice advice;
+  SigningReview review = SigningReview();  ///< the accepted events of the first ImportOptions::reviewed_rows rows
   std::optional<ConfidentialCounts> confidential;
   std::uint64_t lines{};
   double seconds{};

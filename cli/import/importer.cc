@@ -14,7 +14,6 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/on_ledger.h"
-#include "node/guidance/rows/printed_row.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/civil_time.h"
 #include "proto/messages/envelope.h"
@@ -64,11 +63,6 @@ std::map<std::string, guidance::Usual> usual_by_party(const ImportFile& file, co
   return usual;
 }
 
-guidance::PrintedRow printed_row_of(const registers::ImportLine& line) {
-  if (!line.printed->event) return {std::unexpected(line.printed->fault.value_or(Error()))};
-  return {*line.printed->event, line.has_declared_weight};
-}
-
 }  // namespace
 
 Importer::Importer(const GenesisDocument& genesis, Wallet& wallet, LedgerBackend& backend, UsualFiguresLookup usual_of,
@@ -105,7 +99,9 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
     if (line.event) recorded_.announce(*line.event);
   completion_.set_usual_in_file(usual_by_party(file, options_.default_actor));
   completion_.set_repeat_finder(guidance::RepeatFinder(options_.tables, file.lines.size()));
+  completion_.set_trader_directory(guidance::TraderDirectory(options_.list_records));
   report_.has_expectations = file.has_expectations;
+  report_.review = SigningReview(options_.reviewed_rows);
   progress_ = progress;
   completion_.on_fetched([this] { progress_(ended_); });
   set_upcoming([this](const std::string& id) { return order_.records_from(id, kUpcomingIdsMax); });
@@ -188,6 +184,9 @@ LineResult Importer::result_without_sending(const registers::ImportLine& line) c
 
 void Importer::report_line(const registers::ImportLine& line, LineResult result) {
   result.differs = differs(line, result);
+  const bool is_known =
+      result.outcome == LineOutcome::kAccepted || result.outcome == LineOutcome::kHeld || result.has_recorded;
+  if (is_known && options_.on_certificate_known) options_.on_certificate_known(line, result.party);
   report_.add(std::move(result));
 }
 
@@ -231,18 +230,13 @@ Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& 
   recorded_.bind_number(result.party, *line.event);
   // Two importers can record the same row, and a test network has one home folder for all parties.
   if (line.printed) journal_.evict_if_signed_by_other(line.number, result.party);
+  forget_other_reading(line);
   const auto* known = journal_.find(line.number, ImportStep::kEvent);
-  const auto resume = [&]() -> Result<void> {
-    if (!known->verdict->refusal) TRY(claim_recording(active));
-    result.resumed = true;
-    finish_line(active, *known->verdict);
-    return {};
-  };
   const bool has_verdict = known != nullptr && known->verdict;
-  if (has_verdict && !may_be_accepted_now(line, *known->verdict)) return resume();
+  if (has_verdict && !may_be_accepted_now(line, *known->verdict)) return resume_line(active, *known->verdict);
   const auto signer = signer_of(*line.event, result.party);
   TRY(check_no_pin_rejected());
-  if (has_verdict && !signer) return resume();
+  if (has_verdict && !signer) return resume_line(active, *known->verdict);
   if (!signer) {
     const Error& why = signer.error();
     if (why.reason == Reason::UNAVAILABLE || why.reason == Reason::OVERLOADED) return std::unexpected(why);
@@ -263,15 +257,8 @@ Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& 
     TRY_ASSIGN(const auto version, completion_.rules_version(result.party));
     TRY(drop_unneeded_proofs(*line.event, version, backend_, result.party));
   }
-  TRY_ASSIGN(result.on_ledger, claim_recording(active));
-  if (result.on_ledger) {
-    result.is_price_unchecked = confidential_ && confidential_->is_price_unknown(result.party, *line.event);
-    finish_line(active, Verdict());
-    return {};
-  }
   active.current.signer = *signer;
-  if (line.printed) return start_printed_row(std::move(active));
-  return start_event(std::move(active));
+  return start_row(std::move(active));
 }
 
 Result<bool> Importer::claim_recording(const ActiveLine& active) {
@@ -280,34 +267,9 @@ Result<bool> Importer::claim_recording(const ActiveLine& active) {
   if (!guidance::changes_recording(event) || active.line->expect == "refused") return false;
   TRY_ASSIGN(const auto version, completion_.rules_version(party));
   if (!has_feature(version, RulesFeature::kUnconnectedParticipants)) return false;
-  return completion_.read_state(party, [&](const StateReader& state) { return recorded_.claim(state, party, event); });
-}
-
-Result<void> Importer::start_printed_row(ActiveLine active) {
-  using Step = guidance::PrintedRowPlan::Step;
-  LineResult& result = active.result;
-  const registers::ImportLine& line = *active.line;
-  TRY_ASSIGN(const auto plan, completion_.read_state(result.party, [&](const StateReader& state) {
-    return guidance::plan_printed_row(state, ledger_now(), result.party, line.event->receipt_confirm(),
-                                      printed_row_of(line));
-  }));
-  if (plan.step == Step::kConfirm || (plan.step == Step::kRecord && result.has_recorded))
-    return start_event(std::move(active));
-  if (plan.step != Step::kRecord) {
-    result.outcome = plan.step == Step::kHold ? LineOutcome::kHeld : LineOutcome::kRefused;
-    result.reason = reason_name(plan.cause.reason);
-    result.field = json_field_path(plan.cause.field);
-    result.message = plan.cause.message;
-    release_line(active);
-    report_line(line, std::move(result));
-    return {};
-  }
-  const registers::ImportLine& printed = *line.printed;
-  active.current.step = ImportStep::kRecord;
-  TRY_ASSIGN(active.current.event,
-             completion_.complete(active.current.signer, ledger_now(), *printed.event, *printed.filled_fields));
-  TRY(add_advice(active, active.current.event));
-  return sign_unless_stopped(std::move(active));
+  return completion_.read_state(party, [&](const StateReader& state) {
+    return recorded_.claim(state, party, event, *active.line->filled_fields);
+  });
 }
 
 Result<void> Importer::start_event(ActiveLine active) {
@@ -360,7 +322,7 @@ Result<void> Importer::sign_new_envelope(ActiveLine active, const std::string& r
     TRY_ASSIGN(auto prepared, confidential_->prepare(active.current.signer, ledger_now(), plaintext));
     if (!prepared) return refuse_unsigned(std::move(active), prepared.error());
     hidden = *std::move(prepared);
-    active.result.is_price_unchecked = plaintext.has_certificate_replace() && !hidden->dropped_field.empty();
+    if (plaintext.has_certificate_replace() && !hidden->dropped_field.empty()) active.result.is_price_unchecked = true;
     if (concerns_review_text(plaintext) && !concerns_review_text(hidden->event)) ++report_.confidential->hidden_texts;
   }
   SignedBytes envelope =
@@ -413,6 +375,7 @@ void Importer::announce_validator_change(const SignedBytes& envelope, const Acti
 
 void Importer::queue_envelope(SignedBytes envelope, ActiveLine active) {
   announce_validator_change(envelope, active);
+  if (report_.review.has_room_for(active.line->number)) active.reviewed_envelope = envelope.bytes;
   const Digest id = envelope.id;
   unsent_.push_back({std::move(envelope), active.current.signer.party});
   in_flight_.emplace(id, std::move(active));
@@ -438,6 +401,7 @@ Result<void> Importer::handle_result(SubmitResult submitted) {
   const std::string replaced = active.refused_before ? submitted.id.hex() : "";
   if (verdict.refusal && (active.refused_before || (active.signed_before && expired)))
     return sign_new_envelope(std::move(active), replaced);
+  if (!verdict.refusal) add_to_review(active);
   TRY(journal_.record_verdict(active.line->number, active.current.step, verdict));
   return continue_line(std::move(active), verdict);
 }
@@ -446,7 +410,7 @@ Result<void> Importer::continue_line(ActiveLine active, const Verdict& verdict) 
   if (active.current.step == ImportStep::kRecord && !verdict.refusal) {
     ++report_.recorded;
     active.result.has_recorded = true;
-    return start_printed_row(std::move(active));
+    return start_row(std::move(active));
   }
   if (!active.following) {
     if (!verdict.refusal) TRY(claim_recording(active));
@@ -511,14 +475,16 @@ void Importer::report_refused_lines() {
         return index + offset < refused_.size() ? refused_[index + offset].first : nullptr;
       };
       if (confidential_) confidential_->open_ahead(upcoming, options_.default_actor);
-      const auto known = completion_.is_on_ledger(result.party, *line->event);
+      const auto known = completion_.find_on_ledger(result.party, *line->event, *line->filled_fields);
       nodes_respond = known.has_value();
-      result.on_ledger = known.value_or(false);
+      result.on_ledger = known && known->is_same();
+      if (known && known->explains(result.reason)) result.message = known->explain(result.message);
     }
     if (result.on_ledger) {
       result.outcome = LineOutcome::kAccepted;
       result.advice = {};
-      result.is_price_unchecked = confidential_ && confidential_->is_price_unknown(result.party, *line->event);
+      if (confidential_ && confidential_->is_price_unknown(result.party, *line->event))
+        result.is_price_unchecked = true;
     }
     report_line(*line, std::move(result));
   }

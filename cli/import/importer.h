@@ -31,7 +31,9 @@
 #include "cli/nodes/submitter.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/rows/recorded_lines.h"
+#include "node/guidance/rows/row_plan.h"
 #include "node/guidance/warnings/repeat_finder.h"
+#include "node/guidance/warnings/trader_directory.h"
 #include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
@@ -51,6 +53,10 @@ struct ImportOptions {
   std::function<guidance::Audience(const Signer&)> audience_of = {};
   /// Optional. Finds the certificates on the ledger that a line may repeat.
   guidance::TableLookup tables = {};
+  /// Optional. Finds the registered traders.
+  guidance::RecordLister list_records = {};
+  /// Optional. Called for each finished line that the ledger has, or whose printed certificate it has.
+  std::function<void(const registers::ImportLine&, const std::string& party)> on_certificate_known = {};
   /// Optional. The import may fill a ledger record's digest into an event, such as the digest of a review's findings.
   /// This callback runs before such an event is signed, and can read the record through its last argument.
   std::function<void(std::uint64_t line, const v1::Event&, const RemoteState::Fetch&)> on_filled_digest = {};
@@ -58,6 +64,7 @@ struct ImportOptions {
   std::function<void(std::uint64_t line, const ValidatorChange&)> on_validator_change = {};
   /// Optional. Called if an event that the import added on its own is refused, or has no signing key.
   std::function<void(const PartyEvent&, const std::string& cause)> on_failed_follow_up = {};
+  std::size_t reviewed_rows = 0;                         ///< the most rows that ImportReport::review keeps
   std::optional<ConfidentialOptions> confidential = {};  ///< required on a network with confidential values
   SteadyClock now = std::chrono::steady_clock::now;      ///< measures the age of cached records and of unsent envelopes
 };
@@ -89,8 +96,9 @@ class Importer {
     Submission current;
     /// the line's own event, while `current` is the acknowledgement before it
     std::optional<Submission> following = {};
-    bool signed_before = false;   ///< whether an earlier run signed `current`
-    bool refused_before = false;  ///< whether `current` was refused in an earlier run
+    bool signed_before = false;          ///< whether an earlier run signed `current`
+    bool refused_before = false;         ///< whether `current` was refused in an earlier run
+    std::string reviewed_envelope = {};  ///< the envelope of `current`, if the review may have room for it
   };
 
   /// Adds lines to the schedule, starting at index `next` and advancing it. Lines with nothing to send are reported
@@ -104,8 +112,12 @@ class Importer {
   Result<void> start_line(LineOrder::Line index, registers::ImportLine& line);
   /// Returns whether the ledger already reflects a line that makes, amends or voids a recorded certificate.
   Result<bool> claim_recording(const ActiveLine& active);
-  /// Takes the next step for a row of a register of imports, which the key `active.current.signer` signs.
-  Result<void> start_printed_row(ActiveLine active);
+  /// Compares the row with the ledger, and notes the columns that could not be compared.
+  Result<guidance::RowPlan> plan_for(ActiveLine& active);
+  /// Finishes a line with the verdict of an earlier run, unless the row differs from the ledger.
+  Result<void> resume_line(ActiveLine& active, const Verdict& verdict);
+  /// Takes the next step for a row, which the key `active.current.signer` signs.
+  Result<void> start_row(ActiveLine active);
   /// Completes and signs the line's own event with the key `active.current.signer`, after any acknowledgement.
   Result<void> start_event(ActiveLine active);
   /// Finishes a line without sending it, if the ledger would accept `event` as a correction of an acknowledgement and
@@ -133,6 +145,13 @@ class Importer {
   /// record, continues with the next step. Otherwise finishes the line.
   Result<void> continue_line(ActiveLine active, const Verdict& verdict);
 
+  /// Ignores the journal's cert.issue for the line if the row now yields another one. That happens to an unchanged file
+  /// after an upgrade, or if the office's records give a company another pseudonym.
+  void forget_other_reading(const registers::ImportLine& line);
+  /// Reports a row whose plan is to hold or to reject it.
+  void leave_out(ActiveLine& active, const guidance::RowPlan& plan);
+  /// Adds the line's current event, which was accepted, to the report's review.
+  void add_to_review(const ActiveLine& active);
   /// Calls on_validator_change if the envelope changes the validator set.
   void announce_validator_change(const SignedBytes& envelope, const ActiveLine& active);
   void queue_envelope(SignedBytes envelope, ActiveLine active);

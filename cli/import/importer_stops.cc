@@ -11,6 +11,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/dry_run.h"
 #include "node/guidance/next_block.h"
+#include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/transaction.h"
 
@@ -26,6 +27,9 @@ std::string stop_message(const LineResult& result) {
     const std::string text = guidance::describe(concern);
     absl::StrAppend(&message, "STOP: ", text, text.ends_with('.') ? " " : ". ");
   }
+  for (const guidance::EventWarning& warning : advice.warnings)
+    if (warning.name == guidance::kPossibleName && std::ranges::count(advice.stops, guidance::kPossibleName) > 0)
+      absl::StrAppend(&message, "STOP: ", warning.text, warning.text.ends_with('.') ? " " : ". ");
   const std::vector<std::string> codes(advice.stops.begin(), advice.stops.end());
   return absl::StrCat(message, "To send the row anyway, add --despite ", absl::StrJoin(codes, ","), ".");
 }
@@ -59,8 +63,11 @@ Result<void> Importer::add_advice(ActiveLine& active, const v1::Event& event) {
   if (is_office && !audiences_.contains(signer.party)) audiences_[signer.party] = options_.audience_of(signer);
   completion_.set_audience(is_office ? audiences_.at(signer.party) : guidance::Audience());
   const boost::json::value* weight = active.line->filled_fields->if_contains("carats");
-  TRY_ASSIGN(guidance::Advice advice,
-             completion_.advise({signer.party, ledger_now()}, event, weight == nullptr || weight->is_null()));
+  const bool names_consignee = active.line->foreign_party && !active.line->foreign_party->name.empty();
+  TRY_ASSIGN(guidance::Advice advice, completion_.advise({signer.party, ledger_now(), names_consignee}, event,
+                                                         weight == nullptr || weight->is_null()));
+  if (std::ranges::count(advice.warnings, guidance::kPossibleName, &guidance::EventWarning::name) > 0)
+    advice.stops.insert(advice.stops.end(), guidance::kPossibleName);
   std::erase_if(advice.stops, [&](std::string_view code) { return std::ranges::count(options_.despite, code) > 0; });
   std::vector<guidance::EventWarning>& earlier = active.result.advice.warnings;
   advice.warnings.insert(advice.warnings.begin(), std::make_move_iterator(earlier.begin()),

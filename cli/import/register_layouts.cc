@@ -53,10 +53,9 @@ Result<registers::SavedMaps> RegisterLayouts::load(const std::string& layout) {
   if (std::error_code status; std::filesystem::exists(file_, status)) {
     TRY_ASSIGN(saved_, read_layout(file_));
     maps.own = saved_;
-    return maps;
   }
   for (const auto& path : layouts_in(imports_folder(context_)))
-    if (auto other = read_layout(path)) maps.others.push_back(*std::move(other));
+    if (auto other = read_layout(path); other && path != file_) maps.others.push_back(*std::move(other));
   return maps;
 }
 

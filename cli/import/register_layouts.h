@@ -24,7 +24,7 @@ class RegisterLayouts {
   /// REQUIRES: `context` outlives this object.
   explicit RegisterLayouts(const Context& context) : context_(context) {}
 
-  /// Loads the map of the layout with this id or, if it has none, those of the other layouts. Fails if the layout's own
+  /// Loads the map of the layout with this id, if it has one, and those of the other layouts. Fails if the layout's own
   /// file is invalid.
   Result<registers::SavedMaps> load(const std::string& layout);
   /// Writes the map and its open questions to the file of the layout that was loaded last, if the file lacks any of

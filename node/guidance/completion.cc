@@ -128,8 +128,7 @@ class Completion {
 /// Fills in the fields with the default FROM_SOURCES, which depend on each other. A single origin goes into `origin`,
 /// where released clients and printed certificates expect it.
 void fill_in_origins(const StateReader& state, v1::CertificateIssue& issue, json::object& filled) {
-  if (issue.basis() != v1::BASIS_REEXPORT || !issue.origin().empty() || !ledger::listed_origins(issue).empty() ||
-      !is_in_force(state, RulesFeature::kOriginSets))
+  if (issue.basis() != v1::BASIS_REEXPORT || states_origin(issue) || !is_in_force(state, RulesFeature::kOriginSets))
     return;
   const auto origins = origins_of_sources(state, issue);
   if (!origins) return;
@@ -161,11 +160,9 @@ Completed complete(const StateReader& state, TimeMs ledger_time, const Office& o
   const Descriptor& type = *content->kind->type;
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor& field = *type.field(index);
-    const std::string name = json_name(field);
-    const json::value* written = typed.if_contains(name);
-    if (field_option(field).default_() == v1::FieldOption::NOTHING || !is_empty(*content->message, field) ||
-        (written != nullptr && !written->is_null()))
+    if (field_option(field).default_() == v1::FieldOption::NOTHING || !is_omitted(*content->message, field, typed))
       continue;
+    const std::string name = json_name(field);
     if (!message) {
       message.reset(content->message->New());
       message->CopyFrom(*content->message);

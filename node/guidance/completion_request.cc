@@ -9,11 +9,13 @@
 #include "node/guidance/completion.h"
 #include "node/guidance/concerns/advice.h"
 #include "node/guidance/dry_run.h"
+#include "node/guidance/empty_field.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rows/usual_in_file.h"
 #include "node/guidance/warnings/quorum_warning.h"
+#include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
@@ -64,8 +66,17 @@ v1::Event event_without_prices(const EventContent& event) {
   return make_event(*message);
 }
 
+/// Returns the event as JSON in which a typed 0 stays, so that completing it again does not fill in a default.
+json::object completed_to_json(const v1::Event& event, const json::object& typed) {
+  const auto content = open_event(event);
+  if (!content) return event_to_json(event);
+  json::object object{{"action", content->kind->name}};
+  for (auto& [name, value] : with_typed_zeros(*content->message, typed)) object[name] = std::move(value);
+  return object;
+}
+
 const PrintedRow* printed_row_in(const TypedEvent& one) {
-  return one.row && one.row->printed ? &*one.row->printed : nullptr;
+  return one.row && one.row->facts.printed ? &*one.row->facts.printed : nullptr;
 }
 
 bool states_a_price(const TypedEvent& one) {
@@ -75,6 +86,11 @@ bool states_a_price(const TypedEvent& one) {
     return content && !find_plaintext_price(*content->kind, *content->message).empty();
   };
   const PrintedRow* printed = printed_row_in(one);
+  if (one.row && one.row->facts.stated) {
+    const v1::CertificateRecord& stated = *one.row->facts.stated;
+    const auto is_priced = [](const auto& goods) { return goods.value_cents() != 0; };
+    if (is_priced(stated) || std::ranges::any_of(stated.hs_lines(), is_priced)) return true;
+  }
   return has_price(one.event) || (printed != nullptr && has_price(printed->record));
 }
 
@@ -102,7 +118,8 @@ class RequestCompleter {
         request_(request),
         now_(context.status.ledger_time),
         is_confidential_(has_confidential_values(context.state)),
-        repeats_(context.tables, request.events.size()) {
+        repeats_(context.tables, request.events.size()),
+        traders_(context.list_records) {
     if (const auto record = revealed_.get("key/" + request.key)) signer_.ParseFromString(*record);
     party_ = is_party_code(request.key) ? request.key : signer_.party();
     std::vector<const v1::Event*> events;
@@ -124,8 +141,8 @@ class RequestCompleter {
 
   Result<json::object> entry_for(const TypedEvent& one) {
     if (!one.row) return entry_for_event(one);
-    if (printed_row_in(one) != nullptr && one.event) return entry_for_printed_row(one);
-    TRY_ASSIGN(json::object entry, one.event ? entry_for_listed_event(one) : entry_for_event(one));
+    if (one.event) return entry_for_row(one, *one.row);
+    TRY_ASSIGN(json::object entry, entry_for_event(one));
     entry["plan"] = plan_to_json({});
     return entry;
   }
@@ -140,45 +157,51 @@ class RequestCompleter {
     return entry;
   }
 
-  /// Returns the entry for a row of a register of imports. REQUIRES: its event is a receipt.confirm.
-  Result<json::object> entry_for_printed_row(const TypedEvent& one) {
-    using Step = PrintedRowPlan::Step;
-    const PrintedRow& printed = *printed_row_in(one);
-    const auto next_step = [&] {
-      return plan_printed_row(revealed_, now_, party_, one.event->receipt_confirm(), printed);
-    };
-    PrintedRowPlan plan = next_step();
+  /// Returns the entry for a row of a register. REQUIRES: its event is well-formed.
+  Result<json::object> entry_for_row(TypedEvent one, RowDetails row) {
+    using Step = RowPlan::Step;
+    const std::string number = event_certificate_number(*one.event);
+    recorded_.bind_number(party_, *one.event);
+    const auto next_step = [&] { return plan_row(revealed_, now_, party_, *one.event, row.facts); };
+    RowPlan plan = next_step();
     std::optional<json::object> record;
-    if (plan.step == Step::kRecord) {
-      TRY_ASSIGN(record, entry_for_event({one.row->typed_record, printed.record}));
+    if (plan.step == Step::kRecord && row.facts.printed) {
+      TRY_ASSIGN(record, entry_for_event({row.typed_record, row.facts.printed->record, RowDetails()}));
+      row.facts.has_made_record = true;
       if (const json::value* refusal = record->if_contains("refusal")) {
         json::object entry = unsent_entry(one, "refusal", *refusal);
         entry["plan"] = plan_to_json({Step::kReject});
         return entry;
       }
-      if (PrintedRowPlan after = next_step(); after.step != Step::kConfirm) plan = std::move(after);
+      if (RowPlan after = next_step(); after.step != Step::kSend) plan = std::move(after);
     }
     const bool is_left_out = plan.step == Step::kHold || plan.step == Step::kReject;
-    TRY_ASSIGN(json::object entry,
-               is_left_out ? unsent_entry(one, "refusal", refusal_to_json(plan.cause)) : entry_for_event(one));
+    TRY_ASSIGN(json::object entry, is_left_out ? unsent_entry(one, "refusal", refusal_to_json(plan.cause))
+                                               : entry_for_listed_event(one, plan.comparison));
+    if (text_at(entry.at("event").get_object(), "number") != text_at(one.typed, "number") &&
+        event_certificate_number(*one.event) != number)
+      entry.at("filled").get_array().emplace_back("number");
     if (record) entry["record"] = *std::move(record);
     entry["plan"] = plan_to_json(plan);
     return entry;
   }
 
-  /// Returns the entry for any other well-formed row. The rules would accept some events again, so it looks them up.
-  Result<json::object> entry_for_listed_event(TypedEvent one) {
-    const std::string number = event_certificate_number(*one.event);
-    recorded_.bind_number(party_, *one.event);
-    const auto claim = [&] { return changes_recording(*one.event) && recorded_.claim(revealed_, party_, *one.event); };
-    if (claim()) return unsent_entry(one, "on_ledger", true);
-    TRY_ASSIGN(json::object entry, entry_for_event(one));
+  /// Returns the entry for a row's well-formed event. The rules would accept some events again, so it looks them up.
+  Result<json::object> entry_for_listed_event(const TypedEvent& one, Comparison& comparison) {
+    const auto claim = [&] {
+      return changes_recording(*one.event) && recorded_.claim(revealed_, party_, *one.event, one.typed);
+    };
+    if (claim()) {
+      comparison.uncompared.merge(find_on_ledger(revealed_, *one.event, party_).comparison.uncompared);
+      return unsent_entry(one, "on_ledger", true);
+    }
+    TRY_ASSIGN(json::object entry, entry_for_event(one, &comparison));
     if (!entry.contains("refusal")) claim();
-    if (event_certificate_number(*one.event) != number) entry.at("filled").get_array().emplace_back("number");
     return entry;
   }
 
-  Result<json::object> entry_for_event(const TypedEvent& one) {
+  /// If the event repeats one on the ledger, adds the result of comparing them to `comparison`, unless that is null.
+  Result<json::object> entry_for_event(const TypedEvent& one, Comparison* comparison = nullptr) {
     if (!one.event) return unsent_entry(one, "refusal", refusal_to_json(one.event.error()));
     const Office office{.holder = signer_.holder(),
                         .day = request_.day,
@@ -187,16 +210,18 @@ class RequestCompleter {
     const Completed completed = complete(revealed_, now_, office, *one.event, one.typed);
     json::array filled;
     for (const auto& field : completed.filled) filled.emplace_back(field.key());
-    Advice advice = advise({.state = revealed_,
-                            .signer = {party_, now_, request_.keeps_consignee_name},
-                            .usual = [this](const std::string& exporter) { return usual_for(exporter); },
-                            .audience = audience(),
-                            .whole_state = &pending_,
-                            .is_weight_copied = completed.filled.contains("carats"),
-                            .repeats = &repeats_},
-                           completed.event);
+    Advice advice =
+        advise({.state = revealed_,
+                .signer = {party_, now_, request_.keeps_consignee_name || (one.row && one.row->keeps_consignee_name)},
+                .usual = [this](const std::string& exporter) { return usual_for(exporter); },
+                .audience = audience(),
+                .whole_state = &pending_,
+                .is_weight_copied = completed.filled.contains("carats"),
+                .repeats = &repeats_,
+                .traders = &traders_},
+               completed.event);
     if (auto warning = warning_about_quorum(completed.event)) advice.warnings.push_back(*std::move(warning));
-    json::object entry{{"event", event_to_json(completed.event)}, {"filled", std::move(filled)}};
+    json::object entry{{"event", completed_to_json(completed.event, one.typed)}, {"filled", std::move(filled)}};
     add_to_json(advice, entry);
 
     const Result<v1::Event> to_sign = is_confidential_ ? encrypt(completed.event, entry) : completed.event;
@@ -206,14 +231,23 @@ class RequestCompleter {
     }
     // A register leaves a stopped row out, so later rows must not see its effects.
     const bool is_left_out = one.row && !advice.stops.empty();
-    Result<void> outcome;
+    // The reader of a register has already turned its cells into codes, so they do not show what the user typed.
+    Result<void> outcome = check_no_name_converted(advice.warnings, one.row ? json::object() : one.typed);
     if (!to_sign)
       outcome = std::unexpected(to_sign.error());
-    else if (request_.dry_run_key)
+    else if (outcome && request_.dry_run_key)
       outcome = apply(*to_sign, *request_.dry_run_key, is_left_out);
-    if (outcome)
+    if (outcome) {
       entry["bytes"] = to_hex(serialize_canonical(*to_sign));
-    else if (request_.dry_run_key && is_repeated(*one.event, completed.event))
+      return entry;
+    }
+    EarlierEvent earlier = request_.dry_run_key ? find_earlier(one, completed.event) : EarlierEvent();
+    if (comparison != nullptr) comparison->uncompared.merge(earlier.comparison.uncompared);
+    if (comparison != nullptr && earlier.explains(reason_name(outcome.error().reason))) {
+      outcome.error().message = earlier.explain(outcome.error().message);
+      comparison->differences = earlier.comparison.differences;
+    }
+    if (earlier.is_same())
       entry["on_ledger"] = true;
     else if (request_.dry_run_key && !context_.status.is_progressing)
       return std::unexpected(stale_node_error(context_.status.why));
@@ -301,7 +335,7 @@ class RequestCompleter {
     TRY_ASSIGN(const EventContent content, open_event(completed));
     const EventKind& kind = *content.kind;
     if (kind.price_fields.empty()) return completed;
-    json::object plaintext = event_to_json(completed);
+    json::object plaintext = entry.at("event").get_object();
     plaintext.erase("encrypted_value");
     entry["plaintext"] = std::move(plaintext);
 
@@ -341,15 +375,15 @@ class RequestCompleter {
     return {};
   }
 
-  /// Returns true if the event was on the ledger before this request.
-  [[nodiscard]] bool is_repeated(const v1::Event& typed, const v1::Event& completed) const {
+  /// Looks for the event on the ledger as it was before this request.
+  [[nodiscard]] EarlierEvent find_earlier(const TypedEvent& one, const v1::Event& completed) const {
     const StateView state([this](std::string_view key) { return shown(context_.state, key); });
-    const auto content = open_event(typed);
+    const auto content = open_event(*one.event);
     const auto resolved = open_event(completed);
-    if (!is_confidential_ || !content || !resolved) return is_on_ledger(state, typed, party_);
+    if (!is_confidential_ || !content || !resolved) return find_on_ledger(state, *one.event, party_, one.typed);
     const auto revealed = copy_of(*content);
     reveal_prices(*content->kind, *revealed, opener_for(required_record_key(*resolved)));
-    return is_on_ledger(state, make_event(*revealed), party_);
+    return find_on_ledger(state, make_event(*revealed), party_, one.typed);
   }
 
   const CompletionContext& context_;
@@ -357,6 +391,7 @@ class RequestCompleter {
   const TimeMs now_;
   const bool is_confidential_;
   RepeatFinder repeats_;
+  TraderDirectory traders_;
   StateChanges changes_;
   /// The seeds in the response so far, by commitment. A later event of the request may need their values.
   std::map<std::string, std::string> seeds_;

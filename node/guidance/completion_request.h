@@ -17,6 +17,7 @@
 #include "node/guidance/next_block.h"
 #include "node/guidance/rows/row_request.h"
 #include "node/guidance/warnings/repeat_finder.h"
+#include "node/guidance/warnings/trader_directory.h"
 #include "node/guidance/warnings/warnings.h"
 #include "node/ledger/rules.h"
 #include "proto/base/error.h"
@@ -92,6 +93,8 @@ struct CompletionContext {
   const StateReader* proven_state = nullptr;
   /// The traders' messages, if the sender is an officer of the node's government.
   decltype(Audience::messages) messages = {};
+  /// Finds the registered traders. It is empty if the sender may not list them.
+  RecordLister list_records = {};
 };
 
 /// Returns {"events": [{"event": {...}, "filled": ["usd"], "doubts": [...]}, ...]}. "event" is the event to sign,

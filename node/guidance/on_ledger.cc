@@ -2,18 +2,23 @@
 
 #include <google/protobuf/message.h>
 
+#include <absl/strings/str_cat.h>
 #include <algorithm>
 #include <array>
 #include <ranges>
-#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/empty_field.h"
 #include "node/guidance/verdicts/certificate_ids.h"
+#include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/transaction.h"
+#include "proto/base/reason.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
@@ -41,16 +46,15 @@ std::string name_in_record(std::string_view event, const std::string& name) {
   return is_received ? "received_" + name : name;
 }
 
-/// Returns false if the certificate has no value to compare with the event's field. Only the history has the reason for
-/// a late shipment or receipt, and older rules versions stored no date for them.
-bool is_stored(const v1::CertificateRecord& certificate, std::string_view event, std::string_view name) {
+/// Returns false for the date of a shipment or receipt under the older rules versions, which stored none.
+bool is_stored(const v1::CertificateRecord& certificate, std::string_view name) {
   if (name == "ship_date") return certificate.ship_day() != 0;
-  if (name == "receipt_date") return certificate.receipt_day() != 0;
-  return name != "late_cause" || event == "cert.issue" || event == kRecord;
+  return name != "receipt_date" || certificate.receipt_day() != 0;
 }
 
-/// Returns true if only the history stores the field. The rules may append a further cause to it.
-bool is_kept_in_history(std::string_view name) {
+/// Returns true if only the history stores the field.
+bool is_kept_in_history(std::string_view event, std::string_view name) {
+  if (name == "late_cause") return event != "cert.issue" && event != kRecord;
   return name == "cause" || name == "duplicate_cause" || name == "text";
 }
 
@@ -61,10 +65,21 @@ bool is_undone(const v1::CertificateRecord& certificate, std::string_view event)
   return event == kRecord && certificate.state() == v1::CERTIFICATE_STATE_VOIDED;
 }
 
-/// Returns a list of origins as a record stores it: sorted, and without repetitions.
-json::value sorted_origins(const json::value& origins) {
-  const auto codes = json::value_to<std::set<std::string>>(origins);
-  return json::array(codes.begin(), codes.end());
+/// Returns the origins that the event gives its certificate.
+ledger::OriginSet origins_after(const v1::Event& event, const v1::CertificateRecord& certificate) {
+  ledger::OriginSet origins = ledger::origins_of(certificate);
+  if (event.has_certificate_issue()) {
+    // Only a rules version that stores a list of origins takes them from the sources.
+    const v1::CertificateIssue& issue = event.certificate_issue();
+    if (states_origin(issue) || ledger::listed_origins(certificate).empty()) return ledger::origins_of(issue);
+  } else if (v1::CertificateRecordPrinted printed; event.other().UnpackTo(&printed)) {
+    origins = ledger::listed_origins(printed);
+    origins.has_unknown = origins.has_unknown || origins.known.empty();
+  } else if (v1::CertificateAmendRecord amendment; event.other().UnpackTo(&amendment)) {
+    if (!amendment.origins().empty()) origins.known = ledger::listed_origins(amendment).known;
+    origins.has_unknown = origins.has_unknown || amendment.unknown_origin();
+  }
+  return origins;
 }
 
 /// Removes the dollars from two lists of goods lines, unless both have them.
@@ -78,57 +93,85 @@ void drop_unknown_prices(json::value& typed, json::value& kept) {
     for (json::value& line : lines->get_array()) line.get_object().erase("usd");
 }
 
-bool matches_record(const EventContent& event, const v1::CertificateRecord& certificate) {
+Comparison compare_event_fields(const EventContent& event, const json::object& typed,
+                                const v1::CertificateRecord& certificate, const v1::HistoryLine& line) {
   const std::string_view kind = event.kind->name;
-  const auto history = std::views::reverse(certificate.history());
-  const auto line = std::ranges::find(history, kind, &v1::HistoryLine::event);
-  if (line == history.end() || is_undone(certificate, kind)) return false;
-  auto event_fields = message_to_json(*event.message);
-  if (auto* origins = event_fields.if_contains("origins")) *origins = sorted_origins(*origins);
+  auto event_fields = with_typed_zeros(*event.message, typed);
   auto record = message_to_json(certificate);
   const bool is_confidential = certificate.has_declared_value();
   if (is_confidential && event_fields.contains("hs") && record.contains("hs"))
     drop_unknown_prices(event_fields.at("hs"), record.at("hs"));
   // Equal amounts have different encrypted values, so only opened amounts are compared.
   const bool is_encrypted = event_fields.erase("encrypted_value") > 0;
+  Comparison result;
   for (int index = 0; index < event.kind->type->field_count(); ++index) {
     const auto& field = *event.kind->type->field(index);
     const std::string name = json_name(field);
+    if (name.contains("origin")) continue;
     const json::value* value = event_fields.if_contains(name);
+    const json::value* kept = record.if_contains(name_in_record(kind, name));
     const bool is_hidden_price = is_confidential && field_option(field).price();
-    if (is_hidden_price && ((value == nullptr && is_encrypted) || !record.contains(name_in_record(kind, name))))
-      continue;
+    if (is_hidden_price && value == nullptr && is_encrypted) continue;
     if (value == nullptr && field_option(field).default_() == v1::FieldOption::AS_DECLARED)
       value = record.if_contains(name);
-    if (value == nullptr || !is_stored(certificate, kind, name)) continue;
-    if (is_kept_in_history(name)) {
-      if (!line->cause().starts_with(text_at(event_fields, name))) return false;
-      continue;
-    }
-    const auto* kept = record.if_contains(name_in_record(kind, name));
-    if (kept == nullptr || *kept != *value) return false;
+    if (value == nullptr) continue;
+    const bool is_zero = event_fields.contains(name) && is_empty(*event.message, field);
+    if (!is_stored(certificate, name) || (is_hidden_price && kept == nullptr && !is_zero))
+      result.uncompared.insert(name);
+    else if (!is_kept_in_history(kind, name))
+      result.compare(name, json_text(*value), kept != nullptr ? json_text(*kept) : is_hidden_price ? "encrypted" : "");
+    // A later import of the same row may add the reason for a delay, which the earlier event did not need.
+    else if (!has_cause(line, json_text(*value)) && (name != "late_cause" || !line.cause().empty()))
+      result.compare(name, json_text(*value), line.cause());
   }
-  return true;
+  return result;
 }
 
 }  // namespace
 
-bool is_on_ledger(const StateReader& state, const v1::Event& event, std::string_view party) {
-  if (std::ranges::find(kComparableEvents, event_name(event)) == kComparableEvents.end()) return false;
+bool EarlierEvent::explains(std::string_view reason) const {
+  constexpr std::array kRepeatReasons{Reason::DUPLICATE_NUMBER, Reason::ALREADY_CONFIRMED, Reason::WRONG_STATE};
+  return !comparison.differences.empty() &&
+         std::ranges::any_of(kRepeatReasons, [&](Reason one) { return reason_name(one) == reason; });
+}
+
+std::string EarlierEvent::explain(const std::string& message) const {
+  return absl::StrCat(message, message.ends_with('.') ? "" : ".", " The row differs from the ledger in ",
+                      comparison.describe(), ". Check the number, then correct or remove the row.");
+}
+
+EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, std::string_view party,
+                            const json::object& typed) {
+  if (std::ranges::find(kComparableEvents, event_name(event)) == kComparableEvents.end()) return {};
   const v1::Event resolved = resolve_numbers_in(state, event, party).event;
   const auto content = open_event(resolved);
-  if (!content) return false;
+  if (!content) return {};
+  const std::string_view kind = content->kind->name;
   const ledger::Transaction records(state);
-  const auto matches = [&](const std::string& id) {
+  const auto find_in = [&](const std::string& id) -> EarlierEvent {
     const auto certificate = records.find<v1::CertificateRecord>(id);
-    return certificate && matches_record(*content, *certificate);
+    if (!certificate || is_undone(*certificate, kind)) return {};
+    const auto history = std::views::reverse(certificate->history());
+    const auto line = std::ranges::find(history, kind, &v1::HistoryLine::event);
+    if (line == history.end()) return {};
+    Comparison comparison = compare_event_fields(*content, typed, *certificate, *line);
+    comparison.compare("origin", origins_after(resolved, *certificate).to_string(),
+                       ledger::origins_of(*certificate).to_string());
+    return {true, std::move(comparison)};
   };
   const std::string number = event_certificate_number(resolved);
-  if (content->kind->name != kRecord) return matches(number);
+  if (kind != kRecord) return find_in(number);
   const v1::RecordingsRecord recordings = ledger::recordings_of(records, number);
-  return std::ranges::any_of(recordings.entries(), [&](const v1::Recording& entry) {
-    return entry.importer() == party && matches(entry.id());
-  });
+  EarlierEvent best;
+  for (const v1::Recording& entry : recordings.entries()) {
+    EarlierEvent found = entry.importer() == party ? find_in(entry.id()) : EarlierEvent();
+    if (found.exists && !best.is_same()) best = std::move(found);
+  }
+  return best;
+}
+
+bool has_cause(const v1::HistoryLine& line, const std::string& cause) {
+  return cause.empty() || absl::StrCat("; ", line.cause(), "; ").contains(absl::StrCat("; ", cause, "; "));
 }
 
 bool repeats_correction(const StateReader& state, const v1::Event& event) {
@@ -139,14 +182,14 @@ bool repeats_correction(const StateReader& state, const v1::Event& event) {
     return a.code() == b.code() && a.weight_centicarats() == b.weight_centicarats() &&
            a.value_cents() == b.value_cents();
   };
-  const auto has_cause = [&](const v1::HistoryLine& line) {
+  const auto is_this_correction = [&](const v1::HistoryLine& line) {
     return line.event() == event_name(event) && line.cause() == correction.cause();
   };
   return certificate && certificate->has_declared_value() && certificate->value_cents() != 0 &&
          certificate->value_cents() == correction.value_cents() &&
          certificate->weight_centicarats() == correction.weight_centicarats() &&
          std::ranges::equal(certificate->hs_lines(), correction.hs_lines(), is_same_line) &&
-         std::ranges::any_of(certificate->history(), has_cause);
+         std::ranges::any_of(certificate->history(), is_this_correction);
 }
 
 }  // namespace kimberlite::guidance

@@ -2,22 +2,43 @@
 // The ledger rejects the duplicate, but the user need not fix anything. Thread-safe if the state reader is.
 #pragma once
 
+#include <boost/json.hpp>
+#include <optional>
+#include <string>
 #include <string_view>
 
 #include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/rows/comparison.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
 
-/// Returns true if the certificate's history has an event of this kind, and the certificate's record matches the fields
-/// of `event`. An empty field is not compared, unless its default is the value that the exporter declared; that value
-/// is then compared. Supports only cert.issue, cert.ship, cert.arrive, receipt.confirm and the events of
-/// kimberlite/v1/recording.proto, and returns false for other events. `party` is the signer's party, without which the
-/// printed number of a recorded certificate is not found.
+/// The result of looking for an event in the history of its certificate.
+struct EarlierEvent {
+  bool exists = false;  ///< True if the history has an event of this kind that was not undone.
+  Comparison comparison = {};
+
+  [[nodiscard]] bool is_same() const { return exists && comparison.differences.empty(); }
+  /// Returns true if the differences are why a row that the rules refuse with this reason code is not skipped.
+  [[nodiscard]] bool explains(std::string_view reason) const;
+  /// Returns the message of such a refusal, followed by the differences and the fix.
+  [[nodiscard]] std::string explain(const std::string& message) const;
+};
+
+/// Compares the fields of `event` with its certificate's record. An omitted field is not compared, unless its default
+/// is the value that the exporter declared; that value is then compared. A figure that is 0 in `typed`, the JSON from
+/// which the event was parsed, is not omitted. Finds only cert.issue, cert.ship, cert.arrive, receipt.confirm and the
+/// events of kimberlite/v1/recording.proto. `party` is the signer's party, without which the printed number of a
+/// recorded certificate is not found. `state` must show only what the signer may read, because the result quotes it.
 ///
 /// Confidential prices are compared only if both the event and `state` have them in plaintext. For a reader who cannot
 /// open a value, the result therefore does not depend on the price.
-bool is_on_ledger(const StateReader& state, const v1::Event& event, std::string_view party = {});
+EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, std::string_view party = {},
+                            const boost::json::object& typed = {});
+
+/// Returns true if `cause` is empty, or is one of the causes that the rules have joined in a line of the history.
+bool has_cause(const v1::HistoryLine& line, const std::string& cause);
 
 /// Returns true if the completed event is a cert.correct that a certificate with a confidential value already reflects.
 /// The rules would accept it again, with a new seed. Returns false unless `state` has the price in plaintext.

@@ -6,6 +6,8 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/empty_field.h"
+#include "node/guidance/on_ledger.h"
 #include "node/guidance/rows/references.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/origin_set.h"
@@ -61,7 +63,11 @@ void RecordedLines::bind_number(const std::string& party, v1::Event& event) cons
       with_references(event, [&](const std::string& named) { return named == number ? ids->second.back() : named; });
 }
 
-bool RecordedLines::claim(const StateReader& state, const std::string& party, const v1::Event& event) {
+bool RecordedLines::claim(const StateReader& state, const std::string& party, const v1::Event& event,
+                          const boost::json::object& typed) {
+  // No record has a figure of 0, and the comparisons below would take it for an omitted one.
+  const auto content = open_event(event);
+  if (!content || with_typed_zeros(*content->message, typed) != message_to_json(*content->message)) return false;
   if (v1::CertificateRecordPrinted printed; event.other().UnpackTo(&printed))
     return claim_record(state, party, printed);
   const std::vector<std::string> ids = resolve_number(state, event_certificate_number(event), party);
@@ -83,8 +89,7 @@ bool RecordedLines::claim_record(const StateReader& state, const std::string& pa
   for (const v1::Recording& entry : recordings.entries()) {
     if (entry.importer() != party || claimed_.contains(entry.id())) continue;
     const auto record = records.find<v1::CertificateRecord>(entry.id());
-    if (!record || record->history().empty() || !record->history(0).cause().starts_with(event.duplicate_cause()))
-      continue;
+    if (!record || record->history().empty() || !has_cause(record->history(0), event.duplicate_cause())) continue;
     // An amendment replaces the figures that the line states.
     const bool is_amended = record->revision() > 1 && amended_numbers_.contains(event.number());
     if (!is_amended && !differing_field(event, *record).empty()) continue;
@@ -99,7 +104,7 @@ bool RecordedLines::claim_amendment(const v1::CertificateRecord& record, const v
   const auto is_amendment = [](const v1::HistoryLine& line) { return line.event() == "cert.amend_record"; };
   const auto& history = record.history();
   for (int at = 0; at < history.size(); ++at) {
-    if (!is_amendment(history[at]) || !history[at].cause().starts_with(event.cause())) continue;
+    if (!is_amendment(history[at]) || !has_cause(history[at], event.cause())) continue;
     // Only the last amendment's figures are stored. An earlier one counts only if this file also made the record.
     const bool is_last = std::none_of(history.begin() + at + 1, history.end(), is_amendment);
     const bool is_same = is_last ? first_difference(event, record).empty() : claimed_.contains(record.number());

@@ -5,6 +5,7 @@
 // these lines are looked up before they are sent. Not thread-safe.
 #pragma once
 
+#include <boost/json.hpp>
 #include <map>
 #include <set>
 #include <string>
@@ -39,7 +40,9 @@ class RecordedLines {
   void bind_number(const std::string& party, v1::Event& event) const;
   /// Returns true if the ledger reflects the event. Each record and amendment answers for one line only. Call it for
   /// the lines about one number in file order, and again after the event was accepted. REQUIRES: changes_recording().
-  bool claim(const StateReader& state, const std::string& party, const v1::Event& event);
+  /// `typed` is the JSON from which the event was parsed.
+  bool claim(const StateReader& state, const std::string& party, const v1::Event& event,
+             const boost::json::object& typed);
 
  private:
   bool claim_record(const StateReader& state, const std::string& party, const v1::CertificateRecordPrinted& event);

@@ -4,11 +4,34 @@
 #include <string_view>
 #include <utility>
 
+#include "node/guidance/empty_field.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/json_object.h"
 #include "proto/text/event_json.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::guidance {
+namespace {
+
+Result<bool> row_flag(const boost::json::object& row, const std::string& key, const std::string& place) {
+  const auto* flag = row.if_contains(key);
+  if (flag != nullptr && !flag->is_bool())
+    return fail(Reason::BAD_REQUEST, place + "." + key, "expected true or false, without quotes");
+  return flag != nullptr && flag->get_bool();
+}
+
+Result<v1::CertificateRecord> parse_stated(const boost::json::value& fields, const std::string& place) {
+  if (!fields.is_object())
+    return fail(Reason::BAD_REQUEST, place, R"(expected some fields of a certificate, such as {"parcels":2})");
+  v1::CertificateRecord stated;
+  if (const auto parsed = message_from_json(fields.get_object(), stated); !parsed)
+    return fail(Reason::BAD_REQUEST, place + "." + parsed.error().field, parsed.error().message);
+  if (with_typed_zeros(stated, fields.get_object()) != message_to_json(stated))
+    return fail(Reason::BAD_REQUEST, place, "no certificate declares a figure of 0. Correct the figure, or omit it.");
+  return stated;
+}
+
+}  // namespace
 
 Result<RowDetails> parse_row_details(const boost::json::value& row, const std::string& place) {
   const boost::json::object* object = row.if_object();
@@ -19,28 +42,32 @@ Result<RowDetails> parse_row_details(const boost::json::value& row, const std::s
     if (!day) return fail(Reason::BAD_REQUEST, place + ".day", "expected a date such as 2007-01-31");
     details.day = *day;
   }
-  const auto* flag = object->if_contains("has_declared_weight");
-  if (flag != nullptr && !flag->is_bool())
-    return fail(Reason::BAD_REQUEST, place + ".has_declared_weight", "expected true or false, without quotes");
+  TRY_ASSIGN(const bool has_declared_weight, row_flag(*object, "has_declared_weight", place));
+  TRY_ASSIGN(details.keeps_consignee_name, row_flag(*object, "consignee_named", place));
+  if (const auto* stated = object->if_contains("stated")) {
+    TRY_ASSIGN(auto fields, parse_stated(*stated, place + ".stated"));
+    details.facts.stated = std::move(fields);
+  }
   if (const auto* record = object->if_contains("record")) {
     if (!record->is_object() || text_at(record->get_object(), "action") != "cert.record")
       return fail(Reason::BAD_REQUEST, place + ".record", R"(expected an object with "action":"cert.record")");
     details.typed_record = record->get_object();
-    details.printed = PrintedRow{event_from_json(details.typed_record), flag != nullptr && flag->get_bool()};
+    details.facts.printed = PrintedRow{event_from_json(details.typed_record), has_declared_weight};
   } else if (const auto* stated = object->if_contains("record_fault")) {
     const boost::json::object* fault = stated->if_object();
     const auto reason = fault == nullptr ? std::nullopt : reason_from_name(text_at(*fault, "reason"));
     if (!reason)
       return fail(Reason::BAD_REQUEST, place + ".record_fault",
                   R"(expected an object with "reason", "field" and "message", as /v1/register returns it)");
-    details.printed = PrintedRow{fail(*reason, text_at(*fault, "field"), text_at(*fault, "message"))};
+    details.facts.printed = PrintedRow{fail(*reason, text_at(*fault, "field"), text_at(*fault, "message"))};
   }
   return details;
 }
 
-boost::json::object plan_to_json(const PrintedRowPlan& plan) {
+boost::json::object plan_to_json(const RowPlan& plan) {
   constexpr std::array<std::string_view, 4> kStepNames{"send", "record", "hold", "reject"};
   boost::json::object object{{"step", kStepNames.at(static_cast<std::size_t>(std::to_underlying(plan.step)))}};
+  plan.comparison.add_to(object);
   if (plan.why.empty()) return object;
   object["why"] = plan.why;
   object["values"] = plan.values;

@@ -6,24 +6,26 @@
 #include <optional>
 #include <string>
 
-#include "node/guidance/rows/printed_row.h"
+#include "node/guidance/rows/row_plan.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::guidance {
 
 /// What a line of /v1/register states besides its event.
 struct RowDetails {
-  std::optional<PrintedRow> printed = {};  ///< Set in a register of imports.
-  boost::json::object typed_record = {};   ///< The JSON from which `printed->record` was parsed.
-  std::optional<std::int32_t> day = {};    ///< The date that the file gives for the row, in days since 1970-01-01.
+  RowFacts facts = {};
+  boost::json::object typed_record = {};  ///< The JSON from which `facts.printed->record` was parsed.
+  bool keeps_consignee_name = false;      ///< As in SigningParty.
+  std::optional<std::int32_t> day = {};   ///< The date that the file gives for the row, in days since 1970-01-01.
 };
 
-/// Reads the keys "record", "record_fault", "has_declared_weight" and "day", and ignores all others. Fails with
-/// BAD_REQUEST, and a field that begins with `place`, if one has the wrong form. A cert.record event with a malformed
-/// field only makes its own row fail.
+/// Reads the keys "record", "record_fault", "has_declared_weight", "stated", "consignee_named" and "day", and ignores
+/// all others. Fails with BAD_REQUEST, and a field that begins with `place`, if one has the wrong form. A cert.record
+/// event with a malformed field only makes its own row fail.
 Result<RowDetails> parse_row_details(const boost::json::value& row, const std::string& place);
 
-/// Returns {"step": "send", "record", "hold" or "reject"}, with "why" and "values" if the plan has them.
-boost::json::object plan_to_json(const PrintedRowPlan& plan);
+/// Returns {"step": "send", "record", "hold" or "reject"}, with "why" and "values" if the plan has them, and the
+/// keys of Comparison::add_to().
+boost::json::object plan_to_json(const RowPlan& plan);
 
 }  // namespace kimberlite::guidance

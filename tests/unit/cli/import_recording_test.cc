@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <absl/strings/str_replace.h>
+#include <functional>
 #include <limits>
 #include <sstream>
 #include <string>
@@ -13,10 +15,13 @@
 #include "cli/import/earlier_versions.h"
 #include "cli/import/importer.h"
 #include "cli/import/line_completion.h"
+#include "cli/import/review/review_text.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/genesis_state.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
+#include "proto/messages/schema.h"
+#include "proto/text/message_json.h"
 #include "tests/unit/cli/memory_backend.h"
 #include "tests/world/events.h"
 #include "tests/world/keys.h"
@@ -59,13 +64,14 @@ class ImportOfRecordings : public ::testing::Test {
     if (file.reading && file.reading->has_blocking_questions()) return file.reading->questions.front().text;
     for (const registers::ImportLine& line : file.lines)
       EXPECT_EQ(shape_fault(line, party).has_value(), line.fault.has_value()) << line.number;
+    if (after_reading_) after_reading_(file);
     if (journal_name.empty()) file.digest = sha256(std::to_string(++imports_));
     const auto path = ImportJournal::path_of(folder_.path() / "imports", journal_name, file.digest, genesis_.chain_id);
     auto journal = journal_name.empty() ? ImportJournal::open_read_only(path, file.digest, genesis_.chain_id).value()
                                         : ImportJournal::open(path, file.digest, genesis_.chain_id).value();
     if (!journal_name.empty()) carried_over_ = carry_over_accepted(journal, file, party, genesis_.chain_id)->events;
     Importer importer(genesis_, wallet_, ledger_, [](const std::string&) { return std::nullopt; }, journal, ledger_.now,
-                      {.default_actor = party, .despite = despite_});
+                      {.default_actor = party, .despite = despite_, .reviewed_rows = 2});
     report_ = importer.run(file, [](std::uint64_t) {});
     if (importer.stopped_by()) return "stopped";
     std::string result = absl::StrCat(report_.accepted, " accepted, ", report_.on_ledger + report_.resumed, " known, ",
@@ -124,6 +130,7 @@ class ImportOfRecordings : public ::testing::Test {
   InterruptedBackend ledger_;
   registers::ReadingOptions reading_;
   std::vector<std::string> despite_;
+  std::function<void(ImportFile&)> after_reading_;
   ImportReport report_;
   std::uint64_t carried_over_ = 0;
 
@@ -226,10 +233,13 @@ TEST_F(ImportOfRecordings, SignsForTheSideThatIsNotConnected) {
 TEST_F(ImportOfRecordings, OneRegisterConfirmsIssuedCertificatesAndRecordsPrintedOnes) {
   export_from_botswana("BW-0000001", "IN");
   const std::string text = import_register(
-      "BW-0000001,no date,10.00,100.00,1,,,\n"
+      "BW-0000001,,10.00,100.00,1,,,\n"
       "AO-0000001,2007-01-05,20.00,900.00,2,710231,\"Angola, Namibia\",IN-TRADER-01\n"
       "BW-0000002,2007-01-05,10.00,100.00,1,710231,BW,IN-TRADER-01\n"
       "AO-0000002,2007-01-05,5.00,900.00,1,710231,,IN-TRADER-01\n");
+  EXPECT_EQ(run_import(import_register("BW-0000001,no date,10.00,100.00,1,,,\n")),
+            "0 accepted, 0 known, 0 recorded, 0 held; 2 BAD_DATES issue_date")
+      << "a cell that cannot be compared";
   const std::string failures = "; 4 UNKNOWN_CERTIFICATE number; 5 BAD_REQUEST origin";
   EXPECT_EQ(run_import(text), "2 accepted, 0 known, 1 recorded, 0 held" + failures);
   EXPECT_EQ(run_import(text), "2 accepted, 2 known, 0 recorded, 0 held" + failures);
@@ -347,6 +357,123 @@ TEST_F(ImportOfRecordings, ReportsAStoppedRowAsRefusedOrKnownIfTheRulesRefuseIt)
             "1 accepted, 1 known, 0 recorded, 0 held; 2 EXCESS_OVER_TOLERANCE carats");
   EXPECT_EQ(report_.stopped, 0);
   EXPECT_TRUE(ledger_.state == before);
+}
+
+TEST_F(ImportOfRecordings, ComparesEveryColumnOfARowWithAnIssuedOrRecordedCertificate) {
+  struct Change {
+    const char* cell;
+    const char* changed;
+    const char* difference;
+  };
+  const std::vector<Change> changes{
+      {"2007-01-10", "2007-01-09", "issue_date (row: 2007-01-09; ledger: 2007-01-10)"},
+      {"2007-02-20", "2007-02-21", "expiry_date (row: 2007-02-21; ledger: 2007-02-20)"},
+      {"710231", "710221", "hs (row: 710221; ledger: 710231)"},
+      {"Botswana", "Botswana; mixed", "origin (row: BW, unknown; ledger: BW)"},
+      {"TRADER-01", "TRADER-02", "importer_trader (row: IN-TRADER-02; ledger: IN-TRADER-01)"},
+      {"S2;S1", "S1", "seals (row: S1; ledger: S1, S2)"},
+      {",10.00,", ",11.00,", "declared_carats (row: 11.00; ledger: 10.00)"},
+      {",100.00,", ",101.00,", "declared_usd (row: 101.00; ledger: 100.00)"},
+      {",1\n", ",2\n", "declared_parcels (row: 2; ledger: 1)"}};
+  const std::string details =
+      goods("10.00") + R"(,"issue_date":"2007-01-10","expiry_date":"2007-02-20","importer_trader":"IN-TRADER-01")";
+  const std::string seals = R"(,"seals":["S1","S2"])";
+  ASSERT_EQ(run_import(line_of("cert.issue", "BW-0000001",
+                               details + R"(,"basis":"production","origin":"BW","importer":"IN")") +
+                           line_of("cert.ship", "BW-0000001", seals),
+                       "BW"),
+            "2 accepted, 0 known, 0 recorded, 0 held");
+  ASSERT_EQ(run_import(line_of("cert.record", "AO-0000001", details + seals + R"(,"origins":["BW"])")),
+            "1 accepted, 0 known, 0 recorded, 0 held");
+  const std::vector<std::string> keys{
+      "number", "issue_date", "expiry_date", "hs",      "origin",          "importer_trader", "seals",
+      "cause",  "carats",     "usd",         "parcels", "declared_carats", "declared_usd",    "declared_parcels"};
+  registers::RegisterMap map;
+  map.event = "receipt.confirm";
+  for (const std::string& key : keys) map.columns.emplace_back(key, key);
+  reading_.saved = [&](const std::string&) { return registers::SavedMaps{map, {}}; };
+  for (const std::string number : {"BW-0000001", "AO-0000001"}) {
+    const std::string text =
+        absl::StrJoin(keys, ",") + "\n" + number +
+        ",2007-01-10,2007-02-20,710231,Botswana,IN-TRADER-01,S2;S1,seen,9.00,90.00,1,10.00,100.00,1\n";
+    // The second round finds the receipt in a journal and on the ledger.
+    for (const char* known : {"0", "1"}) {
+      for (const auto& [cell, changed, difference] : changes)
+        // The console of release 0.4.0 sends only the record, whose rows no journal has.
+        for (const bool has_only_record : {false, true}) {
+          after_reading_ = [has_only_record](ImportFile& file) {
+            if (has_only_record) file.lines.at(0).stated.clear();
+          };
+          ASSERT_THAT(run_import(absl::StrReplaceAll(text, {{cell, changed}}), "IN", has_only_record ? "" : number),
+                      ::testing::StartsWith("0 accepted, 0 known"))
+              << difference;
+          EXPECT_THAT(report_.differing.at(0).message, ::testing::HasSubstr(absl::StrCat(" in ", difference, ". ")));
+        }
+      after_reading_ = nullptr;
+      EXPECT_EQ(run_import(text, "IN", number), absl::StrCat("1 accepted, ", known, " known, 0 recorded, 0 held"));
+    }
+  }
+}
+
+TEST_F(ImportOfRecordings, ComparesTheRowsOfOtherEventsAndNamesWhatTheLedgerLacks) {
+  export_from_botswana("BW-0000001", "IN");
+  reading_.event = "cert.arrive";
+  EXPECT_EQ(run_import("number,carats,seals\nBW-0000001,12.00,S1\n"),
+            "0 accepted, 0 known, 0 recorded, 0 held; 2 BAD_REQUEST carats");
+  EXPECT_EQ(run_import("number,carats,seals\nBW-0000001,10.00,S1\n"), "1 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(report_.to_json().at("uncompared"), boost::json::parse(R"({"seals":1})"));
+}
+
+TEST_F(ImportOfRecordings, NeverSkipsAChangedLineAsKnown) {
+  const std::string record = record_line("AO-0000001", R"(,"unknown_origin":true)");
+  const std::string receipt = line_of("receipt.confirm", "AO-0000001", R"(,"carats":"10.00","cause":"no trader")");
+  const std::string issue =
+      line_of("cert.issue", "IN-0000001",
+              goods("4.00") + R"(,"basis":"reexport","importer":"AO","origins":["AO"],"unknown_origin":true,)"
+                              R"("sources":[{"number":"AO-0000001","carats":"4.00"}])");
+  ASSERT_EQ(run_import(record + receipt + issue, "IN", "week"), "3 accepted, 0 known, 0 recorded, 0 held");
+  const auto refusal = [&](const std::string& line, const char* text, const char* changed) {
+    EXPECT_THAT(run_import(absl::StrReplaceAll(line, {{text, changed}}), "IN", "week"),
+                ::testing::StartsWith("0 accepted, 0 known"))
+        << line << changed;
+    return report_.differing.at(0).message;
+  };
+  for (const std::string& line : {record, issue})
+    EXPECT_THAT(refusal(line, R"(,"unknown_origin":true)", ""),
+                ::testing::HasSubstr("origin (row: AO; ledger: AO, unknown)"));
+  EXPECT_THAT(refusal(receipt, "no trader", "no"), ::testing::HasSubstr("cause (row: no; ledger: no trader)"));
+  refusal(receipt, "10.00", "0");
+  refusal(record, R"("parcels":1)", R"("parcels":0)");
+
+  after_reading_ = [](ImportFile& file) { file.lines.at(2).event->mutable_certificate_issue()->add_origins("NA"); };
+  EXPECT_EQ(run_import(record + receipt + issue, "IN", "week"),
+            "2 accepted, 2 known, 0 recorded, 0 held; 3 DUPLICATE_NUMBER number")
+      << "the same file is now read differently";
+}
+
+TEST_F(ImportOfRecordings, ReviewHasEveryFieldOfEverySignedEventOfTheFirstRows) {
+  std::string rows;
+  for (const char* digit : {"1", "2", "3"})
+    absl::StrAppend(&rows, "AO-000000", digit, ",2007-01-05,1", digit,
+                    ".00,100.00,1,710231,Angola; mixed,IN-TRADER-01\n");
+  ASSERT_EQ(run_import(import_register(rows)), "3 accepted, 0 known, 3 recorded, 0 held");
+  const boost::json::object review = report_.review.to_json();
+  EXPECT_EQ(review.at("next_line"), 4);
+  const boost::json::array& events = review.at("events").as_array();
+  ASSERT_EQ(events.size(), 6);
+  for (const boost::json::value& event : events)
+    for (const FieldHelp& field : fields_of(*event_kind_named(text_at(event.as_object(), "action"))->type))
+      EXPECT_TRUE(event.at("fields").as_object().contains(field.name)) << field.name;
+  EXPECT_EQ(events[0].at("marks").at("expiry_date"), "filled");
+  EXPECT_EQ(events[2].at("marks"), boost::json::parse(R"({"number":"added","body":"filled","exporter":"filled"})"));
+
+  std::ostringstream text;
+  print_signing_review(report_.review, text);
+  for (const char* expected : {"cert.record for these 2 rows", "unknown_origin +yes\n", "body +IN-PORT \\[filled]\n",
+                               "3  AO-0000002 +12.00  710231 12.00 ct 100.00 USD", "left empty +seals, scan_digest",
+                               "receipt.acknowledge, which the import adds", "signed by +IN/IN-TRADER-01\n",
+                               "body: the office whose key signs", "--lines 4\\.\\."})
+    EXPECT_THAT(text.str(), ::testing::ContainsRegex(expected));
 }
 
 TEST(AdmissionKeysOfRecorder, IncludeTheOfficeAndTraderThatOnlyARecordNames) {

@@ -13,7 +13,7 @@ using test::kNumber;
 using test::World;
 
 bool known(const World& world, const test::AnyEvent& input) {
-  return is_on_ledger(world.state(), input.event);
+  return find_on_ledger(world.state(), input.event).is_same();
 }
 
 TEST(OnLedger, MatchesIssueWithTheSameFields) {

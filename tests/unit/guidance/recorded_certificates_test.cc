@@ -250,16 +250,16 @@ TEST_F(RecordedTrade, ARepeatedEventIsRecognized) {
   const auto expect_recognized = [&](const std::string& party, const AnyEvent& input,
                                      const boost::json::object& change) {
     SCOPED_TRACE(event_name(input.event));
-    EXPECT_FALSE(is_on_ledger(world_.state(), input.event, party));
+    EXPECT_FALSE(find_on_ledger(world_.state(), input.event, party).is_same());
     accept(world_, office_key(party), completed(party, input).event);
-    EXPECT_TRUE(is_on_ledger(world_.state(), input.event, party));
-    EXPECT_FALSE(is_on_ledger(world_.state(), with(input, change), party));
+    EXPECT_TRUE(find_on_ledger(world_.state(), input.event, party).is_same());
+    EXPECT_FALSE(find_on_ledger(world_.state(), with(input, change), party).is_same());
   };
   export_to_ao();
   expect_recognized("BW", ledger::record_receipt(world_, kNumber, kWeight - 1), {{"carats", "10000.00"}});
   const v1::Event first = with(ledger::record_printed(world_, kPrinted, "IN"), {{"origins", "NA,AO"}});
   expect_recognized("IN", first, {{"duplicate_cause", "a second document"}});
-  EXPECT_FALSE(is_on_ledger(world_.state(), first, "AE"));
+  EXPECT_FALSE(find_on_ledger(world_.state(), first, "AE").is_same());
   expect_recognized("IN", R"({"action":"cert.amend_record","number":"AO-0000123","carats":"5.00","cause":"typo"})",
                     {{"carats", "6.00"}});
   expect_recognized("IN", ledger::confirm_alone(kPrinted, "IN", 500), {{"carats", "4.00"}});
@@ -268,7 +268,8 @@ TEST_F(RecordedTrade, ARepeatedEventIsRecognized) {
   expect_recognized("IN", R"({"action":"cert.answer_contest","number":"AO-0000123","text":"checked"})",
                     {{"text", "other"}});
   expect_recognized("AO", ledger::attest(kPrinted, 500, 2), {{"revision", 1}});
-  EXPECT_FALSE(is_on_ledger(world_.state(), ledger::contest(kId), "AO")) << "the attestation ended the contest";
+  EXPECT_FALSE(find_on_ledger(world_.state(), ledger::contest(kId), "AO").is_same())
+      << "the attestation ended the contest";
   expect_recognized("IN", ledger::void_record(kPrinted), {{"cause", "other"}});
 }
 

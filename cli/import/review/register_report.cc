@@ -1,4 +1,4 @@
-#include "cli/import/register_report.h"
+#include "cli/import/review/register_report.h"
 
 #include <algorithm>
 #include <map>
@@ -53,6 +53,8 @@ void print_register_warnings(const std::vector<registers::ImportLine>& lines, st
 void print_left_out(const std::vector<registers::SkippedRow>& left_out, std::ostream& out) {
   const std::map<std::string_view, std::string_view> words{{"cancelled", "cancelled"},
                                                            {"total", "with totals"},
+                                                           {"hidden", "hidden"},
+                                                           {"information", "listed only for information"},
                                                            {"heading", "with column headings"},
                                                            {"section", "below a heading or note that excludes them"},
                                                            {"no_figures", "without figures"},
@@ -159,7 +161,10 @@ void print_questions(const registers::SheetReading& reading, const std::filesyst
       continue;
     }
     out << "  [" << question.part << "] \"" << printable(question.name)
-        << "\" = " << (answers.empty() ? "\"...\"" : answers) << "\n      " << printable(question.text) << '\n';
+        << "\" = " << (answers.empty() ? "\"...\"" : printable(answers)) << "\n      " << printable(question.text)
+        << '\n';
+    if (question.suggested)
+      out << "      Suggested: \"" << printable(*question.suggested) << "\", as you answered for other headings.\n";
   }
 }
 

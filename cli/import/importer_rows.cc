@@ -1,0 +1,125 @@
+// The steps of Importer that compare a row with the ledger and the journal, record its printed certificate, and add its
+// events to the review.
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "cli/import/event_identity.h"
+#include "cli/import/importer.h"
+#include "kimberlite/v1/envelope.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/rows/row_plan.h"
+#include "node/registers/assigned_ids.h"
+#include "proto/text/event_json.h"
+
+namespace kimberlite::cli {
+namespace {
+
+guidance::RowFacts facts_of(const registers::ImportLine& line) {
+  guidance::RowFacts facts;
+  if (!line.stated.empty()) facts.stated.emplace().ParseFromString(line.stated);
+  if (line.printed && line.printed->event)
+    facts.printed = guidance::PrintedRow{*line.printed->event, line.has_declared_weight};
+  else if (line.printed)
+    facts.printed = guidance::PrintedRow{std::unexpected(line.printed->fault.value_or(Error()))};
+  return facts;
+}
+
+v1::Event issue_without_value(const v1::Event& event) {
+  v1::Event bare = registers::without_prices(event);
+  bare.mutable_certificate_issue()->clear_encrypted_value();
+  return bare;
+}
+
+}  // namespace
+
+void Importer::forget_other_reading(const registers::ImportLine& line) {
+  const auto* known = line.event->has_certificate_issue() ? journal_.find(line.number, ImportStep::kEvent) : nullptr;
+  const auto envelope = known == nullptr ? std::nullopt : known->payload();
+  if (!envelope) return;
+  const v1::Event& sent = envelope->events(0);
+  const bool is_same = confidential_ ? matches_line(issue_without_value(sent), issue_without_value(*line.event))
+                                     : matches_line(sent, *line.event);
+  if (!is_same) journal_.evict(line.number);
+}
+
+Result<guidance::RowPlan> Importer::plan_for(ActiveLine& active) {
+  const registers::ImportLine& line = *active.line;
+  LineResult& result = active.result;
+  if (!line.printed && line.stated.empty()) return guidance::RowPlan();
+  guidance::RowFacts facts = facts_of(line);
+  facts.has_made_record = result.has_recorded;
+  TRY_ASSIGN(auto plan, completion_.read_state(result.party, [&](const StateReader& state) {
+    return guidance::plan_row(state, ledger_now(), result.party, *line.event, facts);
+  }));
+  for (const std::string& column : plan.comparison.uncompared)
+    if (confidential_ && column == "usd")
+      result.is_price_unchecked = true;
+    else
+      ++report_.advice.uncompared[column];
+  return plan;
+}
+
+void Importer::leave_out(ActiveLine& active, const guidance::RowPlan& plan) {
+  LineResult& result = active.result;
+  result.outcome = plan.step == guidance::RowPlan::Step::kHold ? LineOutcome::kHeld : LineOutcome::kRefused;
+  result.reason = reason_name(plan.cause.reason);
+  result.field = json_field_path(plan.cause.field);
+  result.message = plan.cause.message;
+  release_line(active);
+  report_line(*active.line, std::move(result));
+}
+
+Result<void> Importer::resume_line(ActiveLine& active, const Verdict& verdict) {
+  // The journal has only the signed events, so the ledger must confirm the row's other columns.
+  if (!verdict.refusal && !active.line->stated.empty()) {
+    TRY_ASSIGN(const auto plan, plan_for(active));
+    if (!plan.comparison.differences.empty()) {
+      leave_out(active, plan);
+      return {};
+    }
+  }
+  if (!verdict.refusal) TRY(claim_recording(active));
+  active.result.resumed = true;
+  finish_line(active, verdict);
+  return {};
+}
+
+Result<void> Importer::start_row(ActiveLine active) {
+  using Step = guidance::RowPlan::Step;
+  LineResult& result = active.result;
+  TRY_ASSIGN(const auto plan, plan_for(active));
+  if (plan.step == Step::kHold || plan.step == Step::kReject) {
+    leave_out(active, plan);
+    return {};
+  }
+  TRY_ASSIGN(result.on_ledger, claim_recording(active));
+  if (result.on_ledger) {
+    if (confidential_ && confidential_->is_price_unknown(result.party, *active.line->event))
+      result.is_price_unchecked = true;
+    finish_line(active, Verdict());
+    return {};
+  }
+  if (plan.step == Step::kSend || result.has_recorded) return start_event(std::move(active));
+  const registers::ImportLine& printed = *active.line->printed;
+  active.current.step = ImportStep::kRecord;
+  TRY_ASSIGN(active.current.event,
+             completion_.complete(active.current.signer, ledger_now(), *printed.event, *printed.filled_fields));
+  TRY(add_advice(active, active.current.event));
+  return sign_unless_stopped(std::move(active));
+}
+
+void Importer::add_to_review(const ActiveLine& active) {
+  const registers::ImportLine& line = *active.line;
+  const auto& [step, signer, plaintext] = active.current;
+  const auto envelope = report_.review.has_room_for(line.number)
+                            ? ImportJournal::Entry{active.reviewed_envelope, {}}.payload()
+                            : std::nullopt;
+  if (!envelope) return report_.review.omit(line.number);
+  const registers::ImportLine* source = step == ImportStep::kRecord ? line.printed.get() : &line;
+  report_.review.add(line.number, review_signed(envelope->events(0), plaintext,
+                                                step == ImportStep::kAcknowledgement ? nullptr : source,
+                                                signer.party + (signer.holder.empty() ? "" : "/" + signer.holder)));
+}
+
+}  // namespace kimberlite::cli

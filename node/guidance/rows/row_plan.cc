@@ -1,0 +1,197 @@
+#include "node/guidance/rows/row_plan.h"
+
+#include <absl/strings/str_cat.h>
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/completion.h"
+#include "node/guidance/concerns/certificate_steps.h"
+#include "node/guidance/parameters.h"
+#include "node/guidance/rows/recorded_lines.h"
+#include "node/guidance/verdicts/certificate_ids.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "node/ledger/lookups/recordings.h"
+#include "node/ledger/state_key.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
+#include "proto/messages/event.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+using RowStep = RowPlan::Step;
+using PrintedEvent = std::optional<v1::CertificateRecordPrinted>;
+
+/// Returns the row's exporter, or else the holder of its number's prefix.
+std::string exporter_of_row(const StateReader& state, TimeMs ledger_time, const v1::ReceiptConfirm& receipt) {
+  v1::CertificateRecordPrinted bare;
+  bare.set_number(receipt.number());
+  bare.set_exporter(receipt.exporter());
+  const v1::Event completed = complete(state, ledger_time, {}, make_event(bare), {}).event;
+  return completed.other().UnpackTo(&bare) ? bare.exporter() : std::string();
+}
+
+/// Returns true if the exporter is not connected, or may have issued the certificate before it connected.
+bool is_paper_export(const StateReader& state, TimeMs ledger_time, const v1::ReceiptConfirm& receipt,
+                     const PrintedEvent& printed) {
+  const std::string code = exporter_of_row(state, ledger_time, receipt);
+  const auto exporter = code.empty() ? std::nullopt : ledger::Transaction(state).find<v1::ParticipantRecord>(code);
+  if (!exporter || exporter->connected_ms() == 0) return exporter && exporter->unconnected();
+  const std::int32_t connected = day_of(TimeMs{exporter->connected_ms()});
+  return printed ? printed->issue_day() <= connected
+                 : day_of(ledger_time) <= connected + parameters_in_force(state, ledger_time).validity_days();
+}
+
+PrintedEvent printed_event_of(const RowFacts& row) {
+  PrintedEvent printed;
+  if (row.printed && row.printed->record && !row.printed->record->other().UnpackTo(&printed.emplace())) printed.reset();
+  return printed;
+}
+
+/// Returns what a cert.record states about the certificate. A figure that equals the received one may come from the
+/// same cell, so it says nothing about the declared figure.
+v1::CertificateRecord stated_by_record(const v1::CertificateRecordPrinted& printed, const v1::ReceiptConfirm& receipt,
+                                       bool has_declared_weight) {
+  v1::CertificateRecord stated;
+  if (has_declared_weight || printed.weight_centicarats() != receipt.weight_centicarats())
+    stated.set_weight_centicarats(printed.weight_centicarats());
+  if (printed.value_cents() != receipt.value_cents()) stated.set_value_cents(printed.value_cents());
+  if (printed.parcels() != receipt.parcels()) stated.set_parcels(printed.parcels());
+  if (printed.hs_lines_size() == 1)
+    stated.add_hs_lines()->set_code(printed.hs_lines(0).code());
+  else
+    *stated.mutable_hs_lines() = printed.hs_lines();
+  ledger::set_origins(stated, ledger::listed_origins(printed));
+  stated.set_exporter(printed.exporter());
+  stated.set_issue_day(printed.issue_day());
+  stated.set_expiry_day(printed.expiry_day());
+  *stated.mutable_seals() = printed.seals();
+  stated.set_importer_trader(printed.importer_trader());
+  stated.set_scan_digest(printed.scan_digest());
+  return stated;
+}
+
+std::optional<v1::CertificateRecord> stated_by_row(const RowFacts& row, const v1::Event& event, bool is_own_record) {
+  const PrintedEvent printed = printed_event_of(row);
+  if (!row.printed || !printed) return row.stated;
+  if (!row.stated) return stated_by_record(*printed, event.receipt_confirm(), row.printed->has_declared_weight);
+  v1::CertificateRecord stated = *row.stated;
+  // A layout's default origin is in no cell, but it is what the register says about the certificates that it records.
+  if (is_own_record && stated.origin().empty() && ledger::listed_origins(stated).empty())
+    ledger::set_origins(stated, ledger::listed_origins(*printed));
+  return stated;
+}
+
+const char* advice_on_difference(const v1::CertificateRecord& record, const std::string& party) {
+  const bool is_recorded = !record.printed_number().empty();
+  if (is_recorded && record.importer() == party)
+    return "Correct the row, or correct the record with `kimberlite cert amend-record`. If this is a second document "
+           "with the same number, enter it with `kimberlite record --duplicate-cause`.";
+  if (is_recorded && record.exporter() == party)
+    return "Correct the row. If the importer's record is wrong, contest it with `kimberlite cert contest`.";
+  if (record.importer() == party && record.received_ms() == 0)
+    return "Correct the row. If the printed certificate differs from the ledger too, hold the goods and ask the "
+           "exporter.";
+  if (record.exporter() == party && record.state() == v1::CERTIFICATE_STATE_ISSUED)
+    return "Correct the row. If the certificate is wrong, void it and issue a new one.";
+  return "Check the number, and correct the row. If the printed certificate differs from the ledger too, report it "
+         "with "
+         "`kimberlite cert second-paper`.";
+}
+
+RowPlan plan_for_held_goods(const v1::CertificateRecord& record) {
+  const v1::HistoryLine* step = step_into_state(record);
+  std::string cause = step != nullptr ? step->cause() : "";
+  if (cause.ends_with('.')) cause.pop_back();
+  return {RowStep::kHold,
+          {Reason::WRONG_STATE, "",
+           absl::StrCat("the record ", record.number(), " is on hold", cause.empty() ? "" : " (" + cause + ")",
+                        ", so the import does not confirm its receipt. Investigate, then confirm or refuse the goods "
+                        "yourself. `kimberlite show ",
+                        record.number(), "` lists the next steps.")},
+          "held",
+          {{"id", record.number()}, {"cause", cause}}};
+}
+
+RowPlan plan_for_record(const v1::CertificateRecord& record, const std::string& party, const v1::Event& event,
+                        const RowFacts& row) {
+  const bool is_recorded = !record.printed_number().empty();
+  const bool is_own_record = is_recorded && record.importer() == party;
+  Comparison comparison;
+  if (auto stated = row.has_made_record ? std::nullopt : stated_by_row(row, event, is_own_record))
+    comparison = compare_stated(*std::move(stated), event, record, is_own_record);
+  if (comparison.differences.empty()) {
+    if (row.printed && is_recorded && record.state() == v1::CERTIFICATE_STATE_HELD) return plan_for_held_goods(record);
+    return {.step = RowStep::kSend, .comparison = std::move(comparison)};
+  }
+  const bool is_corrected = !is_recorded && record.first_weight_centicarats() != 0;
+  Error cause{is_own_record ? Reason::DUPLICATE_NUMBER : Reason::BAD_REQUEST, comparison.differences.front().field,
+              absl::StrCat("the row differs from the ", is_recorded ? "record " : "certificate ", record.number(),
+                           is_corrected ? ", whose figures the exporter has corrected," : "", " in ",
+                           comparison.describe(), ". ", advice_on_difference(record, party))};
+  return {RowStep::kReject,
+          std::move(cause),
+          is_own_record ? "contradicts" : "contradicts_certificate",
+          {{"id", record.number()}},
+          std::move(comparison)};
+}
+
+/// Returns the certificate that the event acts on. The rules report one that is missing.
+std::optional<v1::CertificateRecord> certificate_of_row(const StateReader& state, const std::string& party,
+                                                        const v1::Event& event) {
+  const v1::Event resolved = resolve_numbers_in(state, event, party).event;
+  const auto content = open_event(resolved);
+  const std::string key = content ? required_record_key(*content) : "";
+  if (!key.starts_with(ledger::key_of<v1::CertificateRecord>())) return std::nullopt;
+  return ledger::Transaction(state).load<v1::CertificateRecord>(key);
+}
+
+}  // namespace
+
+RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string& party, const v1::Event& event,
+                 const RowFacts& row) {
+  const auto plan_for = [&](const std::optional<v1::CertificateRecord>& record) {
+    return record ? plan_for_record(*record, party, event, row) : RowPlan();
+  };
+  if (!row.printed) return row.stated ? plan_for(certificate_of_row(state, party, event)) : RowPlan();
+  const ledger::Transaction records(state);
+  const v1::ReceiptConfirm& receipt = event.receipt_confirm();
+  const std::string& number = receipt.number();
+  const auto named = records.find<v1::CertificateRecord>(number);
+  if (is_recorded_id(number)) return plan_for(named);
+  const v1::RecordingsRecord recordings = ledger::recordings_of(records, number);
+  if (ledger::own_recording(recordings, party)) {
+    const std::vector<std::string> ids = resolve_number(state, number, party);
+    if (ids.size() > 1)
+      return {RowStep::kReject, {Reason::DUPLICATE_NUMBER, "number", ambiguous_number_message(number, ids)}};
+    return plan_for(records.find<v1::CertificateRecord>(ids.front()));
+  }
+  if (named && named->importer() == party) return plan_for(named);
+  const PrintedEvent printed = printed_event_of(row);
+  if (!is_paper_export(state, ledger_time, receipt, printed)) return {RowStep::kSend};
+  if (!printed) return {RowStep::kReject, row.printed->record ? Error() : row.printed->record.error()};
+  // The event has no field for the importer, which is the signer.
+  if (row.stated && !row.stated->importer().empty() && row.stated->importer() != party)
+    return {RowStep::kReject,
+            {Reason::BAD_REQUEST, "importer",
+             absl::StrCat("the row names ", row.stated->importer(), " as the importer, but ", party,
+                          " can record only its own imports. Correct or remove the row.")}};
+  for (const v1::Recording& entry : recordings.entries()) {
+    const auto voided = entry.importer() == party ? records.find<v1::CertificateRecord>(entry.id()) : std::nullopt;
+    if (voided && differing_field(*printed, *voided).empty())
+      return {RowStep::kReject,
+              {Reason::WRONG_STATE, "number",
+               absl::StrCat("the record ", entry.id(),
+                            " had the same details and was voided. Correct or remove the row. If the row is right, "
+                            "enter the certificate with `kimberlite record`.")},
+              "voided",
+              {{"id", entry.id()}}};
+  }
+  return {RowStep::kRecord};
+}
+
+}  // namespace kimberlite::guidance
