@@ -54,6 +54,14 @@ bool has_certificate_signer(const EventKind& event) {
   return event.option->on() == "certificate/{number}" && event.option->signed_by() != v1::EventOption::OWN_KEY;
 }
 
+/// An unknown trader has the same exit code and JSON, whether the client or the ledger refuses it.
+Result<Verdict> outcome_without_signature(const Error& error) {
+  if (error.reason != Reason::UNKNOWN_TRADER) return std::unexpected(error);
+  Verdict verdict;
+  verdict.refusal = RefusalText{std::string(reason_name(error.reason)), error.field, error.message};
+  return verdict;
+}
+
 TimeMs wall_clock_now() {
   const auto since_epoch = std::chrono::system_clock::now().time_since_epoch();
   return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(since_epoch).count()};
@@ -256,11 +264,11 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   if (event_kind_named(event_name(event))->option->signed_by() != v1::EventOption::TRADER)
     completion_.set_audience(signers_audience(config_, context_.timeout_ms(), *signer, genesis_.chain_id));
   fetch_advice(event);
-  TRY(guidance::check_no_name_converted(advice_.warnings, typed));
   signing_key_ = signer->key->public_key().view();
   action_ = event_name(event);
   number_ = event_certificate_number(event);
   TRY_ASSIGN(event_, values_ ? encrypt(event) : Result<v1::Event>(event));
+  TRY(guidance::check_no_name_converted(advice_.warnings, typed));
   events.insert(events.begin(), event_);
   return sign_events(genesis_.chain_id, *signer, events, TimeMs{ledger_time_.value + kNotAfterMs}, random_nonce());
 }
@@ -516,7 +524,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
     event = std::move(opening);
   }
   const auto envelope = sign(party, event, fields, arguments.holder);
-  return envelope ? submit_signed(party, event, *envelope) : std::unexpected(envelope.error());
+  return envelope ? submit_signed(party, event, *envelope) : outcome_without_signature(envelope.error());
 }
 
 Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
@@ -535,7 +543,7 @@ Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
     if (const auto signer = certificate_signer(kind, event_certificate_number(event), party))
       acts_for_ = signer->acts_for;
   const auto envelope = sign(party, event, object, arguments.holder);
-  return envelope ? submit_signed(party, event, *envelope) : std::unexpected(envelope.error());
+  return envelope ? submit_signed(party, event, *envelope) : outcome_without_signature(envelope.error());
 }
 
 Result<Verdict> EventSubmission::carry_out(EventArguments arguments) {

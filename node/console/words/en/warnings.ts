@@ -46,10 +46,10 @@ export const warningTexts = {
       'diamonds were mined there.',
   doubt_origin_community: 'On this ledger, the origin EC is the European Community, not Ecuador.',
   doubt_unregistered_trader:
-      'The trader ID {trader} is not registered in that country ({participant}), so no company can use it to sign ' +
+      'The trader ID {trader} is not registered in the trader’s country, so no company can use it to sign ' +
       'in. Correct it, or leave it out.',
   doubt_possible_name:
-      '{trader} is not known as a registered trader ID in that country ({participant}). It may be a company’s name,' +
+      '{trader} is not known as a registered trader ID in the trader’s country. It may be a company’s name,' +
       ' which must never go on the ledger. Enter a registered ID, or leave it out.',
   doubt_new_pseudonym:
       'The trader ID {trader} stays on the ledger permanently. If it reveals the company’s name, choose one such as' +
