@@ -19,6 +19,7 @@
 #include "kimberlite/v1/rescue.pb.h"
 #include "proto/base/printable.h"
 #include "proto/messages/binary_file.h"
+#include "proto/messages/file_kind.h"
 #include "proto/messages/strict.h"
 #include "proto/recovery/disaster_recovery.h"
 #include "proto/validators/vote_payload.h"
@@ -42,6 +43,8 @@ struct RecoveryArguments {
 
 Result<v1::RescueProposal> read_proposal(const std::string& file) {
   TRY_ASSIGN(auto content, read_file(file, kProposalBytesMax));
+  if (std::string wrong = describe_wrong_file(content, FileKind::kRecoveryProposal); !wrong.empty())
+    return fail(Reason::BAD_REQUEST, file, std::move(wrong));
   TRY_ASSIGN(const auto bytes, restore_binary_file(std::move(content), file));
   v1::RescueProposal proposal;
   if (const auto parsed = parse_strict(bytes, proposal, kRecoveryFileLimits); !parsed)

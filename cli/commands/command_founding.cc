@@ -27,6 +27,7 @@
 #include "cli/network/founding.h"
 #include "cli/network/genesis_review.h"
 #include "cli/terminal/context.h"
+#include "node/guidance/warnings/territory_warnings.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
 #include "proto/base/text_file.h"
@@ -34,6 +35,7 @@
 #include "proto/genesis/genesis_copy.h"
 #include "proto/genesis/offer_check.h"
 #include "proto/log/signed_note.h"
+#include "proto/messages/file_kind.h"
 #include "proto/rules_features.h"
 #include "proto/text/typed_value.h"
 
@@ -272,7 +274,7 @@ struct GatherArguments {
 
 Result<NetworkTemplate> load_founding_template(const std::string& file) {
   TRY_ASSIGN(const auto text, read_file(file));
-  return parse_founding_template(text, file);
+  return explain_wrong_file(parse_founding_template(text, file), text, FileKind::kTemplate, file);
 }
 
 Result<std::vector<v1::Genesis>> load_offers(const std::vector<std::string>& files) {
@@ -302,6 +304,8 @@ void warn_about_old_rules(const Context& context, const GenesisDocument& documen
 void warn_about_participants(const Context& context, const GenesisDocument& document) {
   for (const std::string& warning : viewing_key_warnings(*document.genesis))
     context.err << "warning: " << warning << '\n';
+  for (const guidance::EventWarning& warning : guidance::territory_warnings(document))
+    context.err << "warning: " << warning.text << '\n';
   for (const std::string& warning : unconnected_warnings(*document.genesis))
     context.err << "warning: " << warning << '\n';
 }

@@ -18,6 +18,7 @@
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/civil_time.h"
+#include "proto/messages/file_kind.h"
 #include "proto/text/typed_value.h"
 
 namespace kimberlite::cli {
@@ -58,7 +59,8 @@ Result<NetworkTemplate> wanted_network(const NewOptions& options) {
     return simple_network(options.nodes, options.clock, TimeMs{*day * kDayMs});
   }
   TRY_ASSIGN(auto text, read_file(options.template_file));
-  return parse_network_template(text, options.template_file);
+  return explain_wrong_file(parse_network_template(text, options.template_file), text, FileKind::kTemplate,
+                            options.template_file);
 }
 
 void print_network(const Context& context, const NewNetwork& network, const NewOptions& options) {

@@ -29,6 +29,7 @@
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
 #include "proto/messages/binary_file.h"
+#include "proto/messages/file_kind.h"
 #include "proto/messages/strict.h"
 #include "proto/state/state_proof.h"
 #include "proto/text/message_json.h"
@@ -327,13 +328,20 @@ ExitCode verify(const Context& context, const VerifyOptions& options) {
   if (!bytes) return context.report(bytes.error(), ExitCode::kUsage);
   if (custody::is_evidence_file(*bytes))
     return report_evidence(context, custody::verify_evidence(*bytes), options.file, trusted_network(context, options));
+  const std::string genesis_file = options.genesis.empty() ? home_genesis_file(context).string() : options.genesis;
+  const auto genesis = load_genesis(genesis_file);
+  if (const std::string wrong = describe_wrong_file(*bytes, FileKind::kProof); !wrong.empty()) {
+    // The exit code is the one that any other file gets with these options.
+    if (genesis && options.fingerprint.empty())
+      return report_invalid_proof(context, options.file, {Reason::MALFORMED, "", wrong});
+    return context.report(Error{Reason::MALFORMED, options.file, wrong}, ExitCode::kUsage);
+  }
   if (!options.fingerprint.empty())
     return context.report(
         Error{Reason::BAD_REQUEST, "--fingerprint",
               "only an evidence file contains the genesis document that a fingerprint identifies, and "
               "this is not one. To verify the proof of a single record, use --genesis."},
         ExitCode::kUsage);
-  const auto genesis = load_genesis(options.genesis.empty() ? home_genesis_file(context).string() : options.genesis);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
   return check_proof(context, restore_binary_file(*bytes, ""), options.file, *genesis, {});
 }

@@ -7,6 +7,7 @@
 #include "proto/messages/binary_file.h"
 #include "proto/messages/envelope.h"
 #include "proto/messages/event.h"
+#include "proto/messages/file_kind.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -18,6 +19,7 @@ Result<EnvelopePtr> read_transaction_file(const std::string& file, const Digest&
         Reason::BAD_REQUEST, "EVENT",
         "this is neither a JSON object nor an existing file. Give an event in JSON, or a file that --save wrote.");
   TRY(content);
+  TRY(check_file_kind(*content, FileKind::kTransaction, file));
   TRY_ASSIGN(const auto bytes, restore_binary_file(*std::move(content), file));
   auto envelope = open_envelope(bytes, chain_id);
   if (envelope) return envelope;

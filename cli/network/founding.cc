@@ -15,6 +15,7 @@
 #include "proto/confidential/viewing_key.h"
 #include "proto/genesis/offer_check.h"
 #include "proto/log/signed_note.h"
+#include "proto/messages/file_kind.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -207,6 +208,8 @@ Result<v1::Genesis> read_offer(std::string_view text, const std::string& file) {
   if (auto exact = read_exact_offer(text, file)) return exact;
   const std::string normal = normalize_text_file(text);
   auto offer = read_exact_offer(normal, file);
+  if (const std::string wrong = offer ? "" : describe_wrong_file(text, FileKind::kOffer); !wrong.empty())
+    return invalid_offer(file, wrong);
   // The signature line begins with a dash that is not ASCII, so a change of the character set always destroys it.
   if (!offer && normal.contains("\"root_key\"") && (!is_utf8(normal) || !normal.contains("\n\n\u2014 ")))
     return invalid_offer(file,

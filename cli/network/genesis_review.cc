@@ -8,7 +8,6 @@
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
-#include <absl/strings/str_replace.h>
 
 #include "cli/network/founding.h"
 #include "cli/network/network_template.h"
@@ -21,6 +20,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
+#include "proto/base/text_normalization.h"
 #include "proto/genesis/parameter_defaults.h"
 #include "proto/genesis/parameters.h"
 #include "proto/messages/schema.h"
@@ -301,7 +301,10 @@ std::string grouped_fingerprint(const Digest& chain_id) {
 }
 
 std::string ungrouped_fingerprint(const std::string& text) {
-  return absl::AsciiStrToLower(absl::StrReplaceAll(text, {{" ", ""}}));
+  std::string digits = absl::AsciiStrToLower(normalize_characters(text));
+  // A reply to an e-mail begins each quoted line with ">".
+  std::erase_if(digits, [](char c) { return std::string_view(" \t\r\n:->").contains(c); });
+  return digits;
 }
 
 }  // namespace kimberlite::cli

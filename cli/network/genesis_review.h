@@ -46,7 +46,7 @@ void print_differences(const std::vector<FieldDifference>& differences, std::str
 
 /// Returns the chain id in groups of four digits, for reading aloud.
 std::string grouped_fingerprint(const Digest& chain_id);
-/// Returns a typed fingerprint in lower case and without spaces. Does not validate it.
+/// Returns a typed fingerprint in lower case, without spaces, line breaks or separators. Does not validate it.
 std::string ungrouped_fingerprint(const std::string& text);
 
 }  // namespace kimberlite::cli

@@ -1,6 +1,7 @@
 #include "cli/nodes/table_queries.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <functional>
 #include <iterator>
 #include <map>
@@ -23,6 +24,17 @@ namespace {
 
 constexpr std::size_t kPagesMax = 100;
 constexpr std::size_t kPieceRows = 1'000;
+/// A node sends nothing until it has written the whole workbook, so the client waits this many times as long.
+constexpr std::int64_t kWorkbookTimeoutFactor = 3;
+
+/// The general remedy for a damaged database is meant for a node's operator, and would alarm the user of --tables.
+template <typename Value>
+Result<Value> explain_table_file(Result<Value> result, const std::string& file) {
+  if (result || result.error().reason != Reason::STORE_CORRUPT) return result;
+  return fail(Reason::STORE_CORRUPT, file,
+              "this is not a readable SQLite database. Give a file that `kimberlite audit --sqlite` wrote, and unpack "
+              "it first if it is in an archive.");
+}
 
 Result<tables::QueryResult> query_table_file(const std::string& file, const tables::Query& query) {
   auto database = tables::Database::open(file, tables::Database::Mode::kRead);
@@ -116,7 +128,7 @@ Result<Response> request_from_nodes(const Context& context, const tables::Query&
 
 Result<tables::QueryResult> query_page(const Context& context, const tables::Query& query, const std::string& file,
                                        TableConnections& connections) {
-  if (!file.empty()) return query_table_file(file, query);
+  if (!file.empty()) return explain_table_file(query_table_file(file, query), file);
   // Accept a stale `refusals` table. It lists only the events that this node rejected, so another node's table is no
   // substitute.
   const auto is_stale = [&](const tables::QueryResult& result) {
@@ -141,7 +153,7 @@ Result<tables::QueryResult> query_tables(const Context& context, const tables::Q
 Result<void> write_csv(const Context& context, tables::Query query, const std::string& file) {
   query.format = tables::Format::kCsv;
   query.limit = tables::kAllRows;
-  if (!file.empty()) return write_csv_of_file(context.out, query, file);
+  if (!file.empty()) return explain_table_file(write_csv_of_file(context.out, query, file), file);
   // Fail over only before the first chunk, because another node cannot continue a partial output. Later errors are
   // returned in the inner Result, which does not trigger a failover.
   const auto request = [&](HttpGet& http) -> Result<Result<void>> {
@@ -166,7 +178,9 @@ Result<DownloadedWorkbook> download_workbook(const Context& context, tables::Que
     return DownloadedWorkbook{std::move(bytes), http.stale_reason()};
   };
   TableConnections connections;
-  return request_from_nodes<DownloadedWorkbook>(context, query, connections, request);
+  Context slower = context;
+  slower.options.timeout_s *= kWorkbookTimeoutFactor;
+  return request_from_nodes<DownloadedWorkbook>(slower, query, connections, request);
 }
 
 Result<tables::QueryResult> query_all_rows(const Context& context, tables::Query query, const std::string& file) {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "cli/home/files.h"
+#include "cli/network/genesis_review.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -29,7 +30,7 @@ Result<std::string> read_checked(const std::filesystem::path& file, const Recove
   const std::vector<std::string> lines = absl::StrSplit(*text, '\n', absl::SkipWhitespace());
   if (lines.empty()) return text;
   const std::string earlier = lines.back().substr(0, lines.back().find(' '));
-  if (earlier == plan.block.hex() || earlier == superseded) return text;
+  if (earlier == plan.block.hex() || earlier == ungrouped_fingerprint(std::string(superseded))) return text;
   return fail(Reason::RECOVERY_ALREADY_SIGNED, "FILE",
               "a different proposal was already signed in this home folder for epoch " +
                   std::to_string(plan.last.epoch.value) +

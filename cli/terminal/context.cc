@@ -5,6 +5,20 @@
 #include "proto/base/printable.h"
 
 namespace kimberlite::cli {
+namespace {
+
+/// An error can quote an argument of any length. A longer line keeps only its two ends, which have the cause and the
+/// fix.
+constexpr std::size_t kErrorLineBytesMax = 8'000;
+constexpr std::size_t kErrorLineEndBytes = 250;
+
+std::string shortened_error(const std::string& line) {
+  if (line.size() <= kErrorLineBytesMax) return line;
+  const std::size_t end = utf8_prefix(line, line.size() - kErrorLineEndBytes).size();
+  return std::string(utf8_prefix(line, kErrorLineEndBytes)).append(" [...] ").append(line, end);
+}
+
+}  // namespace
 
 ExitCode Context::report(const Error& error) const {
   return report(error, exit_code_of(error.reason));
@@ -15,7 +29,7 @@ ExitCode Context::report(const Error& error, ExitCode code) const {
   // newlines.
   const bool lines = error.reason == Reason::BAD_CONFIGURATION;
   err << coloured("error:", Colour::kBad, err) << ' '
-      << (lines ? printable_lines(error.to_string()) : printable(error.to_string())) << '\n';
+      << (lines ? printable_lines(error.to_string()) : printable(shortened_error(error.to_string()))) << '\n';
   return code;
 }
 

@@ -23,6 +23,7 @@
 #include "proto/base/files.h"
 #include "proto/base/printable.h"
 #include "proto/messages/binary_file.h"
+#include "proto/messages/file_kind.h"
 #include "proto/recovery/lower_bound.h"
 
 namespace kimberlite {
@@ -50,10 +51,13 @@ Result<std::string> read_whole(const std::filesystem::path& file) {
   return std::string(std::istreambuf_iterator<char>(stream), std::istreambuf_iterator<char>());
 }
 
-Result<std::vector<std::string>> read_all(const std::vector<std::string>& files) {
+Result<std::vector<std::string>> read_all(const std::vector<std::string>& files, FileKind expected) {
   std::vector<std::string> contents;
   for (const std::string& file : files) {
     TRY_ASSIGN(auto bytes, read_whole(file));
+    // The registrations of new node keys, which are transaction files, accompany the statements.
+    if (expected != FileKind::kRecoveryStatement || !check_file_kind(bytes, FileKind::kTransaction, file))
+      TRY(check_file_kind(bytes, expected, file));
     TRY_ASSIGN(auto original, restore_binary_file(std::move(bytes), file));
     contents.push_back(std::move(original));
   }
@@ -155,7 +159,7 @@ Result<void> check_bounds(const runtime::StoppedNode& node, const RecoveryPlan& 
 
 Result<void> propose(const runtime::Configuration& configuration, const Arguments& arguments) {
   TRY(check_writable(arguments.out));
-  TRY_ASSIGN(const auto files, read_all(arguments.files));
+  TRY_ASSIGN(const auto files, read_all(arguments.files, FileKind::kRecoveryStatement));
   Result<runtime::RecoveryProposal> proposal;
   std::optional<GenesisDocument> genesis;
   TRY(with_stopped_node(configuration, [&](const runtime::StoppedNode& node) -> Result<void> {
@@ -184,7 +188,7 @@ Result<void> propose(const runtime::Configuration& configuration, const Argument
 }
 
 Result<void> carry_out(const runtime::Configuration& configuration, const Arguments& arguments) {
-  TRY_ASSIGN(const auto files, read_all(arguments.files));
+  TRY_ASSIGN(const auto files, read_all(arguments.files, FileKind::kRecoveryProposal));
   Result<RecoveryPlan> plan;
   TRY(with_stopped_node(configuration, [&](const runtime::StoppedNode& node) -> Result<void> {
     plan = runtime::apply_recovery(node, files, arguments.dry_run);

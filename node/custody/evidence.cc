@@ -14,12 +14,12 @@
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
 #include "proto/messages/binary_file.h"
+#include "proto/messages/file_kind.h"
 #include "proto/messages/strict.h"
 
 namespace kimberlite::custody {
 namespace {
 
-constexpr std::string_view kFormatFamily = "kimberlite/custody-evidence/";
 constexpr std::string_view kEvidenceFormat = "kimberlite/custody-evidence/1";
 /// The field `format` comes first, after its tag and its length.
 constexpr std::size_t kFormatOffset = 2;
@@ -65,7 +65,7 @@ std::unexpected<Error> invalid_record(const std::string& key, std::string_view p
 
 Result<void> parse_evidence(std::string_view file, v1::CustodyEvidence& evidence) {
   const std::string_view format = file.substr(std::min(file.size(), kFormatOffset), kEvidenceFormat.size());
-  if (format.starts_with(kFormatFamily) && format.size() == kEvidenceFormat.size() && format != kEvidenceFormat)
+  if (format.starts_with(kEvidenceFormatFamily) && format.size() == kEvidenceFormat.size() && format != kEvidenceFormat)
     return fail(Reason::FIELD_OUT_OF_RANGE, "format",
                 "this release supports only format 1 of evidence files. Use a release that supports this file's "
                 "format, or fetch the evidence again.");
@@ -224,7 +224,7 @@ std::vector<std::string> VerifiedEvidence::assessed_keys() const {
 bool is_evidence_file(std::string_view file) {
   // Either sign is enough, so that a file with a damaged start is still reported as a damaged evidence file.
   constexpr char kTagAndLength[] = {'\n', static_cast<char>(kEvidenceFormat.size()), '\0'};
-  return file.starts_with(kTagAndLength) || file.substr(0, 2 * kEvidenceFormat.size()).contains(kFormatFamily);
+  return file.starts_with(kTagAndLength) || file.substr(0, 2 * kEvidenceFormat.size()).contains(kEvidenceFormatFamily);
 }
 
 Result<VerifiedEvidence> verify_evidence(std::string_view file) {

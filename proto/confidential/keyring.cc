@@ -4,6 +4,7 @@
 #include <system_error>
 
 #include "proto/keys/key_file.h"
+#include "proto/messages/file_kind.h"
 #include "proto/messages/strict.h"
 
 namespace kimberlite {
@@ -19,6 +20,7 @@ Result<v1::ValueExport> parse_value_export(std::string_view bytes, const std::st
   if (bytes.size() <= kValueExportBytesMax && parse_strict(bytes, content, {.repeated_max = kValueExportEntriesMax}) &&
       content.format() == kValueExportFormat && std::ranges::all_of(content.seeds(), is_whole))
     return content;
+  TRY(check_file_kind(bytes, FileKind::kValueExport, file));
   return fail(Reason::MALFORMED, file,
               "the file is damaged, or `kimberlite values export` did not write it. Get a new copy, and transfer it as "
               "a binary file.");

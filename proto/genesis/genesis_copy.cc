@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "proto/base/text_file.h"
+#include "proto/messages/file_kind.h"
 
 namespace kimberlite {
 namespace {
@@ -33,7 +34,7 @@ std::string describe_genesis_layout(std::string_view bytes) {
 Result<GenesisDocument> parse_genesis_file(std::string_view bytes) {
   auto document = parse_genesis(bytes);
   if (document || bytes.size() > kGenesisBytesMax) return document;
-  return parse_genesis(normalize_text_file(bytes));
+  return explain_wrong_file(parse_genesis(normalize_text_file(bytes)), bytes, FileKind::kGenesis, "");
 }
 
 std::optional<GenesisDocument> genesis_in_layout_of(const GenesisDocument& document, std::string_view chain_id_hex) {

@@ -8,6 +8,7 @@
 #include "proto/base/text_file.h"
 #include "proto/log/tile_path.h"
 #include "proto/messages/binary_file.h"
+#include "proto/messages/file_kind.h"
 #include "proto/state/state_proof.h"
 
 namespace kimberlite {
@@ -19,6 +20,7 @@ std::unexpected<Error> unverified(const std::string& source, const Error& why) {
 
 Result<LowerBound> proof_bound(const std::string& file, const FileReader& read, const GenesisDocument& genesis) {
   TRY_ASSIGN(auto content, read(file));
+  TRY(check_file_kind(content, FileKind::kProof, file));
   TRY_ASSIGN(const auto bytes, restore_binary_file(std::move(content), file));
   auto proven = verify_state_proof(bytes, genesis);
   if (!proven) return unverified(file, proven.error());
@@ -78,7 +80,8 @@ Result<std::vector<LowerBound>> read_lower_bounds(const LowerBoundPaths& paths, 
   for (const std::string& file : paths.proofs) TRY(add(proof_bound(file, read, genesis)));
   for (const std::string& file : paths.checkpoints) {
     const auto note = read(file);
-    TRY(add(note ? checkpoint_bound(file, normalize_text_file(*note), genesis, epochs)
+    TRY(add(note ? explain_wrong_file(checkpoint_bound(file, normalize_text_file(*note), genesis, epochs), *note,
+                                      FileKind::kCheckpoint, file)
                  : std::unexpected(note.error())));
   }
   for (const std::string& folder : paths.mirrors) TRY(add(mirror_bound(folder, read, genesis)));

@@ -23,8 +23,8 @@ type Comparison = 'empty'|'invalid'|'partial'|'same'|'different';
 
 const fingerprintDigits = 64;
 
-/// Removes the spaces and separators with which people write a fingerprint.
-const digitsOf = (typed: string) => typed.toLowerCase().replace(/[\s:\p{Pd}\p{Cf}]/gu, '');
+/// Removes the spaces and separators with which people write a fingerprint, and an e-mail's quotation marks.
+const digitsOf = (typed: string) => typed.normalize('NFKC').toLowerCase().replace(/[\s:>\p{Pd}\p{Cf}]/gu, '');
 
 /// A prefix never counts as a match, because a forger can search for a network whose first digits are the same.
 function compare(typed: string, fingerprint: string): Comparison {

@@ -16,6 +16,7 @@
 #include "proto/base/http_url.h"
 #include "proto/base/printable.h"
 #include "proto/base/text_file.h"
+#include "proto/messages/file_kind.h"
 
 namespace kimberlite::runtime {
 const std::vector<Setting>& settings() {
@@ -441,7 +442,9 @@ Result<Configuration> read_configuration(const std::filesystem::path& file) {
   text << stream.rdbuf();
   auto parsed = parse_configuration(text.str(), std::filesystem::absolute(file).parent_path());
   if (!parsed) parsed.error().field = file.string();
-  return parsed;
+  // The error for an empty file lists the settings that it needs.
+  if (text.view().empty()) return parsed;
+  return explain_wrong_file(std::move(parsed), text.view(), FileKind::kConfiguration, file.string());
 }
 
 }  // namespace kimberlite::runtime

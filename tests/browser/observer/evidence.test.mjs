@@ -363,6 +363,10 @@ test('the page explains a rejected file, and shows no chain', async () => {
     [await download(`/v1/proof/certificate/${merged}`), 'This file proves a single record'],
     [withChangedByte(file, file, file[1] + 1, 3), 'This page cannot read the file’s format'],
     [await download('/genesis'), 'This is not an evidence file'],
+    [Buffer.concat([Buffer.from('PK\x03\x04'), file]), 'unpack it first'],
+    // A value export begins like a proof.
+    [Buffer.from(`080112440a20${'ab'.repeat(32)}1220${'cd'.repeat(32)}`, 'hex'), 'This is not an evidence file'],
+    [Buffer.alloc(0), 'This is not an evidence file'],
   ];
   for (const [changed, verdict] of cases) {
     await select(changed, verdict);

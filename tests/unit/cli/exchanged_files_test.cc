@@ -1,7 +1,9 @@
 // Tests the files that people exchange: copies that e-mail or Windows has changed, and the checks of offers.
+#include <absl/strings/str_cat.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <map>
 #include <sstream>
 
 #include "cli/home/files.h"
@@ -12,7 +14,9 @@
 #include "cli/network/founding.h"
 #include "cli/network/genesis_review.h"
 #include "cli/run.h"
+#include "kimberlite/v1/all.pb.h"
 #include "proto/genesis/offer_check.h"
+#include "proto/messages/file_kind.h"
 #include "proto/messages/strict.h"
 #include "proto/rules_features.h"
 #include "tests/unit/cli/test_log.h"
@@ -270,6 +274,74 @@ TEST_F(ExchangedFiles, PassphraseFilesSurviveChangesAndKeepTheirMeaning) {
 TEST_F(ExchangedFiles, ClientSettingsSurviveChanges) {
   for (const auto& [name, copy] : test::changed_copies("default_node = \"BW\"\n[nodes.BW]\ngrpc = \"bw.example:1\"\n"))
     EXPECT_EQ(parse_client_config(copy, "client.toml").value_or(ClientConfig{}).default_node, "BW") << name;
+}
+
+TEST_F(ExchangedFiles, EachCommandNamesAWrongKindOfFile) {
+  TestLog log(test_genesis());
+  log.add_block({log.issue("BW-0000001")});
+  log.write(folder_.path());
+  ASSERT_EQ(offer("AE", {"--address", "ae.example:7100"}), "");
+  v1::ValueExport values;
+  values.set_format(1);
+  values.add_seeds()->set_seed(std::string(32, '\xff'));
+  const std::map<std::string, std::string> files{
+      {"a proof", serialize_canonical(log.prove("certificate/BW-0000001"))},
+      {"a value export", serialize_canonical(values)},
+      {"a genesis document", log.genesis().bytes},
+      {"an offer", read_file(path("AE.offer")).value()},
+      {"a checkpoint", read_file(path("checkpoint")).value()},
+      {"a network template", test::in_utf16(kScheme)},
+      {"a signing key", std::string(format_key(test::key_named("office")).view())},
+      {"a compressed archive", "PK\x03\x04 BW-0000001.kimberlite-evidence"},
+      {"a spreadsheet or another office document", "PK\x03\x04 [Content_Types].xml"},
+      {"a PDF document", "%PDF-1.7\n"},
+      {"a web page", "<!DOCTYPE html>\n<title>Sign in</title>"},
+      {"an empty file", ""}};
+  const std::multimap<std::string, std::vector<std::string>> commands{
+      {"a proof", {"verify"}},
+      {"a proof", {"verify", "--fingerprint", log.genesis().chain_id.hex()}},
+      {"a value export", {"values", "check"}},
+      {"a transaction file", {"send"}},
+      {"a recovery proposal", {"network", "recovery"}},
+      {"a genesis document", {"network", "check"}},
+      {"a network template", {"network", "create", "--out", path("new"), "--template"}},
+      {"a network template", {"network", "gather", "--out", path("new"), path("AE.offer"), "--template"}},
+      {"an offer", {"network", "gather", "--out", path("new"), "--template", save("scheme.toml", kScheme)}}};
+  for (const auto& [kind, bytes] : files) {
+    const std::string file = save("given", bytes);
+    for (auto [expected, arguments] : commands) {
+      if (kind == expected) continue;
+      arguments.push_back(file);
+      const std::string error = failure_of(arguments);
+      EXPECT_THAT(error, HasSubstr(absl::StrCat("given: this is ", kind, ", not ", expected, ". ")));
+      EXPECT_FALSE(error.contains("trust")) << error;
+    }
+  }
+  EXPECT_THAT(failure_of({"query", "certificates", "--tables", path("genesis.json")}),
+              HasSubstr("this is not a readable SQLite database"));
+}
+
+TEST_F(ExchangedFiles, ADamagedProofIsNeverExcusedAsAnotherKindOfFile) {
+  TestLog log(test_genesis());
+  log.add_block({log.issue("BW-0000001")});
+  const std::string proof = serialize_canonical(log.prove("certificate/BW-0000001"));
+  for (std::size_t at = 0; at < proof.size(); ++at) {
+    std::string changed = proof;
+    changed[at] = static_cast<char>(changed[at] ^ (1 << (at % 8)));
+    ASSERT_EQ(describe_wrong_file(changed, FileKind::kProof), "") << at;
+    ASSERT_EQ(describe_wrong_file(proof.substr(0, at + 1), FileKind::kProof), "") << at;
+  }
+}
+
+TEST_F(ExchangedFiles, AFingerprintSurvivesAnEmail) {
+  EXPECT_EQ(ungrouped_fingerprint(" 0A1b\u00a02c3d\r\n> 4e5f\u202f6a-7b:8c\u200b9d\t"), "0a1b2c3d4e5f6a7b8c9d");
+  EXPECT_EQ(ungrouped_fingerprint("0a1g"), "0a1g") << "a wrong character is not dropped";
+}
+
+TEST_F(ExchangedFiles, AnErrorDoesNotRepeatAHugeArgument) {
+  const std::string error = failure_of({"verify", std::string(100'000, 'x')});
+  EXPECT_LT(error.size(), 1'000U);
+  EXPECT_THAT(error, HasSubstr("Check the path."));
 }
 
 TEST_F(ExchangedFiles, ProofsAndMirrorsSurviveChangedLineEnds) {
