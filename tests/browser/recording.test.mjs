@@ -176,7 +176,8 @@ test('a register neither repeats a voided record nor confirms a record that it c
   await open('import');
   await browser.chooseFile('#register', file);
   await browser.see('A certificate with the same details (NA-0000003-IN) was recorded earlier and then voided.');
-  await browser.see('The countries of origin in this row differ from those recorded for certificate NA-0000004-IN.');
+  await browser.see('This row differs from what was recorded for certificate NA-0000004-IN.');
+  await browser.see('Country of origin: the file has “Namibia”, but the ledger has “Angola”.');
   assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
 
   const corrected = join(network.home, 'true-import.csv');
@@ -207,8 +208,13 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
   }
   await browser.see('the origin as “mixed: Angola, Namibia, unknown origin”');
   assert.match(await textOf('#source-origins'), /bans these goods.*Angola\. Legal basis: Regulation 7/);
-  await fill({importer: 'Namibia', importer_trader: 'buyer-7'});
-  assert.match(await preview(), new RegExp(`${ours}[^]*BUYER-7[^]*Angola\\s+Namibia`));
+  await fill({importer: 'Namibia', importer_trader: 'Gems24'});
+  await browser.press('Continue');
+  await browser.find('[name=importer_trader][aria-invalid]');
+  await browser.see('It may be a company’s name');
+  await fill({importer_trader: 'na-trader-7'});
+  assert.match(await preview(), new RegExp(`${ours}[^]*NA-TRADER-7[^]*Angola\\s+Namibia`));
+  await browser.see('NA-TRADER-7 is not registered');
   await sign();
   assert.match(
       await textOf('#origins'),

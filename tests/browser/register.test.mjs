@@ -87,7 +87,7 @@ test('a register in French is read, shown with its sums, and signed', async () =
   assert.equal(new Set(rows.map((event) => event.envelope ?? event.log_index)).size, 2);
 });
 
-test('answers are remembered, even if a later register has an extra column', async () => {
+test('answers are remembered, but only suggested if a later register has an extra column', async () => {
   const euros = names.replace('Value in US dollars', 'Value (€)').replace('Country of origin,', '');
   const cells = (number) => row(number).replace('EC,IN,', 'ANTW,');
   await drop('euros.csv', [euros, cells('IN-0000311')].join('\n'));
@@ -96,7 +96,13 @@ test('answers are remembered, even if a later register has an extra column', asy
   await browser.see('The file has no column for “origin”');
   await answer('India');
   await browser.see('Sign 1 certificate');
+  await drop('euros-1.csv', [euros, cells('IN-0000313')].join('\n'));
+  await browser.see('Sign 1 certificate');
   await drop('euros-2.csv', [`${euros},Visa`, `${cells('IN-0000312')},A. D.`].join('\n'));
+  await browser.press('Use all suggested answers');
+  await answer();
+  await browser.see('The file has no column for “origin”');
+  await answer('India');
   await browser.press('Sign 1 certificate');
   await browser.see('Signed 1 certificate.');
   assert.equal((await certificate('IN-0000312')).importer, 'EC');

@@ -12,11 +12,13 @@ import {alertBox} from '../ui/status';
 import {clearNotice} from '../ui/step';
 import {actionLabel, count, translate} from '../words/words';
 
-import {answered, storedLayouts, storeLayout} from './register_corrections';
+import {storeAnswer, storedLayouts, storeLayout} from './register_corrections';
+import {differenceTexts} from './register_differences';
 import {columnMapping, FieldsByName, questionForm, refusedFields} from './register_questions';
-import {Answer, emptyRegister, isStatistics, Layout, Reading, Register, Request, SavedFile} from './register_reading';
-import {CheckedRegister, fileSummary, reviewRegister, signingResult} from './register_review';
+import {Answer, emptyRegister, isStatistics, Reading, Register, Request, SavedFile} from './register_reading';
+import {CheckedRegister, fileSummary, reviewRegister} from './register_review';
 import {dryRunRegister, Row} from './register_rows';
+import {loadVocabulary, Vocabulary} from './register_values';
 
 const accepted = '.csv,.tsv,.txt,.xlsx,.xlsm,.ods,text/csv';
 
@@ -51,7 +53,6 @@ function fileButton(text: string, load: () => Promise<SavedFile>): HTMLElement {
 class RegisterImport {
   readonly element = h('div', {class: 'stack'});
   private options: Omit<Request, 'layouts'> = {};
-  private layout: Layout|undefined;
   private begun = 0;
 
   constructor(
@@ -82,14 +83,15 @@ class RegisterImport {
       const fields = await this.fieldsOf(reading);
       if (!isCurrent()) return;
       const {table, lines} = reading;
-      if (table) this.remember({...table.map, layout: table.layout});
+      if (table) storeLayout(this.party, {...table.map, layout: table.layout});
       // Without a required field, every row would fail.
       if (table?.questions.some(({must, why}) => must || why === 'missing_field'))
         return this.show(reading, fields, undefined, isAdjusting);
       const onProgress =
           showProgress(progress, translate('register_judging', {count: count(lines.length)}), lines.length);
       const rows = await dryRunRegister(this.ledger, lines, onProgress);
-      if (isCurrent()) this.show(reading, fields, rows, isAdjusting);
+      const vocabulary = await loadVocabulary(this.ledger, namesByCode(this.participants), reading.companies);
+      if (isCurrent()) this.show(reading, fields, this.checked(reading, rows, vocabulary), isAdjusting);
     } catch (error) {
       if (isCurrent()) this.element.prepend(faultOf(error));
     } finally {
@@ -105,44 +107,41 @@ class RegisterImport {
     return new Map(fields.map((field) => [field.json, field]));
   }
 
-  private remember(layout: Layout): void {
-    this.layout = layout;
-    storeLayout(this.party, layout);
-  }
-
-  private correct(answers: Answer[], isAdjusting: boolean): Promise<void> {
+  /// `layout` is the one that the user's controls show, because another sheet may have been read since they were drawn.
+  private correct(layout: string|undefined, answers: Answer[], isAdjusting: boolean): Promise<void> {
     for (const answer of answers)
-      if (answer.part === 'sheet' || answer.part === 'event')
-        this.options = {...this.options, [answer.part]: answer.value};
-      else if (this.layout)
-        this.remember(answered(this.layout, answer));
+      if (answer.part === 'sheet')
+        this.options = {sheet: answer.value};  // without the event, which was an answer about another sheet
+      else if (answer.part === 'event')
+        this.options = {...this.options, event: answer.value};
+      else if (layout)
+        storeAnswer(this.party, layout, answer);
     return this.read(isAdjusting);
   }
 
   private sheetChoice({sheet, sheets}: Reading): Child {
-    const change = () => void this.correct([{part: 'sheet', name: '', value: choice.value}], true);
+    const change = () => void this.correct(undefined, [{part: 'sheet', name: '', value: choice.value}], true);
     const choice: HTMLSelectElement =
         h('select', {change}, sheets.map((name) => h('option', {value: name, selected: name === sheet}, name)));
     return sheets.length > 1 ? h('label', {class: 'row'}, translate('register_sheet'), choice) : null;
   }
 
-  /// Shows the file, its questions and its columns. `rows` is undefined if a question must be answered first.
-  private show(reading: Reading, fields: FieldsByName, rows: Row[]|undefined, isAdjusting: boolean): void {
+  /// Shows the file, its questions and its columns. `checked` is undefined if a question must be answered first.
+  private show(reading: Reading, fields: FieldsByName, checked: CheckedRegister|undefined, isAdjusting: boolean): void {
     const {table} = reading;
     const names = this.participants.map(({name}) => String(name));
-    const needed = rows && table?.event && !isStatistics(table.event) ? refusedFields(table, rows) : [];
-    const checked = rows && this.checked(reading, rows);
-    const review = () =>
-        checked && reviewRegister(this.ledger, checked, (sent) => replace(this.element, signingResult(checked, sent)));
+    const needed = checked && table?.event && !isStatistics(table.event) ? refusedFields(table, checked.rows) : [];
+    const review = () => checked && reviewRegister(this.ledger, checked, (result) => replace(this.element, result));
     // Without an answer, the rows that a question concerns stay faulty, and the others can be signed.
-    const answer = async (answers: Answer[]) => answers.length > 0 ? this.correct(answers, false) : review();
+    const answer = async (answers: Answer[]) =>
+        answers.length > 0 ? this.correct(table?.layout, answers, false) : review();
     const source = {ledger: this.ledger, fileName: this.register.name};
     const questions = questionForm(source, table?.questions ?? [], needed, fields, names, answer);
     const button =
         h('button', {type: 'button', class: !questions && 'primary', click: review}, translate('register_review'));
     const title = [h('bdi', {}, this.register.name), table?.event ? h('small', {}, actionLabel(table.event)) : null];
     const ready = checked && h('div', {class: 'ready'}, padded(fileSummary(checked), h('p', {}, button)));
-    const adjust = (answers: Answer[]) => void this.correct(answers, true);
+    const adjust = (answers: Answer[]) => void this.correct(table?.layout, answers, true);
     replace(
         this.element, card(title, ready, this.sheetChoice(reading)), questions,
         table && table.columns.length > 0 ? columnMapping(table, fields, names, isAdjusting, adjust) : null);
@@ -153,15 +152,15 @@ class RegisterImport {
       review();
   }
 
-  private checked(reading: Reading, rows: Row[]): CheckedRegister {
-    const problems = () =>
-        rows.filter(({fault}) => fault).map(({line, fault}) => ({line, text: fault.replace('\n', ' ')}));
+  private checked(reading: Reading, rows: Row[], vocabulary: Vocabulary): CheckedRegister {
+    const textOf =
+        (row: Row) => [row.fault.replace('\n', ' '), ...differenceTexts(row, reading, vocabulary.countries)].join(' ');
+    const problems = () => rows.filter(({fault}) => fault).map((row) => ({line: row.line, text: textOf(row)}));
     return {
       fileName: this.register.name,
-      action: reading.table?.event ? actionLabel(reading.table.event) : '',
       reading,
       rows,
-      countries: namesByCode(this.participants),
+      vocabulary,
       saveFaults: () =>
           fileButton(translate('register_correct'), () => this.register.problems(this.request, problems()))
     };

@@ -40,15 +40,27 @@ export function storeLayout(party: string, layout: Layout): void {
 }
 
 /// The keys that several columns can have.
-const sharedKeys = ['', 'cancelled', 'unit'];
+const sharedKeys = ['', 'cancelled', 'unit', 'origin', 'origins', 'exporter_address', 'importer_address'];
 
 /// Returns the layout with one more answer applied.
-export function answered(layout: Layout, {part, name, value}: Answer): Layout {
+function answered(layout: Layout, {part, name, value, why}: Answer): Layout {
   const section: Fields = {...layout[part] as Fields};
+  if (part === 'default' && value === '') {
+    delete section[name];
+    return {...layout, default: section};
+  }
   if (part !== 'columns') return {...layout, [part]: {...section, [name]: value}};
-  // A field can have only one column, so the user's choice dismisses any other column that had it.
+  // Any other field can have only one column, so the user's choice dismisses any other column that had it.
   for (const [other, field] of Object.entries(section))
     if (field === value && !sharedKeys.includes(value)) section[other] = '';
-  const {[name]: _, ...ignored} = layout['ignored'] as Fields;
+  const ignored = {...layout['ignored'] as Fields};
+  // The user has dismissed only the one text of a constant column, so the parser must notice when that changes.
+  if (why !== 'constant_column' || value !== '') delete ignored[name];
   return {...layout, columns: {...section, [name]: value}, ignored};
+}
+
+/// Adds an answer to the stored layout with this id, and to no other.
+export function storeAnswer(party: string, id: string, answer: Answer): void {
+  const layout = ownLayouts(party).find((one) => one.layout === id);
+  if (layout) storeLayout(party, answered(layout, answer));
 }

@@ -5,8 +5,9 @@ import {Field, Fields} from '../proof/wire';
 import {h} from '../ui/dom';
 import {field as labelled, formCard} from '../ui/fields';
 import {padded} from '../ui/layout';
+import {alertBox} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
-import {capitalized, translate, translateMessage, translateName} from '../words/words';
+import {capitalized, TextKey, translate, translateMessage, translateName} from '../words/words';
 
 import {Answer, Question, TableReading} from './register_reading';
 
@@ -16,8 +17,11 @@ export type FieldsByName = Map<string, Field>;
 /// The parser's marker for a column whose meaning the user has yet to choose.
 const open = '?';
 
-/// Returns the label of an answer or a column's key. A key such as "exports_carats" names a flow and a figure.
-function nameOf(choice: string): string {
+/// Returns the label of an answer or a column's key. A key such as "exports_carats" names a flow and a figure, and
+/// "carats_710231" a figure and an HS code.
+export function nameOf(choice: string): string {
+  const [, amount, code] = /^(carats|usd)_(\d{6})$/.exec(choice) ?? [];
+  if (amount && code) return `${nameOf(code)}: ${nameOf(amount)}`;
   const [, flow, figure] = /^(production|exports|imports)_(.*)/.exec(choice) ?? [];
   if (flow && figure) return `${nameOf(flow)}: ${nameOf(figure)}`;
   return choice ? translateMessage('choice', choice.replace('.', '_'), translateName(choice)) :
@@ -27,15 +31,21 @@ function nameOf(choice: string): string {
 /// An input control. read() returns undefined while it is empty.
 interface Control {
   element: HTMLInputElement|HTMLSelectElement;
-  suggestions?: HTMLElement;
+  hint?: string;
+  below?: HTMLElement;
   read(): string|undefined;
+  write(value: string): void;
 }
 
-function pickList(choices: string[], required: boolean, chosen = ''): Control {
+function pickList(choices: string[], required: boolean, chosen = '', labelOf = nameOf): Control {
   const select =
       h('select', {required}, h('option', {value: ''}, '…'),
-        choices.map((one, at) => h('option', {value: at, selected: one !== '' && one === chosen}, nameOf(one))));
-  return {element: select, read: () => choices[select.value === '' ? -1 : Number(select.value)]};
+        choices.map((one, at) => h('option', {value: at, selected: one !== '' && one === chosen}, labelOf(one))));
+  return {
+    element: select,
+    read: () => choices[select.value === '' ? -1 : Number(select.value)],
+    write: (value) => select.selectedIndex = choices.indexOf(value) + 1
+  };
 }
 
 let lists = 0;
@@ -46,35 +56,93 @@ function valueControl(field: Field|undefined, participants: string[], required: 
   if (choices.length > 0) return pickList(choices, required, value);
   const element = h('input', {type: field?.kind === 'date' ? 'date' : 'text', required, value, autocomplete: 'off'});
   const read = () => element.value.trim() || undefined;
-  if (field?.form !== 'code') return {element, read};
+  const write = (text: string) => element.value = text;
+  if (field?.json.endsWith('trader')) return {element, hint: translate('register_trader_hint'), read, write};
+  if (field?.form !== 'code') return {element, read, write};
   const suggestions = h('datalist', {id: `roll-${++lists}`}, participants.map((name) => h('option', {value: name})));
   element.setAttribute('list', suggestions.id);
-  return {element, suggestions, read};
+  return {element, below: suggestions, read, write};
+}
+
+/// The answer that leaves a company without a trader ID on the ledger.
+const noTrader = 'none';
+const asksForTrader = (why: string) => why === 'unknown_company' || why === 'foreign_company';
+
+/// Creates the control for the trader ID of `company`, with a checkbox for having none.
+function traderControl(company: string, required: boolean): Control {
+  const id = valueControl({json: 'trader'} as Field, [], required);
+  const change = () => id.element.disabled = box.checked;
+  const box: HTMLInputElement = h('input', {type: 'checkbox', name: `${noTrader} ${company}`, change});
+  const write = (value: string) => {
+    box.checked = value === noTrader;
+    id.write(box.checked ? '' : value);
+    change();
+  };
+  const below = h('label', {class: 'choice'}, box, translate('register_no_trader'));
+  return {...id, below, read: () => box.checked ? noTrader : id.read(), write};
+}
+
+/// Offers the answer that was given for another layout. The control stays empty until the user accepts it.
+function suggestion(text: string, click: () => void): HTMLElement {
+  const button = h('button', {type: 'button', class: 'link', click}, translate('register_use_suggested'));
+  return h(
+      'div', {class: 'suggested'}, alertBox('progress', translate('register_suggested', {answer: text}), ' ', button));
 }
 
 interface Asked {
   element: HTMLElement;
   control: Control['element'];
   answers(): Answer[];
+  enter(value: string): void;
 }
 
-function asked(part: string, name: string, text: string, {element, suggestions, read}: Control): Asked {
-  element.name = `${part} ${name}`;
+function asked(about: Omit<Answer, 'value'>, text: string, {element, hint, below, read, write}: Control): Asked {
+  element.name = `${about.part} ${about.name}`;
   const answers = () => {
     const value = read();
-    return value === undefined ? [] : [{part, name, value}];
+    return value === undefined ? [] : [{...about, value}];
   };
-  return {element: h('div', {}, labelled(text, element), suggestions), control: element, answers};
+  const enter = (value: string) => {
+    write(value);
+    element.dispatchEvent(new Event('input', {bubbles: true}));
+  };
+  return {element: h('div', {}, labelled(text, element, {hint}), below), control: element, answers, enter};
 }
 
 function questionOf(
-    {part, name, why, values, text, choices, must}: Question, fields: FieldsByName, participants: string[]): Asked {
+    {part, name, why, values, text, choices, must, suggested}: Question, fields: FieldsByName,
+    participants: string[]): Asked {
   const {field = ''} = values;
   const required = must || why === 'missing_field';
   // A country may be typed by name, also where it is no field of the event, as in statistics.
   const kind = fields.get(field) ?? (why === 'unknown_country' ? {form: 'code'} as Field : undefined);
-  const control = choices.length > 0 ? pickList(choices, required) : valueControl(kind, participants, required);
-  return asked(part, name, translateMessage('why', why, text, {...values, name, field: nameOf(field)}), control);
+  const labelOf = (choice: string) => translateMessage('choice', `${why}_${choice}`, nameOf(choice));
+  const isCompany = asksForTrader(why);
+  const control = isCompany ? traderControl(name, required) :
+      choices.length > 0    ? pickList(choices, required, '', labelOf) :
+                              valueControl(kind, participants, required);
+  const question =
+      asked({part, name, why}, translateMessage('why', why, text, {...values, name, field: nameOf(field)}), control);
+  if (suggested === undefined) return question;
+  const label = isCompany && suggested === noTrader ? translate('register_no_trader') :
+      control.element instanceof HTMLSelectElement  ? labelOf(suggested) :
+                                                      suggested;
+  question.element.append(suggestion(label, () => question.enter(suggested)));
+  return question;
+}
+
+/// Renders the buttons that answer several open questions at once. `shown` has the control of each question.
+function shortcuts(questions: Question[], shown: Asked[]): HTMLElement {
+  const button = (text: TextKey, values: (string|undefined)[]) => {
+    const click = () => values.forEach((value, at) => {
+      if (value !== undefined && shown[at]?.answers().length === 0) shown[at]?.enter(value);
+    });
+    const isUseful = values.filter((value) => value !== undefined).length > 1;
+    return isUseful ? h('button', {type: 'button', click}, translate(text)) : null;
+  };
+  return h(
+      'div', {class: 'row'}, button('register_use_all_suggested', questions.map(({suggested}) => suggested)),
+      button('register_no_traders', questions.map(({why}) => asksForTrader(why) ? noTrader : undefined)));
 }
 
 /// Returns the fields that no column supplies. Omits fields that have a default, and fields that an open question may
@@ -99,7 +167,7 @@ export function questionForm(
     ...questions.map((question) => questionOf(question, fields, participants)),
     ...needed.map(
         (name) => asked(
-            'default', name, translate('why_missing_field', {field: translateName(name)}),
+            {part: 'default', name}, translate('why_missing_field', {field: translateName(name)}),
             valueControl(fields.get(name), participants, true)))
   ];
   if (all.length === 0) return null;
@@ -116,7 +184,8 @@ export function questionForm(
         (one) => ({control: one.control, message: translate('register_answer', {number: all.indexOf(one) + 1})}));
   };
   const form = formCard(
-      saved, [h('h2', {}, translate('register_asks')), all.map(({element}) => element)], translate('go_on'), submit);
+      saved, [h('h2', {}, translate('register_asks')), all.map(({element}) => element), shortcuts(questions, all)],
+      translate('go_on'), submit);
   form.classList.add('questions');
   return form;
 }
@@ -142,8 +211,8 @@ export function columnMapping(
   ];
   const defaultRow = ([name, value]: [string, string]) => {
     const {element, answers} = asked(
-        'default', name, capitalized(translateName(name)), valueControl(fields.get(name), participants, false, value));
-    element.addEventListener('change', () => done(answers()));
+        {part: 'default', name}, capitalized(nameOf(name)), valueControl(fields.get(name), participants, false, value));
+    element.addEventListener('change', () => done([answers()[0] ?? {part: 'default', name, value: ''}]));
     return element;
   };
   const defaults = {

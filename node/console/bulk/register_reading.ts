@@ -2,8 +2,10 @@
 import {localConsoleHeaders} from '../account/local_console';
 import {isConfidential} from '../api/confidentiality';
 import {Ledger} from '../api/ledger';
+import {ForeignParty} from '../api/office';
 import {Fields} from '../proof/wire';
 import {RowDetails} from '../signing/completion';
+import {ListedNames} from '../signing/listed_names';
 
 /// Timeout for parsing a file.
 const parseTimeoutMs = 180_000;
@@ -18,6 +20,7 @@ export interface Question {
   text: string;       ///< the question in English
   choices: string[];  ///< empty if the answer is free text
   must: boolean;
+  suggested?: string;  ///< the user's answer for another layout, which counts only if the user confirms it
 }
 
 /// The user's answer to a question, or a correction of the mapping.
@@ -25,13 +28,23 @@ export interface Answer {
   part: string;
   name: string;
   value: string;
+  why?: string;  ///< of the question, if there was one
 }
+
+/// The sources of a value other than its row's own cells. "filled" comes from /v1/complete, and the others from the
+/// parser.
+export const markNames = ['default', 'above', 'answer', 'company', 'derived', 'filled'] as const;
+export type Mark = typeof markNames[number];
 
 export interface Line extends RowDetails {
   line: number;  ///< line number in the file
   event: Fields;
   actor?: string;  ///< the party or office that must sign; absent if the current user signs
   fault?: {reason: string, field: string, text?: string, message: string};
+  marks?: Record<string, Mark>;  ///< by the JSON name of a field of `event`
+  record_marks?: Record<string, Mark>;
+  foreign_party?: ForeignParty;
+  companies?: ListedNames['companies'];  ///< those of the reading's companies that this line names
 }
 
 export interface Reading {
@@ -39,7 +52,8 @@ export interface Reading {
   sheets: string[];
   lines: Line[];
   notices: string[];
-  table?: TableReading;  ///< absent if the file is NDJSON
+  companies?: Record<string, ForeignParty>;  ///< the office's own traders that the file describes, by pseudonym
+  table?: TableReading;                      ///< absent if the file is NDJSON
 }
 
 export interface TableReading {
@@ -74,6 +88,16 @@ export interface Request {
   layouts: Layout[];
 }
 
+function addCompaniesToLines({lines, companies = {}}: Reading): void {
+  const listed = new Map(Object.entries(companies).map(([trader, details]) => [trader, {trader, ...details}]));
+  for (const line of lines) {
+    const {exporter_trader: exporter, importer_trader: importer}:
+        Fields = {...line.stated, ...line.record, ...line.event};
+    const named = [exporter, importer].flatMap((trader) => listed.get(String(trader)) ?? []);
+    if (named.length > 0) line.companies = named;
+  }
+}
+
 /// An uploaded register. It holds a copy of the bytes, so later edits to the file have no effect.
 export class Register {
   private constructor(
@@ -88,6 +112,7 @@ export class Register {
   /// Parses the register. Throws Refusal if the file as a whole is unreadable.
   async read(request: Request): Promise<Reading> {
     const response = await this.post({...request}) as Reading & TableReading;
+    addCompaniesToLines(response);
     return response.layout ? {...response, table: response} : response;
   }
 

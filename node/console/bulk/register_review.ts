@@ -11,19 +11,26 @@ import {alertBox} from '../ui/status';
 import {closeStep, openStep, showNotice} from '../ui/step';
 import {amount, count, TextKey, translate, translateCount, translateMessage} from '../words/words';
 
+import {differenceTexts, headingOf} from './register_differences';
+import {lineRanges, shortened, shownMax} from './register_lists';
+import {namesCard, saveNames} from './register_names';
+import {rowsOverview} from './register_overview';
 import {isStatistics, Reading, TableReading} from './register_reading';
 import {openRows, reassessRegister, Row, stopsOf} from './register_rows';
 import {signRows} from './register_signing';
-import {rowName, rowTable, shortened, shownMax, totalsOf} from './register_table';
+import {rowName} from './register_table';
+import {Vocabulary} from './register_values';
+
+/// A warning that more rows than this share is listed once, with their lines.
+const repeatedWarningsMax = 3;
 
 /// A register that has been parsed and dry-run.
 export interface CheckedRegister {
   fileName: string;
-  action: string;  ///< the label of its event; empty if each row names its own
   reading: Reading;
   rows: Row[];
-  countries: Map<string, string>;  ///< the participants' names by code
-  saveFaults: () => Child;         ///< renders the button that downloads the faulty rows
+  vocabulary: Vocabulary;
+  saveFaults: () => Child;  ///< renders the button that downloads the faulty rows
 }
 
 const areReports = (rows: Row[]) => isStatistics(rows[0]?.event['action']);
@@ -47,25 +54,38 @@ function notImported({joined, columns, texts, left_out: skipped}: TableReading):
   return [
     line(
         'register_left_out',
-        Object.entries(reasons).map(([why, lines]) => `${lines.join(', ')} (${translateMessage('left', why, why)})`)),
+        Object.entries(reasons).map(([why, lines]) => `${lineRanges(lines)} (${translateMessage('left', why, why)})`)),
     line('register_joined', joined.map(({line, further}) => [line, ...further].join('+'))),
     line('register_ignored_columns', columns.filter(({field}) => field === '').map(({name}) => name)),
     line('register_ignored_texts', texts.map(({text}) => text))
   ];
 }
 
+/// Lists the columns that were neither signed nor compared with the ledger, each with its lines.
+function uncomparedColumns(reading: Reading, rows: Row[]): Child {
+  const lines: Record<string, number[]> = {};
+  for (const {line, uncompared} of rows.filter(({fault}) => !fault))
+    for (const key of uncompared) (lines[key] ??= []).push(line);
+  return Object.entries(lines).map(
+      ([key, all]) =>
+          h('p', {}, translate('register_uncompared', {column: headingOf(reading, key), lines: lineRanges(all)})));
+}
+
 /// Renders what the file contains, and what of it will not be signed.
-export function fileSummary({reading: {table, notices}, rows}: CheckedRegister): HTMLElement {
+export function fileSummary({reading, rows}: CheckedRegister): HTMLElement {
+  const {table, notices} = reading;
+  const recordsFirst = openRows(rows).some(({record, isOnlyRecorded}) => record && !isOnlyRecorded);
   const known = rows.filter(({onLedger}) => onLedger).length;
   return h(
       'div', {class: 'file-summary'}, table?.event && !isStatistics(table.event) ? fileTotals(table) : null,
       known > 0 ? h('p', {}, translate('register_known', {count: count(known)})) : null,
-      notices.map((notice) => h('p', {}, notice)), table ? notImported(table) : null,
+      notices.map((notice) => h('p', {}, notice)), table ? notImported(table) : null, uncomparedColumns(reading, rows),
+      recordsFirst ? h('p', {}, translate('register_records')) : null,
       openRows(rows).length === 0 ? h('p', {}, h('b', {}, translate('register_nothing_to_sign'))) : null);
 }
 
 /// Renders the stops of a row. For another faulty row it renders the advice, and below it the node's own words.
-function faultText(row: Row, countries: Map<string, string>): Child {
+function faultText(row: Row, {reading, vocabulary: {countries}}: CheckedRegister): Child {
   const stops = stopsOf(row).map(
       (stop) =>
           h('span', {class: 'row-stop', 'data-concern': stop.code}, levelTag('stop', concernTitle(stop)), ' ',
@@ -73,6 +93,7 @@ function faultText(row: Row, countries: Map<string, string>): Child {
   const [advice, ...details] = row.fault.split('\n');
   return [
     stops.length > 0 ? stops : [h('bdi', {}, advice), details.map((detail) => h('small', {}, h('bdi', {}, detail)))],
+    differenceTexts(row, reading, countries).map((text) => h('span', {class: 'difference'}, text)),
     row.wasRecorded ? h('small', {}, translate('register_recorded_only')) : null
   ];
 }
@@ -91,12 +112,13 @@ function concernsOfRows(rows: Row[], countries: Map<string, string>): Child {
 }
 
 /// Lists the first faulty rows, and then offers all of them as a file.
-function omittedRows({rows, countries, saveFaults}: CheckedRegister): OmittedRow[] {
+function omittedRows(register: CheckedRegister): OmittedRow[] {
+  const {rows, saveFaults} = register;
   const faulty = faultyRows(rows);
   if (faulty.length === 0) return [];
   const more = faulty.length - shownMax;
   return [
-    ...faulty.slice(0, shownMax).map((row) => ({title: rowName(row), text: faultText(row, countries)})), {
+    ...faulty.slice(0, shownMax).map((row) => ({title: rowName(row), text: faultText(row, register)})), {
       title: more > 0 ? translate('register_more_faults', {count: count(more)}) : translate('register_correct_title'),
       text: translate(faulty.some(isStopped) ? 'register_stopped_text' : 'register_correct_text'),
       actions: saveFaults()
@@ -104,18 +126,27 @@ function omittedRows({rows, countries, saveFaults}: CheckedRegister): OmittedRow
   ];
 }
 
-/// Lists the warnings by row. The one about an incomplete check for repeats applies to many rows, and is listed once.
+/// Lists the warnings by row. Repeated ones are listed once, so that they do not bury the others.
 function warningsOfRows(rows: Row[]): Child[] {
   const all = rows.flatMap((row) => row.warnings.map((warning) => ({row, ...warning})));
   const unchecked = all.find(({code}) => code === 'repeat_unchecked');
   const others = all.filter(({code}) => code !== unchecked?.code);
-  return [...unchecked ? [unchecked.text] : [], ...others.map(({row, text}) => [h('b', {}, rowName(row)), ': ', text])];
+  const lines: Record<string, number[]> = {};
+  for (const {row, text} of others) (lines[text] ??= []).push(row.line);
+  const repeated = new Map(Object.entries(lines).filter(([, some]) => some.length > repeatedWarningsMax));
+  const item = (title: string, text: string) => [h('b', {}, title), ': ', text];
+  return [
+    ...unchecked ? [unchecked.text] : [],
+    ...[...repeated].map(([text, some]) => item(translate('register_lines', {lines: lineRanges(some)}), text)),
+    ...others.filter(({text}) => !repeated.has(text)).map(({row, text}) => item(rowName(row), text))
+  ];
 }
 
 /// Shows the review in `place`. `notice` says why it is shown again.
 function showRows(
-    ledger: Ledger, place: HTMLElement, register: CheckedRegister, done: (sent: Row[]) => void, notice?: Child): void {
-  const {fileName, action, rows, countries} = register;
+    ledger: Ledger, place: HTMLElement, register: CheckedRegister, done: (result: Child) => void,
+    notice?: Child): void {
+  const {fileName, rows, vocabulary} = register;
   const open = openRows(rows);
   const faulty = faultyRows(rows);
   const isReport = areReports(rows);
@@ -124,40 +155,44 @@ function showRows(
       const changed = h('div', {role: 'alert'}, alertBox('attention', translate('register_changed')));
       return place.isConnected ? showRows(ledger, place, register, done, changed) : undefined;
     }
+    // Rows that are on the ledger already get no signature, whose follow-up would save their names after a reload.
+    await saveNames(ledger, rows);
     await signRows(ledger, open, progress);
+    // This repeats whatever has failed so far, and gives one outcome for the whole file.
+    const names = await saveNames(ledger, rows);
     const recorded = open.filter(({onLedger, signed}) => onLedger && signed).length;
     if (!place.isConnected) return;
     closeStep(place);
-    done(open);
+    done([names, signingResult(register, open)]);
     if (recorded > 0) showNotice(translateCount(isReport ? 'register_reports_done' : 'register_done', recorded));
   };
   const label = translateCount(isReport ? 'register_sign_reports' : 'register_sign', open.length);
   const mayBeRecorded = () => open.some(({signed, record, wasRecorded}) => signed ?? record?.signed ?? wasRecorded);
-  const table = [isReport ? null : totalsOf(ledger, open), rowTable(open, countries)];
   showReview(ledger, place, {
     omitted: {
       title: translateCount(faulty.some(isStopped) ? 'register_stopped' : 'register_omitted', faulty.length),
       rows: omittedRows(register)
     },
-    concerns: [notice, concernsOfRows(open, countries)],
+    concerns: [notice, concernsOfRows(open, vocabulary.countries)],
     warnings: warningsOfRows(open),
     content: [
       card(h('bdi', {}, fileName), padded(fileSummary(register))),
-      open.length > 0 ? card(action || translate('register_rows'), table) : null
+      open.length > 0 ? rowsOverview(ledger, open, vocabulary) : null, namesCard(ledger, rows)
     ],
     signing: open.length > 0 ? {label, send, mayBeRecorded} : undefined
   });
 }
 
-/// Opens the review as a step. Calls `done` with the rows that were sent, once each is recorded or refused.
-export function reviewRegister(ledger: Ledger, register: CheckedRegister, done: (sent: Row[]) => void): void {
+/// Opens the review as a step. Calls `done` with the result to show, once each row is recorded or refused.
+export function reviewRegister(ledger: Ledger, register: CheckedRegister, done: (result: Child) => void): void {
   showRows(ledger, openStep(), register, done);
 }
 
 /// Renders the rows that are still not on the ledger, and links to the certificates of the rows in `sent` that are.
-export function signingResult({rows, countries, saveFaults}: CheckedRegister, sent: Row[]): Child {
+function signingResult(register: CheckedRegister, sent: Row[]): Child {
+  const {rows, saveFaults} = register;
   const faulty = faultyRows(rows);
-  const fault = (row: Row) => h('li', {}, h('b', {}, rowName(row)), h('p', {}, faultText(row, countries)));
+  const fault = (row: Row) => h('li', {}, h('b', {}, rowName(row)), h('p', {}, faultText(row, register)));
   const faults = card(
       translateCount('register_refused', faulty.length),
       shortened(faulty, (some) => h('ul', {class: 'list'}, some.map(fault))), saveFaults());

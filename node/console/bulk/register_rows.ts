@@ -2,10 +2,12 @@
 // what each row of a register needs, with the same code as `kimberlite import`.
 import {forEachConcurrently} from '../api/batches';
 import {isUnavailable, Ledger, Refusal, refusalMessage} from '../api/ledger';
+import {isOwnOfficer} from '../api/office';
 import {Assessment, Concern, concernText, notChecked} from '../concerns/concern';
 import {Fields} from '../proof/wire';
-import {complete, Completed, hasNewWarning, RowDetails, Warning} from '../signing/completion';
+import {complete, Completed, Difference, hasNewWarning, RowDetails, Warning} from '../signing/completion';
 import {EncryptionCheck} from '../signing/encryption';
+import {ListedNames} from '../signing/listed_names';
 import {optionalText, translate} from '../words/words';
 
 import {rowBatches} from './register_batches';
@@ -17,14 +19,17 @@ const requestBytesMax = 100 * 1024;
 const requestRowsMax = 250;
 
 export interface Row {
-  line: number;   ///< line number in the file
-  source: Line;   ///< the row as it was read
-  event: Fields;  ///< the event in plaintext
+  line: number;      ///< line number in the file
+  source: Line;      ///< the row as it was read
+  event: Fields;     ///< the event in plaintext
+  filled: string[];  ///< the JSON names of the fields that the node filled in
   /// the event with its price encrypted, if the network requires that; absent if the row is not valid
   toSign?: Fields|undefined;
   fault: string;   ///< why the row cannot be signed; empty if it is valid
   field: string;   ///< the field that caused the error
   reason: string;  ///< the reason code of the ledger's refusal; empty if there is none
+  differences: Difference[];
+  uncompared: string[];  ///< the keys of the columns that could not be compared with the ledger
   warnings: Warning[];
   assessment: Assessment;
   stops: string[];  ///< the codes of the concerns that stop a row which the ledger would accept
@@ -51,10 +56,13 @@ function uncheckedRow(ledger: Ledger, source: Line): Row {
     line,
     source,
     event,
+    filled: [],
     toSign: undefined,
     fault: refusalMessage(fault) || (isOthers ? translate('register_actor', {who: actor}) : ''),
     field: fault?.field ?? '',
     reason: '',
+    differences: [],
+    uncompared: [],
     warnings: [],
     assessment: notChecked,
     stops: [],
@@ -66,9 +74,9 @@ function uncheckedRow(ledger: Ledger, source: Line): Row {
 
 /// Copies the result of the dry run into the row. An encrypted value that fails its check makes the row faulty.
 async function applyResult(check: EncryptionCheck, row: Row, completed: Completed): Promise<void> {
-  const {event, warnings, assessment, refusal, onLedger} = completed;
+  const {event, filled, warnings, assessment, refusal, onLedger} = completed;
   const {field = '', reason = ''} = refusal ?? {};
-  Object.assign(row, {event, warnings, assessment, fault: refusalMessage(refusal), field, reason, onLedger});
+  Object.assign(row, {event, filled, warnings, assessment, fault: refusalMessage(refusal), field, reason, onLedger});
   if (refusal || onLedger) return;
   row.stops = completed.stops;
   try {
@@ -83,14 +91,16 @@ async function applyResult(check: EncryptionCheck, row: Row, completed: Complete
 function obstacleTo(completed: Completed): string {
   const {plan, refusal, onLedger} = completed;
   if (!refusal) return onLedger ? '' : stopsOf(completed).map((stop) => concernText(stop, new Map())).join(' ');
-  const key = plan?.why === 'contradicts' ? `contradicts_${refusal.field}` : plan?.why;
-  return (key && optionalText(`register_${key}`, plan?.values)) || refusalMessage(refusal);
+  return (plan?.why && optionalText(`register_${plan.why}`, plan.values)) || refusalMessage(refusal);
 }
 
 /// Like applyResult(), for a row of a register. A row that must first record its certificate gets the verdict on that
 /// event, because its receipt can be completed for signing only afterwards.
 async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed): Promise<void> {
   const obstacle = obstacleTo(completed);
+  row.differences = completed.plan?.differences ?? [];
+  // A node of release 0.4.0 returns no plan, and compares nothing.
+  row.uncompared = completed.plan ? completed.plan.uncompared ?? [] : Object.keys(row.source.stated ?? {});
   if (!completed.record) {
     await applyResult(check, row, completed);
     row.fault = obstacle || row.fault;
@@ -104,6 +114,8 @@ async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed)
   const text = `${translate('register_records_only')} ${isHeld ? '' : obstacle}`.trim();
   Object.assign(row, {
     record,
+    event: completed.event,
+    filled: completed.filled,
     fault: record.fault,
     warnings: [...record.warnings, ...obstacle ? [{code: 'only_recorded', text}] : completed.warnings],
     assessment: isHeld ? record.assessment : completed.assessment,
@@ -111,8 +123,17 @@ async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed)
   });
 }
 
-const detailsOf = ({source: {record, record_fault, has_declared_weight, day}}: Row): RowDetails =>
-    ({record, record_fault, has_declared_weight, day});
+/// The result has no company's name, because another government's node may complete the row.
+function detailsOf(ledger: Ledger, {source}: Row): RowDetails {
+  const {record, record_fault, has_declared_weight, day, stated} = source;
+  const isNamed = Boolean(source.foreign_party?.name) && isOwnOfficer(ledger);
+  return {record, record_fault, has_declared_weight, day, stated, consignee_named: isNamed || undefined};
+}
+
+/// Returns the names that the office's records get once the row is on the ledger.
+export function namesOf({event, source: {foreign_party: party, companies = []}}: Row): ListedNames {
+  return {foreign: party ? [{number: String(event['number']), ...party}] : [], companies};
+}
 
 async function dryRun(
     ledger: Ledger, lines: Line[], onProgress: (done: number) => void, isRegister: boolean): Promise<Row[]> {
@@ -120,11 +141,12 @@ async function dryRun(
   const open = rows.filter(({fault}) => !fault);
   const check = new EncryptionCheck(ledger);
   const apply = isRegister ? applyPlan : applyResult;
-  const sizeOf = (row: Row) => bytesOf([row.event, detailsOf(row)]);
+  const sizeOf = (row: Row) => bytesOf([row.event, detailsOf(ledger, row)]);
   let done = 0;
   await forEachConcurrently(rowBatches(open, sizeOf, requestBytesMax, requestRowsMax), async (some) => {
     const completed = await complete(
-        ledger, some.map(({event}) => event), {isDryRun: true, rows: isRegister ? some.map(detailsOf) : undefined});
+        ledger, some.map(({event}) => event),
+        {isDryRun: true, rows: isRegister ? some.map((row) => detailsOf(ledger, row)) : undefined});
     await forEachConcurrently([...completed.entries()], ([at, one]) => apply(check, some[at] as Row, one));
     onProgress(done += some.length);
   });

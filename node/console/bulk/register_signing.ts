@@ -3,6 +3,7 @@
 import {forEachConcurrently} from '../api/batches';
 import {Outcome, sendEnvelopes} from '../api/envelopes';
 import {Ledger, refusalMessage} from '../api/ledger';
+import {isOwnOfficer} from '../api/office';
 import {waitForTablesIfReachable} from '../api/table_lag';
 import {warningId} from '../signing/completion';
 import {ResendCheck} from '../signing/resend_check';
@@ -13,7 +14,7 @@ import {Progress} from '../ui/progress';
 import {count, translate} from '../words/words';
 
 import {rowBatches} from './register_batches';
-import {bytesOf, dryRunRegister, openRows, Row} from './register_rows';
+import {bytesOf, dryRunRegister, namesOf, openRows, Row} from './register_rows';
 
 /// Batch limits for /v1/envelopes, whose request body may be at most 128 KiB.
 const sentBytesMax = 110 * 1024;
@@ -42,6 +43,7 @@ async function sign(ledger: Ledger, rows: Row[]): Promise<void> {
   if (rows.length === 0) return;
   const followUp = {
     savedInput: rows.map(({savedInput = []}) => savedInput),
+    names: isOwnOfficer(ledger) ? rows.map(namesOf) : undefined,
     shownWarnings: rows.flatMap(({warnings}) => warnings.map(warningId))
   };
   const signature = await signAndKeep(ledger, rows.map((row) => [eventToSign(row)]), followUp);
@@ -69,7 +71,12 @@ async function recordFirst(ledger: Ledger, rows: Row[]): Promise<void> {
   const receipts = await dryRunRegister(ledger, recorded.map(({row}) => row.source), () => undefined);
   // Another node can be a block behind. The rows are unchanged, so the user can try again.
   if (receipts.some(({record}) => record)) throw new Error(translate('register_node_behind'));
-  recorded.forEach(({row}, at) => Object.assign(row, receipts[at], {wasRecorded: true}));
+  recorded.forEach(({row}, at) => {
+    const receipt = receipts[at] as Row;
+    const isReviewed = !row.isOnlyRecorded && JSON.stringify(receipt.event) === JSON.stringify(row.event);
+    if (!isReviewed && !receipt.onLedger) receipt.fault ||= translate('register_receipt_changed');
+    Object.assign(row, receipt, {wasRecorded: true});
+  });
 }
 
 /// Signs and submits the rows, and marks each as on the ledger or refused. Throws if the connection fails; a second

@@ -5,11 +5,13 @@ import {actionLabel, carats, day, dollars, moment, translate} from '../words/wor
 
 import {choiceLabel, fieldLabel} from './labels';
 
-/// Renders an event's fields as a table. `names` maps participant codes to names, and `companyOf` returns the name
-/// for the pseudonym of one of the node's own traders. `digestCell` renders the digest in the field `name`.
-export function eventTable(
-    schema: Schema, kind: EventKind, event: Fields, names: Map<string, string>, companyOf = (trader: string) => trader,
-    digestCell = (_name: string, digest: string): Child => digest): HTMLElement {
+/// Renders the value of each field that the event has, in the schema's order. `names` maps participant codes to names,
+/// and `companyOf` returns the name for the pseudonym of one of the node's own traders. `digestCell` renders the digest
+/// in the field `name`.
+export function eventValues(
+    schema: Schema, kind: EventKind, event: Fields, names: Map<string, string>,
+    companyOf = (trader: string): Child => trader,
+    digestCell = (_name: string, digest: string): Child => digest): [Field, Child][] {
   const eventWithin = (inner: Fields): Child => {
     const its = schema.events.find(({name}) => name === inner['action']);
     return its && [actionLabel(its.name), eventTable(schema, its, inner, names, undefined, digestCell)];
@@ -18,7 +20,7 @@ export function eventTable(
   const part = (parent: Field, [field, shown]: [Field, Child]):
       Child => ['count', 'flag', 'bytes', 'message'].includes(field.kind) ?
       [fieldLabel(parent.json, field.json), ': ', shown] :
-      shown;
+      h('bdi', {}, shown);
   const one = (field: Field, value: Json): Child => {
     if (field.form === 'event') return eventWithin(value as Fields);
     const text = String(value);
@@ -41,14 +43,23 @@ export function eventTable(
                                                                                               text;
     }
   };
-  const rows = (message: string, fields: Fields): [Field, Child][] =>
-      (schema.messages[message] ?? []).flatMap((field): [Field, Child][] => {
-        const value = fields[field.json] ?? '';
-        if (value === '' || (Array.isArray(value) && value.length === 0)) return [];
-        if (!Array.isArray(value)) return [[field, one(field, value)]];
-        return [[field, h('ul', {}, value.map((entry) => h('li', {}, one(field, entry))))]];
-      });
+  const rows = (message: string, fields: Fields): [Field, Child][] => (schema.messages[message] ??
+                                                                       []).flatMap((field): [Field, Child][] => {
+    const value = fields[field.json] ?? '';
+    if (value === '' || (Array.isArray(value) && value.length === 0)) return [];
+    if (!Array.isArray(value)) return [[field, one(field, value)]];
+    return [[
+      field,
+      h('ul', {}, value.map((entry) => h('li', {}, h(field.kind === 'text' ? 'bdi' : 'span', {}, one(field, entry)))))
+    ]];
+  });
+  return rows(kind.message, event);
+}
+
+/// Renders eventValues() as a table.
+export function eventTable(...event: Parameters<typeof eventValues>): HTMLElement {
+  const [, kind] = event;
   const row = ([field, shown]: [Field, Child]) =>
       h('tr', {}, h('th', {scope: 'row'}, fieldLabel(kind.name, field.json)), h('td', {}, shown));
-  return h('table', {class: 'fields'}, rows(kind.message, event).map(row));
+  return h('table', {class: 'fields'}, eventValues(...event).map(row));
 }

@@ -7,7 +7,7 @@ import {Assessment, assessmentIn} from '../concerns/concern';
 import {maySendPrices} from '../forms/price_warning';
 import {hasPrice, valueField} from '../proof/prices';
 import {Fields, Json} from '../proof/wire';
-import {amount, translate, translateMessage} from '../words/words';
+import {amount, participantName, translate, translateMessage} from '../words/words';
 
 interface WarningJson {
   doubt: string;
@@ -21,6 +21,7 @@ export interface Warning {
   code: string;
   text: string;
   number?: string;  ///< the certificate that it names
+  field?: string;   ///< the JSON name of the field that it is about
 }
 
 /// Returns a text that stays the same while a warning's figures change, and when an earlier row becomes a certificate.
@@ -38,6 +39,15 @@ export interface RowDetails {
   record_fault?: RefusalJson|undefined;  ///< why the row gives no such event
   has_declared_weight?: boolean|undefined;
   day?: string|undefined;
+  stated?: Fields|undefined;  ///< what the row says about an existing certificate; it is compared, and never signed
+  consignee_named?: true|undefined;  ///< set by the console if the office's records will name the consignee
+}
+
+/// A column in which a row contradicts the ledger. An empty text means that there is no value.
+export interface Difference {
+  field: string;
+  row: string;
+  ledger: string;
 }
 
 /// The node's decision on a row of a register. `why` names the cause if a record stands in the row's way.
@@ -45,6 +55,8 @@ export interface RowPlan {
   step: 'send'|'record'|'hold'|'reject';
   why?: string;
   values?: Record<string, string>;
+  differences?: Difference[];
+  uncompared?: string[];  ///< the columns for which the ledger has no value that the signer can read
 }
 
 export interface Completed {
@@ -89,6 +101,8 @@ function localizeWarning({doubt: code, values, text}: WarningJson): string {
   const shown =
       ([name, value]: [string, Json]) => [name, isAmount(value) ? amount(Number(value) * 100) : String(value)];
   const placeholders = Object.fromEntries(Object.entries(values).map(shown));
+  if (values['code'] && values['country'])
+    placeholders['country'] = participantName(String(values['code']), String(values['country']));
   // In texts, {importer} is always a country. The node uses that name for the weight that the importing trader reports.
   const sentence = translateMessage('doubt', code, text, {reported: placeholders['importer'], ...placeholders});
   return values['needs_reason'] ? `${sentence} ${translate('doubt_needs_reason')}` : sentence;
@@ -103,9 +117,12 @@ function today(): string {
 function completedFrom(typed: Fields, response: CompletedJson, row?: RowDetails): Completed {
   const {event = {}, plaintext = event, seed, dropped, filled = [], doubts = [], stops = [], refusal} = response;
   const value = event[valueField] as Fields | undefined;
-  const warnings =
-      doubts.filter(({level}) => !level)
-          .map((one) => ({code: one.doubt, text: localizeWarning(one), number: String(one.values['number'] ?? '')}));
+  const warnings = doubts.filter(({level}) => !level).map((one) => ({
+                                                            code: one.doubt,
+                                                            text: localizeWarning(one),
+                                                            number: String(one.values['number'] ?? ''),
+                                                            field: String(one.values['field'] ?? '')
+                                                          }));
   return {
     typed,
     event: {...typed, ...Object.fromEntries(filled.map((name) => [name, plaintext[name] ?? null]))},
@@ -126,7 +143,8 @@ function completedFrom(typed: Fields, response: CompletedJson, row?: RowDetails)
 export async function complete(ledger: Ledger, typed: Fields[], options: CompletionOptions = {}): Promise<Completed[]> {
   const {isDryRun, rows, hasConsigneeName} = options;
   const schema = maySendPrices(ledger) ? undefined : await ledger.schema();
-  const records = rows?.flatMap(({record}) => record ? [record] : []) ?? [];
+  // What a row states has its prices in the same fields as the event that records a certificate.
+  const records = rows?.flatMap(({record = {}, stated}) => [record, {...stated, action: 'cert.record'}]) ?? [];
   if (schema && [...typed, ...records].some((event) => hasPrice(schema, event)))
     throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('foreign_node_title'));
   const key = ledger.key?.publicKey ?? '';

@@ -6,11 +6,13 @@ import {messageOf} from '../ui/fields';
 import {translate} from '../words/words';
 
 import {dropDraft} from './drafts';
+import {ListedNames, storeNames} from './listed_names';
 
 export interface FollowUp {
-  savedInput?: string[][];     ///< for each envelope, the ids of the saved input of its forms
-  shownWarnings?: string[];    ///< the warningId() of each warning that the user signed with
-  draftId?: number|undefined;  ///< the colleague's draft that the envelope signs
+  savedInput?: string[][];          ///< for each envelope, the ids of the saved input of its forms
+  shownWarnings?: string[];         ///< the warningId() of each warning that the user signed with
+  draftId?: number|undefined;       ///< the colleague's draft that the envelope signs
+  names?: ListedNames[]|undefined;  ///< for each envelope, the names in its row of a register
   /// What the office's records need to know about the certificate that the envelope issues.
   certificate?: {number: string, consignee: ForeignParty, application?: Pick<Application, 'id'|'revision'>};
 }
@@ -35,11 +37,13 @@ async function saveConsignee(ledger: Ledger, number: string, consignee: ForeignP
 
 /// Updates the office's records for an envelope that is final. It can be repeated, and never throws.
 export async function completeFollowUp(
-    ledger: Ledger, {draftId, certificate}: FollowUp): Promise<FollowUpProblem|undefined> {
-  const problemOf = (text: 'consignee_not_saved'|'draft_not_deleted') => (error: unknown) =>
+    ledger: Ledger, {draftId, certificate, names}: FollowUp): Promise<FollowUpProblem|undefined> {
+  const problemOf = (text: 'consignee_not_saved'|'draft_not_deleted'|'register_names_not_saved') => (error: unknown) =>
       ({text: translate(text, {why: messageOf(error)}), canRetry: !(error instanceof Refusal) || error.isFailure});
   const isGone = (error: unknown) => error instanceof Refusal && error.reason === 'NOT_FOUND';
+  const problemIn = (remarks: string[]) => remarks.length > 0 && {text: remarks.join('\n'), canRetry: false};
   const problems = await Promise.all([
+    names && storeNames(ledger, names).then(problemIn, problemOf('register_names_not_saved')),
     certificate?.consignee.name &&
         saveConsignee(ledger, certificate.number, certificate.consignee).catch(problemOf('consignee_not_saved')),
     draftId !== undefined &&

@@ -71,7 +71,11 @@ export async function closeSignature(
   for (const [at, entry] of signature.entries.entries())
     if (outcomes[at]?.outcome === 'final')
       for (const id of signature.followUp.savedInput?.[at] ?? []) settleSavedInput(id, signature.signedMs, entry);
-  if (outcomes.every(({outcome}) => outcome === 'final')) return followUp(ledger, signature);
+  const isFinal = (_: unknown, at: number) => outcomes[at]?.outcome === 'final';
+  const entries = signature.entries.filter(isFinal);
+  // The number in a refused row may belong to another certificate, which must not get that row's names.
+  const names = signature.followUp.names?.filter(isFinal);
+  if (entries.length > 0) return followUp(ledger, {...signature, entries, followUp: {...signature.followUp, names}});
   await dropSignature(ledger, signature);
   return undefined;
 }
@@ -90,7 +94,7 @@ export async function settleSignatures(ledger: Ledger): Promise<Settlement[]> {
   for (const signature of await keptSignatures(ledger)) {
     if (signature.isFinal) {
       const problem = await followUp(ledger, signature);
-      if (problem) settlements.push({signature, outcomes: [{outcome: 'final'}], problem});
+      if (problem) settlements.push({signature, outcomes: signature.entries.map(() => ({outcome: 'final'})), problem});
     } else {
       const outcomes = await decidedOutcomes(ledger, signature);
       settlements.push(outcomes ? await settleWith(ledger, signature, outcomes) : {signature});

@@ -33,19 +33,19 @@ function registers(day) {
     {
       before: [recorded()],
       rows: [arrival({declared: '60.00'})],
-      verdicts: [[/^declared_carats: /, /The declared weight in this row differs/]],
+      verdicts: [[/^declared_carats: /, /Declared carats: the file has “60.00”, but the ledger has “100.00”/]],
       states: 'arrived'
     },
     {
       before: [recorded()],
       rows: [arrival({issued: '2007-02-28'})],
-      verdicts: [[/^issue_date: /, /The date of issue in this row differs/]],
+      verdicts: [[/^issue_date: /, /Date of issue: the file has “28 Feb 2007”, but the ledger has/]],
       states: 'arrived'
     },
     {
       before: [recorded(), confirmed],
       rows: [arrival({origin: 'AO'})],
-      verdicts: [[/^origin: /, /The countries of origin in this row differ/]],
+      verdicts: [[/^origin: /, /Countries of origin: the file has “Angola”, but the ledger has “Namibia”/]],
       states: 'confirmed'
     },
     {

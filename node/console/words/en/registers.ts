@@ -148,6 +148,8 @@ export const registerTexts = {
       'Enter only a registered trader ID, such as BW-TRADER-01. Never enter a company’s name: other governments ' +
       'can read the ledger, and nothing can be removed from it.',
   register_no_trader: 'Continue without a trader ID',
+  register_use_all_suggested: 'Use all suggested answers',
+  register_no_traders: 'Leave the remaining companies without a trader ID',
   why_unread_column:
       'The column “{name}” was not recognized. It has entries such as “{text}”. Choose what the column contains, or ' +
       'choose “not imported” to skip it.',
@@ -285,5 +287,5 @@ export const registerTexts = {
   mark_derived: 'derived',
   mark_derived_text: 'Worked out from other cells.',
   mark_filled: 'automatic',
-  mark_filled_text: 'Filled in from the ledger, your key or today’s date.',
+  mark_filled_text: 'Filled in or completed from the ledger, your key or today’s date.',
 };

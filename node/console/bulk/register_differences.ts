@@ -1,0 +1,31 @@
+// Puts into words how the node's comparison of a row with its certificate turned out.
+import {hundredths} from '../proof/wire';
+import {amount, capitalized, day, translate} from '../words/words';
+
+import {nameOf} from './register_questions';
+import {Reading} from './register_reading';
+import {Row} from './register_rows';
+
+/// Returns the file's own heading for a column's key, or else the key's name.
+export function headingOf({table}: Reading, key: string): string {
+  const headings = table?.columns.filter(({field}) => field === key).map(({name}) => name) ?? [];
+  return headings.join(', ') || capitalized(nameOf(key));
+}
+
+function valueText(key: string, text: string, countries: Map<string, string>): string {
+  if (text === '') return translate('choice_none');
+  if (key.endsWith('_date')) return day(text);
+  if (/(carats|usd)$/.test(key) && /^\d+\.\d\d$/.test(text)) return amount(Number(hundredths(text)));
+  if (!['origin', 'origins', 'exporter', 'importer'].includes(key)) return text;
+  const words = new Map([['unknown', translate('origin_unknown')], ['mixed', translate('paper_mixed')]]);
+  return text.replace(/\w+/g, (word) => countries.get(word) ?? words.get(word) ?? word);
+}
+
+/// Returns a sentence for each column in which the row contradicts the ledger. `countries` has names by code.
+export function differenceTexts({differences}: Row, reading: Reading, countries: Map<string, string>): string[] {
+  return differences.map(({field, row, ledger}) => translate('register_difference', {
+                           column: headingOf(reading, field),
+                           row: valueText(field, row, countries),
+                           recorded: valueText(field, ledger, countries)
+                         }));
+}

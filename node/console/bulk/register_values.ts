@@ -1,0 +1,107 @@
+// What a row of a register puts on the ledger, value by value. The values come from the events that will be signed and
+// from the schema that encodes them, so a new field appears in the review without a change here.
+import {loadCompanyNames} from '../api/company_names';
+import {Ledger} from '../api/ledger';
+import {ForeignParty} from '../api/office';
+import {countryCodes} from '../formats/countries';
+import {kindOf, valueField} from '../proof/prices';
+import {EventKind, Fields, Schema} from '../proof/wire';
+import {eventValues} from '../records/event_table';
+import {fieldLabel} from '../records/labels';
+import {originsText, territoryName} from '../records/origins';
+import {Child, h} from '../ui/dom';
+import {capitalized, count, periodName, translate} from '../words/words';
+
+import {Mark} from './register_reading';
+import {Row} from './register_rows';
+
+/// What is needed to show values in words.
+export interface Vocabulary {
+  schema: Schema;
+  countries: Map<string, string>;         ///< the names of all participants and territories, by code
+  companyOf: (trader: string) => string;  ///< returns "" if the office has no name for the trader
+}
+
+/// `participants` has names by code. The office's records take precedence over `listed`, the file's companies.
+export async function loadVocabulary(
+    ledger: Ledger, participants: Map<string, string>, listed: Record<string, ForeignParty> = {}): Promise<Vocabulary> {
+  const [schema, own] = await Promise.all([ledger.schema(), loadCompanyNames(ledger)]);
+  const codes = [...countryCodes(), ...participants.keys()];
+  return {
+    schema,
+    countries: new Map(codes.map((code) => [code, territoryName(code, participants)])),
+    companyOf: (trader) => own.ofTrader(trader) === trader ? listed[trader]?.name ?? '' : own.ofTrader(trader)
+  };
+}
+
+/// An event as it will be signed, but with its encrypted prices in plaintext.
+export interface ReviewedEvent {
+  event: Fields;
+  marks: [key: string, mark: Mark][];
+}
+
+/// A value of an event. Its `key` is the field's JSON name, except that "origins" stands for all of `originFields`.
+export interface Value {
+  key: string;
+  label: string;
+  content: Child;
+}
+
+const originFields = ['origin', 'origins', 'unknown_origin'];
+
+const statesOrigins = (schema: Schema, event: Fields) =>
+    schema.messages[kindOf(schema, event)?.message ?? '']?.some(({json}) => json === 'unknown_origin');
+
+function reviewedEvent(
+    schema: Schema, {event, toSign = event, filled}: Row, ofReader: Record<string, Mark> = {}): ReviewedEvent {
+  // An event that cannot carry an encrypted value is signed without its prices.
+  const {[valueField]: _, ...shown} = valueField in toSign ? event : toSign;
+  const marks = new Map<string, [string, Mark]>();
+  for (const [name, mark] of [...Object.entries(ofReader), ...filled.map((one): [string, Mark] => [one, 'filled'])]) {
+    const isOrigin = originFields.includes(name) && statesOrigins(schema, event);
+    const key = isOrigin ? 'origins' : name;
+    if (isOrigin || (shown[name] ?? '') !== '') marks.set(`${key} ${mark}`, [key, mark]);
+  }
+  return {event: shown, marks: [...marks.values()]};
+}
+
+/// Returns the events that a valid row signs, in order.
+export function eventsOf(schema: Schema, row: Row): ReviewedEvent[] {
+  return [
+    ...row.record ? [reviewedEvent(schema, row.record, row.source.record_marks)] : [],
+    ...row.isOnlyRecorded ? [] : [reviewedEvent(schema, row, row.source.marks)]
+  ];
+}
+
+export function originsOf({origin, origins, unknown_origin: hasUnknown}: Fields):
+    {codes: string[], hasUnknown: boolean} {
+  return {
+    codes: [...origin ? [origin] : [], ...(origins ?? []) as string[]].map(String),
+    hasUnknown: hasUnknown === true
+  };
+}
+
+function originsContent({countries}: Vocabulary, event: Fields): string {
+  const origins = originsOf(event);
+  // Only a new certificate is mixed if it names no origin.
+  if (origins.codes.length === 0 && !origins.hasUnknown && event['action'] !== 'cert.issue')
+    return translate('not_reported');
+  return capitalized(originsText(origins, (code) => countries.get(code) ?? code));
+}
+
+/// Renders every value of a valid event.
+export function valuesOf(vocabulary: Vocabulary, event: Fields): Value[] {
+  const {schema, countries, companyOf} = vocabulary;
+  const kind = kindOf(schema, event) as EventKind;
+  const value = (key: string, content: Child) => ({key, label: fieldLabel(kind.name, key), content});
+  const trader = (id: string) => [id, companyOf(id) ? [' ', h('small', {}, h('bdi', {}, companyOf(id)))] : null];
+  const values = eventValues(schema, kind, event, countries, trader).map(([{json}, content]) => {
+    if (json === 'period') return value(json, periodName(String(content)));
+    // A message whose figures are all 0 has no fields.
+    return value(json, Array.isArray(content) && content.length === 0 ? count(0) : content);
+  });
+  if (!statesOrigins(schema, event)) return values;
+  return [
+    value('origins', originsContent(vocabulary, event)), ...values.filter(({key}) => !originFields.includes(key))
+  ];
+}
