@@ -36,11 +36,6 @@ const numberDigitsMost = 8;
 /// Normalises typed text, and reduces the URL from a QR code to the number in it.
 const scannedText = (text: string) => capitals(plainSigns(text)).replace(/^.*#([^.]*).*$/, '$1');
 
-/// Returns true if the text after a prefix can only be one serial number, whatever its leading zeros. A further group
-/// of digits may be a year, and a letter may belong to a code, so joining them would name another certificate. Spaces
-/// can also group the thousands of a complete number.
-const isOneSerial = (rest: string) => /^[0 ._/:-]*[1-9]\d*$/.test(rest) || /^(\d *){4} \d{3}$/.test(rest);
-
 /// Parses a typed or scanned certificate number. Returns an empty object if the text is not a number.
 /// - `number` is the normalised number, such as BW-0000004, if the text is unambiguous. Accepted forms include "bw
 ///   0000004", "BW0000004", the letters O and l for 0 and 1, and the URL from a QR code.
@@ -57,9 +52,11 @@ export function certificateNumber(text: string): {number?: string, meant?: strin
   const number = (those: string) => `${letters.replace(/0/g, 'O')}-${those}`;
   const isWhole = rest.length === digits.length && digits.length >= numberDigits && digits.length <= numberDigitsMost;
   const whole = isWhole ? {number: number(digits)} : {};
-  const counted = digits.replace(/^0+/, '');
-  if ((isWhole && digits.length === numberDigits) || counted === '' || counted.length > numberDigits) return whole;
-  return isOneSerial(rest) ? {...whole, meant: number(counted.padStart(numberDigits, '0'))} : whole;
+  // A further group of digits may be a year, and a letter may belong to a code, so joining them would name another
+  // certificate. Only the leading zeros, and the spaces between the thousands of a complete number, may change.
+  if ((isWhole && digits.length === numberDigits) || !+digits || !/^([0 ._/:-]*\d{1,7}|(\d *){4} \d{3})$/.test(rest))
+    return whole;
+  return {...whole, meant: number(`${+ digits}`.padStart(numberDigits, '0'))};
 }
 
 /// Like certificateNumber(), but also accepts the id of a recorded certificate, such as "ao-0000123-in" or "AO 0000123
