@@ -61,6 +61,8 @@ std::string normalize_letter(char32_t value, std::string_view bytes) {
   }
   if (is_between(value, kFirstAccent, kFirstAccent + kWithoutAccents.size() - 1))
     return {kWithoutAccents[value - kFirstAccent]};
+  // Some systems save an accent as a character of its own.
+  if (is_between(value, 0x300, 0x36F)) return {};
   // Cyrillic capitals: U+0410 to U+042F are the basic Russian alphabet, and U+0400 to U+040F are additional letters.
   if (is_between(value, 0x400, 0x42F)) {
     const char32_t small = value + (value < 0x410 ? 0x50 : 0x20);

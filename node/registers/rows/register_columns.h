@@ -41,6 +41,10 @@ class RegisterColumns {
   [[nodiscard]] const std::vector<ReadColumn>& all() const { return columns_; }
   /// Returns the index of the column with this key, or all().size() if there is none.
   [[nodiscard]] std::size_t find(std::string_view key) const;
+  /// Returns true if the column has this key, also in an event sheet.
+  [[nodiscard]] bool holds(std::size_t column, std::string_view key) const {
+    return reading_.key_of_column(columns_[column].label) == key;
+  }
   /// Returns the index of the column of certificate numbers, or all().size() if there is none.
   [[nodiscard]] std::size_t number() const { return number_; }
   /// Returns the notation of each field of a register, including the fields inside its lists.

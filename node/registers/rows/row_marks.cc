@@ -1,6 +1,7 @@
 #include "node/registers/rows/row_marks.h"
 
 #include <absl/strings/str_join.h>
+#include <algorithm>
 #include <string>
 
 #include "kimberlite/v1/options.pb.h"
@@ -16,6 +17,12 @@ namespace {
 
 /// The maximum number of questions about unknown codes. More than that suggests that the column is mapped wrongly.
 constexpr std::size_t kUnknownCodesMax = 20;
+
+/// Returns true if a number has more digits than a spreadsheet keeps.
+bool is_rounded_number(std::string_view number) {
+  constexpr std::size_t kStoredDigitsMax = 15;
+  return number.size() - std::min(number.find_first_not_of('0'), number.size()) > kStoredDigitsMax;
+}
 
 bool has_cancelled_status(const Row& row, const std::string& label, const std::string& cell, SheetReading& reading) {
   const std::string text = excerpt_of(cell);
@@ -98,6 +105,12 @@ std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) 
   for (std::size_t at = 0; at < columns.all().size(); ++at) {
     const auto& [label, key, field, is_detail] = columns.all()[at];
     const bool is_figure = can_sum(field) || (field != nullptr && shape_of(*field) == Shape::kDate);
+    if (row.is_exact(at) && is_rounded_number(cell_text(row, at)) && columns.holds(at, "seals")) {
+      return Error{Reason::BAD_REQUEST, "seals",
+                   quoted_excerpt(row.cells[at]) +
+                       " is stored as a number, of which a spreadsheet keeps only 15 digits. Format the column as "
+                       "text, and enter the seal again."};
+    }
     if (key != kUnitKey && !is_figure) continue;
     const std::string cell = cell_text(row, at);
     if (is_figure && cell.starts_with('=')) {

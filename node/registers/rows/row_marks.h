@@ -18,7 +18,7 @@ namespace kimberlite::registers {
 std::string_view reason_to_skip(const Row& row, const RegisterColumns& columns, SheetReading& reading);
 
 /// Returns an error if a column of units names another unit than carats or US dollars for this row, or if the file
-/// holds a formula or scientific notation instead of a value.
+/// holds a formula, scientific notation or a rounded seal number instead of a value.
 std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns);
 
 /// Asks whether the empty cells of a column repeat the value above them.

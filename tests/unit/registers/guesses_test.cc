@@ -103,6 +103,11 @@ TEST(OtherDollars, AreAskedAbout) {
   EXPECT_EQ(office.read(book), "BW-0000001  0.00ct $5.00 0\n");
 }
 
+TEST(ASealThatASpreadsheetHasRounded, IsRefused) {
+  EXPECT_EQ(Office().read(workbook_of("KPC No.,Seals\nBW-0000001,12345678901234600\nBW-0000002,123456789012345")),
+            "! 2 seals\n[cert.ship BW-0000002 123456789012345]\n");
+}
+
 TEST(EmptyMeasurements, TakeNoDefault) {
   const std::string text = "KPC No.,Carats,Parcels\nAO-0000001,1,\nAO-0000002,,2\n";
   Office office;

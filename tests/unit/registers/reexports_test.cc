@@ -53,7 +53,7 @@ TEST(Reexports, TakeTheirWeightAndOriginsFromTheRowsOfTheirSources) {
 }
 
 TEST(Reexports, NameTheirBasisInTheConsolesLanguages) {
-  for (const std::string word : {"Réexportation", "Reexportação", "Реэкспорт", "再出口", "إعادة تصدير"})
+  for (const std::string word : {"Réexportation", "Re\u0301exportation", "Reexportação", "Реэкспорт", "再出口", "إعادة تصدير"})
     EXPECT_EQ(only_certificate("KPC No.,Basis\nBW-0000001," + word), "reexport|");
   for (const std::string word : {"Production nationale", "Produção própria", "Собственная добыча", "自产", "إنتاج محلي"})
     EXPECT_EQ(only_certificate("KPC No.,Basis\nBW-0000001," + word), "production|");
