@@ -1,6 +1,8 @@
 #include "node/api/certificate_workbook.h"
 
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 
 #include <algorithm>
 #include <array>
@@ -15,6 +17,7 @@
 #include "node/registers/export/typed_sheet.h"
 #include "node/tables/row_filter.h"
 #include "node/tables/rows.h"
+#include "proto/text/countries.h"
 
 namespace kimberlite::api {
 namespace {
@@ -28,8 +31,16 @@ constexpr std::chrono::seconds kWorkbookBatchTimeout{10};
 struct WorkbookColumn {
   std::string_view heading;
   CellType type{};
-  std::string sql;  ///< an expression on the row `c` of the table `certificates`
+  std::string sql;                                      ///< an expression on the row `c` of the table `certificates`
+  std::string (*reword)(const std::string&) = nullptr;  ///< converts the expression's result; may be null
 };
+
+/// Returns "Botswana; unknown" for "BW; unknown". The import asks about a code that could be an office's abbreviation.
+std::string origin_names(const std::string& codes) {
+  std::vector<std::string> names = absl::StrSplit(codes, "; ");
+  for (std::string& name : names) name = country_name(name);
+  return absl::StrJoin(names, "; ");
+}
 
 /// Returns SQL for ":123.45", or for "" if the hundredths are unknown.
 std::string amount_part_sql(const std::string& column) {
@@ -58,9 +69,10 @@ std::vector<WorkbookColumn> workbook_columns() {
       {"Basis", kText, "basis"},
       {"Country of origin", kText,
        "coalesce(" + list_sql("origins", "l.value") +
-           " || iif(unknown_origin, '; unknown', ''), iif(unknown_origin, 'unknown', origin))"},
+           " || iif(unknown_origin, '; unknown', ''), iif(unknown_origin, 'unknown', origin))",
+       origin_names},
       {"Carats", kHundredths, "weight_centicarats"},
-      {"Value in US dollars", kHundredths, "value_cents"},
+      {registers::kValueHeading, kHundredths, "value_cents"},
       {"Parcels", kCount, "parcels"},
       {"HS code", kText,
        "coalesce((SELECT min(hs) FROM certificates_hs l WHERE l.key = c.key HAVING count(*) = 1), " +
@@ -101,29 +113,33 @@ constexpr auto kCompanyKeyColumns =
 constexpr auto kCompanyHeadings =
     std::to_array<std::string_view>({"Exporting company (ledger)", "Importing company (ledger)"});
 
-/// Returns the statement that reads the certificates whose numbers are bound as a JSON list, in that order.
+/// Returns the statement that reads the certificates whose numbers are bound as a JSON list, in that order, which
+/// CROSS JOIN keeps. One statement reads them all, because each run computes a trader's row filter again.
 std::string workbook_sql(const std::vector<WorkbookColumn>& columns) {
   std::string sql = "SELECT ";
   for (const char* column : kCompanyKeyColumns) absl::StrAppend(&sql, column, ", ");
   for (const WorkbookColumn& column : columns)
     absl::StrAppend(&sql, column.sql, &column == &columns.back() ? "" : ", ");
-  return sql + " FROM json_each(?) wanted CROSS JOIN certificates c ON c.key = wanted.value ORDER BY wanted.key";
+  return sql + " FROM json_each(?) wanted CROSS JOIN certificates c ON c.key = wanted.value";
 }
 
-Result<registers::TypedRows> workbook_rows(tables::Statement& statement, std::span<const std::string> numbers,
-                                           const WorkbookRequest& request) {
+/// Returns the statement's next `count` rows.
+Result<registers::TypedRows> workbook_rows(tables::Statement& statement, const std::vector<WorkbookColumn>& columns,
+                                           std::size_t count, const WorkbookRequest& request) {
   constexpr int kKeys = kCompanyKeyColumns.size();
   registers::TypedRows rows;
   tables::QueryResult companies{.columns = {kCompanyKeyColumns.begin(), kCompanyKeyColumns.end()}, .rows = {}};
-  statement.reset();
-  auto more = statement.bind(0, boost::json::serialize(boost::json::array(numbers.begin(), numbers.end()))).step();
-  for (; more && *more; more = statement.step()) {
+  while (rows.size() < count) {
+    TRY_ASSIGN(const bool found, statement.step());
+    if (!found) return fail(Reason::STORE_CORRUPT, "tables", "a listed certificate is missing from the tables");
     auto& keys = companies.rows.emplace_back();
     for (int column = 0; column < kKeys; ++column) keys.push_back({.text = statement.text(column)});
     auto& row = rows.emplace_back();
-    for (int column = kKeys; column < statement.columns(); ++column) row.push_back(statement.text(column));
+    for (const WorkbookColumn& column : columns) {
+      std::string text = statement.text(kKeys + static_cast<int>(row.size()));
+      row.push_back(column.reword == nullptr ? std::move(text) : column.reword(text));
+    }
   }
-  TRY(more);
   if (request.add_companies) TRY(request.add_companies(companies));
   for (std::size_t row = 0; row < rows.size(); ++row) {
     companies.rows[row].resize(kKeys + kCompanyHeadings.size());
@@ -190,12 +206,13 @@ Result<CertificateWorkbook> certificate_workbook(tables::Database& database, con
   for (const std::string_view heading : kCompanyHeadings) typed.push_back({heading, CellType::kText});
 
   TRY_ASSIGN(auto statement, database.prepare(workbook_sql(columns)));
-  std::span<const std::string> rest(numbers);
+  statement.bind(0, boost::json::serialize(boost::json::array(numbers.begin(), numbers.end())));
+  std::size_t left = numbers.size();
   const auto next_rows = [&] {
-    const auto batch = rest.first(std::min(rest.size(), kWorkbookBatchRows));
-    rest = rest.subspan(batch.size());
+    const std::size_t count = std::min(left, kWorkbookBatchRows);
+    left -= count;
     database.cancel_after(kWorkbookBatchTimeout);
-    return workbook_rows(statement, batch, request);
+    return workbook_rows(statement, columns, count, request);
   };
   TRY_ASSIGN(auto bytes, registers::write_typed_sheet("Certificates", typed, next_rows, request.scratch_folder));
   return CertificateWorkbook{std::move(bytes), std::move(as_of)};

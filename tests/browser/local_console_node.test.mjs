@@ -300,3 +300,18 @@ test('QR code images load', async () => {
   })`);
   assert.ok(width > 0);
 });
+
+test('the lists of certificates download a workbook of the filtered rows', async () => {
+  issue('BW-0000771', 'AE');
+  issue('BW-0000772', 'IN');
+  await until('both certificates', async () => String((await read('/v1/parcels')).content).includes('BW-0000772'));
+  for (const list of ['certificates', 'table/certificates']) {
+    const folder = mkdtempSync(join(tmpdir(), 'saved-'));
+    await browser.downloadTo(folder);
+    await browser.go(`${localConsole.origin}/${list}?importer=AE`);
+    await browser.press('Download Excel');
+    execFileSync('python3', ['-m', 'zipfile', '-e', await browser.downloaded('certificates.xlsx'), folder]);
+    const sheet = readFileSync(join(folder, 'xl/worksheets/sheet1.xml'), 'utf8');
+    assert.deepEqual(sheet.match(/BW-000077\d/g), ['BW-0000771']);
+  }
+});

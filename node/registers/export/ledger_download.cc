@@ -22,12 +22,13 @@ DownloadedRows::DownloadedRows(const std::vector<std::string>& headings, std::st
     : party_(std::move(party)),
       exporter_(downloaded_column(headings, kExportedByHeading)),
       record_id_(downloaded_column(headings, kRecordIdHeading)),
-      replaces_(downloaded_column(headings, kReplacesHeading)) {}
+      replaces_(downloaded_column(headings, kReplacesHeading)),
+      value_(downloaded_column(headings, kValueHeading)) {}
 
 bool DownloadedRows::is_for_information(const Row& row) const {
   const auto is_filled = [&](std::size_t column) { return column < row.cells.size() && !row.cells[column].empty(); };
-  return is_filled(record_id_) || is_filled(replaces_) ||
-         (!party_.empty() && is_filled(exporter_) && row.cells[exporter_] != party_);
+  if (is_filled(record_id_) || is_filled(replaces_)) return true;
+  return is_filled(exporter_) && (!is_filled(value_) || (!party_.empty() && row.cells[exporter_] != party_));
 }
 
 }  // namespace kimberlite::registers

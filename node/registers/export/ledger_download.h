@@ -17,6 +17,8 @@ inline constexpr std::string_view kExportedByHeading = "Exported by (ledger)";
 inline constexpr std::string_view kRecordIdHeading = "Recorded as (ledger)";
 /// The column that is empty unless the certificate replaces a lost one.
 inline constexpr std::string_view kReplacesHeading = "Replaces (ledger)";
+/// The column that is empty if the reader may not see the price.
+inline constexpr std::string_view kValueHeading = "Value in US dollars";
 
 /// Returns true if a table with these headings is such a workbook, even if some of its columns were deleted.
 bool is_ledger_download(const std::vector<std::string>& headings);
@@ -27,8 +29,8 @@ class DownloadedRows {
   /// `party` is the office's participant, or empty if it is unknown.
   DownloadedRows(const std::vector<std::string>& headings, std::string party);
 
-  /// Returns true for another participant's certificate, one that was recorded from paper, and a replacement. Returns
-  /// false for all rows of other tables.
+  /// Returns true for another participant's certificate, one that was recorded from paper, a replacement, and one
+  /// whose price the download withheld. Returns false for all rows of other tables.
   [[nodiscard]] bool is_for_information(const Row& row) const;
 
  private:
@@ -36,6 +38,7 @@ class DownloadedRows {
   std::size_t exporter_;
   std::size_t record_id_;
   std::size_t replaces_;
+  std::size_t value_;
 };
 
 }  // namespace kimberlite::registers

@@ -78,20 +78,28 @@ std::string text_to_store(std::string text, CellType type) {
       {{"_x", "_x005F_x"}, {absl::string_view("\0", 1), "_x0000_"}, {"\uFFFE", "_xFFFE_"}, {"\uFFFF", "_xFFFF_"}});
 }
 
+/// Returns a new format, which the workbook owns. Its indent keeps a number apart from the text in the next column.
+lxw_format* add_aligned_format(lxw_workbook* book, CellType type) {
+  lxw_format* format = workbook_add_format(book);
+  format_set_align(format, type == CellType::kText ? LXW_ALIGN_LEFT : LXW_ALIGN_RIGHT);
+  format_set_indent(format, 1);
+  return format;
+}
+
 class SheetFiller {
  public:
   SheetFiller(lxw_workbook* book, lxw_worksheet* sheet, const std::vector<TypedColumn>& columns) : sheet_(sheet) {
-    lxw_format* heading = workbook_add_format(book);
-    format_set_bold(heading);
-    format_set_text_wrap(heading);
-    format_set_align(heading, LXW_ALIGN_VERTICAL_TOP);
-    format_set_bottom(heading, LXW_BORDER_THIN);
     worksheet_set_row(sheet, 0, kHeadingHeightPoints, nullptr);
     worksheet_freeze_panes(sheet, 1, 1);
     for (const TypedColumn& column : columns) {
       const auto index = static_cast<lxw_col_t>(columns_.size());
-      columns_.push_back({.typed = column, .index = index, .format = workbook_add_format(book)});
+      columns_.push_back({.typed = column, .index = index, .format = add_aligned_format(book, column.type)});
       format_set_num_format(columns_.back().format, format_code_of(column.type));
+      lxw_format* heading = add_aligned_format(book, column.type);
+      format_set_bold(heading);
+      format_set_text_wrap(heading);
+      format_set_align(heading, LXW_ALIGN_VERTICAL_TOP);
+      format_set_bottom(heading, LXW_BORDER_THIN);
       worksheet_write_string(sheet, 0, index, std::string(column.heading).c_str(), heading);
       ++cells_;
     }
@@ -129,7 +137,7 @@ class SheetFiller {
     if (bytes_ > kTypedSheetBytesMax)
       return fail(Reason::BAD_REQUEST, "format", "these rows have too much text for one workbook. Select fewer rows.");
     // Capitals and the separators of a number need more room than digits.
-    const std::size_t width = column.typed.type == CellType::kTime ? text.size() : (text.size() * 4 / 3) + 2;
+    const std::size_t width = column.typed.type == CellType::kTime ? text.size() : (text.size() * 4 / 3) + 4;
     column.width = std::clamp(width, column.width, kColumnWidthMax);
     const auto number = number_to_store(text, column.typed.type);
     const lxw_error error = number
