@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "kimberlite/v1/recording.pb.h"
+#include "node/guidance/empty_field.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "proto/base/decimal.h"
 #include "proto/text/message_json.h"
@@ -85,6 +86,14 @@ void keep_common_amounts(v1::CertificateRecord& stated, v1::CertificateRecord& k
   }
 }
 
+void keep_stated_fields(const v1::CertificateRecord& stated, v1::CertificateRecord& kept) {
+  const google::protobuf::Reflection& reflection = *v1::CertificateRecord::GetReflection();
+  std::vector<const google::protobuf::FieldDescriptor*> fields;
+  reflection.ListFields(kept, &fields);
+  for (const google::protobuf::FieldDescriptor* field : fields)
+    if (is_empty(stated, *field)) reflection.ClearField(&kept, field);
+}
+
 }  // namespace
 
 void Comparison::compare(std::string field, std::string row, std::string ledger) {
@@ -118,8 +127,10 @@ Comparison compare_stated(v1::CertificateRecord stated, const v1::Event& event, 
   const std::optional<ReceivedFigures> received = figures_received_in(event);
   if (received) drop_received_goods(stated, *received, record);
   v1::CertificateRecord kept = record;
-  kept.clear_history();
   keep_common_amounts(stated, kept, result);
+  keep_stated_fields(stated, kept);
+  // Most rows agree, and need no texts.
+  if (kept.SerializeAsString() == stated.SerializeAsString()) return result;
 
   const boost::json::object kept_fields = message_to_json(kept);
   for (const auto& [key, value] : message_to_json(stated)) {

@@ -76,12 +76,13 @@ v1::CertificateRecord stated_by_record(const v1::CertificateRecordPrinted& print
 }
 
 std::optional<v1::CertificateRecord> stated_by_row(const RowFacts& row, const v1::Event& event, bool is_own_record) {
+  if (row.stated && !is_own_record) return row.stated;
   const PrintedEvent printed = printed_event_of(row);
   if (!row.printed || !printed) return row.stated;
   if (!row.stated) return stated_by_record(*printed, event.receipt_confirm(), row.printed->has_declared_weight);
   v1::CertificateRecord stated = *row.stated;
   // A layout's default origin is in no cell, but it is what the register says about the certificates that it records.
-  if (is_own_record && stated.origin().empty() && ledger::listed_origins(stated).empty())
+  if (stated.origin().empty() && ledger::listed_origins(stated).empty())
     ledger::set_origins(stated, ledger::listed_origins(*printed));
   return stated;
 }

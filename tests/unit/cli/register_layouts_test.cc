@@ -1,8 +1,10 @@
-// Tests the stored column layouts of registers: the user reviews every new column, and never has to define one twice.
+// Tests the stored column layouts of registers: the user reviews each new one, and other layouts only suggest answers.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -11,6 +13,7 @@
 #include <vector>
 
 #include "cli/home/files.h"
+#include "cli/home/wallet.h"
 #include "cli/run.h"
 #include "tests/world/genesis.h"
 #include "tests/world/must.h"
@@ -25,6 +28,7 @@ using ::testing::Not;
 class RegisterLayoutsTest : public ::testing::Test {
  protected:
   void SetUp() override {
+    offline_node_.bind({boost::asio::ip::address_v4::loopback(), 0});
     std::filesystem::create_directory(home());
     std::ofstream(home() + "/genesis.json") << test::document_of(test::network_of({"BW", "EC", "IN", "AE"})).bytes;
   }
@@ -33,12 +37,16 @@ class RegisterLayoutsTest : public ::testing::Test {
   /// Imports a register with these column names and returns the error output. The last column holds an office's own
   /// country code. `before` precedes the certificate number.
   std::string import(const std::string& names, const std::string& before = {}) {
-    const auto file = folder_.path() / "register.csv";
     const auto columns = static_cast<std::size_t>(std::ranges::count(names, ','));
-    std::ofstream(file) << names << "\n"
-                        << before << "BW-0000001,12.50" << std::string(columns - 1 - before.size(), ',') << "X\n";
+    return import_text(names + "\n" + before + "BW-0000001,12.50" + std::string(columns - 1 - before.size(), ',') +
+                       "X\n");
+  }
+  std::string import_text(const std::string& text) {
+    const auto file = folder_.path() / "register.csv";
+    std::ofstream(file) << text;
     std::ostringstream errors;
-    run({"--home", home(), "--timeout", "1", "import", file.string()}, out_, errors);
+    const std::string node = "127.0.0.1:" + std::to_string(offline_node_.local_endpoint().port());
+    run({"--home", home(), "--node", node, "--http", node, "--timeout", "1", "import", file.string()}, out_, errors);
     return errors.str();
   }
   /// Returns the stored layout files, oldest first.
@@ -53,9 +61,11 @@ class RegisterLayoutsTest : public ::testing::Test {
  private:
   test::TemporaryFolder folder_;
   std::ostringstream out_;
+  boost::asio::io_context io_;
+  boost::asio::ip::tcp::socket offline_node_{io_, boost::asio::ip::tcp::v4()};
 };
 
-TEST_F(RegisterLayoutsTest, ReusesColumnMappingsAcrossLayouts) {
+TEST_F(RegisterLayoutsTest, OnlySuggestsTheAnswersAboutOtherHeadings) {
   EXPECT_THAT(import("Certificate,Carats,Ort"), HasSubstr("nothing was sent, because"));
   ASSERT_EQ(layouts().size(), 1U);
   std::string text = *test::must(read_file(layouts().front()));
@@ -65,14 +75,30 @@ TEST_F(RegisterLayoutsTest, ReusesColumnMappingsAcrossLayouts) {
   EXPECT_THAT(import("Certificate,Carats,Ort"), Not(HasSubstr("nothing was sent, because")))
       << "the saved column map has been reviewed";
 
-  // A new column needs another review, but the known columns keep their mapping.
-  EXPECT_THAT(import("Certificate,Carats,Visa,Ort"), HasSubstr("nothing was sent, because"));
+  EXPECT_THAT(import("Certificate,Carats,Visa,Ort"), HasSubstr("Suggested: \"importer\""));
   ASSERT_EQ(layouts().size(), 2U);
-  EXPECT_THAT(*test::must(read_file(layouts().back())), HasSubstr("\"Ort\" = \"importer\""));
-  // A third layout needs no review, because the other layouts define all its columns.
-  EXPECT_THAT(import("Visa,Certificate,Carats,Ort", ","), Not(HasSubstr("nothing was sent, because")));
-  // The column Visa was ignored only because it was empty.
-  EXPECT_THAT(import("Certificate,Carats,Visa"), HasSubstr("This column was ignored (empty), but now it has cells"));
+  EXPECT_THAT(import("Certificate,Carats,Visa,Ort"),
+              ::testing::AllOf(HasSubstr("Suggested: \"importer\""), HasSubstr("nothing was sent, because")));
+  text = *test::must(read_file(layouts().back()));
+  text.replace(text.find("\"Ort\" = \"?\""), 11, "\"Ort\" = \"importer\"");
+  ASSERT_TRUE(replace_file(layouts().back(), text));
+  EXPECT_THAT(import("Visa,Certificate,Carats,Ort", ","), Not(HasSubstr("nothing was sent, because")))
+      << "the same headings in another order";
+  EXPECT_THAT(import("Certificate,Carats,Ort,Visa"),
+              HasSubstr("This column was ignored (empty), but now it has cells"));
+}
+
+TEST_F(RegisterLayoutsTest, ShowsTheFirstEventsOfANewLayoutEvenWithoutANode) {
+  Wallet wallet(home() + "/keys");
+  ASSERT_TRUE(wallet.find_or_create("BW", "body-BW-AUTHORITY.key", true));
+  std::string text = "Certificate,Destination,Origin,Carats,Value (USD),Parcels,HS code\n";
+  for (int row = 10; row < 61; ++row)
+    text.append("BW-00000").append(std::to_string(row)).append(",IN,BW,1.00,90.00,1,710231\n");
+  const std::string shown = import_text(text);
+  for (const char* expected :
+       {"production [default]", "(not known yet) [filled]", "51  BW-0000059\n", "--lines 52..", "nothing was sent"})
+    EXPECT_THAT(shown, HasSubstr(expected));
+  EXPECT_THAT(shown, Not(HasSubstr("BW-0000060")));
 }
 
 }  // namespace
