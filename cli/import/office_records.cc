@@ -11,8 +11,8 @@
 #include <utility>
 
 #include "cli/home/home.h"
-#include "cli/nodes/office_client.h"
 #include "cli/nodes/record_pages.h"
+#include "cli/office/office_client.h"
 #include "cli/terminal/table.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"

@@ -1,7 +1,7 @@
 #include "cli/local_console/own_node.h"
 
 #include "cli/nodes/http_get.h"
-#include "cli/nodes/office_client.h"
+#include "cli/office/office_client.h"
 
 namespace kimberlite::cli {
 

@@ -5,8 +5,8 @@
 
 #include "cli/home/home.h"
 #include "cli/local_console/own_node.h"
-#include "cli/nodes/office_client.h"
 #include "cli/nodes/record_pages.h"
+#include "cli/office/office_client.h"
 #include "proto/base/json_object.h"
 
 namespace kimberlite::cli {

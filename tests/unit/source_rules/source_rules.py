@@ -103,7 +103,7 @@ add_layers(
     {"cli/home": set()},
     {"cli/http": set()},
     {"cli/nodes": {"node/guidance", "node/tables"}, "cli/network": {"node/ledger"}},
-    {"cli/documents": {"node/ledger", "node/guidance", "node/tables"}},
+    {"cli/documents": {"node/ledger", "node/guidance", "node/tables"}, "cli/office": set()},
     {
         "cli/audit": {"node/ledger", "node/tables"},
         "cli/import": {"node/ledger", "node/guidance", "node/registers"},

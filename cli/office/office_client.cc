@@ -1,4 +1,4 @@
-#include "cli/nodes/office_client.h"
+#include "cli/office/office_client.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
