@@ -20,6 +20,7 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
 #include "node/guidance/warnings/trader_warnings.h"
+#include "proto/base/printable.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
 
