@@ -13,6 +13,7 @@
 #include "node/registers/mapping/compound_headings.h"
 #include "node/registers/mapping/headings.h"
 #include "proto/base/digits.h"
+#include "proto/base/formats.h"
 #include "proto/messages/schema.h"
 #include "proto/rules_features.h"
 #include "proto/text/csv_writer.h"
@@ -120,6 +121,7 @@ class Proposer {
   [[nodiscard]] std::vector<std::string> choices_for(const std::string& key) const {
     const std::string declared = std::string(kDeclaredPrefix) + key;
     if (is_printed_key(event_.name, declared)) return {key, declared, ""};
+    if (is_trader_key(key)) return {key, key.substr(0, key.find('_')) + "_name", ""};
     return {key, ""};
   }
 
@@ -270,20 +272,23 @@ class Proposer {
   void assign_company_names() {
     for (const auto& keys : {std::pair{"exporter_trader", "exporter_name"}, {"importer_trader", "importer_name"}}) {
       const auto names_trader = [&](const ProposedColumn& column) {
+        const FieldDescriptor* country = field_named(column.own_key);
+        if (country != nullptr && column.own_key != keys.first && !column.cells.example().empty() &&
+            column.cells.may_be(*country))
+          return false;
         return !column.settled &&
                (column.own_key == keys.first || std::ranges::count(column.meaning.keys, keys.first) > 0);
       };
       const auto pseudonyms = std::ranges::find_if(columns_, [&](const ProposedColumn& column) {
         return names_trader(column) && column.own_key != keys.second &&
-               (!column.cells.prefixes().empty() || column.cells.example().empty());
+               (!column.cells.prefixes().empty() || column.cells.example().empty() ||
+                is_holder_code(column.cells.example()));
       });
       if (pseudonyms == columns_.end() && field_named(keys.first) != nullptr) continue;
-      for (auto column = columns_.begin(); column != columns_.end(); ++column) {
-        const FieldDescriptor* country = field_named(column->own_key);
+      for (auto column = columns_.begin(); column != columns_.end(); ++column)
         if (column != pseudonyms && names_trader(*column) && column->cells.prefixes().empty() &&
-            (country == nullptr || !column->cells.may_be(*country)) && takes_further_column(keys.second))
+            column->own_key != keys.first && takes_further_column(keys.second))
           settle(*column, keys.second);
-      }
     }
   }
 

@@ -51,6 +51,7 @@ struct Report {
   std::string cause;
   std::optional<Error> fault;
   ValueMarks marks;
+  std::set<std::pair<std::string_view, std::string>> filled_figures;  ///< the flows and keys that some row has
 };
 
 class StatisticsReader {
@@ -295,6 +296,7 @@ class StatisticsReader {
       std::optional<ValueMark> how = columns_.mark_of(written, column);
       if (!how && columns_.value(written, column).empty() && (is_figure || reading_.map.defaults.contains(key)))
         how = ValueMark::kDefault;
+      if (is_figure && !report.filled_figures.emplace(flow, key).second && !how) how = ValueMark::kDerived;
       if (how) report.marks.emplace(field, *how);
     };
     const bool is_trade = flow != kProductionFlow;

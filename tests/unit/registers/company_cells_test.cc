@@ -94,6 +94,9 @@ TEST_F(CompanyCellsTest, AConsigneeStaysAtTheOffice) {
 }
 
 TEST_F(CompanyCellsTest, NamesMayStandBesidePseudonyms) {
+  office_.options.is_registered = [](const std::string& code) { return code == "FALCON"; };
+  EXPECT_EQ(office_.read("KPC No.,Exporter,Exporter name\nBW-0000001,FALCON,Fictive Ltd\n"),
+            "BW-0000001  0.00ct $0.00 0 from FALCON\n");
   EXPECT_EQ(office_.read("KPC No.,Consignee,Importer ID\nBW-0000001,Fictive Ltd,IN-TRADER-01\n"),
             "BW-0000001  0.00ct $0.00 0 to IN-TRADER-01\n");
   EXPECT_EQ(office_.file().lines.at(0).foreign_party->name, "Fictive Ltd");

@@ -144,6 +144,16 @@ TEST(ValueMarks, NameEachValueThatIsNotInTheRowsOwnCells) {
                                                           {"basis", kDerived}}));
 }
 
+TEST(ValueMarks, NameTheSumsAndDefaultsOfStatistics) {
+  const std::string text = "Period,Production carats\n2025Q1,1\n2025Q2,2\n";
+  Office office;
+  office.read(text);
+  office.answer("default", "usd", "0");
+  office.read(text);
+  EXPECT_EQ(*office.file().lines.at(0).marks,
+            (ValueMarks{{"carats", ValueMark::kDerived}, {"usd", ValueMark::kDefault}}));
+}
+
 TEST(NeedlessQuestions, AreNotAsked) {
   for (const std::string title :
        {"Registo de certificados emitidos em 2026", "Реестр выданных сертификатов за 2026 год", "Certificate,,Goods,"})
