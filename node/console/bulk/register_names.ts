@@ -12,11 +12,12 @@ import {TextKey, translate} from '../words/words';
 import {shortened} from './register_lists';
 import {namesOf, openRows, Row} from './register_rows';
 
+const isRecorded = ({onLedger, wasRecorded}: Row) => onLedger || wasRecorded;
 const hasNames = ({source}: Row) => source.foreign_party !== undefined || source.companies !== undefined;
 
 /// Stores the names of those rows that are on the ledger, and renders the outcome. Never throws.
 export async function saveNames(ledger: Ledger, rows: Row[]): Promise<HTMLElement|null> {
-  const named = rows.filter((row) => (row.onLedger || row.wasRecorded) && hasNames(row));
+  const named = rows.filter((row) => isRecorded(row) && hasNames(row));
   if (named.length === 0 || !isOwnOfficer(ledger)) return null;
   const outcome = h('div', {class: 'names-outcome', role: 'status'});
   try {
@@ -58,11 +59,11 @@ function nameTable<Entry extends ForeignParty>(
 /// Renders the names that the table of rows lacks: the office's own companies, and the foreign parties of rows that are
 /// on the ledger already. If there is nothing to sign, a button saves them.
 export function namesCard(ledger: Ledger, rows: Row[]): Child {
-  const named = rows.filter((row) => !row.fault && hasNames(row));
+  const named = rows.filter((row) => (!row.fault || isRecorded(row)) && hasNames(row));
   if (named.length === 0) return null;
   if (!isOwnOfficer(ledger)) return alertBox('attention', translate('register_names_elsewhere'));
   const {companies} = mergedNames(named.map(namesOf));
-  const {foreign} = mergedNames(named.filter(({onLedger}) => onLedger).map(namesOf));
+  const {foreign} = mergedNames(named.filter(isRecorded).map(namesOf));
   const saving = h('div');
   if (openRows(rows).length === 0) saving.append(saveButton(ledger, rows, 'register_names_save', saving));
   const element = card(translate('register_names'), [

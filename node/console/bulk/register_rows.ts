@@ -38,7 +38,7 @@ export interface Row {
   savedInput?: string[];    ///< the ids of the row's saved input, if it was typed into a form
   record?: Row|undefined;   ///< the event that must record the row's printed certificate first
   isOnlyRecorded: boolean;  ///< true if the receipt will not be confirmed after `record`
-  wasRecorded?: boolean;    ///< true once `record` is on the ledger
+  wasRecorded?: boolean;    ///< true if the row's printed certificate is on the ledger
 }
 
 export const bytesOf = (value: object) => new TextEncoder().encode(JSON.stringify(value)).length;
@@ -104,6 +104,7 @@ async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed)
   if (!completed.record) {
     await applyResult(check, row, completed);
     row.fault = obstacle || row.fault;
+    if (completed.plan?.step === 'hold') row.wasRecorded = true;
     // A node of release 0.4.0 ignores what the row says about its printed certificate.
     if (!completed.plan && (row.source.record ?? row.source.record_fault)) row.fault = translate('register_old_node');
     return;

@@ -20,7 +20,7 @@ export function eventValues(
   const part = (parent: Field, [field, shown]: [Field, Child]):
       Child => ['count', 'flag', 'bytes', 'message'].includes(field.kind) ?
       [fieldLabel(parent.json, field.json), ': ', shown] :
-      h('bdi', {}, shown);
+      shown;
   const one = (field: Field, value: Json): Child => {
     if (field.form === 'event') return eventWithin(value as Fields);
     const text = String(value);
@@ -43,16 +43,13 @@ export function eventValues(
                                                                                               text;
     }
   };
-  const rows = (message: string, fields: Fields): [Field, Child][] => (schema.messages[message] ??
-                                                                       []).flatMap((field): [Field, Child][] => {
-    const value = fields[field.json] ?? '';
-    if (value === '' || (Array.isArray(value) && value.length === 0)) return [];
-    if (!Array.isArray(value)) return [[field, one(field, value)]];
-    return [[
-      field,
-      h('ul', {}, value.map((entry) => h('li', {}, h(field.kind === 'text' ? 'bdi' : 'span', {}, one(field, entry)))))
-    ]];
-  });
+  const rows = (message: string, fields: Fields): [Field, Child][] =>
+      (schema.messages[message] ?? []).flatMap((field): [Field, Child][] => {
+        const value = fields[field.json] ?? '';
+        if (value === '' || (Array.isArray(value) && value.length === 0)) return [];
+        if (!Array.isArray(value)) return [[field, one(field, value)]];
+        return [[field, h('ul', {}, value.map((entry) => h('li', {}, one(field, entry))))]];
+      });
   return rows(kind.message, event);
 }
 

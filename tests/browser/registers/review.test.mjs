@@ -230,6 +230,11 @@ test('names can be added to rows that are on the ledger, and replace none', asyn
   await browser.press('Try again');
   await browser.see('other details for IN-0000101, and keeps them: Buyer 101 Lda');
   assert.match(await printed('IN-0000121'), /Buyer 121 Lda/);
+
+  send('IN', {action: 'receipt.hold', number: 'AO-0000009-IN', cause: 'torn seal'});
+  await upload(importHeadings, importRow('AO-0000009', 'Angola,Botswana'));
+  await browser.press('Save names and addresses');
+  await browser.see('The names and addresses are saved');
 });
 
 test('a re-export marks what its cells do not say, and its answers are only suggested for another layout', async () => {

@@ -29,9 +29,10 @@ const others = {
     'issuing/application_form', 'trader/report_forms', 'ui/fields'
   ],
   'searches, filters and checks, which record nothing': [
-    'checking/public_check', 'enrolment/trader_list', 'evidence/result_view', 'explorer/search_page', 'frame/search',
-    'front/check_form', 'governance/lists', 'governance/selection', 'issuing/stock_list', 'issuing/stock_picker',
-    'library/library_page', 'queue/certificate_filters', 'queue/task_list', 'trader/receipt_form'
+    'bulk/register_overview', 'checking/public_check', 'enrolment/trader_list', 'evidence/result_view',
+    'explorer/search_page', 'frame/search', 'front/check_form', 'governance/lists', 'governance/selection',
+    'issuing/stock_list', 'issuing/stock_picker', 'library/library_page', 'queue/certificate_filters',
+    'queue/task_list', 'trader/receipt_form'
   ],
   'settings, which are stored at each change':
       ['frame/header', 'printing/layout_editor', 'printing/officer', 'verifier'],

@@ -269,6 +269,8 @@ export const registerTexts = {
   choice_importer_name: 'consignee’s name (stays at your office)',
   choice_importer_address: 'consignee’s address (stays at your office)',
   choice_source_carats: 'carats drawn from the source',
+  choice_importer: 'importing country',
+  choice_exporter: 'exporting country',
   left_no_receipt: 'rows without a date of receipt',
   left_section: 'rows that you chose to skip, below a heading or note',
   left_no_figures: 'rows without figures',
