@@ -19,9 +19,8 @@ std::vector<std::string> find_printed_keys(const EventKind& event) {
   std::vector<std::string> keys;
   // An event with goods of its own corrects the certificate, so its row is meant to differ from the ledger.
   if (event.option->on() != "certificate/{number}" || field_named(*event.type, "hs") != nullptr) return keys;
-  const char* partner = event.option->signed_by() == v1::EventOption::EXPORTING_BODY ? "importer" : "exporter";
-  for (const char* key :
-       {"issue_date", "expiry_date", "hs", "origin", "seals", "importer_trader", "exporter_trader", partner})
+  for (const char* key : {"issue_date", "expiry_date", "hs", "origin", "seals", "importer_trader", "exporter_trader",
+                          "importer", "exporter"})
     if (field_named(*event.type, key) == nullptr) keys.emplace_back(key);
   for (const char* key : {"carats", "usd", "parcels"})
     keys.push_back(std::string(field_named(*event.type, key) == nullptr ? "" : kDeclaredPrefix) + key);

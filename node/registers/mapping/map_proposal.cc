@@ -88,6 +88,9 @@ class Proposer {
                           ColumnCells(table.rows, at, hints.participants), "", false});
       if (std::string key = local_date_key_of(table.names[at]); field_named(key) != nullptr)
         columns_.back().meaning = {{std::move(key)}, false, {}};
+      // A heading such as "Country" means the other side.
+      if (auto& keys = columns_.back().meaning.keys; keys.size() > 1 && is_printed_key(event.name, "importer"))
+        std::erase(keys, event.option->signed_by() == v1::EventOption::IMPORTING_BODY ? "importer" : "exporter");
       // In a register of imports, "Date" is as likely the date of receipt as the date of issue.
       if (is_printed_key(event.name, kIssueDateKey) && is_bare_date_heading(table.names[at]))
         columns_.back().meaning = {};
@@ -205,6 +208,10 @@ class Proposer {
     const std::string key = key_of(field);
     const bool is_named = std::ranges::find(column.meaning.keys, key) != column.meaning.keys.end();
     if ((!is_named && column.own_key != key) || !column.meaning.other_unit.empty()) return NameMatch::kNone;
+    // "Importer" usually heads companies, so it is the certificate's country only if its cells show that.
+    const bool may_head_companies =
+        !is_named && (key == "importer" || key == "exporter") && is_printed_key(event_.name, key);
+    if (may_head_companies && (column.cells.example().empty() || !column.cells.may_be(field))) return NameMatch::kNone;
     if (!column.cells.may_be(field)) return NameMatch::kNameOnly;
     return column.own_key == key || column.meaning.states_unit ? NameMatch::kStated : NameMatch::kSynonym;
   }

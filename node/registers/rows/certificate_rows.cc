@@ -294,6 +294,7 @@ void CertificateRows::read_printed(RowFields& fields) {
   line.printed = printed_rows_->missing_columns();
   if (line.printed) return;
   printed.fields.erase("exporter_trader");
+  printed.fields.erase("importer");
   printed_rows_->share_fields(line, printed);
   if (line.fault) printed.fault = line.fault;
   if (!printed.fault) read_event(printed);

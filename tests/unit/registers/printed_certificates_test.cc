@@ -202,6 +202,16 @@ TEST(RegisterOfImports, GivesTheConsoleTheRecordOrItsError) {
                                R"("importer_trader":"BW-TRADER-01","seals":["S1","S2"],"origins":["AO","NA"]})"));
 }
 
+TEST(RegisterOfImports, StatesItsDestination) {
+  const auto line =
+      boost::json::parse(handle_reader_request(R"({"file":"in.csv","party":"BW"})"
+                                               "\nKPC no,Country,Destination,Importer\nAO-0000001,Angola,India,\n"))
+          .at("lines")
+          .at(0);
+  EXPECT_EQ(line.at("event").at("exporter"), "AO");
+  EXPECT_EQ(line.at("stated"), boost::json::parse(R"({"importer":"IN"})"));
+}
+
 TEST(RegisterOfExports, SuppliesTheImportConfirmationsThatCameBack) {
   Office office = recording_office();
   EXPECT_EQ(office.read("Certificate no,Carats,Date of receipt\nBW-0000001,9.00,2026-12-21\nBW-0000002,10.00,\n"),
