@@ -36,6 +36,8 @@ class FailedSheet {
     for (const auto& [first, further] : file.reading->joined)
       for (const std::uint64_t line : further) first_lines_[line] = first;
     for (const SkippedRow& row : file.reading->skipped) skipped_.insert(row.line);
+    for (const ImportLine& line : file.lines)
+      if (line.fault && line.fault->field == kHiddenRows) partly_hidden_.insert(line.number);
   }
 
   std::string write() {
@@ -85,6 +87,8 @@ class FailedSheet {
       else if (is_read && can_sum(columns_.all()[at].field) &&
                (is_shared_with_above(index, at) || is_shared_with_above(index + 1, at)))
         cell.insert(0, kOpenMark);
+      if (at == columns_.number() && partly_hidden_.contains(row.line))
+        cell.insert(0, std::string(kOpenMark) + "partly hidden ");
       cells[at] = std::move(cell);
     }
     if (has_failed) rows_.emplace_back(&row, std::move(cells));
@@ -123,6 +127,7 @@ class FailedSheet {
   const Problems& problems_;
   std::map<std::uint64_t, std::uint64_t> first_lines_;  ///< for each further row of an event, the event's first line
   std::set<std::uint64_t> skipped_;
+  std::set<std::uint64_t> partly_hidden_;  ///< first lines of the certificates whose hidden rows the new file lacks
   std::vector<std::pair<const Row*, std::vector<std::string>>> rows_;
 };
 

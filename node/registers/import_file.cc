@@ -169,9 +169,11 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
       return fail(Reason::BAD_REQUEST, "file", std::string(not_ndjson_message(text)));
     read_events(file, options.participants, false);
   }
-  // The workbook of an office that only imports has nothing to issue.
-  const bool may_be_empty = file.reading && (file.reading->has_blocking_questions() ||
-                                             (file.reading->is_download && !file.reading->skipped.empty()));
+  const auto is_data = [](const SkippedRow& row) {
+    return row.why == "cancelled" || row.why == kHiddenRows || row.why == "information";
+  };
+  const bool may_be_empty =
+      file.reading && (file.reading->has_blocking_questions() || std::ranges::any_of(file.reading->skipped, is_data));
   if (file.lines.empty() && !may_be_empty)
     return fail(Reason::BAD_REQUEST, "file", "the file has no rows to import. Check that it is the right file.");
   return file;

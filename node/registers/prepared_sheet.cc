@@ -10,6 +10,7 @@
 #include "node/registers/mapping/unread_columns.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/number_prefix.h"
+#include "node/registers/sheet/ditto_marks.h"
 #include "node/registers/sheet/heading_rows.h"
 #include "node/registers/sheet/row_content.h"
 #include "node/registers/sheet/side_text.h"
@@ -150,6 +151,7 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
   side_text.separate(table);
   TRY_ASSIGN(const RegisterMap known, map_columns(table, answers, options, reading));
   side_text.settle_texts(table);
+  resolve_ditto_marks(table, reading);
   reading.is_reviewed = has_fixed_format || saved.own;
   review_unread_columns(table, known, options.participants, reading);
   review_other_dollars(table, reading);

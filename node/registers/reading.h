@@ -35,13 +35,14 @@ enum class SheetKind {
 /// - "information": the row of a downloaded workbook is no certificate that the office has issued anew.
 /// - "total", "heading" (repeated headings or column numbers) or "note".
 /// - "number": the row has a certificate number and no other data.
-/// - "no_receipt": the row has no date of receipt, in a register of import confirmations that came back on paper.
+/// - "no_receipt" or "no_shipment": the row has no date of receipt or shipment, which means that there was none yet.
 /// - "section": the row is below a heading or note whose rows the user chose to skip.
 /// - "no_figures", "other_event" or "other_party": a row of statistics that is empty, belongs to the event that the
 ///   user did not choose, or must be signed by another participant.
 struct SkippedRow {
   std::uint64_t line{};
   std::string_view why;
+  std::string number = {};  ///< set for a cancelled certificate in a register of exports, unless another row issues it
 };
 
 /// A title, note or cell comment that is not imported.

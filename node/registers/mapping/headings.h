@@ -61,6 +61,7 @@ enum class Word {
   kRough,       ///< a name for the goods that the scheme covers
   kFurther,     ///< tells several columns of one kind apart, as in "Origin 2"
   kGoods,       ///< may accompany an HS code in a heading
+  kDitto,       ///< stands for the cell above
 };
 
 /// Returns true if the whole text is a word or phrase of the list.

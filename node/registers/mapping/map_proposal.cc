@@ -88,6 +88,10 @@ class Proposer {
                           ColumnCells(table.rows, at, hints.participants), "", false});
       if (std::string key = local_date_key_of(table.names[at]); field_named(key) != nullptr)
         columns_.back().meaning = {{std::move(key)}, false, {}};
+      // A declared weight is no measurement.
+      if (event.name.starts_with("receipt.") && field_named("declared_carats") != nullptr &&
+          normalized_words(labels[at]).contains("declar"))
+        std::ranges::replace(columns_.back().meaning.keys, std::string("carats"), std::string("declared_carats"));
       // A heading such as "Country" means the other side.
       if (auto& keys = columns_.back().meaning.keys; keys.size() > 1 && is_printed_key(event.name, "importer"))
         std::erase(keys, event.option->signed_by() == v1::EventOption::IMPORTING_BODY ? "importer" : "exporter");
@@ -497,7 +501,11 @@ Result<void> propose_register_map(const Table& table, const MappingHints& hints,
       if (event == kPaperReceiptEvent && !may_record_receipts) continue;
       MapProposal next = proposal_for(event);
       if (event == kPaperReceiptEvent && !next.map.has_key(kReceiptDateKey)) continue;
-      if (columns_read(next.map) > columns_read(best.map)) best = std::move(next);
+      // A list with the date of a later step describes existing certificates, if it lacks what issuing them needs.
+      const bool is_later_step = best.map.event == kIssueEvent && !best.map.supplies("hs") &&
+                                 !best.map.supplies("parcels") &&
+                                 (event == kPaperReceiptEvent || next.map.has_key("ship_date"));
+      if (is_later_step || columns_read(next.map) > columns_read(best.map)) best = std::move(next);
     }
   }
   const bool asked = std::ranges::any_of(

@@ -55,7 +55,7 @@ const std::vector<AnswerPart>& answer_parts() {
       {"empty",
        &RegisterMap::empty,
        R"(The meaning of empty cells in a column: "above" (repeat the cell above) or "none" (no value).)",
-       {"above", kNoValue, kReject, kAsDeclared}},
+       {"above", kNoValue, kReject, kAsDeclared, kSkip}},
       {"totals", &RegisterMap::totals, "Totals that may differ from the sum of their rows.", {}},
       {"ignored",
        &RegisterMap::ignored,

@@ -105,7 +105,9 @@ class UnreadColumns {
       return is_word(Word::kYes, text) || is_word(Word::kNo, text);
     };
     return reading_.kind == SheetKind::kRegister && reading_.map.event != kVoidEvent &&
-           is_word(Word::kCancelled, label) && std::ranges::all_of(content.texts, is_answer);
+           (is_word(Word::kCancelled, label) ||
+            (is_word(Word::kException, label) && reading_.map.event == kReceiptEvent)) &&
+           std::ranges::all_of(content.texts, is_answer);
   }
 
   [[nodiscard]] std::size_t place_of_key(std::string_view key) const {
@@ -276,7 +278,9 @@ class UnreadColumns {
         !meaning.keys.empty())
       return other_unit_question(labels_[column], meaning.other_unit, meaning.keys.front());
     if (before.empty() && is_constant(content) &&
-        (content.filled > 1 || contains_word(Word::kStatus, labels_[column])) && !is_figure(content.first)) {
+        (content.filled > 1 || is_word(Word::kNo, content.first) || is_word(Word::kYes, content.first) ||
+         contains_word(Word::kStatus, labels_[column])) &&
+        !is_figure(content.first)) {
       const std::string text = excerpt_of(content.first);
       return {"columns",
               labels_[column],

@@ -115,7 +115,10 @@ json::array columns_to_json(const SheetReading& reading) {
 
 void add_reading(const SheetReading& reading, json::object& response) {
   json::array skipped;
-  for (const auto& [line, why] : reading.skipped) skipped.push_back(json::object{{"line", line}, {"why", why}});
+  for (const auto& [line, why, number] : reading.skipped) {
+    skipped.push_back(json::object{{"line", line}, {"why", why}});
+    if (!number.empty()) skipped.back().get_object()["number"] = number;
+  }
   json::array joined;
   for (const auto& [line, further] : reading.joined)
     joined.push_back(json::object{{"line", line}, {"further", json::value_from(further)}});

@@ -126,6 +126,14 @@ bool has_only_label_before_number(std::string_view cell) {
 
 Result<json::value> value_of_cell(const FieldDescriptor* field, std::string_view cell) {
   if (field == nullptr || !field->is_repeated()) return json::value(cell);
+  if (field->name() == "seals") {
+    if (cell == "-" || is_word(Word::kUnknown, cell) || normalized_words(cell) == "none") return json::array();
+    if (cell.find_first_of("(?") != std::string_view::npos || cell.contains(" / ") || cell.contains(" & ") ||
+        cell.contains(" and "))
+      return fail(
+          Reason::BAD_REQUEST, "seals",
+          quoted_excerpt(cell) + " is more than a seal's number. Separate seals with semicolons, and remove remarks.");
+  }
   if (is_list_of_codes(*field)) return json::array{json::value(cell)};
   const std::string text =
       field->message_type() == v1::Source::descriptor() ? with_plain_sources(cell) : std::string(cell);

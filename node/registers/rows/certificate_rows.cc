@@ -142,6 +142,10 @@ CertificateRows::Draft CertificateRows::read(Row& row, const Draft* first) {
   if (!line.fields.contains(kNumberKey) && first == nullptr)
     fields.keep_first(Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey),
                             "the row has no certificate number. Enter the number, such as BW-0002601."});
+  fields.keep_first(companies_.name_in_causes(line.fields));
+  // The row says that there is no such trader, which may differ from a certificate that is already issued.
+  for (const Input& input : inputs_)
+    if (is_trader_key(input.name) && event_.name == kIssueEvent) line.fields.emplace(input.name, "");
   read_line_metadata(line);
   read_printed(fields);
   if (!line.fault) read_event(line);
@@ -234,8 +238,8 @@ void CertificateRows::read_companies(RowFields& fields, const std::string& desti
     if (!company.pseudonym.empty()) line.fields[key] = company.pseudonym;
     if (company.mark) (is_printed ? fields.draft.printed_marks : fields.draft.marks).emplace(key, *company.mark);
     if (company.foreign_party != CompanyDetails()) fields.draft.foreign_party = std::move(company.foreign_party);
-    // An unknown name matters only if the certificate must be recorded.
-    if (is_printed && can_record() && key == "importer_trader")
+    // Without a list of companies, a name matters only if the certificate must be recorded.
+    if (company.fault && is_printed && can_record() && key == "importer_trader" && companies_.companies().empty())
       line.fault = std::move(company.fault);
     else
       fields.keep_first(std::move(company.fault));

@@ -1,12 +1,13 @@
 #include "node/registers/rows/company_cells.h"
 
-#include <absl/strings/str_cat.h>
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/event_sheet.h"
+#include "node/registers/sheet/ditto_marks.h"
 #include "proto/base/digits.h"
 #include "proto/base/formats.h"
 #include "proto/base/text_normalization.h"
@@ -66,8 +67,7 @@ std::optional<std::string> CompanyCells::answer_about(const std::string& text) {
   const std::string code = code_of_text(answer);
   const bool is_code = is_numbered_code(code) && (code == text || !search_key(code).contains(search_key(text)));
   if (is_code || is_pseudonym(code)) return code;
-  reading_.notices.insert(absl::StrCat("The answer ", quoted_excerpt(answer),
-                                       " is not used, because no such trader is registered and it may be a name"));
+  refused_answers_[text] = answer;
   reading_.map.values.erase(text);
   return std::nullopt;
 }
@@ -81,30 +81,62 @@ void CompanyCells::resolve_name(const CompanyCell& cell, const std::string& name
     company.mark = ValueMark::kCompany;
     return;
   }
-  if (cell.is_optional) return;
+  if (cell.is_optional && !is_own) return;
+  if (cell.is_optional && companies().empty()) {
+    reading_.notices.insert(
+        "Company names are not compared with the certificates' traders, because your office's list of companies is "
+        "empty or not available");
+    return;
+  }
+  boost::json::object values{{"field", cell.key}};
+  const std::string_view refused = answer_in(refused_answers_, name);
+  if (!refused.empty()) values["refused"] = refused;
   const auto [why, problem] =
       is_known ? std::pair{"ambiguous_company", " is the name of several companies. "}
       : is_own
           ? std::pair{"unknown_company", " is not the name of a company that your office has enrolled. "}
           : std::pair{"foreign_company", " is a foreign trader, whose pseudonym your office's records do not have. "};
   const std::string statement = quoted_excerpt(name) + problem;
-  reading_.ask({"values",
-                name,
-                why,
-                {{"field", cell.key}},
-                statement + "Which registered pseudonym does it stand for? Answer \"none\" if it has none.",
-                is_known ? named->second : std::vector<std::string>(),
-                false},
-               kCompanyQuestionsMax);
+  reading_.ask(
+      {"values", name, why, std::move(values),
+       statement +
+           (refused.empty() ? ""
+                            : "The answer " + quoted_excerpt(refused) + " is not registered, and may be a name. ") +
+           "Which registered pseudonym does it stand for? Answer \"none\" if it has none.",
+       is_known ? named->second : std::vector<std::string>(), false},
+      kCompanyQuestionsMax);
   company.fault =
       Error{Reason::UNKNOWN_TRADER, cell.key,
             statement + "Answer the question about it, or enter its registered pseudonym, such as BW-TRADER-01."};
+}
+
+std::optional<Error> CompanyCells::name_in_causes(const boost::json::object& fields) {
+  // A shorter name would match parts of ordinary words.
+  constexpr std::size_t kNameBytesMin = 6;
+  const std::vector<std::string> names = std::exchange(names_of_row_, {});
+  for (const auto& field : fields) {
+    if (!field.key().ends_with("cause") || !field.value().is_string()) continue;
+    const std::string text = search_key(field.value().get_string());
+    const auto is_in_text = [&](const std::string& name) {
+      return name.size() >= kNameBytesMin && text.contains(name);
+    };
+    const auto [known, is_new] = causes_with_names_.try_emplace(text);
+    if (is_new) known->second = !companies().empty() && std::ranges::any_of(pseudonyms_ | std::views::keys, is_in_text);
+    if (known->second || std::ranges::any_of(names, is_in_text, search_key))
+      return Error{Reason::BAD_REQUEST, field.key(),
+                   "the reason names a company, and it would stay on the ledger for good. Write \"the importer\" or "
+                   "\"the exporter\" instead."};
+  }
+  return std::nullopt;
 }
 
 ResolvedCompany CompanyCells::resolve(const EventKind& event, CompanyCell cell, const std::string& destination) {
   ResolvedCompany company;
   if (!is_utf8(cell.text) || !is_utf8(cell.details.name) || !is_utf8(cell.details.address))
     return {.fault = not_utf8_error(cell.key)};
+  if (is_ditto_mark(cell.text) || is_ditto_mark(cell.details.name) || is_ditto_mark(cell.details.address))
+    return {.fault = Error{Reason::BAD_REQUEST, cell.key,
+                           "a ditto mark has nothing above it to repeat. Enter the company."}};
   const bool is_own = (event.option->signed_by() == v1::EventOption::EXPORTING_BODY) == (cell.key == "exporter_trader");
   // The lines below a name are its address, as on a printed certificate.
   const std::size_t end = std::min(cell.text.find('\n'), cell.text.size());
@@ -131,6 +163,7 @@ ResolvedCompany CompanyCells::resolve(const EventKind& event, CompanyCell cell, 
   const bool is_own_code = is_numbered_code(text) && !company.pseudonym.empty();
   if (is_name && !is_own_code && company.mark != ValueMark::kCompany && cell.details.name.empty())
     cell.details.name = text;
+  if (!cell.details.name.empty()) names_of_row_.push_back(cell.details.name);
   if (!is_own)
     company.foreign_party = std::move(cell.details);
   else if (!company.pseudonym.empty() && cell.details != CompanyDetails())

@@ -2,6 +2,7 @@
 // thread-safe.
 #pragma once
 
+#include <boost/json.hpp>
 #include <map>
 #include <optional>
 #include <string>
@@ -21,7 +22,7 @@ struct CompanyCell {
   std::string key;         ///< "exporter_trader" or "importer_trader"
   std::string text;        ///< the cell with that key: a pseudonym, a name or nothing
   CompanyDetails details;  ///< the cells with company keys
-  /// True if the trader is not signed, but only compared. A name is then not asked about.
+  /// True if the trader is not signed, but only compared. A name that cannot be looked up is then not asked about.
   bool is_optional{};
 };
 
@@ -42,8 +43,14 @@ class CompanyCells {
   /// Sets `fault`, and adds a question, if the pseudonym is needed and not known.
   ResolvedCompany resolve(const EventKind& event, CompanyCell cell, const std::string& destination);
 
- private:
+  /// Returns an error if a reason in a row's `fields` names a company of the office or of that row. Call it once for
+  /// each row, after resolve().
+  std::optional<Error> name_in_causes(const boost::json::object& fields);
+
+  /// Returns the office's companies, which are loaded on the first call.
   const CompanyNames& companies();
+
+ private:
   bool is_pseudonym(const std::string& code);
   bool has_no_traders(const std::string& country);
   std::optional<std::string> answer_about(const std::string& text);
@@ -53,9 +60,12 @@ class CompanyCells {
   SheetReading& reading_;
   std::optional<CompanyNames> companies_;
   std::map<std::string, std::vector<std::string>> pseudonyms_;  ///< by the search key of the company's name
-  // The results of the callbacks in `options_`. Each has at most one entry for each cell.
+  std::vector<std::string> names_of_row_;
+  RegisterMap::Answers refused_answers_;
+  // These cache the results of searches. Each has at most one entry for each cell.
   std::map<std::string, bool> registered_;
   std::map<std::string, bool> unconnected_;
+  std::map<std::string, bool> causes_with_names_;
 };
 
 }  // namespace kimberlite::registers

@@ -1,6 +1,7 @@
 #include "node/registers/rows/event_sheet.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -52,6 +53,7 @@ class EventSheetReader {
           line.fault = read_cell(row, at, event, line, marks);
     for (const std::string_view side : {"exporter", "importer"})
       if (event != nullptr && !line.fault) line.fault = read_company(row, std::string(side), *event, line, marks);
+    if (!line.fault) line.fault = companies_.name_in_causes(line.fields);
     shared_.record_marks(line, std::move(marks));
   }
 
@@ -61,12 +63,17 @@ class EventSheetReader {
   }
   [[nodiscard]] const EventKind* event_of(const Row& row) const { return event_kind_named(cell_of(row, kEventKey)); }
 
+  /// Returns false if an empty cell says nothing, because its column exists for the sake of other events.
+  [[nodiscard]] bool is_left_empty(const EventKind& event, std::size_t column) const {
+    return used_columns_.contains({event.name, column}) ||
+           (keys_[column] == "carats" && std::ranges::count(used_columns_ | std::views::values, column) == 0);
+  }
+
   std::optional<Error> read_cell(const Row& row, std::size_t column, const EventKind* event, ImportLine& line,
                                  ValueMarks& marks) {
     const std::string& key = keys_[column];
     const std::string cell = columns_.value(row, column);
-    // A column may exist for the sake of other events, so an empty cell counts only if this event uses the column.
-    if (cell.empty() && (event == nullptr || !used_columns_.contains({event->name, column}))) return std::nullopt;
+    if (cell.empty() && (event == nullptr || !is_left_empty(*event, column))) return std::nullopt;
     const auto* field = event == nullptr ? nullptr : field_named(*event->type, key);
     if (cell.empty()) {
       if (!is_measurement(field) || describe_default(*field).empty()) return std::nullopt;

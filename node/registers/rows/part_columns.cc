@@ -45,7 +45,10 @@ Result<std::int64_t> PartColumns::add_drawn_weight(const Row& row, boost::json::
   TRY_ASSIGN(const std::int64_t weight, amount_in(row, drawn_));
   boost::json::value* sources = fields.if_contains(kSourcesKey);
   const bool needs_weight = sources != nullptr && is_bare_entry(*sources);
-  if (needs_weight != (weight > 0))
+  if (needs_weight && weight == 0)
+    return fail(Reason::BAD_AMOUNT, std::string(kDrawnKey),
+                "the source has no weight. Enter the carats drawn from it.");
+  if (!needs_weight && weight > 0)
     return fail(Reason::BAD_AMOUNT, std::string(kDrawnKey),
                 "the carats drawn belong to exactly one source. Give each source a row of its own, with its number and "
                 "its carats drawn.");

@@ -1,6 +1,7 @@
 #include "node/registers/rows/register_rows.h"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -72,6 +73,7 @@ class RegisterReader {
         sums_(columns_),
         side_text_(reading.map, reading),
         downloaded_(table.names, options.party),
+        date_column_(std::min(columns_.find(kReceiptDateKey), columns_.find("ship_date"))),
         problem_column_(problem_column(table.names)) {
     lines_.reserve(table.rows.size());
     // A missing date becomes today's, so it is asked about in the first row too.
@@ -84,6 +86,7 @@ class RegisterReader {
   std::vector<ImportLine> run() {
     for (Row& row : table_.rows) process_row(std::move(row));
     finish_certificate();
+    forget_reissued_numbers();
     if (occurs_once(event_)) reject_duplicate_numbers(lines_);
     for (const ImportLine& line : lines_)
       if (line.event) add_to_totals(*line.event, reading_.totals);
@@ -92,7 +95,7 @@ class RegisterReader {
 
  private:
   /// What the last row with a certificate number was. It decides what a row without a number belongs to.
-  enum class Above { kNothing, kCertificate, kCancelled, kWithoutReceipt };
+  enum class Above { kNothing, kCertificate, kCancelled, kWithoutDate };
 
   /// Adds a question for each empty cell below a filled one, because the two cells may have been merged. The question
   /// blocks the import for fields whose absence would go unnoticed: dates that have a default, and optional fields that
@@ -115,7 +118,8 @@ class RegisterReader {
                                   (option.optional() && (option.asked() || is_date_field(field)));
       const bool is_required_country =
           option.form() == v1::FieldOption::CODE && !option.optional() && !reading_.map.defaults.contains(key);
-      if (goes_unnoticed || is_required_country) ask_about_empty_column(label, goes_unnoticed, reading_);
+      if (goes_unnoticed || is_required_country)
+        ask_about_empty_column(label, goes_unnoticed, reading_, at == date_column_);
     }
   }
 
@@ -123,12 +127,25 @@ class RegisterReader {
     return !columns_.value(row, columns_.find(key)).empty();
   }
 
-  /// Returns true for an export whose import confirmation has not come back, in a register of such confirmations.
-  [[nodiscard]] bool awaits_receipt(const Row& row) const {
-    const std::size_t column = columns_.find(kReceiptDateKey);
-    return event_.name == kPaperReceiptEvent && column < columns_.all().size() && !has_cell(row, kReceiptDateKey) &&
-           !reading_.map.defaults.contains(kReceiptDateKey) &&
-           answer_in(reading_.map.empty, columns_.all()[column].label) != "above";
+  /// Returns true for goods that have not left or arrived yet, or whose import confirmation has not come back.
+  [[nodiscard]] bool awaits_date(const Row& row) const {
+    if (date_column_ == columns_.all().size() || !cell_text(row, date_column_).empty()) return false;
+    const std::string_view answer = answer_in(reading_.map.empty, columns_.all()[date_column_].label);
+    return answer == kSkip ||
+           (event_.name == kPaperReceiptEvent && answer != "above" && !reading_.map.defaults.contains(kReceiptDateKey));
+  }
+
+  /// A spoilt form may be followed by a valid row with the same number.
+  void forget_reissued_numbers() {
+    std::multimap<std::string, SkippedRow*> cancelled;
+    for (SkippedRow& row : reading_.skipped)
+      if (!row.number.empty()) cancelled.emplace(row.number, &row);
+    if (cancelled.empty()) return;
+    for (const ImportLine& line : lines_) {
+      const auto [first, last] =
+          cancelled.equal_range(line.event ? event_certificate_number(*line.event) : text_at(line.fields, kNumberKey));
+      for (auto found = first; found != last; ++found) found->second->number.clear();
+    }
   }
 
   void process_row(Row row) {
@@ -157,16 +174,17 @@ class RegisterReader {
       if (!continues) begin(Above::kCancelled, std::move(number));
       if (above_ == Above::kCertificate && why == kHiddenRows) reject_as_partly_hidden();
       skip_reason_ = why;
-      return reading_.skip(row.line, why);
+      const bool cancels_number = why == "cancelled" && !continues && event_.name == kIssueEvent;
+      return reading_.skipped.push_back({row.line, why, cancels_number ? last_number_ : std::string()});
     }
     if (kind == RowKind::kNumberOnly) {
       if (!continues) begin(Above::kNothing, {});
       return reading_.skip(row.line, "number");
     }
-    if (awaits_receipt(row) && (!continues || above_ == Above::kWithoutReceipt)) {
+    if (awaits_date(row) && (!continues || above_ == Above::kWithoutDate)) {
       sums_.add(row, false);
-      if (!continues) begin(Above::kWithoutReceipt, std::move(number));
-      return reading_.skip(row.line, "no_receipt");
+      if (!continues) begin(Above::kWithoutDate, std::move(number));
+      return reading_.skip(row.line, reading_.map.has_key(kReceiptDateKey) ? "no_receipt" : "no_shipment");
     }
     if (continues && above_ == Above::kCertificate && occurs_once(event_) && (!number.empty() || may_join(row)))
       return join(std::move(row));
@@ -179,7 +197,7 @@ class RegisterReader {
 
   /// A filter can hide some goods or sources of a certificate, which must not be signed without them.
   void reject_as_partly_hidden() {
-    reject_line(draft_->line, {Reason::BAD_REQUEST, "row",
+    reject_line(draft_->line, {Reason::BAD_REQUEST, std::string(kHiddenRows),
                                "another row with this certificate is hidden. Show that row, or delete it."});
   }
 
@@ -267,6 +285,7 @@ class RegisterReader {
   RegisterSums sums_;
   SideText side_text_;
   DownloadedRows downloaded_;
+  std::size_t date_column_;  ///< the column with the date of shipment or receipt
   std::size_t problem_column_;
   std::optional<CertificateRows::Draft> draft_;  ///< the last certificate, to which further rows may belong
   std::string_view skip_reason_;                 ///< why the last cancelled or hidden row was skipped

@@ -11,6 +11,7 @@
 #include "proto/base/formats.h"
 #include "proto/base/utf8.h"
 #include "proto/messages/schema.h"
+#include "proto/text/pseudonym.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -31,7 +32,7 @@ bool has_cancelled_status(const Row& row, const std::string& label, const std::s
   if (begins_with_word(Word::kCancelled, cell) || is_word(Word::kUnissued, cell)) return true;
   if (cell == "-" || is_word(Word::kValid, cell)) return false;
   // Under a heading such as "Cancelled" or "Date cancelled", the cells answer that heading.
-  const bool names_cancellation = mentions_cancellation(label);
+  const bool names_cancellation = mentions_cancellation(label) || is_word(Word::kException, label);
   const bool is_date = parse_typed_date(cell, {0, 'd'}) || is_short_date(cell);
   if (names_cancellation && (is_word(Word::kYes, cell) || is_date)) return true;
   if (names_cancellation && is_word(Word::kNo, cell)) return false;
@@ -132,7 +133,17 @@ std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) 
   return std::nullopt;
 }
 
-void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading) {
+void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading, bool may_be_pending) {
+  if (may_be_pending) {
+    return reading.ask({"empty",
+                        label,
+                        "empty_cells",
+                        {},
+                        "Some dates in this column are empty. Answer \"skip\" if those goods have not left or arrived "
+                        "yet, \"above\" to repeat the date above, or \"none\" if it is today.",
+                        {std::string(kSkip), "above", "none"},
+                        blocking});
+  }
   reading.ask({"empty",
                label,
                "empty_cells",
@@ -178,7 +189,24 @@ Error unknown_choice(const std::string& key, const std::string& cell, std::vecto
 }
 
 Error unknown_value(const ReadColumn& column, const std::string& cell, std::string_view what, SheetReading& reading) {
-  if (is_utf8(cell)) {
+  RegisterMap::Answers& answers = reading.map.values;
+  const auto refused = std::ranges::find_if(answers, [&](const auto& answer) {
+    const bool is_about_company = answer.second == kNoValue || has_pseudonym_form(answer.second);
+    return what == "unknown_country" && (answer.first == cell || answer.second == cell) && !is_about_company &&
+           !known_country_of(answer.second, {});
+  });
+  if (refused != answers.end()) {
+    reading.ask(
+        {"values",
+         refused->first,
+         what,
+         {{"field", column.key}, {"refused", refused->second}},
+         "The answer \"" + excerpt_of(refused->second) + "\" is not a country. Which country does this text stand for?",
+         {},
+         false},
+        kUnknownCodesMax);
+    answers.erase(refused);
+  } else if (is_utf8(cell)) {
     reading.ask(
         {"values",
          cell,

@@ -21,8 +21,10 @@ std::string_view reason_to_skip(const Row& row, const RegisterColumns& columns, 
 /// holds a formula, scientific notation or a rounded seal number instead of a value.
 std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns);
 
-/// Asks whether the empty cells of a column repeat the value above them.
-void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading);
+/// Asks whether the empty cells of a column repeat the value above them. `may_be_pending` is for the date of a step
+/// that may not have happened yet.
+void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading,
+                            bool may_be_pending = false);
 /// Returns the error for an empty cell in a column of weights, values or counts, unless the user has answered that it
 /// stands for the certificate's figure. REQUIRES: can_sum() is true for the column's field.
 std::optional<Error> empty_measurement_fault(const ReadColumn& column, std::uint64_t line, SheetReading& reading);

@@ -166,8 +166,8 @@ void SideText::separate(Table& table) {
     const auto last = std::find_if(table.rows.rbegin(), table.rows.rend(), has_certificate);
     if (last != table.rows.rend()) last_certificate_line_ = last->line;
   }
-  if (risk_of(table.sheet) >= Risk::kUnit || contains_word(Word::kCumulative, table.sheet) ||
-      contains_word(Word::kException, table.sheet))
+  if ((table.sheet.size() > 1 && risk_of(table.sheet) >= Risk::kUnit) ||
+      contains_word(Word::kCumulative, table.sheet) || contains_word(Word::kException, table.sheet))
     review(0, table.sheet, Place::kLabel);
   for (const Row& title : table.titles)
     if (is_group_headings(title) || is_title_of_reexports(title, table))

@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <ranges>
 #include <tuple>
 #include <utility>
 
@@ -67,6 +68,7 @@ class StatisticsReader {
 
   std::vector<ImportLine> run() {
     for (const Row& row : table_.rows) process_row(row);
+    hold_back_incomplete_reports();
     ask_about_absent_flows();
     std::vector<ImportLine> lines;
     for (Report& report : reports_) {
@@ -148,6 +150,11 @@ class StatisticsReader {
     ask_about_empty_cells(row);
     Report next{.line = row.line, .event = flow.empty() ? reading_.map.event : event_of_flow(flow)};
     auto added = place_row(row, flow, next);
+    const bool may_be_part = has("partner") || has("hs") || has("category") || next.event == kTradeEvent;
+    const bool names_period =
+        !text_of(row, "period").empty() || !text_of(row, "quarter").empty() || !text_of(row, "half_year").empty();
+    if (!added && may_be_part && names_period && !periods_.period_of(row, flow == kProductionFlow))
+      unplaced_lines_.emplace(std::pair(next.actor, next.event), row.line);
     Report& report = report_for(std::move(next), row);
     if (added) added = add_row(written, row, parts, report);
     if (added || report.fault) return;
@@ -346,6 +353,16 @@ class StatisticsReader {
     return answer_in(reading_.map.rows, name) == kJoin;
   }
 
+  /// A row whose period is unreadable may belong to any report, and a later report would replace the earlier one.
+  void hold_back_incomplete_reports() {
+    for (Report& report : reports_)
+      if (const auto line = unplaced_lines_.find({report.actor, report.event});
+          line != unplaced_lines_.end() && !report.fault)
+        report.fault = Error{Reason::BAD_DATES, "period",
+                             "line " + std::to_string(line->second) +
+                                 " may belong to this report, but its period cannot be read. Correct that line."};
+  }
+
   /// A report of trade states both exports and imports, so a table with only one of them would report zero for the
   /// other.
   void ask_about_absent_flows() {
@@ -413,7 +430,8 @@ class StatisticsReader {
     line.fields = event_to_json(*event);
     ValueMarks marks = report.marks;
     for (const std::string_view flow : {kExportFlow, kImportFlow})
-      if (report.event == kTradeEvent && !flows_.contains(flow)) marks.emplace(flow, ValueMark::kAnswer);
+      if (report.event == kTradeEvent && std::ranges::count(report.filled_figures | std::views::keys, flow) == 0)
+        marks.emplace(flow, flows_.contains(flow) ? ValueMark::kDefault : ValueMark::kAnswer);
     if (!marks.empty()) line.marks = std::make_shared<const ValueMarks>(std::move(marks));
     line.event = std::make_shared<v1::Event>(*std::move(event));
     field_sets_.record_names(line);
@@ -433,6 +451,7 @@ class StatisticsReader {
   std::optional<std::size_t> last_report_;  ///< index of the report of the last row with figures
   std::set<std::string_view> flows_;
   std::set<std::string_view> filled_keys_;  ///< the keys of kReportKeys for which a row so far had a value
+  std::map<std::pair<std::string, std::string_view>, std::uint64_t> unplaced_lines_;  ///< by actor and event
   bool has_summands_{};
 };
 

@@ -93,6 +93,21 @@ TEST_F(CompanyCellsTest, AConsigneeStaysAtTheOffice) {
   EXPECT_EQ(office_.file().lines.at(0).foreign_party->name, "Examplegems");
 }
 
+TEST_F(CompanyCellsTest, ADittoMarkRepeatsTheCompanyAbove) {
+  EXPECT_EQ(office_.read("KPC No.,Exporter\nBW-0000001,ditto\nBW-0000002,Gems24\nBW-0000003,-do-\n"),
+            "! 2 exporter_trader\nBW-0000002  0.00ct $0.00 0 from BW-TRADER-04\nBW-0000003  0.00ct $0.00 0 from "
+            "BW-TRADER-04\n");
+  EXPECT_EQ(office_.file().lines.at(2).marks->at("exporter_trader"), ValueMark::kAbove);
+}
+
+TEST_F(CompanyCellsTest, AnArrivalNamesAKnownImporterAndNoCompanyInItsReason) {
+  EXPECT_EQ(office_.read("KPC No.,Carats,Exporter,Importer,cause\nAO-0000001,1,,Other "
+                         "Ltd,\nAO-0000002,1,,Gems24,Sample Stones phoned\n"
+                         "AO-0000003,1,Amostra Lda,Gems24,AMOSTRA LDA. wrote\nAO-0000004,1,,Gems24,by phone\n"),
+            "! 2 importer_trader\n! 3 cause\n! 4 cause\n[receipt.confirm AO-0000004 1.00 by phone]\n? values Other "
+            "Ltd: unknown_company\n");
+}
+
 TEST_F(CompanyCellsTest, NamesMayStandBesidePseudonyms) {
   office_.options.is_registered = [](const std::string& code) { return code == "FALCON"; };
   EXPECT_EQ(office_.read("KPC No.,Exporter,Exporter name\nBW-0000001,FALCON,Fictive Ltd\n"),

@@ -85,7 +85,8 @@ TEST(HiddenRows, AreAskedAboutAndNeverSplitACertificate) {
   Office office;
   EXPECT_THAT(office.read(book), HasSubstr("?? rows hidden: hidden_rows"));
   office.answer("rows", "hidden", "skip");
-  EXPECT_EQ(office.read(book), "! 3 row\n! 6 row\n- 2 hidden\n- 4 hidden\n- 5 hidden\n");
+  EXPECT_EQ(office.read(book), "! 3 hidden\n! 6 hidden\n- 2 hidden\n- 4 hidden\n- 5 hidden\n");
+  EXPECT_EQ(office.read(office.failed()), "! 2 number\n! 3 number\n");
   office.answer("rows", "hidden", "import");
   office.read(book);
   EXPECT_EQ(office.file().reading->totals.sums.at("carats"), 1500);
@@ -120,6 +121,45 @@ TEST(EmptyMeasurements, TakeNoDefault) {
   }
   EXPECT_EQ(Office().read("event,number,carats\nreceipt.confirm,AO-0000001,\nreceipt.confirm,AO-0000002,2\n"),
             "! 2 carats\n[receipt.confirm AO-0000002 2.00]\n");
+}
+
+TEST(EmptyMeasurements, AreNotFilledByADeclaredWeightOrInALoneEvent) {
+  EXPECT_EQ(Office().read("KPC No.,Declared carats,Parcels\nAO-0000001,13,2\n"), "[receipt.confirm AO-0000001 2]\n");
+  EXPECT_EQ(Office().read("event,number,carats\nreceipt.confirm,AO-0000001,\n"), "! 2 carats\n");
+}
+
+TEST(GoodsThatHaveNotPassed, AreNotConfirmed) {
+  const std::string text =
+      "KPC No.,Carats,Date of "
+      "receipt,Detained\nAO-0000001,1,,No\nAO-0000002,2,2026-12-01,Yes\nAO-0000003,3,2026-12-01,No\n";
+  Office office;
+  office.options.rules_version = 4;
+  EXPECT_THAT(office.read(text), HasSubstr("?? empty Date of receipt"));
+  office.answer("empty", "Date of receipt", "skip");
+  EXPECT_EQ(office.read(text), "[receipt.confirm AO-0000003 3.00 2026-12-01]\n- 2 no_receipt\n- 3 cancelled\n");
+}
+
+TEST(AListOfShipments, IsRecognizedByItsDateAndHasOnlySealsAsSeals) {
+  Office office;
+  office.options.rules_version = 4;
+  EXPECT_EQ(office.read("KPC No.,Date "
+                        "shipped,Seals,Destination,Carats,Value\nBW-0000001,2026-12-01,n/"
+                        "a,IN,1,2\nBW-0000002,2026-12-01,S3 (Fictive Ltd),IN,1,2\n"),
+            "[cert.ship BW-0000001 2026-12-01]\n! 3 seals\n");
+}
+
+TEST(AnAnswerThatIsNoCountry, IsAskedForAgain) {
+  const std::string text = "KPC No.,Destination\nBW-0000001,Indai\n";
+  Office office;
+  office.read(text);
+  office.answer("values", "Indai", "XX");
+  EXPECT_EQ(office.read(text), "! 2 importer\n? values Indai: unknown_country\n");
+}
+
+TEST(ARowWithAnUnreadablePeriod, HoldsBackEveryReportThatItMayBelongTo) {
+  EXPECT_THAT(Office().read("Period,Mine,Production carats,Production value\n2025H1,North,1,2\n2025H2 "
+                            "(provisional),South,3,4\n2025H2,North,5,6\n"),
+              testing::StartsWith("! 2 period\n! 4 period\n"));
 }
 
 TEST(ValueMarks, NameEachValueThatIsNotInTheRowsOwnCells) {
