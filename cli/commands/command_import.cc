@@ -103,16 +103,22 @@ bool only_asks_to_dismiss(const registers::SheetReading& reading) {
 }
 
 /// Prints how a spreadsheet was interpreted, before anything is signed. Fails with BAD_REQUEST if the user must first
-/// answer a question or review a new column layout. `place` is the file that the error names.
+/// answer a question or review a new column layout, or if all rows are skipped. `place` is the file that the error
+/// names.
 Result<void> show_reading(const Context& context, const ImportArguments& arguments, const LoadedImport& prepared,
                           RegisterLayouts& layouts, const std::string& place) {
   const registers::SheetReading& reading = *prepared.file.reading;
   if (!reading.is_reviewed) print_columns(reading, context.err);
   print_summary(prepared.file, context.err);
-  if (!arguments.check_only && !reading.is_reviewed && only_asks_to_dismiss(reading))
+  // The workbook of an office that only imports has nothing to issue.
+  const bool lacks_rows = prepared.file.lines.empty() && !reading.is_download && !reading.has_blocking_questions();
+  if (lacks_rows || (!arguments.check_only && !reading.is_reviewed && only_asks_to_dismiss(reading)))
     preview_import(context, arguments, prepared);
   print_questions(reading, layouts.file(), context.err);
   TRY(layouts.save(reading));
+  if (lacks_rows)
+    return fail(Reason::BAD_REQUEST, "file",
+                "the file has no rows to import, because all are skipped. Check that it is the right file.");
   if (arguments.check_only && !context.options.json && only_asks_to_dismiss(reading)) return {};
   if (reading.has_blocking_questions()) return std::unexpected(open_questions_error(place));
   if (arguments.check_only || reading.is_reviewed) return {};

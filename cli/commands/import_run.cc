@@ -318,6 +318,9 @@ void preview_import(const Context& context, const ImportArguments& arguments, co
     registers::ImportLine& copy = sample.file.lines.emplace_back(line);
     if (line.event) copy.event = std::make_shared<v1::Event>(*line.event);
   }
+  sample.file.reading = prepared.file.reading;
+  if (sample.file.reading && first_unchecked != 0)
+    std::erase_if(sample.file.reading->skipped, [&](const auto& row) { return row.line > first_unchecked; });
   auto check = run_check(context, arguments, sample);
   if (!check) {
     context.err << "warning: the events to sign cannot be shown: " << printable(check.error().to_string()) << '\n';

@@ -44,6 +44,14 @@ void add_uncompleted(const registers::ImportLine& line, const std::string& defau
   review.add(line.number, review_uncompleted(line, party));
 }
 
+void print_check_faults(const std::vector<LineResult>& faults, bool has_recorded, std::ostream& out) {
+  Table table{{">line", "event", "reason", "field", "message"}};
+  for (const auto& fault : faults)
+    if (fault.has_recorded == has_recorded)
+      table.add({std::to_string(fault.line), fault.action, fault.reason, fault.field, fault.message});
+  table.print(out);
+}
+
 }  // namespace
 
 json::object ImportCheck::to_json() const {
@@ -58,6 +66,7 @@ json::object ImportCheck::to_json() const {
   }
   json::object result{{"can_be_sent", can_be_sent},     {"on_ledger", on_ledger},    {"left_out", left_out},
                       {"other_times", time_mismatches}, {"faults", std::move(list)}, {"review", review.to_json()}};
+  if (record_only > 0) result["record_only"] = record_only;
   advice.add_to(result);
   if (confidential) confidential->add_to(result);
   return result;
@@ -65,7 +74,11 @@ json::object ImportCheck::to_json() const {
 
 void ImportCheck::print(std::ostream& out) const {
   const std::uint64_t to_send = can_be_sent - on_ledger;
-  out << format_count(to_send) << (to_send == 1 ? " row" : " rows") << " can be sent\n";
+  out << format_count(to_send) << (to_send == 1 ? " row" : " rows") << " can be sent"
+      << (record_only > 0 ? " in full\n" : "\n");
+  if (record_only > 0)
+    out << format_count(record_only) << (record_only == 1 ? " row" : " rows")
+        << " will record the printed certificate, but not confirm its receipt\n";
   if (on_ledger > 0)
     out << format_count(on_ledger) << (on_ledger == 1 ? " row is" : " rows are")
         << " already on the ledger, and will be skipped\n";
@@ -78,12 +91,13 @@ void ImportCheck::print(std::ostream& out) const {
   if (confidential) confidential->print_unchecked(out);
   advice.print_checks(out);
   advice.print_rows(out);
-  if (faults.empty()) return;
-  if (!advice.lines.empty()) out << "\nRows that cannot be sent:\n";
-  Table table{{">line", "event", "reason", "field", "message"}};
-  for (const auto& fault : faults)
-    table.add({std::to_string(fault.line), fault.action, fault.reason, fault.field, fault.message});
-  table.print(out);
+  if (record_only > 0) {
+    out << "\nRows that will be recorded, but not confirmed:\n";
+    print_check_faults(faults, true, out);
+  }
+  if (faults.size() == record_only) return;
+  if (!advice.lines.empty() || record_only > 0) out << "\nRows that cannot be sent:\n";
+  print_check_faults(faults, false, out);
 }
 
 ImportCheck summarize_dry_run(ImportReport report) {
@@ -96,6 +110,7 @@ ImportCheck summarize_dry_run(ImportReport report) {
                     .confidential = std::move(report.confidential),
                     .review = std::move(report.review)};
   for (LineResult& fault : check.faults) {
+    if (fault.has_recorded) ++check.record_only;
     if (fault.outcome == LineOutcome::kStopped) fault.reason = kStoppedReason;
     if (fault.reason.empty() && fault.outcome != LineOutcome::kAccepted)
       fault.reason = reason_name(Reason::BAD_REQUEST);

@@ -21,6 +21,7 @@ struct ImportCheck {
   std::uint64_t on_ledger = 0;        ///< those of them that the ledger already has
   std::uint64_t left_out = 0;         ///< skipped lines; see ImportReport::left_out
   std::uint64_t time_mismatches = 0;  ///< see ImportReport::time_mismatches
+  std::uint64_t record_only = 0;      ///< faulty rows whose printed certificate would still be recorded
   std::vector<LineResult> faults;
   ImportAdvice advice;
   std::optional<ConfidentialCounts> confidential = {};

@@ -126,6 +126,7 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
   } while (!in_flight_.empty() || (!stopped_by_ && (order_.size() > 0 || next < file.lines.size())));
   if (!stopped_by_) stop_at_error(submit_follow_ups());
   report_refused_lines();
+  if (!stopped_by_ && file.reading) stop_at_error(report_cancelled_rows(*file.reading));
   set_upcoming({});
   report_.finished = !stopped_by_;
   std::ranges::sort(report_.differing, {}, &LineResult::line);

@@ -163,6 +163,8 @@ class Importer {
   /// Reports the lines that were refused unexpectedly. A line whose event is already on the ledger counts as accepted.
   /// This runs at the end of the import, when the lookups can be batched.
   void report_refused_lines();
+  /// Warns about each cancelled row whose certificate is in use on the ledger. Fails with the errors of the nodes.
+  Result<void> report_cancelled_rows(const registers::SheetReading& reading);
   /// Returns the record ids of up to kUpcomingIdsMax refused lines, from index `first` on.
   [[nodiscard]] std::vector<std::string> refused_records_from(std::size_t first) const;
   void set_upcoming(const UpcomingIds& upcoming);

@@ -1,15 +1,22 @@
 // The steps of Importer that compare a row with the ledger and the journal, record its printed certificate, and add its
 // events to the review.
+#include <algorithm>
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
+#include "cli/home/signer_choice.h"
 #include "cli/import/event_identity.h"
 #include "cli/import/importer.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/rows/cancelled_rows.h"
 #include "node/guidance/rows/row_plan.h"
 #include "node/registers/assigned_ids.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::cli {
@@ -46,7 +53,9 @@ void Importer::forget_other_reading(const registers::ImportLine& line) {
 Result<guidance::RowPlan> Importer::plan_for(ActiveLine& active) {
   const registers::ImportLine& line = *active.line;
   LineResult& result = active.result;
-  if (!line.printed && line.stated.empty()) return guidance::RowPlan();
+  // A line with an expected result tests the rules, so only they judge its event.
+  const bool compares_event = line.expect.empty() && guidance::states_unchecked_detail(*line.event);
+  if (!line.printed && line.stated.empty() && !compares_event) return guidance::RowPlan();
   guidance::RowFacts facts = facts_of(line);
   facts.has_made_record = result.has_recorded;
   TRY_ASSIGN(auto plan, completion_.read_state(result.party, [&](const StateReader& state) {
@@ -109,6 +118,34 @@ Result<void> Importer::start_row(ActiveLine active) {
   return sign_unless_stopped(std::move(active));
 }
 
+Result<void> Importer::report_cancelled_rows(const registers::SheetReading& reading) {
+  std::vector<const registers::SkippedRow*> rows;
+  for (const registers::SkippedRow& row : reading.skipped)
+    if (is_certificate_number(row.number) && row.line >= options_.first_line && row.line <= options_.last_line)
+      rows.push_back(&row);
+  for (std::size_t index = 0; index < rows.size(); ++index) {
+    const std::string& number = rows[index]->number;
+    const std::string party = options_.default_actor.empty() ? exporter_of(genesis_, number) : options_.default_actor;
+    set_upcoming([&rows, index](const std::string&) {
+      std::vector<std::string> numbers;
+      for (std::size_t at = index; at < std::min(rows.size(), index + kUpcomingIdsMax); ++at)
+        numbers.push_back(rows[at]->number);
+      return numbers;
+    });
+    auto found = completion_.read_state(party, [&](const StateReader& state) {
+      return guidance::cancelled_row_warning(state, {party, ledger_now()}, number);
+    });
+    set_upcoming({});
+    TRY_ASSIGN(const auto warning, std::move(found));
+    if (warning)
+      report_.advice.add({.line = rows[index]->line,
+                          .action = reading.map.event,
+                          .subject = number,
+                          .advice = {.warnings = {*warning}}});
+  }
+  return {};
+}
+
 void Importer::add_to_review(const ActiveLine& active) {
   const registers::ImportLine& line = *active.line;
   const auto& [step, signer, plaintext] = active.current;
@@ -117,9 +154,11 @@ void Importer::add_to_review(const ActiveLine& active) {
                             : std::nullopt;
   if (!envelope) return report_.review.omit(line.number);
   const registers::ImportLine* source = step == ImportStep::kRecord ? line.printed.get() : &line;
-  report_.review.add(line.number, review_signed(envelope->events(0), plaintext,
-                                                step == ImportStep::kAcknowledgement ? nullptr : source,
-                                                signer.party + (signer.holder.empty() ? "" : "/" + signer.holder)));
+  ReviewedEvent event =
+      review_signed(envelope->events(0), plaintext, step == ImportStep::kAcknowledgement ? nullptr : source,
+                    signer.party + (signer.holder.empty() ? "" : "/" + signer.holder));
+  event.today = format_date(day_of(ledger_now()));
+  report_.review.add(line.number, std::move(event));
 }
 
 }  // namespace kimberlite::cli

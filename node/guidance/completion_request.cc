@@ -12,6 +12,7 @@
 #include "node/guidance/empty_field.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/on_ledger.h"
+#include "node/guidance/rows/cancelled_rows.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rows/usual_in_file.h"
 #include "node/guidance/warnings/quorum_warning.h"
@@ -110,6 +111,16 @@ Result<void> add_rows(const json::value& rows, CompletionRequest& request) {
   return {};
 }
 
+Result<void> add_cancelled(const json::value& numbers, CompletionRequest& request) {
+  const json::array* list = numbers.if_array();
+  if (list == nullptr || list->size() > kCompletedEventsMax || !std::ranges::all_of(*list, &json::value::is_string))
+    return fail(
+        Reason::BAD_REQUEST, "cancelled",
+        "expected a list of at most " + std::to_string(kCompletedEventsMax) + R"( numbers such as "BW-0002601")");
+  for (const json::value& number : *list) request.cancelled.emplace_back(number.get_string());
+  return {};
+}
+
 /// Completes the events of one request, in order.
 class RequestCompleter {
  public:
@@ -147,6 +158,15 @@ class RequestCompleter {
     return entry;
   }
 
+  [[nodiscard]] json::array warnings_about_cancelled() const {
+    const StateView visible([this](std::string_view key) { return redacted(key, pending_record(key)); });
+    std::vector<EventWarning> warnings;
+    for (const std::string& number : request_.cancelled)
+      if (auto warning = cancelled_row_warning(visible, {party_, now_}, number))
+        warnings.push_back(*std::move(warning));
+    return warnings_to_json(warnings);
+  }
+
  private:
   /// Returns the entry for an event that is not completed, because nobody should sign it.
   [[nodiscard]] json::object unsent_entry(const TypedEvent& one, std::string_view key, json::value why) const {
@@ -177,7 +197,7 @@ class RequestCompleter {
     }
     const bool is_left_out = plan.step == Step::kHold || plan.step == Step::kReject;
     TRY_ASSIGN(json::object entry, is_left_out ? unsent_entry(one, "refusal", refusal_to_json(plan.cause))
-                                               : entry_for_listed_event(one, plan.comparison));
+                                               : entry_for_listed_event(one, plan));
     if (text_at(entry.at("event").get_object(), "number") != text_at(one.typed, "number") &&
         event_certificate_number(*one.event) != number)
       entry.at("filled").get_array().emplace_back("number");
@@ -187,21 +207,21 @@ class RequestCompleter {
   }
 
   /// Returns the entry for a row's well-formed event. The rules would accept some events again, so it looks them up.
-  Result<json::object> entry_for_listed_event(const TypedEvent& one, Comparison& comparison) {
+  Result<json::object> entry_for_listed_event(const TypedEvent& one, RowPlan& plan) {
     const auto claim = [&] {
       return changes_recording(*one.event) && recorded_.claim(revealed_, party_, *one.event, one.typed);
     };
     if (claim()) {
-      comparison.uncompared.merge(find_on_ledger(revealed_, *one.event, party_).comparison.uncompared);
+      plan.comparison.uncompared.merge(find_on_ledger(revealed_, *one.event, party_).comparison.uncompared);
       return unsent_entry(one, "on_ledger", true);
     }
-    TRY_ASSIGN(json::object entry, entry_for_event(one, &comparison));
+    TRY_ASSIGN(json::object entry, entry_for_event(one, &plan));
     if (!entry.contains("refusal")) claim();
     return entry;
   }
 
-  /// If the event repeats one on the ledger, adds the result of comparing them to `comparison`, unless that is null.
-  Result<json::object> entry_for_event(const TypedEvent& one, Comparison* comparison = nullptr) {
+  /// If the event repeats one on the ledger, adds the result of comparing them to `plan`, unless that is null.
+  Result<json::object> entry_for_event(const TypedEvent& one, RowPlan* plan = nullptr) {
     if (!one.event) return unsent_entry(one, "refusal", refusal_to_json(one.event.error()));
     const Office office{.holder = signer_.holder(),
                         .day = request_.day,
@@ -242,10 +262,12 @@ class RequestCompleter {
       return entry;
     }
     EarlierEvent earlier = request_.dry_run_key ? find_earlier(one, completed.event) : EarlierEvent();
-    if (comparison != nullptr) comparison->uncompared.merge(earlier.comparison.uncompared);
-    if (comparison != nullptr && earlier.explains(reason_name(outcome.error().reason))) {
+    if (plan != nullptr) plan->comparison.uncompared.merge(earlier.comparison.uncompared);
+    if (plan != nullptr && earlier.explains(reason_name(outcome.error().reason))) {
       outcome.error().message = earlier.explain(outcome.error().message);
-      comparison->differences = earlier.comparison.differences;
+      plan->comparison.differences = earlier.comparison.differences;
+      plan->why = earlier.why;
+      plan->values = {{"id", earlier.id}};
     }
     if (earlier.is_same())
       entry["on_ledger"] = true;
@@ -446,6 +468,7 @@ Result<CompletionRequest> parse_completion_request(const std::string& body) {
     parsed.events.push_back({std::move(one.get_object()), std::move(event)});
   }
   if (const json::value* rows = object.if_contains("rows")) TRY(add_rows(*rows, parsed));
+  if (const json::value* numbers = object.if_contains("cancelled")) TRY(add_cancelled(*numbers, parsed));
   return parsed;
 }
 
@@ -457,6 +480,7 @@ Result<json::object> complete_events(const CompletionContext& context, const Com
     events.push_back(std::move(entry));
   }
   json::object response{{"events", std::move(events)}};
+  if (!request.cancelled.empty()) response["cancelled"] = completer.warnings_about_cancelled();
   if (completer.exposes_prices_to_host()) response["prices_seen_by"] = context.host_party;
   return response;
 }

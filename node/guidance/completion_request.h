@@ -43,13 +43,14 @@ struct CompletionRequest {
   std::optional<PublicKey> dry_run_key;  ///< The signing key. Set only for a dry run.
   std::int32_t day{};                    ///< The signer's local date, in days since 1970-01-01.
   std::vector<TypedEvent> events;
-  bool keeps_consignee_name = false;  ///< As in SigningParty, for every event.
+  bool keeps_consignee_name = false;        ///< As in SigningParty, for every event.
+  std::vector<std::string> cancelled = {};  ///< The numbers that a register marks as cancelled.
 };
 
 /// Parses {"key": KEY, "day": "2007-01-31", "events": [{"action": ...}, ...], "try": true}, where KEY is the signer's
 /// public key in hex or a party code such as BW, and "try" is optional, as is "consignee_named": true. A dry run of a
-/// register also has "rows", with one object for each event (see parse_row_details()). Fails with BAD_REQUEST, or
-/// without "try" with the error of a malformed event.
+/// register also has "rows", with one object for each event (see parse_row_details()). The optional "cancelled" lists
+/// up to kCompletedEventsMax numbers. Fails with BAD_REQUEST, or without "try" with the error of a malformed event.
 Result<CompletionRequest> parse_completion_request(const std::string& body);
 
 /// The parts of a node's status that completion needs.
@@ -107,6 +108,7 @@ struct CompletionContext {
 ///
 /// A row of a register gets the verdict of `kimberlite import`, and "plan" from plan_to_json(). If its printed
 /// certificate must be recorded first, "record" is the entry for that event. A row with "stops" is not applied.
+/// If the request lists cancelled numbers, the response has "cancelled" with the results of cancelled_row_warning().
 ///
 /// On a network with confidential values, "event" never has a plaintext price. An event that can have one also gets:
 /// - "plaintext": the completed event with its dollars;

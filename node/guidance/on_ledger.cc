@@ -30,6 +30,7 @@ namespace json = boost::json;
 constexpr std::string_view kReceipt = "receipt.confirm";
 constexpr std::string_view kRecord = "cert.record";
 constexpr std::string_view kPrintedReceipt = "receipt.record";
+constexpr std::string_view kContradictsIssued = "contradicts_issued";
 /// The events whose fields are all stored in the certificate's record.
 constexpr auto kComparableEvents = std::to_array<std::string_view>(
     {"cert.issue", "cert.ship", "cert.arrive", kReceipt, kRecord, "cert.amend_record", "cert.void_record",
@@ -71,7 +72,8 @@ ledger::OriginSet origins_after(const v1::Event& event, const v1::CertificateRec
   if (event.has_certificate_issue()) {
     // Only a rules version that stores a list of origins takes them from the sources.
     const v1::CertificateIssue& issue = event.certificate_issue();
-    if (states_origin(issue) || ledger::listed_origins(certificate).empty()) return ledger::origins_of(issue);
+    if (issue.basis() != v1::BASIS_REEXPORT || states_origin(issue) || ledger::listed_origins(certificate).empty())
+      return ledger::origins_of(issue);
   } else if (v1::CertificateRecordPrinted printed; event.other().UnpackTo(&printed)) {
     origins = ledger::listed_origins(printed);
     origins.has_unknown = origins.has_unknown || origins.known.empty();
@@ -91,6 +93,20 @@ void drop_unknown_prices(json::value& typed, json::value& kept) {
   if (has_prices(typed) && has_prices(kept)) return;
   for (json::value* lines : {&typed, &kept})
     for (json::value& line : lines->get_array()) line.get_object().erase("usd");
+}
+
+/// Returns true if an empty value in the field states that the certificate has none. A cause describes no certificate.
+bool can_state_none(const google::protobuf::FieldDescriptor& field) {
+  return (field.is_repeated() || field.cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_STRING) &&
+         field_option(field).default_() == v1::FieldOption::NOTHING && !json_name(field).ends_with("cause");
+}
+
+/// Returns EarlierEvent::why for the signer's own certificate.
+std::string_view conflict_with_issued(const v1::CertificateRecord& certificate) {
+  const v1::CertificateState state = certificate.state();
+  if (state == v1::CERTIFICATE_STATE_VOIDED || state == v1::CERTIFICATE_STATE_EXPIRED) return {};
+  const bool can_be_voided = state == v1::CERTIFICATE_STATE_ISSUED || state == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL;
+  return can_be_voided ? kContradictsIssued : "contradicts_used";
 }
 
 Comparison compare_event_fields(const EventContent& event, const json::object& typed,
@@ -114,6 +130,8 @@ Comparison compare_event_fields(const EventContent& event, const json::object& t
     if (is_hidden_price && value == nullptr && is_encrypted) continue;
     if (value == nullptr && field_option(field).default_() == v1::FieldOption::AS_DECLARED)
       value = record.if_contains(name);
+    if (value == nullptr && kept != nullptr && can_state_none(field) && !is_omitted(*event.message, field, typed))
+      result.compare(name, "", json_text(*kept));
     if (value == nullptr) continue;
     const bool is_zero = event_fields.contains(name) && is_empty(*event.message, field);
     if (!is_stored(certificate, name) || (is_hidden_price && kept == nullptr && !is_zero))
@@ -136,6 +154,13 @@ bool EarlierEvent::explains(std::string_view reason) const {
 }
 
 std::string EarlierEvent::explain(const std::string& message) const {
+  if (!why.empty())
+    return absl::StrCat("the row differs from your certificate ", id, " in ", comparison.describe(),
+                        why == kContradictsIssued
+                            ? ". Correct the row. If the certificate is wrong, void it with `kimberlite void` "
+                              "before you issue another. Otherwise, use"
+                            : ". Correct or remove the row, because the certificate can no longer be voided. Use",
+                        " a new number only if these are other goods.");
   return absl::StrCat(message, message.ends_with('.') ? "" : ".", " The row differs from the ledger in ",
                       comparison.describe(), ". Check the number, then correct or remove the row.");
 }
@@ -157,7 +182,8 @@ EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, st
     Comparison comparison = compare_event_fields(*content, typed, *certificate, *line);
     comparison.compare("origin", origins_after(resolved, *certificate).to_string(),
                        ledger::origins_of(*certificate).to_string());
-    return {true, std::move(comparison)};
+    const bool is_own_issue = resolved.has_certificate_issue() && certificate->exporter() == party;
+    return {true, std::move(comparison), id, is_own_issue ? conflict_with_issued(*certificate) : std::string_view()};
   };
   const std::string number = event_certificate_number(resolved);
   if (kind != kRecord) return find_in(number);

@@ -18,19 +18,24 @@ namespace kimberlite::guidance {
 struct EarlierEvent {
   bool exists = false;  ///< True if the history has an event of this kind that was not undone.
   Comparison comparison = {};
+  std::string id = {};  ///< The certificate's id.
+  /// Set for a cert.issue whose number the signer has in use, because a new number would certify the goods twice. It is
+  /// "contradicts_issued" while the certificate can be voided, and then "contradicts_used".
+  std::string_view why = {};
 
   [[nodiscard]] bool is_same() const { return exists && comparison.differences.empty(); }
   /// Returns true if the differences are why a row that the rules refuse with this reason code is not skipped.
   [[nodiscard]] bool explains(std::string_view reason) const;
-  /// Returns the message of such a refusal, followed by the differences and the fix.
+  /// Returns the differences and the fix. They follow the refusal's message, unless `why` is set.
   [[nodiscard]] std::string explain(const std::string& message) const;
 };
 
 /// Compares the fields of `event` with its certificate's record. An omitted field is not compared, unless its default
 /// is the value that the exporter declared; that value is then compared. A figure that is 0 in `typed`, the JSON from
-/// which the event was parsed, is not omitted. Finds only cert.issue, cert.ship, cert.arrive, receipt.confirm and the
-/// events of kimberlite/v1/recording.proto. `party` is the signer's party, without which the printed number of a
-/// recorded certificate is not found. `state` must show only what the signer may read, because the result quotes it.
+/// which the event was parsed, is not omitted, nor is an empty text or list. Finds only cert.issue, cert.ship,
+/// cert.arrive, receipt.confirm and the events of kimberlite/v1/recording.proto. `party` is the signer's party, without
+/// which the printed number of a recorded certificate is not found. `state` must show only what the signer may read,
+/// because the result quotes it.
 ///
 /// Confidential prices are compared only if both the event and `state` have them in plaintext. For a reader who cannot
 /// open a value, the result therefore does not depend on the price.

@@ -20,6 +20,8 @@ class RulesView {
   RulesView& operator=(const RulesView&) = delete;
 
   [[nodiscard]] ledger::Context& context() { return context_; }
+  /// Makes the handlers expect plaintext prices, even on a network with confidential values.
+  void assume_plaintext_values() { network_.mutable_parameters()->set_confidential_values(false); }
 
  private:
   ledger::Transaction transaction_;

@@ -13,6 +13,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/warnings/warnings.h"
 #include "node/registers/mapping/column_fields.h"
+#include "node/registers/mapping/compound_headings.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
@@ -59,12 +60,13 @@ void print_left_out(const std::vector<registers::SkippedRow>& left_out, std::ost
                                                            {"section", "below a heading or note that excludes them"},
                                                            {"no_figures", "without figures"},
                                                            {"no_receipt", "without a date of receipt"},
+                                                           {"no_shipment", "without a date of shipment"},
                                                            {"other_event", "of the other event"},
                                                            {"other_party", "of other participants"},
                                                            {"note", "with notes"},
                                                            {"number", "with only a certificate number"}};
   std::map<std::string_view, std::vector<std::uint64_t>> lines;
-  for (const auto& [line, why] : left_out) lines[why].push_back(line);
+  for (const auto& row : left_out) lines[row.why].push_back(row.line);
   std::vector<std::string> groups;
   for (const auto& [why, these] : lines) {
     const std::span shown(these.data(), std::min(these.size(), kRowsShown));
@@ -90,11 +92,16 @@ void print_joined(const registers::SheetReading& reading, std::ostream& out) {
 /// Prints the ignored columns, with the reason for those that the user was not asked about, and the titles and notes.
 void print_ignored(const registers::SheetReading& reading, std::ostream& out) {
   std::vector<std::string> columns;
+  std::size_t ledger_columns = 0;
   for (const auto& [name, key] : reading.map.columns) {
     const std::string why(registers::answer_in(reading.map.ignored, name));
-    if (key.empty())
+    if (key.empty() && registers::is_ledger_heading(name))
+      ++ledger_columns;
+    else if (key.empty())
       columns.push_back("\"" + name + (why.empty() || why == registers::kAnyText ? "\"" : "\" (" + why + ")"));
   }
+  if (ledger_columns > 0)
+    columns.push_back(format_count(ledger_columns) + " marked \"(ledger)\", which a download adds for information");
   if (!columns.empty()) out << "Ignored columns: " << printable(absl::StrJoin(columns, ", ")) << '\n';
   for (const auto& [line, text] : reading.texts)
     out << "Ignored text" << (line == 0 ? "" : " on line " + std::to_string(line)) << ": " << text << '\n';
@@ -133,6 +140,7 @@ void print_columns(const registers::SheetReading& reading, std::ostream& out) {
   Table table({"column", "field", "example"});
   for (std::size_t at = 0; at < reading.map.columns.size(); ++at) {
     const auto& [name, key] = reading.map.columns[at];
+    if (key.empty() && registers::is_ledger_heading(name)) continue;
     table.add({name, key.empty() ? "(ignored)" : key, reading.examples[at]});
   }
   for (const auto& [key, value] : reading.map.defaults) table.add({"(default value)", key, value});

@@ -29,14 +29,16 @@ using registers::ValueMark;
 /// The width of a table without its line numbers. Further columns go into another table.
 constexpr std::size_t kReviewTableWidthMax = 104;
 constexpr std::string_view kEncryptedValueField = "encrypted_value";
+constexpr std::string_view kEmptyCellText = "-";
 
-constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kMarkLegend{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 8> kMarkLegend{{
     {mark_name(ValueMark::kDefault), "the default value of this column layout"},
     {mark_name(ValueMark::kAbove), "repeated from a row above"},
     {mark_name(ValueMark::kAnswer), "changed by your answer to a question"},
     {mark_name(ValueMark::kCompany), "the pseudonym that your office's records have for the name in the cell"},
     {mark_name(ValueMark::kDerived), "follows from other cells"},
     {kAddedMark, "set by the import, such as the id of a record or a new key"},
+    {kTodayMark, "the row has no date, so the event counts on the day on which you send it"},
     {kFilledMark, "not stated in the row, and filled in as follows:"},
 }};
 
@@ -98,6 +100,8 @@ void add_to_section(std::uint64_t line, const ReviewedEvent& event, ReviewSectio
     ReviewCell cell{reviewed_text(value), event.marks.contains(name) ? event.marks.at(name) : std::string_view()};
     if (name == kEncryptedValueField) cell.text = "the US dollars, which go on the ledger only in encrypted form";
     if (value.is_null() && cell.mark == kFilledMark) cell.text = "(not known yet)";
+    if (cell.mark == kTodayMark) cell.text = event.today;
+    if (cell.text == kEmptyCellText) cell.text = "\"" + cell.text + "\" (as text)";
     section.set(name, std::move(cell));
   }
 }
@@ -116,7 +120,7 @@ std::vector<ReviewSection> sections_of(const SigningReview& review) {
 }
 
 std::string with_mark(const std::string& text, std::string_view mark) {
-  return (text.empty() ? "-" : text) + (mark.empty() ? "" : " [" + std::string(mark) + "]");
+  return (text.empty() ? std::string(kEmptyCellText) : text) + (mark.empty() ? "" : " [" + std::string(mark) + "]");
 }
 
 /// Returns the heading for a Table, and then the cells. A mark that all cells have goes into the heading.

@@ -61,6 +61,10 @@ ReviewedEvent review_signed(const v1::Event& signed_event, const v1::Event& plai
       event.fields[name] = nullptr;
   }
   if (line != nullptr) mark_sources(*line, event);
+  if (signed_event.has_certificate_ship() && signed_event.certificate_ship().ship_day() == 0)
+    event.marks["ship_date"] = kTodayMark;
+  if (signed_event.has_receipt_confirm() && signed_event.receipt_confirm().receipt_day() == 0)
+    event.marks["receipt_date"] = kTodayMark;
   return event;
 }
 

@@ -24,13 +24,16 @@ inline constexpr std::size_t kReviewedRowsMax = 1'000;
 /// that the import adds or replaces.
 inline constexpr std::string_view kFilledMark = "filled";
 inline constexpr std::string_view kAddedMark = "added";
+/// Marks an empty date of shipment or receipt, for which the rules use the ledger's date.
+inline constexpr std::string_view kTodayMark = "today";
 
 struct ReviewedEvent {
   std::string action;
   std::string signer;          ///< the party, followed by "/" and the office or trader if one signs
   boost::json::object fields;  ///< as from all_fields(); encrypted prices appear in plaintext
   std::map<std::string, std::string_view, std::less<>> marks = {};  ///< by JSON name
-  bool is_added = false;  ///< true if no row states the event, as for a trader's acknowledgement
+  bool is_added = false;   ///< true if no row states the event, as for a trader's acknowledgement
+  std::string today = {};  ///< the ledger's date, or empty if no node was asked
 };
 
 /// Describes the event `signed_event` of an envelope. `plaintext` is the same event before its prices were encrypted.

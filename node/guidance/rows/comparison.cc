@@ -94,6 +94,11 @@ void keep_stated_fields(const v1::CertificateRecord& stated, v1::CertificateReco
     if (is_empty(stated, *field)) reflection.ClearField(&kept, field);
 }
 
+std::string value_in_words(const std::string& field, const std::string& value) {
+  if (field == "origin" && value == "unknown") return "mixed or unknown, with no country named";
+  return value.empty() ? "none" : value;
+}
+
 }  // namespace
 
 void Comparison::compare(std::string field, std::string row, std::string ledger) {
@@ -105,8 +110,8 @@ std::string Comparison::describe() const {
   for (std::size_t at = 0; at < differences.size(); ++at) {
     const Difference& one = differences[at];
     if (at > 0) text += at + 1 == differences.size() ? " and " : ", ";
-    absl::StrAppend(&text, one.field, " (row: ", one.row.empty() ? "none" : one.row,
-                    "; ledger: ", one.ledger.empty() ? "none" : one.ledger, ")");
+    absl::StrAppend(&text, one.field, " (row: ", value_in_words(one.field, one.row),
+                    "; ledger: ", value_in_words(one.field, one.ledger), ")");
   }
   return text;
 }

@@ -2,6 +2,7 @@
 
 #include <absl/strings/str_cat.h>
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -100,22 +101,24 @@ const char* advice_on_difference(const v1::CertificateRecord& record, const std:
   if (record.exporter() == party && record.state() == v1::CERTIFICATE_STATE_ISSUED)
     return "Correct the row. If the certificate is wrong, void it and issue a new one.";
   return "Check the number, and correct the row. If the printed certificate differs from the ledger too, report it "
-         "with "
-         "`kimberlite cert second-paper`.";
+         "with `kimberlite cert report-duplicate`.";
 }
 
-RowPlan plan_for_held_goods(const v1::CertificateRecord& record) {
+/// The message about a record that the row itself makes must also be true in a dry run.
+RowPlan plan_for_held_goods(const v1::CertificateRecord& record, bool is_made_by_row) {
   const v1::HistoryLine* step = step_into_state(record);
   std::string cause = step != nullptr ? step->cause() : "";
   if (cause.ends_with('.')) cause.pop_back();
-  return {RowStep::kHold,
-          {Reason::WRONG_STATE, "",
-           absl::StrCat("the record ", record.number(), " is on hold", cause.empty() ? "" : " (" + cause + ")",
-                        ", so the import does not confirm its receipt. Investigate, then confirm or refuse the goods "
-                        "yourself. `kimberlite show ",
-                        record.number(), "` lists the next steps.")},
-          "held",
-          {{"id", record.number()}, {"cause", cause}}};
+  return {
+      RowStep::kHold,
+      {Reason::WRONG_STATE, "",
+       absl::StrCat(is_made_by_row ? "the row records the certificate as " : "the record ", record.number(),
+                    is_made_by_row ? ", which starts on hold" : " is on hold", cause.empty() ? "" : " (" + cause + ")",
+                    ", so the import does not confirm its receipt. Investigate, then confirm or refuse the goods "
+                    "yourself. `kimberlite show ",
+                    record.number(), "` lists the next steps.")},
+      "held",
+      {{"id", record.number()}, {"cause", cause}}};
 }
 
 RowPlan plan_for_record(const v1::CertificateRecord& record, const std::string& party, const v1::Event& event,
@@ -125,8 +128,11 @@ RowPlan plan_for_record(const v1::CertificateRecord& record, const std::string& 
   Comparison comparison;
   if (auto stated = row.has_made_record ? std::nullopt : stated_by_row(row, event, is_own_record))
     comparison = compare_stated(*std::move(stated), event, record, is_own_record);
+  if (states_unchecked_detail(event) && std::ranges::count(comparison.differences, "exporter", &Difference::field) == 0)
+    comparison.compare("exporter", event.receipt_confirm().exporter(), record.exporter());
   if (comparison.differences.empty()) {
-    if (row.printed && is_recorded && record.state() == v1::CERTIFICATE_STATE_HELD) return plan_for_held_goods(record);
+    if (row.printed && is_recorded && record.state() == v1::CERTIFICATE_STATE_HELD)
+      return plan_for_held_goods(record, row.has_made_record);
     return {.step = RowStep::kSend, .comparison = std::move(comparison)};
   }
   const bool is_corrected = !is_recorded && record.first_weight_centicarats() != 0;
@@ -158,7 +164,8 @@ RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string
   const auto plan_for = [&](const std::optional<v1::CertificateRecord>& record) {
     return record ? plan_for_record(*record, party, event, row) : RowPlan();
   };
-  if (!row.printed) return row.stated ? plan_for(certificate_of_row(state, party, event)) : RowPlan();
+  if (!row.printed)
+    return row.stated || states_unchecked_detail(event) ? plan_for(certificate_of_row(state, party, event)) : RowPlan();
   const ledger::Transaction records(state);
   const v1::ReceiptConfirm& receipt = event.receipt_confirm();
   const std::string& number = receipt.number();

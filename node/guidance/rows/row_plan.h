@@ -40,11 +40,17 @@ struct RowPlan {
   Step step{};
   Error cause = {};  ///< Set for kHold and kReject.
   /// The stable name of a cause that involves a record: "held", "voided", "contradicts" for the signer's own record
-  /// from paper, or "contradicts_certificate". Otherwise it is empty.
+  /// from paper, "contradicts_certificate", or EarlierEvent::why. Otherwise it is empty.
   std::string_view why = {};
   boost::json::object values = {};  ///< The record's "id", and the "cause" of a hold.
   Comparison comparison = {};
 };
+
+/// Returns true if the event itself states a detail of its certificate that the rules do not compare. Its row then
+/// needs a plan even without RowFacts.
+inline bool states_unchecked_detail(const v1::Event& event) {
+  return !event.receipt_confirm().exporter().empty();
+}
 
 /// Returns the next step for a row that `party` imports. `state` must show only what the signer may read, because the
 /// plan quotes it. A register never releases a recorded certificate from hold, and never records one that its importer

@@ -102,6 +102,16 @@ void compare_confirmation(const StateReader& state, TimeMs now, const v1::Certif
                         "the printed certificate."});
 }
 
+void compare_exporter(const v1::CertificateRecord& certificate, const v1::ReceiptConfirm& receipt,
+                      std::vector<EventWarning>& warnings) {
+  if (receipt.exporter().empty() || receipt.exporter() == certificate.exporter()) return;
+  warnings.push_back(
+      {"exporter_differs",
+       {{"exporter", receipt.exporter()}, {"declared", certificate.exporter()}},
+       concat({"You state that the exporter is ", receipt.exporter(), ", but the certificate on the ledger is from ",
+               certificate.exporter(), ". Check the number and the printed certificate."})});
+}
+
 void compare_with_report(const StateReader& state, const v1::CertificateRecord& certificate,
                          const v1::ReceiptConfirm& receipt, std::vector<EventWarning>& warnings) {
   if (!certificate.has_acknowledgement()) return;
@@ -162,6 +172,7 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
   }
   if (event.has_receipt_confirm())
     if (const auto certificate = certificate_of(event.receipt_confirm())) {
+      compare_exporter(*certificate, event.receipt_confirm(), warnings);
       compare_with_report(state, *certificate, event.receipt_confirm(), warnings);
       compare_confirmation(state, now, *certificate, event.receipt_confirm(), warnings);
     }

@@ -15,6 +15,7 @@
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/recording/events.h"
@@ -116,6 +117,14 @@ void warn_before_report(const StateReader& state, const v1::StatsTrade& report, 
                         "price if there are few certificates. `kimberlite stats publish` holds back such totals."});
 }
 
+/// Replaces the event's prices, which may be encrypted or unknown, with one cent for each goods line.
+template <typename Event>
+void set_placeholder_prices(Event& event) {
+  event.clear_encrypted_value();
+  event.set_value_cents(event.hs_lines_size());
+  for (v1::HsLine& line : *event.mutable_hs_lines()) line.set_value_cents(1);
+}
+
 v1::KeyRecord importing_office(const std::string& party, const std::string& office) {
   v1::KeyRecord key;
   key.set_party(party);
@@ -146,6 +155,12 @@ void add_trade_warnings(const StateReader& state, const v1::Event& event, const 
   context.event_name = event_name(event);
   if (event.has_certificate_issue()) warn_before_issue(state, context, event.certificate_issue(), warnings);
   if (!context.has(RulesFeature::kUnconnectedParticipants)) return;
+  // The handlers would refuse a price that is not encrypted yet, and none of these warnings depends on it.
+  if (ledger::has_confidential_values(context)) {
+    rules.assume_plaintext_values();
+    set_placeholder_prices(record);
+    set_placeholder_prices(amendment);
+  }
   // The handlers assume that the fields have their declared formats.
   if (is_record && check_forms(record)) warn_before_record(context, record, warnings);
   if (is_amendment && check_forms(amendment)) warn_before_amendment(context, amendment, warnings);

@@ -13,8 +13,10 @@
 
 #include "cli/import/admission_keys.h"
 #include "cli/import/earlier_versions.h"
+#include "cli/import/import_check.h"
 #include "cli/import/importer.h"
 #include "cli/import/line_completion.h"
+#include "cli/import/review/register_report.h"
 #include "cli/import/review/review_text.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/genesis_state.h"
@@ -259,6 +261,10 @@ TEST_F(ImportOfRecordings, NeverConfirmsARecordThatIsOnHold) {
   ASSERT_EQ(run_import(import_register(row + "BW-TRADER-01\n"), "BW"), "1 accepted, 0 known, 1 recorded, 0 held");
   const std::string text = import_register(row + "IN-TRADER-01\n");
   EXPECT_EQ(run_import(text, "IN", "week"), "0 accepted, 0 known, 1 recorded, 1 held; 2 WRONG_STATE ");
+  std::ostringstream check;
+  summarize_dry_run(report_).print(check);
+  EXPECT_THAT(check.str(), ::testing::StartsWith("0 rows can be sent in full\n1 row will record the printed"));
+  EXPECT_THAT(report_.differing.at(0).message, ::testing::HasSubstr("as AO-0000001-IN, which starts on hold (another"));
   EXPECT_EQ(run_import(text, "IN", "week"), "0 accepted, 0 known, 0 recorded, 1 held; 2 WRONG_STATE ");
   EXPECT_THAT(
       report_.differing.at(0).message,
@@ -424,6 +430,46 @@ TEST_F(ImportOfRecordings, ComparesTheRowsOfOtherEventsAndNamesWhatTheLedgerLack
   EXPECT_EQ(report_.to_json().at("uncompared"), boost::json::parse(R"({"seals":1})"));
 }
 
+TEST_F(ImportOfRecordings, RejectsAReceiptThatNamesAnotherExporter) {
+  export_from_botswana("BW-0000001", "IN");
+  const std::string row = "Certificate no,Carats,Date of receipt,Exporting country\nBW-0000001,10.00,2007-01-10,";
+  for (const std::string& text : {row + "AO\n", line_of("receipt.confirm", "BW-0000001", R"(,"exporter":"AO")")}) {
+    ASSERT_THAT(run_import(text), ::testing::EndsWith("BAD_REQUEST exporter"));
+    EXPECT_THAT(report_.differing.at(0).message, ::testing::HasSubstr(" in exporter (row: AO; ledger: BW). "));
+  }
+  EXPECT_EQ(run_import(row + "BW\n"), "1 accepted, 0 known, 0 recorded, 0 held");
+}
+
+TEST_F(ImportOfRecordings, ComparesEmptiedCellsAndCancelledRowsWithAnIssuedCertificate) {
+  const std::string text =
+      "number,importer,origin,carats,usd,parcels,hs,basis,importer_trader,Cancelled\n"
+      "BW-0000001,IN,BW,10.00,100.00,1,710231,production,IN-TRADER-01,no\n";
+  ASSERT_EQ(run_import(text, "BW"), "1 accepted, 0 known, 0 recorded, 0 held");
+  ASSERT_THAT(run_import(absl::StrReplaceAll(text, {{"IN-TRADER-01", ""}}), "BW"),
+              ::testing::EndsWith("DUPLICATE_NUMBER number"));
+  EXPECT_THAT(report_.differing.at(0).message,
+              ::testing::StartsWith("the row differs from your certificate BW-0000001 in importer_trader (row: none; "
+                                    "ledger: IN-TRADER-01). Correct the row. If the certificate is wrong, void it"));
+
+  const std::string cancelled = absl::StrReplaceAll(text, {{",no", ",yes"}});
+  ASSERT_EQ(run_import(cancelled, "BW"), "0 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(report_.to_json().at("doubts").at(0).at("doubt"), "cancelled_valid");
+  run_import(line_of("cert.void", "BW-0000001", R"(,"cause":"-")"), "BW");
+  std::ostringstream review;
+  print_signing_review(report_.review, review);
+  EXPECT_THAT(review.str(), ::testing::HasSubstr("\"-\" (as text)"));
+  run_import(cancelled, "BW");
+  EXPECT_TRUE(report_.advice.lines.empty());
+}
+
+TEST(RegisterSummary, CountsTheColumnsThatADownloadAdds) {
+  ImportFile file;
+  file.reading.emplace().map.columns = {{"State (ledger)", ""}, {"Clerk", ""}, {"Seals (ledger)", ""}};
+  std::ostringstream text;
+  print_summary(file, text);
+  EXPECT_THAT(text.str(), ::testing::HasSubstr("Ignored columns: \"Clerk\", 2 marked \"(ledger)\""));
+}
+
 TEST_F(ImportOfRecordings, NeverSkipsAChangedLineAsKnown) {
   const std::string record = record_line("AO-0000001", R"(,"unknown_origin":true)");
   const std::string receipt = line_of("receipt.confirm", "AO-0000001", R"(,"carats":"10.00","cause":"no trader")");
@@ -465,14 +511,16 @@ TEST_F(ImportOfRecordings, ReviewHasEveryFieldOfEverySignedEventOfTheFirstRows) 
     for (const FieldHelp& field : fields_of(*event_kind_named(text_at(event.as_object(), "action"))->type))
       EXPECT_TRUE(event.at("fields").as_object().contains(field.name)) << field.name;
   EXPECT_EQ(events[0].at("marks").at("expiry_date"), "filled");
-  EXPECT_EQ(events[2].at("marks"), boost::json::parse(R"({"number":"added","body":"filled","exporter":"filled"})"));
+  EXPECT_EQ(events[2].at("marks"),
+            boost::json::parse(R"({"number":"added","body":"filled","exporter":"filled","receipt_date":"today"})"));
 
   std::ostringstream text;
   print_signing_review(report_.review, text);
-  for (const char* expected : {"cert.record for these 2 rows", "unknown_origin +yes\n", "body +IN-PORT \\[filled]\n",
-                               "3  AO-0000002 +12.00  710231 12.00 ct 100.00 USD", "left empty +seals, scan_digest",
-                               "receipt.acknowledge, which the import adds", "signed by +IN/IN-TRADER-01\n",
-                               "body: the office whose key signs", "--lines 4\\.\\."})
+  for (const char* expected :
+       {"cert.record for these 2 rows", "unknown_origin +yes\n", "body +IN-PORT \\[filled]\n",
+        "3  AO-0000002 +12.00  710231 12.00 ct 100.00 USD", "left empty +seals, scan_digest",
+        "receipt.acknowledge, which the import adds", "signed by +IN/IN-TRADER-01\n",
+        "body: the office whose key signs", "receipt_date +2007-01-10 \\[today]", "--lines 4\\.\\."})
     EXPECT_THAT(text.str(), ::testing::ContainsRegex(expected));
 }
 

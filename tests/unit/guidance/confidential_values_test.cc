@@ -10,6 +10,7 @@
 #include "node/guidance/actions.h"
 #include "node/guidance/completion_request.h"
 #include "proto/base/encoding.h"
+#include "proto/messages/event.h"
 #include "proto/messages/strict.h"
 #include "proto/text/event_json.h"
 #include "tests/unit/rules_4/partial_world.h"
@@ -246,6 +247,53 @@ TEST_F(ConfidentialCompletion, ComparesARowsPriceOnlyForAReaderWhoCanOpenIt) {
   EXPECT_EQ(refused.at("plan").at("differences"),
             json::parse(R"([{"field":"declared_usd","row":"7.00","ledger":"1000000.00"}])"));
   EXPECT_FALSE(refused.contains("bytes"));
+}
+
+TEST_F(ConfidentialCompletion, AnnouncesTheHoldOfARecordBeforeAndAfterEncryption) {
+  accept(world_, office_key("BW"), ledger::record_printed(world_, "AO-0000123", "BW"));
+  const json::object plain = entry(office_key("IN"), event_to_json(ledger::record_printed(world_, "AO-0000123", "IN")));
+  const json::object encrypted = entry(office_key("IN"), plain.at("event").as_object());
+  accept(world_, office_key("IN"), event_from_json(plain.at("event").as_object()).value());
+  const json::object amended =
+      entry(office_key("IN"),
+            {{"action", "cert.amend_record"}, {"number", "AO-0000123-IN"}, {"parcels", 7}, {"cause", "a typo"}});
+  for (const json::object& result : {plain, encrypted, amended})
+    EXPECT_TRUE(json::serialize(result.at("doubts")).contains("will be put on hold, because another")) << result;
+}
+
+TEST_F(ConfidentialCompletion, WarnsOfAReceiptThatNamesAnotherExporter) {
+  EXPECT_EQ(entry(office_key("IN"), receipt({{"exporter", "AO"}})).at("doubts").at(0).at("doubt"), "exporter_differs");
+}
+
+TEST_F(ConfidentialCompletion, ComparesChangedAndCancelledRowsWithTheSignersCertificates) {
+  accept(world_, office_key("BW"), production(world_, "BW-0000077", "IN"));
+  json::object issued = event_to_json(make_event(production(world_, "BW-0000077", "IN")));
+  issued["importer_trader"] = "";
+  json::object shipped = event_to_json(make_event(production(world_, kNumber, "IN")));
+  shipped.erase("origin");
+  json::object body{{"key", office_key("BW").public_key().hex()},
+                    {"day", format_date(world_.today())},
+                    {"try", true},
+                    {"events", json::array{issued, shipped}},
+                    {"rows", json::parse("[{},{}]")},
+                    {"cancelled", json::array{"BW-0000077", "BW-0000078", "", kNumber}}};
+  CompletionContext context{.state = world_.state(), .status = WorldStatus{world_.now()}, .genesis_time = {}};
+  const auto respond = [&] {
+    return complete_events(context, parse_completion_request(json::serialize(body)).value()).value();
+  };
+  const json::value response = respond();
+  EXPECT_EQ(response.at_pointer("/events/0/plan/why"), "contradicts_issued");
+  EXPECT_EQ(response.at_pointer("/events/1/plan/why"), "contradicts_used");
+  EXPECT_TRUE(json::serialize(response).contains("origin (row: mixed or unknown, with no country named; ledger: BW)"));
+  EXPECT_EQ(response.at_pointer("/cancelled/0/doubt"), "cancelled_valid");
+  EXPECT_EQ(response.at_pointer("/cancelled/1/doubt"), "cancelled_shipped");
+
+  context.redact_record = [](std::string_view key, const std::optional<std::string>& value) {
+    return key.starts_with("certificate/") ? std::nullopt : value;
+  };
+  EXPECT_EQ(respond().at("cancelled"), json::array()) << "the reader may not see the certificates";
+  body["cancelled"] = json::array{1, 2};
+  EXPECT_EQ(parse_completion_request(json::serialize(body)).error().field, "cancelled");
 }
 
 TEST_F(ConfidentialCompletion, KeepsATypedZero) {

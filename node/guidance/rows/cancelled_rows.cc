@@ -1,0 +1,42 @@
+#include "node/guidance/rows/cancelled_rows.h"
+
+#include <absl/strings/str_cat.h>
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
+
+namespace kimberlite::guidance {
+
+std::optional<EventWarning> cancelled_row_warning(const StateReader& state, const SigningParty& signer,
+                                                  const std::string& number) {
+  if (!is_certificate_number(number)) return std::nullopt;
+  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(number);
+  if (!certificate || certificate->exporter() != signer.party) return std::nullopt;
+  switch (certificate->state()) {
+    case v1::CERTIFICATE_STATE_PENDING_COAPPROVAL:
+    case v1::CERTIFICATE_STATE_ISSUED:
+      if (certificate->expiry_day() < day_of(signer.ledger_time)) return std::nullopt;
+      return EventWarning{
+          "cancelled_valid",
+          {{"number", number}},
+          absl::StrCat(number,
+                       " is cancelled in your file, but still valid on the ledger. Void it with `kimberlite void ",
+                       number, " --cause REASON`.")};
+    case v1::CERTIFICATE_STATE_SHIPPED:
+    case v1::CERTIFICATE_STATE_ARRIVED:
+    case v1::CERTIFICATE_STATE_HELD:
+    case v1::CERTIFICATE_STATE_CONFIRMED:
+    case v1::CERTIFICATE_STATE_CONFIRMED_SHORT:
+      return EventWarning{"cancelled_shipped",
+                          {{"number", number}},
+                          absl::StrCat(number,
+                                       " is cancelled in your file, but the ledger shows that its goods were shipped. "
+                                       "Check the number. If it is right, contact the importer.")};
+    default:
+      return std::nullopt;
+  }
+}
+
+}  // namespace kimberlite::guidance
