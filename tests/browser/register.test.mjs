@@ -10,6 +10,7 @@ import {Browser} from './support/browser.mjs';
 import {LocalConsole} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
 import {issue, keyFile, rowsAt, send} from './support/office.mjs';
+import {workbook} from './support/workbook.mjs';
 
 const network = await startNetwork({validators: ['AE', 'IN']});
 const {nodes} = network;
@@ -126,7 +127,7 @@ test('invalid rows do not block valid ones, and can be downloaded for correction
   await browser.see('Signed 2 certificates.');
   await browser.see('2 rows were not recorded');
   const saved = await browser.savedBy('Download rows with errors');
-  assert.match(saved, /IN-0000321[^]*has already been used[^]*IN-0000323/);
+  assert.match(saved, /IN-0000321[^]*differs from the certificate that was issued[^]*IN-0000323/);
   assert.doesNotMatch(saved, /IN-0000322/);
 
   await drop('again.csv', [names, ...rows].join('\n'));
@@ -288,29 +289,6 @@ test('the rows about one certificate are checked and signed in order, however fa
   await browser.see('251 rows will not be signed');
   await browser.see('Sign 1 certificate');
 });
-
-/// Writes an .xlsx file and returns its path. `sheets` maps each sheet's name to rows of text cells.
-function workbook(sheets) {
-  const script = `
-import json, sys, zipfile
-from xml.sax.saxutils import escape, quoteattr
-sheets = json.load(sys.stdin)
-main = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"'
-office = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships'
-package = 'xmlns="http://schemas.openxmlformats.org/package/2006/relationships"'
-with zipfile.ZipFile(sys.argv[1], 'w') as file:
-    file.writestr('_rels/.rels', f'<Relationships {package}><Relationship Id="r" Type="{office}/officeDocument" Target="xl/workbook.xml"/></Relationships>')
-    file.writestr('xl/workbook.xml', f'<workbook {main} xmlns:r="{office}"><sheets>' + ''.join(
-        f'<sheet name={quoteattr(name)} sheetId="{at + 1}" r:id="s{at}"/>' for at, name in enumerate(sheets)) + '</sheets></workbook>')
-    file.writestr('xl/_rels/workbook.xml.rels', f'<Relationships {package}>' + ''.join(
-        f'<Relationship Id="s{at}" Type="{office}/worksheet" Target="worksheets/{at}.xml"/>' for at in range(len(sheets))) + '</Relationships>')
-    for at, rows in enumerate(sheets.values()):
-        cells = ''.join('<row>' + ''.join(f'<c t="inlineStr"><is><t>{escape(cell)}</t></is></c>' for cell in row) + '</row>' for row in rows)
-        file.writestr(f'xl/worksheets/{at}.xml', f'<worksheet {main}><sheetData>{cells}</sheetData></worksheet>')
-`;
-  execFileSync('/usr/bin/python3', ['-c', script, path('made.xlsx')], {input: JSON.stringify(sheets)});
-  return path('made.xlsx');
-}
 
 test('the local console reads the selected sheet of a workbook', async () => {
   const sheet = (number) => [names.split(','), row(number).split(',')];

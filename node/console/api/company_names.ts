@@ -26,6 +26,11 @@ export class CompanyNames {
     return [...this.own].filter(([, {name}]) => matches(name)).map(([trader]) => trader);
   }
 
+  /// Returns the name and address of one of the node's own traders, or of a certificate's foreign party.
+  stored(subject: {trader: string}|{number: string}): ForeignParty|undefined {
+    return 'trader' in subject ? this.own.get(subject.trader) : this.foreign[subject.number];
+  }
+
   /// Returns the name and address of the company on one side of a certificate, if the node knows them.
   details(certificate: Certificate, side: Side): ForeignParty|undefined {
     return certificate[side] === this.participant ? this.own.get(String(certificate[`${side}_trader`])) :

@@ -3,6 +3,7 @@
 import {Ledger, Row as Participant} from '../api/ledger';
 import {namesByCode} from '../api/participant_names';
 import {afterPriceWarning} from '../forms/price_warning';
+import {warningsAboutCancelled} from '../signing/completion';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';
@@ -12,13 +13,14 @@ import {alertBox} from '../ui/status';
 import {clearNotice} from '../ui/step';
 import {actionLabel, count, translate} from '../words/words';
 
-import {storeAnswer, storedLayouts, storeLayout} from './register_corrections';
-import {differenceTexts} from './register_differences';
+import {answersCard} from './register_answers';
+import {forgetAnswer, storeAnswer, storedLayouts, storeLayout} from './register_corrections';
+import {differenceTexts, faultLines} from './register_differences';
 import {columnMapping, FieldsByName, questionForm, refusedFields} from './register_questions';
 import {Answer, emptyRegister, isStatistics, Reading, Register, Request, SavedFile} from './register_reading';
 import {CheckedRegister, fileSummary, reviewRegister} from './register_review';
 import {dryRunRegister, Row} from './register_rows';
-import {loadVocabulary, Vocabulary} from './register_values';
+import {loadVocabulary} from './register_values';
 
 const accepted = '.csv,.tsv,.txt,.xlsx,.xlsm,.ods,text/csv';
 
@@ -90,8 +92,8 @@ class RegisterImport {
       const onProgress =
           showProgress(progress, translate('register_judging', {count: count(lines.length)}), lines.length);
       const rows = await dryRunRegister(this.ledger, lines, onProgress);
-      const vocabulary = await loadVocabulary(this.ledger, namesByCode(this.participants), reading.companies);
-      if (isCurrent()) this.show(reading, fields, this.checked(reading, rows, vocabulary), isAdjusting);
+      const checked = await this.checked(reading, rows);
+      if (isCurrent()) this.show(reading, fields, checked, isAdjusting);
     } catch (error) {
       if (isCurrent()) this.element.prepend(faultOf(error));
     } finally {
@@ -119,6 +121,12 @@ class RegisterImport {
     return this.read(isAdjusting);
   }
 
+  private async forget(layout: string, answer: Answer): Promise<void> {
+    forgetAnswer(this.party, layout, answer);
+    await this.read(true);
+    this.element.querySelector<HTMLElement>('.questions :is(input,select), .ready .primary')?.focus();
+  }
+
   private sheetChoice({sheet, sheets}: Reading): Child {
     const change = () => void this.correct(undefined, [{part: 'sheet', name: '', value: choice.value}], true);
     const choice: HTMLSelectElement =
@@ -142,8 +150,10 @@ class RegisterImport {
     const title = [h('bdi', {}, this.register.name), table?.event ? h('small', {}, actionLabel(table.event)) : null];
     const ready = checked && h('div', {class: 'ready'}, padded(fileSummary(checked), h('p', {}, button)));
     const adjust = (answers: Answer[]) => void this.correct(table?.layout, answers, true);
+    const remembered =
+        table && answersCard(table, namesByCode(this.participants), (one) => void this.forget(table.layout, one));
     replace(
-        this.element, card(title, ready, this.sheetChoice(reading)), questions,
+        this.element, card(title, ready, this.sheetChoice(reading)), questions, remembered,
         table && table.columns.length > 0 ? columnMapping(table, fields, names, isAdjusting, adjust) : null);
     if (isAdjusting) return;
     if (questions)
@@ -152,15 +162,18 @@ class RegisterImport {
       review();
   }
 
-  private checked(reading: Reading, rows: Row[], vocabulary: Vocabulary): CheckedRegister {
+  private async checked(reading: Reading, rows: Row[]): Promise<CheckedRegister> {
+    const vocabulary = await loadVocabulary(this.ledger, namesByCode(this.participants), rows, reading.companies);
+    const cancelled = new Set(reading.table?.left_out.flatMap(({number}) => number ?? []));
     const textOf =
-        (row: Row) => [row.fault.replace('\n', ' '), ...differenceTexts(row, reading, vocabulary.countries)].join(' ');
+        (row: Row) => [...faultLines(row, reading), ...differenceTexts(row, reading, vocabulary.countries)].join(' ');
     const problems = () => rows.filter(({fault}) => fault).map((row) => ({line: row.line, text: textOf(row)}));
     return {
       fileName: this.register.name,
       reading,
       rows,
       vocabulary,
+      cancellations: await warningsAboutCancelled(this.ledger, [...cancelled]),
       saveFaults: () =>
           fileButton(translate('register_correct'), () => this.register.problems(this.request, problems()))
     };

@@ -2,7 +2,7 @@
 // The parser selects the answers that apply to a file, in the same way as for `kimberlite import`.
 import {Fields} from '../proof/wire';
 
-import {Answer, Layout} from './register_reading';
+import {Answer, Layout, undecided} from './register_reading';
 
 type Corrections = Record<string, Record<string, string>>;
 
@@ -40,7 +40,7 @@ export function storeLayout(party: string, layout: Layout): void {
 }
 
 /// The keys that several columns can have.
-const sharedKeys = ['', 'cancelled', 'unit', 'origin', 'origins', 'exporter_address', 'importer_address'];
+const sharedKeys = ['', undecided, 'cancelled', 'unit', 'origin', 'origins', 'exporter_address', 'importer_address'];
 
 /// Returns the layout with one more answer applied.
 function answered(layout: Layout, {part, name, value, why}: Answer): Layout {
@@ -63,4 +63,13 @@ function answered(layout: Layout, {part, name, value, why}: Answer): Layout {
 export function storeAnswer(party: string, id: string, answer: Answer): void {
   const layout = ownLayouts(party).find((one) => one.layout === id);
   if (layout) storeLayout(party, answered(layout, answer));
+}
+
+/// Removes an answer from the stored layout with this id, so that the parser asks its question again.
+export function forgetAnswer(party: string, id: string, {part, name}: Answer): void {
+  if (part === 'columns') return storeAnswer(party, id, {part, name, value: undecided});
+  const layout = ownLayouts(party).find((one) => one.layout === id);
+  if (!layout) return;
+  const {[name]: _, ...others} = {...layout[part] as Fields};
+  storeLayout(party, {...layout, [part]: others});
 }

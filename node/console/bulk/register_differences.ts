@@ -1,4 +1,4 @@
-// Puts into words how the node's comparison of a row with its certificate turned out.
+// Puts into words why a row cannot be signed, and how it differs from its certificate.
 import {hundredths} from '../proof/wire';
 import {amount, capitalized, day, translate} from '../words/words';
 
@@ -28,4 +28,21 @@ export function differenceTexts({differences}: Row, reading: Reading, countries:
                            row: valueText(field, row, countries),
                            recorded: valueText(field, ledger, countries)
                          }));
+}
+
+/// Returns advice for the reasons whose usual advice fits only a form.
+function adviceFor(row: Row, reading: Reading): string|undefined {
+  const {reason, field} = row.source.fault ?? row.record ?? row;
+  if (reason === 'DUPLICATE_NUMBER') return translate('register_number_used');
+  if (reason === 'ACKNOWLEDGEMENT_MISSING') return translate('register_needs_cause');
+  if (reason !== 'FIELD_OUT_OF_RANGE' && reason !== 'BAD_REQUEST') return undefined;
+  return reading.table?.columns.some((column) => field && column.field === field) ?
+      translate('register_correct_cell', {column: headingOf(reading, field)}) :
+      translate('register_correct_row');
+}
+
+/// Returns the advice for a faulty row, followed by the node's own words, if any.
+export function faultLines(row: Row, reading: Reading): string[] {
+  const [advice = '', ...details] = row.fault.split('\n');
+  return details.length > 0 ? [adviceFor(row, reading) ?? advice, ...details] : [advice];
 }

@@ -1,4 +1,5 @@
 // Shows the names and addresses of a register, which stay at the office, and whether they were stored.
+import {CompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {ForeignParty, isOwnOfficer} from '../api/office';
 import {mergedNames, storeNames} from '../signing/listed_names';
@@ -10,9 +11,8 @@ import {dataTable} from '../ui/table';
 import {TextKey, translate} from '../words/words';
 
 import {shortened} from './register_lists';
-import {namesOf, openRows, Row} from './register_rows';
+import {isRecorded, namesOf, openRows, Row} from './register_rows';
 
-const isRecorded = ({onLedger, wasRecorded}: Row) => onLedger || wasRecorded;
 const hasNames = ({source}: Row) => source.foreign_party !== undefined || source.companies !== undefined;
 
 /// Stores the names of those rows that are on the ledger, and renders the outcome. Never throws.
@@ -25,7 +25,8 @@ export async function saveNames(ledger: Ledger, rows: Row[]): Promise<HTMLElemen
     const list = shortened(remarks, (some) => h('ul', {}, some.map((remark) => h('li', {}, remark))));
     replace(
         outcome,
-        remarks.length > 0 ? alertBox('attention', list) : alertBox('done', translate('register_names_saved')));
+        remarks.length > 0 ? alertBox('attention', list, h('p', {}, translate('register_names_change'))) :
+                             alertBox('done', translate('register_names_saved')));
   } catch (error) {
     const why = h('p', {class: 'reason'}, translate('register_names_not_saved', {why: messageOf(error)}));
     replace(outcome, alertBox('blocked', why, h('p', {}, saveButton(ledger, rows, 'try_again', outcome))));
@@ -43,14 +44,19 @@ function saveButton(ledger: Ledger, rows: Row[], text: TextKey, place: HTMLEleme
   return button;
 }
 
-function nameTable<Entry extends ForeignParty>(
-    label: TextKey, entries: Entry[], subjectOf: (entry: Entry) => string): Child {
-  const text = (value: string) => value ? h('bdi', {}, value) : null;
+function nameTable<Entry extends ForeignParty&({trader: string} | {number: string})>(
+    label: TextKey, entries: Entry[], subjectOf: (entry: Entry) => string, office: CompanyNames): Child {
+  const text = (entry: Entry, part: keyof ForeignParty) => {
+    const kept = office.stored(entry)?.[part];
+    const remark =
+        kept && kept !== entry[part] ? alertBox('attention', translate('register_name_other', {kept})) : null;
+    return entry[part] ? h('div', {}, h('bdi', {}, entry[part]), remark) : null;
+  };
   const table = (some: Entry[]) => dataTable(
       [
         {label: translate(label), cell: (entry) => h('b', {}, subjectOf(entry)), isUnlabelled: true},
-        {label: translate('paper_party_name'), cell: ({name}) => text(name)},
-        {label: translate('paper_party_address'), cell: ({address}) => text(address)}
+        {label: translate('paper_party_name'), cell: (entry) => text(entry, 'name')},
+        {label: translate('paper_party_address'), cell: (entry) => text(entry, 'address')}
       ],
       some);
   return entries.length > 0 ? shortened(entries, table) : null;
@@ -58,7 +64,7 @@ function nameTable<Entry extends ForeignParty>(
 
 /// Renders the names that the table of rows lacks: the office's own companies, and the foreign parties of rows that are
 /// on the ledger already. If there is nothing to sign, a button saves them.
-export function namesCard(ledger: Ledger, rows: Row[]): Child {
+export function namesCard(ledger: Ledger, rows: Row[], office: CompanyNames): Child {
   const named = rows.filter((row) => (!row.fault || isRecorded(row)) && hasNames(row));
   if (named.length === 0) return null;
   if (!isOwnOfficer(ledger)) return alertBox('attention', translate('register_names_elsewhere'));
@@ -68,8 +74,8 @@ export function namesCard(ledger: Ledger, rows: Row[]): Child {
   if (openRows(rows).length === 0) saving.append(saveButton(ledger, rows, 'register_names_save', saving));
   const element = card(translate('register_names'), [
     padded(h('p', {}, translate('register_names_text')), saving),
-    nameTable('trader_id_label', companies, ({trader}) => trader),
-    nameTable('list_certificate', foreign, ({number}) => number)
+    nameTable('trader_id_label', companies, ({trader}) => trader, office),
+    nameTable('list_certificate', foreign, ({number}) => number, office)
   ]);
   element.classList.add('office-names');
   return element;

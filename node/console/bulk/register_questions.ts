@@ -3,19 +3,16 @@ import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
 import {Field, Fields} from '../proof/wire';
 import {h} from '../ui/dom';
-import {field as labelled, formCard} from '../ui/fields';
+import {field as labelled, formCard, showErrors} from '../ui/fields';
 import {padded} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
 import {capitalized, TextKey, translate, translateMessage, translateName} from '../words/words';
 
-import {Answer, Question, TableReading} from './register_reading';
+import {Answer, Question, TableReading, undecided} from './register_reading';
 
 /// The fields of the register's event type, by JSON name.
 export type FieldsByName = Map<string, Field>;
-
-/// The parser's marker for a column whose meaning the user has yet to choose.
-const open = '?';
 
 /// Returns the label of an answer or a column's key. A key such as "exports_carats" names a flow and a figure, and
 /// "carats_710231" a figure and an HS code.
@@ -51,13 +48,13 @@ function pickList(choices: string[], required: boolean, chosen = '', labelOf = n
 let lists = 0;
 
 /// Creates the control for a field's value, in the format of a spreadsheet cell. `participants` lists names to suggest.
-function valueControl(field: Field|undefined, participants: string[], required: boolean, value = ''): Control {
+function valueControl(field: Partial<Field>|undefined, participants: string[], required: boolean, value = ''): Control {
   const choices = (field?.choices ?? []).map((one) => Array.isArray(one) ? one[1] : one);
   if (choices.length > 0) return pickList(choices, required, value);
   const element = h('input', {type: field?.kind === 'date' ? 'date' : 'text', required, value, autocomplete: 'off'});
   const read = () => element.value.trim() || undefined;
   const write = (text: string) => element.value = text;
-  if (field?.json.endsWith('trader')) return {element, hint: translate('register_trader_hint'), read, write};
+  if (field?.json?.endsWith('trader')) return {element, hint: translate('register_trader_hint'), read, write};
   if (field?.form !== 'code') return {element, read, write};
   const suggestions = h('datalist', {id: `roll-${++lists}`}, participants.map((name) => h('option', {value: name})));
   element.setAttribute('list', suggestions.id);
@@ -70,7 +67,7 @@ const asksForTrader = (why: string) => why === 'unknown_company' || why === 'for
 
 /// Creates the control for the trader ID of `company`, with a checkbox for having none.
 function traderControl(company: string, required: boolean): Control {
-  const id = valueControl({json: 'trader'} as Field, [], required);
+  const id = valueControl({json: 'trader'}, [], required);
   const change = () => id.element.disabled = box.checked;
   const box: HTMLInputElement = h('input', {type: 'checkbox', name: `${noTrader} ${company}`, change});
   const write = (value: string) => {
@@ -115,12 +112,13 @@ function questionOf(
   const {field = ''} = values;
   const required = must || why === 'missing_field';
   // A country may be typed by name, also where it is no field of the event, as in statistics.
-  const kind = fields.get(field) ?? (why === 'unknown_country' ? {form: 'code'} as Field : undefined);
+  const kind = why === 'unknown_country' ? {form: 'code'} : fields.get(field);
   const labelOf = (choice: string) => translateMessage('choice', `${why}_${choice}`, nameOf(choice));
   const isCompany = asksForTrader(why);
   const control = isCompany ? traderControl(name, required) :
       choices.length > 0    ? pickList(choices, required, '', labelOf) :
                               valueControl(kind, participants, required);
+  if (part === 'columns' && choices.includes('')) control.hint = translate('register_unread_hint');
   const question =
       asked({part, name, why}, translateMessage('why', why, text, {...values, name, field: nameOf(field)}), control);
   if (suggested === undefined) return question;
@@ -187,6 +185,9 @@ export function questionForm(
       saved, [h('h2', {}, translate('register_asks')), all.map(({element}) => element), shortcuts(questions, all)],
       translate('go_on'), submit);
   form.classList.add('questions');
+  const errorOf = ({values: {refused: answer}}: Question, at: number) =>
+      answer ? [{control: all[at]?.control, message: translate('register_answer_refused', {answer})}] : [];
+  showErrors(form, questions.flatMap(errorOf));
   return form;
 }
 
@@ -200,7 +201,8 @@ export function columnMapping(
   const choice = ({name, field}: FileColumn) => {
     const choose = () => done([{part: 'columns', name, value: select.value}]);
     const select: HTMLSelectElement =
-        h('select', {'aria-label': name, change: choose}, field === open ? h('option', {value: open}, '…') : null,
+        h('select', {'aria-label': name, change: choose},
+          field === undecided ? h('option', {value: undecided}, '…') : null,
           ['', ...known].map((one) => h('option', {value: one, selected: one === field}, nameOf(one))));
     return select;
   };

@@ -23,6 +23,9 @@ export interface Question {
   suggested?: string;  ///< the user's answer for another layout, which counts only if the user confirms it
 }
 
+/// The parser's key for a column whose meaning the user has yet to choose.
+export const undecided = '?';
+
 /// The user's answer to a question, or a correction of the mapping.
 export interface Answer {
   part: string;
@@ -64,7 +67,7 @@ export interface TableReading {
   fields: string[];   ///< the fields that a column can be mapped to
   missing: string[];  ///< required fields that have neither a column nor a default
   questions: Question[];
-  left_out: {line: number, why: string}[];
+  left_out: {line: number, why: string, number?: string}[];  ///< `number` is that of a cancelled export
   joined: {line: number, further: number[]}[];
   texts: {line: number, text: string}[];  ///< titles, notes and comments that are not imported
   totals: Record<string, string|number>;

@@ -3,6 +3,7 @@ import {Ledger} from '../api/ledger';
 import {concernText, concernTitle} from '../concerns/concern';
 import {concernPanel, levelTag, uncheckedLine} from '../concerns/panel';
 import {certificateLink, papersLink} from '../records/certificate_link';
+import {Warning} from '../signing/completion';
 import {OmittedRow, showReview} from '../signing/review_step';
 import {Child, h} from '../ui/dom';
 import {card, padded} from '../ui/layout';
@@ -11,7 +12,8 @@ import {alertBox} from '../ui/status';
 import {closeStep, openStep, showNotice} from '../ui/step';
 import {amount, count, TextKey, translate, translateCount, translateMessage} from '../words/words';
 
-import {differenceTexts, headingOf} from './register_differences';
+import {rememberedAnswers} from './register_answers';
+import {differenceTexts, faultLines, headingOf} from './register_differences';
 import {lineRanges, shortened, shownMax} from './register_lists';
 import {namesCard, saveNames} from './register_names';
 import {rowsOverview} from './register_overview';
@@ -30,7 +32,8 @@ export interface CheckedRegister {
   reading: Reading;
   rows: Row[];
   vocabulary: Vocabulary;
-  saveFaults: () => Child;  ///< renders the button that downloads the faulty rows
+  cancellations: Warning[];  ///< about certificates that only the file has cancelled
+  saveFaults: () => Child;   ///< renders the button that downloads the faulty rows
 }
 
 const areReports = (rows: Row[]) => isStatistics(rows[0]?.event['action']);
@@ -38,9 +41,13 @@ const isStopped = ({stops}: Row) => stops.length > 0;
 const faultyRows = (rows: Row[]) => rows.filter(({fault}) => fault);
 
 /// Renders the file's totals, for comparison with the office's register.
-function fileTotals({totals}: TableReading): HTMLElement {
+function fileTotals({totals}: TableReading, rows: Row[]): HTMLElement {
   const amounts = ['carats', 'usd'].map((name) => [name, amount(Number(totals[name] ?? 0) * 100)]);
-  const found = translate('register_found', {...Object.fromEntries(amounts), count: count(totals['certificates'])});
+  const unread = rows.length - Number(totals['certificates']);
+  const found = [
+    translate('register_found', {...Object.fromEntries(amounts), count: count(rows.length)}),
+    unread > 0 ? ` ${translate('register_found_unread', {count: count(unread)})}` : null
+  ];
   return h('p', {}, found, ' ', totals['agrees'] ? h('span', {class: 'ok'}, translate('register_agrees')) : '');
 }
 
@@ -71,17 +78,34 @@ function uncomparedColumns(reading: Reading, rows: Row[]): Child {
           h('p', {}, translate('register_uncompared', {column: headingOf(reading, key), lines: lineRanges(all)})));
 }
 
+/// Returns a link that prints the certificates or receipts of rows that are on the ledger, if they have any.
+function printLink(rows: Row[]): Child {
+  const action = rows[0]?.event['action'];
+  const numbers = new Set(rows.flatMap(({event: {number}}) => number ? [String(number)] : []));
+  return action === 'cert.record' ? null : papersLink([...numbers], action === 'receipt.confirm');
+}
+
+function answersHint({table}: Reading): Child {
+  const answers = table ? rememberedAnswers(table).length : 0;
+  return answers > 0 ? h('p', {class: 'soft noprint'}, translate('register_answers_used', {count: count(answers)})) :
+                       null;
+}
+
 /// Renders what the file contains, and what of it will not be signed.
 export function fileSummary({reading, rows}: CheckedRegister): HTMLElement {
   const {table, notices} = reading;
   const recordsFirst = openRows(rows).some(({record, isOnlyRecorded}) => record && !isOnlyRecorded);
-  const known = rows.filter(({onLedger}) => onLedger).length;
+  const known = rows.filter(({onLedger}) => onLedger);
+  const isAllSkipped = rows.length === 0 && Boolean(table?.left_out.length);
   return h(
-      'div', {class: 'file-summary'}, table?.event && !isStatistics(table.event) ? fileTotals(table) : null,
-      known > 0 ? h('p', {}, translate('register_known', {count: count(known)})) : null,
+      'div', {class: 'file-summary'}, isAllSkipped ? h('p', {}, h('b', {}, translate('register_all_skipped'))) : null,
+      rows.length > 0 && table?.event && !isStatistics(table.event) ? fileTotals(table, rows) : null,
+      known.length > 0 ? h('p', {}, translate('register_known', {count: count(known.length)}), ' ', printLink(known)) :
+                         null,
       notices.map((notice) => h('p', {}, notice)), table ? notImported(table) : null, uncomparedColumns(reading, rows),
       recordsFirst ? h('p', {}, translate('register_records')) : null,
-      openRows(rows).length === 0 ? h('p', {}, h('b', {}, translate('register_nothing_to_sign'))) : null);
+      openRows(rows).length === 0 && !isAllSkipped ? h('p', {}, h('b', {}, translate('register_nothing_to_sign'))) :
+                                                     null);
 }
 
 /// Renders the stops of a row. For another faulty row it renders the advice, and below it the node's own words.
@@ -90,7 +114,7 @@ function faultText(row: Row, {reading, vocabulary: {countries}}: CheckedRegister
       (stop) =>
           h('span', {class: 'row-stop', 'data-concern': stop.code}, levelTag('stop', concernTitle(stop)), ' ',
             concernText(stop, countries), ' '));
-  const [advice, ...details] = row.fault.split('\n');
+  const [advice, ...details] = faultLines(row, reading);
   return [
     stops.length > 0 ? stops : [h('bdi', {}, advice), details.map((detail) => h('small', {}, h('bdi', {}, detail)))],
     differenceTexts(row, reading, countries).map((text) => h('span', {class: 'difference'}, text)),
@@ -150,6 +174,7 @@ function showRows(
   const open = openRows(rows);
   const faulty = faultyRows(rows);
   const isReport = areReports(rows);
+  const cancellations = register.cancellations.map(({number, text}) => [certificateLink(number), ': ', text]);
   const send = async (progress: Progress) => {
     if (await reassessRegister(ledger, rows)) {
       const changed = h('div', {role: 'alert'}, alertBox('attention', translate('register_changed')));
@@ -163,7 +188,7 @@ function showRows(
     const recorded = open.filter(({onLedger, signed}) => onLedger && signed).length;
     if (!place.isConnected) return;
     closeStep(place);
-    done([names, signingResult(register, open)]);
+    done([names, cancellations.map((one) => alertBox('attention', one)), signingResult(register, open)]);
     if (recorded > 0) showNotice(translateCount(isReport ? 'register_reports_done' : 'register_done', recorded));
   };
   const label = translateCount(isReport ? 'register_sign_reports' : 'register_sign', open.length);
@@ -174,10 +199,10 @@ function showRows(
       rows: omittedRows(register)
     },
     concerns: [notice, concernsOfRows(open, vocabulary.countries)],
-    warnings: warningsOfRows(open),
+    warnings: [...cancellations, ...warningsOfRows(open)],
     content: [
-      card(h('bdi', {}, fileName), padded(fileSummary(register))),
-      open.length > 0 ? rowsOverview(ledger, open, vocabulary) : null, namesCard(ledger, rows)
+      card(h('bdi', {}, fileName), padded(fileSummary(register), answersHint(register.reading))),
+      open.length > 0 ? rowsOverview(ledger, open, vocabulary) : null, namesCard(ledger, rows, vocabulary.office)
     ],
     signing: open.length > 0 ? {label, send, mayBeRecorded} : undefined
   });
@@ -194,14 +219,14 @@ function signingResult(register: CheckedRegister, sent: Row[]): Child {
   const faulty = faultyRows(rows);
   const fault = (row: Row) => h('li', {}, h('b', {}, rowName(row)), h('p', {}, faultText(row, register)));
   const faults = card(
-      translateCount('register_refused', faulty.length),
+      translateCount(
+          faulty.some(({wasRecorded}) => wasRecorded) ? 'register_unfinished' : 'register_refused', faulty.length),
       shortened(faulty, (some) => h('ul', {class: 'list'}, some.map(fault))), saveFaults());
   faults.classList.add('blocked', 'omitted');
   const numbers =
       areReports(rows) ? [] : sent.filter(({onLedger}) => onLedger).map(({event}) => String(event['number']));
-  const action = sent[0]?.event['action'];
   const links = shortened(numbers, (some) => h('p', {class: 'pad row'}, some.map(certificateLink)));
-  const papers = action === 'cert.record' ? null : papersLink(numbers, action === 'receipt.confirm');
+  const papers = printLink(sent.filter(({onLedger}) => onLedger));
   return [
     faulty.length > 0 ? faults : null, numbers.length > 0 ? card(translate('register_recorded'), links, papers) : null
   ];

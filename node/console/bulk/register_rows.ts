@@ -112,7 +112,8 @@ async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed)
   const record = {...row};
   await applyResult(check, record, completed.record);
   const isHeld = completed.plan?.step === 'hold';
-  const text = `${translate('register_records_only')} ${isHeld ? '' : obstacle}`.trim();
+  const cause = completed.refusal?.reason === 'ACKNOWLEDGEMENT_MISSING' ? translate('register_needs_cause') : obstacle;
+  const text = `${translate('register_records_only')} ${isHeld ? '' : cause}`.trim();
   Object.assign(row, {
     record,
     event: completed.event,
@@ -164,6 +165,9 @@ export function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (done: num
 export function dryRunRegister(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
   return dryRun(ledger, lines, onProgress, true);
 }
+
+/// Returns true if the row, or at least its printed certificate, is on the ledger.
+export const isRecorded = ({onLedger, wasRecorded = false}: Row) => onLedger || wasRecorded;
 
 /// Returns the rows that can be signed.
 export function openRows(rows: Row[]): Row[] {

@@ -99,6 +99,7 @@ export async function signRows(ledger: Ledger, rows: Row[], progress: Progress):
       const row = some[at] as Row;
       row.onLedger = outcome === 'final';
       row.fault = refusalMessage(refusal);
+      row.reason = refusal?.reason ?? '';
       last = Math.max(last, logIndex);
     });
     const tookMs = performance.now() - begunMs;

@@ -1,6 +1,7 @@
 // What a row of a register puts on the ledger, value by value. The values come from the events that will be signed and
 // from the schema that encodes them, so a new field appears in the review without a change here.
-import {loadCompanyNames} from '../api/company_names';
+import {nowMs} from '../api/clock';
+import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {ForeignParty} from '../api/office';
 import {countryCodes} from '../formats/countries';
@@ -13,28 +14,33 @@ import {Child, h} from '../ui/dom';
 import {capitalized, count, periodName, translate} from '../words/words';
 
 import {Mark} from './register_reading';
-import {Row} from './register_rows';
+import {isRecorded, Row} from './register_rows';
 
 /// What is needed to show values in words.
 export interface Vocabulary {
   schema: Schema;
   countries: Map<string, string>;         ///< the names of all participants and territories, by code
   companyOf: (trader: string) => string;  ///< returns "" if the office has no name for the trader
+  office: CompanyNames;                   ///< has the foreign parties of rows that are on the ledger
 }
 
 /// `participants` has names by code. The office's records take precedence over `listed`, the file's companies.
 export async function loadVocabulary(
-    ledger: Ledger, participants: Map<string, string>, listed: Record<string, ForeignParty> = {}): Promise<Vocabulary> {
-  const [schema, own] = await Promise.all([ledger.schema(), loadCompanyNames(ledger)]);
+    ledger: Ledger, participants: Map<string, string>, rows: Row[],
+    listed: Record<string, ForeignParty> = {}): Promise<Vocabulary> {
+  const named = rows.filter((row) => isRecorded(row) && row.source.foreign_party).map(({event}) => event);
+  const [schema, own] = await Promise.all([ledger.schema(), loadCompanyNames(ledger, named)]);
   const codes = [...countryCodes(), ...participants.keys()];
   return {
     schema,
+    office: own,
     countries: new Map(codes.map((code) => [code, territoryName(code, participants)])),
     companyOf: (trader) => own.ofTrader(trader) === trader ? listed[trader]?.name ?? '' : own.ofTrader(trader)
   };
 }
 
-/// An event as it will be signed, but with its encrypted prices in plaintext.
+/// An event as it will be signed, but with its encrypted prices in plaintext, and with the date that the ledger
+/// assumes.
 export interface ReviewedEvent {
   event: Fields;
   marks: [key: string, mark: Mark][];
@@ -52,6 +58,12 @@ const originFields = ['origin', 'origins', 'unknown_origin'];
 const statesOrigins = (schema: Schema, event: Fields) =>
     schema.messages[kindOf(schema, event)?.message ?? '']?.some(({json}) => json === 'unknown_origin');
 
+/// By event: the date for which the ledger takes the current day in UTC if the event omits it.
+const assumedDates: Record<string, string> = {
+  'cert.ship': 'ship_date',
+  'receipt.confirm': 'receipt_date'
+};
+
 function reviewedEvent(
     schema: Schema, {event, toSign = event, filled}: Row, ofReader: Record<string, Mark> = {}): ReviewedEvent {
   // An event that cannot carry an encrypted value is signed without its prices.
@@ -61,6 +73,11 @@ function reviewedEvent(
     const isOrigin = originFields.includes(name) && statesOrigins(schema, event);
     const key = isOrigin ? 'origins' : name;
     if (isOrigin || (shown[name] ?? '') !== '') marks.set(`${key} ${mark}`, [key, mark]);
+  }
+  const date = assumedDates[String(event['action'])];
+  if (date && !shown[date]) {
+    shown[date] = new Date(nowMs()).toISOString().slice(0, 10);
+    marks.set(date, [date, 'filled']);
   }
   return {event: shown, marks: [...marks.values()]};
 }

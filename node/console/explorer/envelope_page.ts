@@ -5,6 +5,7 @@ import {linkedDigest} from '../documents/records';
 import {isDigest, recordMatch} from '../frame/search';
 import {Schema} from '../proof/wire';
 import {eventTable} from '../records/event_table';
+import {withOriginNames} from '../records/origins';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, pageHead} from '../ui/layout';
 import {navigationSignal, redraw} from '../ui/router';
@@ -69,7 +70,7 @@ function eventCard(
                     .map((match) => h('li', {}, link(match.address, match.kind, ' ', h('bdi', {}, match.name))));
   const digestCell = (name: string, hex: string) => linkedDigest(context.ledger, name, hex, {party: String(party)});
   return card(title, [
-    eventTable(schema, kind, fields, names, undefined, digestCell),
+    eventTable(schema, kind, fields, withOriginNames(names, fields), undefined, digestCell),
     hidesPrice ? h('footer', {class: 'soft'}, translate('event_price_hidden')) : null,
     links.length > 0 ? h('footer', {}, h('h3', {}, translate('event_records')), h('ul', {class: 'row'}, links)) : null
   ]);

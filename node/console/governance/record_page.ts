@@ -8,6 +8,7 @@ import {documentRows, linkedDigest} from '../documents/records';
 import {notesSection} from '../forms/notes_section';
 import {EventKind, Fields, Json, Schema, toHex} from '../proof/wire';
 import {eventTable} from '../records/event_table';
+import {withOriginNames} from '../records/origins';
 import {actionButtons, actionsOn} from '../signing/actions';
 import {propose} from '../signing/event_workflow';
 import {unpublishedFindings} from '../signing/unpublished_texts';
@@ -77,13 +78,13 @@ async function motionParts(ledger: Ledger, schema: Schema, motion: string): Prom
   const digestCell = (name: string, digest: string) => linkedDigest(ledger, name, digest, {record: `motion/${motion}`});
   return [
     counted ? alertBox('progress', translate('scheme_supports', counted)) : null,
-    event && kind ?
-        card(
-            translate('motion_allows'),
-            [
-              padded(h('h3', {}, actionLabel(kind.name))), eventTable(schema, kind, event, known, undefined, digestCell)
-            ]) :
-        null
+    event && kind ? card(
+                        translate('motion_allows'),
+                        [
+                          padded(h('h3', {}, actionLabel(kind.name))),
+                          eventTable(schema, kind, event, withOriginNames(known, event), undefined, digestCell)
+                        ]) :
+                    null
   ];
 }
 

@@ -1,6 +1,7 @@
 // Loads and formats the set of territories where the goods of a certificate or lot were mined.
 import {Ledger, Row} from '../api/ledger';
 import {countryName} from '../formats/countries';
+import {Fields} from '../proof/wire';
 import {participantName, translate} from '../words/words';
 
 export interface Origins {
@@ -21,6 +22,13 @@ export function originsIn(row: Row): Origins {
 /// Returns a territory's localised name. `known` maps participant codes to names.
 export function territoryName(code: string, known: Map<string, string>): string {
   return participantName(code, known.get(code) ?? countryName(code));
+}
+
+/// Returns `known` with the names of the event's origins added, which need not be participants. eventTable() cannot
+/// look them up itself, because the list of countries is too large for the public page.
+export function withOriginNames(known: Map<string, string>, {origin = [], origins = []}: Fields): Map<string, string> {
+  const codes = [origin, origins].flat().map(String);
+  return new Map([...codes.map((code): [string, string] => [code, territoryName(code, known)]), ...known]);
 }
 
 /// Returns the entries of a list of origins, with the unknown part last. Each code is passed through `nameOf`.

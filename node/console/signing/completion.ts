@@ -114,15 +114,21 @@ function today(): string {
   return [now.getFullYear(), now.getMonth() + 1, now.getDate()].map((part) => String(part).padStart(2, '0')).join('-');
 }
 
+function post(ledger: Ledger, request: object): Promise<unknown> {
+  const body = JSON.stringify({key: ledger.key?.publicKey ?? '', day: today(), ...request});
+  const headers = isConfidential(ledger) ? localConsoleHeaders() : {};
+  return ledger.request('/v1/complete', new TextEncoder().encode(body), {headers});
+}
+
+function warningFrom(json: WarningJson): Warning {
+  const {number, field} = json.values;
+  return {code: json.doubt, text: localizeWarning(json), number: String(number ?? ''), field: String(field ?? '')};
+}
+
 function completedFrom(typed: Fields, response: CompletedJson, row?: RowDetails): Completed {
   const {event = {}, plaintext = event, seed, dropped, filled = [], doubts = [], stops = [], refusal} = response;
   const value = event[valueField] as Fields | undefined;
-  const warnings = doubts.filter(({level}) => !level).map((one) => ({
-                                                            code: one.doubt,
-                                                            text: localizeWarning(one),
-                                                            number: String(one.values['number'] ?? ''),
-                                                            field: String(one.values['field'] ?? '')
-                                                          }));
+  const warnings = doubts.filter(({level}) => !level).map(warningFrom);
   return {
     typed,
     event: {...typed, ...Object.fromEntries(filled.map((name) => [name, plaintext[name] ?? null]))},
@@ -147,11 +153,8 @@ export async function complete(ledger: Ledger, typed: Fields[], options: Complet
   const records = rows?.flatMap(({record = {}, stated}) => [record, {...stated, action: 'cert.record'}]) ?? [];
   if (schema && [...typed, ...records].some((event) => hasPrice(schema, event)))
     throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('foreign_node_title'));
-  const key = ledger.key?.publicKey ?? '';
-  const request = { key, day: today(), events: typed, rows, try: isDryRun, consignee_named: hasConsigneeName };
-  const headers = isConfidential(ledger) ? localConsoleHeaders() : {};
-  const response = await ledger.request('/v1/complete', new TextEncoder().encode(JSON.stringify(request)), {headers});
-  const {events} = response as unknown as {events: CompletedJson[]};
+  const request = {events: typed, rows, 'try': isDryRun, consignee_named: hasConsigneeName};
+  const {events} = await post(ledger, request) as {events: CompletedJson[]};
   return events.map((one, at) => completedFrom(typed[at] ?? {}, one, rows?.[at]));
 }
 
@@ -159,4 +162,19 @@ export async function complete(ledger: Ledger, typed: Fields[], options: Complet
 export async function warningsAbout(ledger: Ledger, event: Fields, options: CompletionOptions = {}): Promise<string[]> {
   const [completed] = await complete(ledger, [event], options);
   return completed?.warnings.map(({text}) => text) ?? [];
+}
+
+/// The maximum number of cancelled certificates in one request.
+const cancelledMax = 1_000;
+
+/// Returns a warning for each of these certificates that a register marks as cancelled, although the ledger does not.
+/// Throws Refusal.
+export async function warningsAboutCancelled(ledger: Ledger, numbers: string[]): Promise<Warning[]> {
+  const warnings: Warning[] = [];
+  for (let at = 0; at < numbers.length; at += cancelledMax) {
+    const request = {events: [], cancelled: numbers.slice(at, at + cancelledMax)};
+    const {cancelled = []} = await post(ledger, request) as {cancelled?: WarningJson[]};
+    warnings.push(...cancelled.map(warningFrom));
+  }
+  return warnings;
 }

@@ -14,6 +14,7 @@ import {kindOf, valueField, withoutPrices} from '../proof/prices';
 import {EventKind, Fields, Json, Schema} from '../proof/wire';
 import {stateTag} from '../records/certificate_link';
 import {eventTable} from '../records/event_table';
+import {withOriginNames} from '../records/origins';
 import {Child, h, replace} from '../ui/dom';
 import {card} from '../ui/layout';
 import {Progress} from '../ui/progress';
@@ -138,7 +139,8 @@ async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}
   return all.map(({kind, event, signed, shown = event, card: ownCard}) => {
     if (ownCard) return ownCard;
     const state = stateAfter(event, records);
-    const table = eventTable(schema, kind, shown, known, (trader) => companies.ofTrader(trader));
+    const table =
+        eventTable(schema, kind, shown, withOriginNames(known, shown), (trader) => companies.ofTrader(trader));
     const after =
         state ? [h('span', {class: 'soft'}, translate('status_after_signing')), stateTag(String(state))] : null;
     return [

@@ -64,6 +64,7 @@ const words = {
   EC: 'European Community',
   IN: 'India',
   RU: 'Russia',
+  ZW: 'Zimbabwe',
   production: 'Own production',
   reexport: 'Re-export',
   710210: '7102.10',
@@ -86,6 +87,8 @@ function assertShows(reviewed, logged) {
   for (const {action, origin, origins = [], unknown_origin: hasUnknown, ...fields} of logged) {
     const {texts} = reviewed.find((one) => one.action === action && one.texts.number === fields.number);
     const allOrigins = [origin, ...origins, hasUnknown && 'unknown origin'].filter(Boolean);
+    if (action === 'cert.ship') fields.ship_date ??= today;
+    if (action === 'receipt.confirm') fields.receipt_date ??= today;
     if (allOrigins.length > 0) fields.origins = allOrigins;
     assert.deepEqual(Object.keys(texts).sort(), Object.keys(fields).sort());
     for (const [name, value] of Object.entries(fields))
@@ -162,6 +165,7 @@ test('a receipt that is completed differently after its certificate was recorded
   const from = await logSize();
   await browser.press('Sign 1 certificate');
   await browser.see('The receipt is no longer the one that you checked.');
+  await browser.see('1 row was not completed');
   await browser.see('The names and addresses are saved');
   assert.deepEqual((await loggedEvents(from)).map(({action}) => action), ['cert.record']);
 });
@@ -223,12 +227,15 @@ test('names can be added to rows that are on the ledger, and replace none', asyn
   await signAndCompare();
   await upload(exportHeadings, exportRow(121), exportRow(101, 'Another Buyer Ltd'));
   await browser.see('Buyer 121 Lda');
+  await browser.see('Your office keeps “Buyer 101 Lda” instead.');
+  await browser.find('.review a[href="/paper/IN-0000121,IN-0000101"]');
   await loseRequests('/v1/office/foreign-parties', {arrives: true});
   await browser.press('Save names and addresses');
   await browser.see('The names and addresses could not be saved');
   await browser.run('window.fetch = workingFetch');
   await browser.press('Try again');
   await browser.see('other details for IN-0000101, and keeps them: Buyer 101 Lda');
+  await browser.see('To change a foreign company’s details');
   assert.match(await printed('IN-0000121'), /Buyer 121 Lda/);
 
   send('IN', {action: 'receipt.hold', number: 'AO-0000009-IN', cause: 'torn seal'});
@@ -301,6 +308,55 @@ test('a long register has pages and a search, and its legend finds the marked ro
   assert.deepEqual(await numbers(), ['IN-0000230']);
 });
 
+test('errors get advice that fits a file, and their rows are counted', async () => {
+  await upload(
+      `${exportHeadings},Sources`, `${exportRow(101).replace('101.25', '101.75')},`, `${exportRow(151)},AO-0000001/2`);
+  await browser.see('If the certificate is wrong, void it before you issue another.');
+  await browser.see('Correct the cell in the column “Sources”.');
+  assert.match(await browser.text(), /Certificates in the file: 2 .*could not be read \(1\)/);
+  assert.doesNotMatch(await browser.text() + await browser.savedBy('Download rows with errors'), /next available/);
+});
+
+test('a file of cancelled rows says so, and points out the certificates that are still valid', async () => {
+  await upload(`${exportHeadings},Cancelled`, `${exportRow(101)},yes`, `${exportRow(152)},yes`);
+  await browser.see('IN-0000101: This certificate is cancelled in your file, but still valid on the ledger.');
+  assert.match(await browser.text(), /All rows in this file were skipped[^]*2–3 \(cancelled or detained\)/);
+  assert.doesNotMatch(await browser.text(), /IN-0000152/);
+});
+
+test('the review names an import ban, and the date of a receipt that has none', async () => {
+  send('IN', {action: 'ban.impose', origin: 'ZW', instrument: 'Regulation 7'});
+  const rows = [importRow('AO-0000021', 'Zimbabwe,Angola'), importRow('AO-0000022', 'Botswana,Angola')];
+  await upload(importHeadings.replace('Date of receipt,', ''), ...rows.map((row) => row.replace(`${today},`, '')));
+  await browser.see('Regulation 7');
+  const {reviewed} = await signAndCompare();
+  assert.equal(reviewed.at(-1).marks.receipt_date, 'automatic');
+});
+
+test('the form for one printed certificate names the ban too, and an origin that is no participant', async () => {
+  await browser.visit(`${address}/#AO-0000023`);
+  await browser.press('Record printed certificate');
+  const fields = {weight_centicarats: '300', value_cents: '27000', parcels: '1', origins: 'Zimbabwe, RS'};
+  for (const [name, value] of Object.entries(fields)) await browser.type(`main [name=${name}]`, value);
+  await browser.choose('hs_lines[0].code', '710231');
+  await browser.choose('issue_day', today);
+  await browser.press('Continue');
+  await browser.find('.review');
+  assert.match(await browser.text(), /Regulation 7[^]*Countries of origin\s+Zimbabwe\s+Serbia/);
+});
+
+test('a receipt that needs a reason says which column to add, before and after signing', async () => {
+  send('IN', {action: 'participant.receipts', policy: 'importer_then_authority'});
+  const row = importRow('AO-0000024', 'Angola,Botswana');
+  await upload(importHeadings, row);
+  await browser.see('add a column headed “cause”');
+  await browser.press('Sign 1 certificate');
+  await browser.find('.omitted');
+  assert.match(await browser.text(), /1 row was not completed[^]*add a column headed “cause”/);
+  await upload(`${importHeadings},cause`, `${row},confirmed by telephone`);
+  await signAndCompare();
+});
+
 test('the review is accessible, also on a phone and in Arabic', {skip}, async () => {
   for (const language of ['ar', 'en']) {
     await selectLanguage(browser, language);
@@ -314,7 +370,7 @@ test('the review is accessible, also on a phone and in Arabic', {skip}, async ()
 test('a sheet of events and a table of statistics show every field too', async () => {
   await upload(
       'event,number,seals,cause', 'cert.ship,IN-0000101,S-5; S-6,', 'cert.void,IN-0000102,,<b>spoilt</b> form');
-  await signAndCompare();
+  assert.equal((await signAndCompare()).reviewed.find(({texts}) => texts.ship_date).marks.ship_date, 'automatic');
   await upload('event,number,cause', 'cert.void,IN-0000104,spoilt form');
   await browser.find('.signed-rows');
   assert.match(await browser.text(), /Void the certificate/);

@@ -81,7 +81,8 @@ export const registerTexts = {
   why_unread_days: 'What do the dates in the column “{name}” mean?',
   why_unread_amounts: 'What do the amounts in the column “{name}” mean?',
   why_unread_countries: 'The column “{name}” lists countries. What is their role in the shipment?',
-  why_unread_cancelled: 'The column “{name}” seems to mark some rows as cancelled. What does this column contain?',
+  why_unread_cancelled:
+      'The column “{name}” seems to mark some rows as cancelled or detained. What does this column contain?',
   why_either_day:
       'The column “{name}” has dates such as {text}, where the order of day and month is not clear. How would 31 ' +
       'December be written in this file?',
@@ -103,8 +104,8 @@ export const registerTexts = {
   choice_above: 'the same as the row above',
   choice_none: 'no value',
   choice_differs: 'The rows are correct and the total is wrong',
-  choice_cancelled: 'shows which rows are cancelled',
-  left_cancelled: 'cancelled',
+  choice_cancelled: 'shows which rows are cancelled or which goods are detained',
+  left_cancelled: 'cancelled or detained',
   left_heading: 'column headings',
   left_note: 'notes',
   left_number: 'lines that contain only a number',
@@ -121,8 +122,8 @@ export const registerTexts = {
   register_foreign_party: 'Foreign company (stays at your office)',
   register_names: 'Names and addresses stay at your office',
   register_names_text:
-      'They will be saved on your own server for the printed certificates, and do not go on the ledger. Names and' +
-      ' addresses that your office already has are kept.',
+      'They are used for the printed certificates, and do not go on the ledger. Your own server saves a name or ' +
+      'address only where your office has none yet.',
   register_names_elsewhere:
       'The names and addresses in this file will not be saved, because this is not your office’s server. To save ' +
       'them, import the file again on your own server.',
@@ -150,6 +151,39 @@ export const registerTexts = {
   register_no_trader: 'Continue without a trader ID',
   register_use_all_suggested: 'Use all suggested answers',
   register_no_traders: 'Leave the remaining companies without a trader ID',
+  register_answers: 'Remembered answers',
+  register_answers_text:
+      'These answers apply to every file with these column headings. If you remove one, its question is asked ' +
+      'again. Rows that are already signed do not change.',
+  register_answers_used: 'Remembered answers for these column headings: {count}. Go back to see or remove them.',
+  register_forget: 'Remove answer',
+  register_question: 'Question',
+  register_your_answer: 'Your answer',
+  register_answer_refused:
+      '“{answer}” is not a valid answer to this question. Check the spelling, or give another answer.',
+  register_unread_hint: 'The answer “not imported” also applies to later files with these column headings.',
+  register_contradicts_issued:
+      'This row differs from the certificate that was issued with this number. Correct the row. If the ' +
+      'certificate is wrong, void it before you issue another.',
+  register_number_used:
+      'This number has already been used. Check whether these goods already have a certificate, then correct or ' +
+      'remove the row.',
+  register_needs_cause:
+      'The importing trader has not confirmed delivery. Wait for that, or add a column headed “cause” with your ' +
+      'reason for continuing. Then import the file again.',
+  register_correct_cell: 'Correct the cell in the column “{column}”.',
+  register_correct_row: 'Correct this row in the file.',
+  register_found_unread: 'The totals omit the rows that could not be read ({count}).',
+  register_all_skipped: 'All rows in this file were skipped, so there is nothing to sign.',
+  register_unfinished: '{count} rows were not completed',
+  register_unfinished_one: '1 row was not completed',
+  register_name_other: 'Your office keeps “{kept}” instead.',
+  register_names_change:
+      'To change a foreign company’s details, open the certificate or its receipt for printing, and edit them ' +
+      'there. Change your own companies under “Traders”.',
+  register_contradicts_used:
+      'This row differs from the certificate that was issued with this number, which can no longer be voided. ' +
+      'Correct or remove the row. Use a new number only for other goods.',
   why_unread_column:
       'The column “{name}” was not recognized. It has entries such as “{text}”. Choose what the column contains, or ' +
       'choose “not imported” to skip it.',
@@ -271,6 +305,7 @@ export const registerTexts = {
   choice_source_carats: 'carats drawn from the source',
   choice_importer: 'importing country',
   choice_exporter: 'exporting country',
+  choice_empty_cells_skip: 'not received or shipped yet (skip these rows)',
   left_no_receipt: 'rows without a date of receipt',
   left_section: 'rows that you chose to skip, below a heading or note',
   left_no_figures: 'rows without figures',
@@ -278,6 +313,7 @@ export const registerTexts = {
   left_other_party: 'figures of other countries',
   left_hidden: 'hidden rows',
   left_information: 'listed only for information',
+  left_no_shipment: 'rows without a date of shipment',
   mark_default: 'default',
   mark_default_text: 'Used for every row that has no value of its own.',
   mark_above: 'row above',
@@ -290,4 +326,23 @@ export const registerTexts = {
   mark_derived_text: 'Worked out from other cells.',
   mark_filled: 'automatic',
   mark_filled_text: 'Filled in or completed from the ledger, your key or today’s date.',
+  answered_columns: 'The column “{name}”',
+  answered_default: 'Default value for “{name}”',
+  answered_values: 'Meaning of “{name}”',
+  answered_notation: 'Format of the column “{name}”',
+  answered_empty: 'Empty cells in the column “{name}”',
+  answered_totals: 'The total {name}',
+  answered_rounding: 'More than two decimals in the column “{name}”',
+  answered_swapped: 'Are the dates in the column “{name}” correct?',
+  answered_prefix: 'Letters before the numbers in the column “{name}”',
+  answered_status: 'Rows with “{name}”',
+  answered_notes: 'The text “{name}”',
+  answered_sheets: 'The sheet “{name}”',
+  answered_sums: 'Rows that equal the sum of the others for {period}',
+  answered_rows_hidden: 'Hidden rows',
+  answered_rows_struck_through: 'Rows that are struck through',
+  answered_rows_without_a_number: 'Rows without a number',
+  answered_rows_repeated_periods: 'Further rows for the same period',
+  answered_rows_no_imports: 'Missing imports',
+  answered_rows_no_exports: 'Missing exports',
 };

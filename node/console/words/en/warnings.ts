@@ -79,4 +79,13 @@ export const warningTexts = {
   doubt_quorum:
       'This change stops the network. It leaves {online} of {validators} validators online, but {quorum} are needed. ' +
       'These would be offline: {offline}. Nothing can be recorded until enough validators are online.',
+  doubt_cancelled_valid:
+      'This certificate is cancelled in your file, but still valid on the ledger. Open it and void it, or correct' +
+      ' the file.',
+  doubt_cancelled_shipped:
+      'This certificate is cancelled in your file, but the ledger shows that its goods were shipped. Check the ' +
+      'number in the file.',
+  doubt_exporter_differs:
+      'The exporting country that you entered ({exporter}) differs from the one on the certificate ({declared}). ' +
+      'Check the certificate number.',
 };
