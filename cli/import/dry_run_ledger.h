@@ -32,7 +32,10 @@ class DryRunLedger : public LedgerBackend {
   /// UNAVAILABLE.
   std::vector<SubmitResult> wait_for_results() override;
   Result<std::optional<std::string>> record(const std::string& key, std::string_view party) override;
-  void set_upcoming(const UpcomingIds& upcoming) override { read_ahead_.set_upcoming(upcoming); }
+  bool set_upcoming(const UpcomingIds& upcoming) override {
+    read_ahead_.set_upcoming(upcoming);
+    return true;
+  }
   [[nodiscard]] Result<void> check_records_current() const override { return records_current_; }
 
  private:

@@ -137,8 +137,7 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
 }
 
 void Importer::set_upcoming(const UpcomingIds& upcoming) {
-  completion_.set_upcoming(upcoming);
-  backend_.set_upcoming(upcoming);
+  if (!backend_.set_upcoming(upcoming)) completion_.set_upcoming(upcoming);
 }
 
 void Importer::look_ahead(const ImportFile& file, LineOrder::Line& next) {
@@ -462,6 +461,7 @@ void Importer::finish_line(ActiveLine& active) {
   report_line(*active.line, std::move(active.result));
   active.line->event.reset();
   active.line->printed.reset();
+  std::string().swap(active.line->stated);
 }
 
 void Importer::report_refused_lines() {

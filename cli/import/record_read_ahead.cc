@@ -43,10 +43,11 @@ std::vector<std::string> RecordReadAhead::with_upcoming(const std::string& key, 
   const std::string id = key.substr(prefix.size());
   const std::string printed(printed_number_of(id));
   const std::string importer = id.substr(printed.size());
-  for (const std::string& number : upcoming_(printed))
-    if (std::string next = std::string(prefix).append(number).append(importer);
-        !fetched_.contains(next) && seen.insert(next).second)
-      keys.push_back(std::move(next));
+  std::string next;
+  for (const std::string& number : upcoming_(printed)) {
+    next.assign(prefix).append(number).append(importer);
+    if (!fetched_.contains(next) && seen.insert(next).second) keys.push_back(next);
+  }
   return keys;
 }
 

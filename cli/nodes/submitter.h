@@ -89,7 +89,8 @@ class LedgerBackend {
     return RecordBatch{{keys.front(), std::move(value)}};
   }
   /// Tells a backend that reads records for its own use which ones to read ahead. An empty function stops that.
-  virtual void set_upcoming(const UpcomingIds& /*upcoming*/) {}
+  /// Returns true if record() gains from that too, so that the caller need not read ahead itself.
+  virtual bool set_upcoming(const UpcomingIds& /*upcoming*/) { return false; }
   /// Returns all records whose keys start with `prefix`, or nullopt if the caller must read them individually.
   virtual std::optional<StateChanges> records(const std::string& /*prefix*/, std::string_view /*party*/) {
     return std::nullopt;

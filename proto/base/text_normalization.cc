@@ -75,19 +75,27 @@ constexpr std::pair<char32_t, std::string_view> kPlainLetters[] = {
     {0x649, "\u064a"},                             // alef maksura and yeh
 };
 
+/// Nearly all cells of a large import are such text, which needs no Unicode tables.
+bool is_printable_ascii(std::string_view text) {
+  return std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
+}
+
 }  // namespace
 
 std::string normalize_characters(std::string_view text) {
-  const bool plain = std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
-  const auto composed = plain ? std::string(text) : normalized(text, UTF8PROC_COMPOSE);
-  if (!composed) return std::string(text);
   std::string signs;
-  each_code_point(*composed, [&](char32_t value, std::string_view bytes) {
-    if (const char sign = ascii_equivalent(value); sign != '\0')
-      signs += sign;
-    else
-      signs += bytes;
-  });
+  if (is_printable_ascii(text)) {
+    signs = text;
+  } else {
+    const auto composed = normalized(text, UTF8PROC_COMPOSE);
+    if (!composed) return std::string(text);
+    each_code_point(*composed, [&](char32_t value, std::string_view bytes) {
+      if (const char sign = ascii_equivalent(value); sign != '\0')
+        signs += sign;
+      else
+        signs += bytes;
+    });
+  }
   const std::size_t first = signs.find_first_not_of(' ');
   return first == std::string::npos ? "" : signs.substr(first, signs.find_last_not_of(' ') + 1 - first);
 }
@@ -99,8 +107,15 @@ std::string to_upper_ascii(std::string_view text) {
 }
 
 std::string name_key(std::string_view name) {
-  const auto plain = normalized(name, UTF8PROC_DECOMPOSE);
   std::string key;
+  if (is_printable_ascii(name)) {
+    for (const char c : name) {
+      if (c >= 'A' && c <= 'Z') key += static_cast<char>(c - 'A' + 'a');
+      if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) key += c;
+    }
+    return key;
+  }
+  const auto plain = normalized(name, UTF8PROC_DECOMPOSE);
   each_code_point(plain.value_or(""), [&](char32_t value, std::string_view /*bytes*/) {
     const auto code_point = static_cast<utf8proc_int32_t>(value);
     const utf8proc_category_t kind = utf8proc_category(code_point);

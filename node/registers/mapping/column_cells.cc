@@ -89,8 +89,11 @@ ColumnCells::ColumnCells(const std::vector<Row>& rows, std::size_t column, const
 }
 
 std::size_t ColumnCells::readable(const FieldDescriptor& field) const {
-  return static_cast<std::size_t>(std::ranges::count_if(
-      sample_, [&](const std::string& cell) { return parses_as_field(field, cell, participants_); }));
+  const auto [known, is_new] = readable_.try_emplace(&field);
+  if (is_new)
+    known->second = static_cast<std::size_t>(std::ranges::count_if(
+        sample_, [&](const std::string& cell) { return parses_as_field(field, cell, participants_); }));
+  return known->second;
 }
 
 bool ColumnCells::may_be(const FieldDescriptor& field) const {

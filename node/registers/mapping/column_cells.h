@@ -1,9 +1,10 @@
-// Tests which event fields the cells of a column could hold. Thread-safe: pure.
+// Tests which event fields the cells of a column could hold. Not thread-safe.
 #pragma once
 
 #include <google/protobuf/descriptor.h>
 
 #include <cstddef>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -40,6 +41,8 @@ class ColumnCells {
   const ParticipantNames& participants_;
   std::vector<std::string> sample_;
   std::string example_;
+  mutable std::map<const google::protobuf::FieldDescriptor*, std::size_t>
+      readable_;  ///< results of readable(), by field
 };
 
 }  // namespace kimberlite::registers
