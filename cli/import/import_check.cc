@@ -40,7 +40,7 @@ std::optional<Error> key_fault(SignerChoice& choice, const registers::ImportLine
 void add_uncompleted(const registers::ImportLine& line, const std::string& default_actor, SigningReview& review) {
   if (!review.has_room_for(line.number)) return review.omit(line.number);
   const std::string& party = line.actor.empty() ? default_actor : line.actor;
-  if (line.printed && line.printed->event) review.add(line.number, review_uncompleted(*line.printed, party));
+  if (line.printed && line.printed->event) review.add(line.number, review_uncompleted(line.printed->as_line(), party));
   review.add(line.number, review_uncompleted(line, party));
 }
 

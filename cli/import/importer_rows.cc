@@ -110,7 +110,7 @@ Result<void> Importer::start_row(ActiveLine active) {
     return {};
   }
   if (plan.step == Step::kSend || result.has_recorded) return start_event(std::move(active));
-  const registers::ImportLine& printed = *active.line->printed;
+  const registers::PrintedLine& printed = *active.line->printed;
   active.current.step = ImportStep::kRecord;
   TRY_ASSIGN(active.current.event,
              completion_.complete(active.current.signer, ledger_now(), *printed.event, *printed.filled_fields));
@@ -153,7 +153,8 @@ void Importer::add_to_review(const ActiveLine& active) {
                             ? ImportJournal::Entry{active.reviewed_envelope, {}}.payload()
                             : std::nullopt;
   if (!envelope) return report_.review.omit(line.number);
-  const registers::ImportLine* source = step == ImportStep::kRecord ? line.printed.get() : &line;
+  const registers::ImportLine printed = line.printed ? line.printed->as_line() : registers::ImportLine();
+  const registers::ImportLine* source = step == ImportStep::kRecord ? &printed : &line;
   ReviewedEvent event =
       review_signed(envelope->events(0), plaintext, step == ImportStep::kAcknowledgement ? nullptr : source,
                     signer.party + (signer.holder.empty() ? "" : "/" + signer.holder));

@@ -2,12 +2,21 @@
 
 #include <utility>
 
+#include "node/registers/mapping/column_fields.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/text_normalization.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::registers {
+
+ImportLine PrintedLine::as_line() const {
+  return {.action = std::string(kRecordEvent),
+          .event = event,
+          .filled_fields = filled_fields,
+          .fault = fault,
+          .marks = marks};
+}
 
 void reject_line(ImportLine& line, Error fault) {
   if (line.event) line.fields = event_to_json(*line.event);

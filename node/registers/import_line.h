@@ -21,6 +21,18 @@ class Event;
 
 namespace registers {
 
+struct ImportLine;
+
+/// The cert.record of a row. It has only the members of an ImportLine that it needs, because every row has one.
+struct PrintedLine {
+  std::shared_ptr<v1::Event> event;
+  std::shared_ptr<const boost::json::object> filled_fields;
+  std::shared_ptr<const ValueMarks> marks;
+  std::optional<Error> fault;
+
+  [[nodiscard]] ImportLine as_line() const;
+};
+
 struct ImportLine {
   std::uint64_t number{};  ///< line number in the file, from 1
   std::uint64_t last{};    ///< line number of the certificate's last row; equal to `number` if it has only one row
@@ -37,7 +49,7 @@ struct ImportLine {
   std::optional<Error> fault;
   /// In a register of imports: the cert.record that must precede `event` if the exporter does not use the ledger, or
   /// the reason why the row supplies none. Null in other files, and under rules that record no printed certificates.
-  std::shared_ptr<ImportLine> printed;
+  std::shared_ptr<const PrintedLine> printed;
   /// The marks of `event`, or null if it has none. Lines with the same marks share one object.
   std::shared_ptr<const ValueMarks> marks;
   /// The consignee of an export or the consignor of an import, or null if the row names none.

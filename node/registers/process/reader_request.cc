@@ -77,7 +77,7 @@ json::object to_json(const ImportLine& line) {
     if (line.printed->fault)
       object["record_fault"] = to_json(*line.printed->fault);
     else
-      object["record"] = event_as_typed(*line.printed);
+      object["record"] = event_as_typed(line.printed->as_line());
   }
   if (!line.fault) return object;
   json::object fault = to_json(*line.fault);

@@ -25,7 +25,6 @@ namespace kimberlite::registers {
 
 struct CertificateRows::RowFields {
   Draft draft;
-  ImportLine printed;  ///< the values of the printed keys
   std::array<CompanyCell, 2> companies{{{.key = "exporter_trader"}, {.key = "importer_trader"}}};
   bool continues{};  ///< whether the row is a further row of its certificate
 
@@ -101,7 +100,11 @@ void CertificateRows::join(Draft& draft, Row row) {
   for (const auto marks : {&Draft::marks, &Draft::printed_marks})
     for (const auto& mark : next.*marks)
       if (mark.second != ValueMark::kAbove) (draft.*marks).insert(mark);
-  join_rows(draft.line, std::move(next.line), event_, field_sets_);
+  // The received figures of two rows add up only if the printed certificate's goods do.
+  const bool has_own_weight = next.printed.event && next.printed.filled_fields->contains("carats");
+  if (draft.printed.event)
+    join_rows(draft.printed, std::move(next.printed), *event_kind_named(kRecordEvent), false, field_sets_);
+  join_rows(draft.line, std::move(next.line), event_, has_own_weight && draft.printed.event, field_sets_);
 }
 
 ImportLine CertificateRows::finish(Draft draft) {
@@ -116,9 +119,14 @@ ImportLine CertificateRows::finish(Draft draft) {
     if (auto fault = empty_measurement_fault(input.column, line.number, reading_)) reject_line(line, *std::move(fault));
   }
   if (can_record()) {
-    printed_rows_->check_filled(*line.printed);
+    printed_rows_->check_filled(draft.printed);
     printed_rows_->share_marks(draft.marks, draft.printed_marks);
-    field_sets_.record_marks(*line.printed, std::move(draft.printed_marks));
+    field_sets_.record_marks(draft.printed, std::move(draft.printed_marks));
+    const ImportLine& printed = draft.printed;
+    line.printed =
+        std::make_shared<PrintedLine>(PrintedLine{printed.event, printed.filled_fields, printed.marks, printed.fault});
+  } else if (printed_rows_) {
+    line.printed = printed_rows_->missing_columns();
   }
   field_sets_.record_marks(line, std::move(draft.marks));
   field_sets_.record_foreign_party(line, draft.foreign_party);
@@ -182,8 +190,8 @@ void CertificateRows::read_input(const Input& input, const Row& row, RowFields& 
      : key.ends_with("name") ? company.details.name
                              : company.details.address) = std::move(cell);
   } else {
-    fields.keep_first(
-        read_value(input, std::move(cell), (input.is_printed ? fields.printed : fields.draft.line).fields, marks));
+    fields.keep_first(read_value(input, std::move(cell),
+                                 (input.is_printed ? fields.draft.printed : fields.draft.line).fields, marks));
   }
 }
 
@@ -234,7 +242,7 @@ void CertificateRows::read_companies(RowFields& fields, const std::string& desti
     const bool is_printed = is_printed_key(event_.name, key);
     cell.is_optional = is_printed && !(can_record() && key == "importer_trader");
     ResolvedCompany company = companies_.resolve(event_, std::move(cell), destination);
-    ImportLine& line = is_printed ? fields.printed : fields.draft.line;
+    ImportLine& line = is_printed ? fields.draft.printed : fields.draft.line;
     if (!company.pseudonym.empty()) line.fields[key] = company.pseudonym;
     if (company.mark) (is_printed ? fields.draft.printed_marks : fields.draft.marks).emplace(key, *company.mark);
     if (company.foreign_party != CompanyDetails()) fields.draft.foreign_party = std::move(company.foreign_party);
@@ -255,7 +263,7 @@ Result<void> CertificateRows::read_parts(const Row& row, RowFields& fields, cons
   };
   TRY_ASSIGN(PartColumns::Goods goods, parts_.goods_of(row));
   if (!goods.entries.empty()) {
-    boost::json::object& target = is_printed_key(event_.name, "hs") ? fields.printed.fields : own;
+    boost::json::object& target = is_printed_key(event_.name, "hs") ? fields.draft.printed.fields : own;
     if (!target.emplace("hs", std::move(goods.entries)).second)
       return fail(Reason::BAD_REQUEST, "hs",
                   "the row has both an HS code and figures in the columns of each code. Keep only one of the two.");
@@ -277,7 +285,7 @@ Result<void> CertificateRows::read_parts(const Row& row, RowFields& fields, cons
 /// Sets what the row states about its certificate, and the event that records a printed one.
 void CertificateRows::read_printed(RowFields& fields) {
   ImportLine& line = fields.draft.line;
-  ImportLine& printed = fields.printed;
+  ImportLine& printed = fields.draft.printed;
   if (!printed.fields.empty() && !line.fault) {
     // A default completes the certificates that must be recorded, and says nothing about the others.
     boost::json::object cells = printed.fields;
@@ -294,15 +302,12 @@ void CertificateRows::read_printed(RowFields& fields) {
         line.fault->field = std::move(key);
     }
   }
-  if (!printed_rows_) return;
-  line.printed = printed_rows_->missing_columns();
-  if (line.printed) return;
+  if (!can_record()) return;
   printed.fields.erase("exporter_trader");
   printed.fields.erase("importer");
   printed_rows_->share_fields(line, printed);
   if (line.fault) printed.fault = line.fault;
   if (!printed.fault) read_event(printed);
-  line.printed = std::make_shared<ImportLine>(std::move(printed));
   line.has_declared_weight = reading_.map.has_key("declared_carats");
 }
 

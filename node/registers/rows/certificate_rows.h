@@ -24,6 +24,7 @@ class CertificateRows {
   /// The rows of a certificate that have been read so far.
   struct Draft {
     ImportLine line;
+    ImportLine printed;  ///< the values of the printed keys, which become a cert.record if can_record()
     ValueMarks marks;
     ValueMarks printed_marks;
     CompanyDetails foreign_party;

@@ -48,7 +48,7 @@ PrintedRows::PrintedRows(const RegisterMap& map) : map_(map) {
     missing.push_back(std::string(name).append(" (").append(key).append(")"));
   }
   if (missing.empty()) return;
-  missing_columns_ = std::make_shared<ImportLine>();
+  missing_columns_ = std::make_shared<PrintedLine>();
   missing_columns_->fault =
       Error{Reason::BAD_REQUEST, first,
             absl::StrCat(std::string(kMustRecord), "the register has no column for ", absl::StrJoin(missing, ", "),

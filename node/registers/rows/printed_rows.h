@@ -16,7 +16,7 @@ class PrintedRows {
   explicit PrintedRows(const RegisterMap& map);
 
   /// Returns the line that all rows share if the register lacks a necessary column, or null. Its fault names them.
-  [[nodiscard]] const std::shared_ptr<ImportLine>& missing_columns() const { return missing_columns_; }
+  [[nodiscard]] const std::shared_ptr<PrintedLine>& missing_columns() const { return missing_columns_; }
   /// Copies the fields that the record shares with the receipt, such as the number. A received figure is also the
   /// printed one, unless the register has a column for that. REQUIRES: neither line is parsed yet.
   void share_fields(const ImportLine& receipt, ImportLine& printed) const;
@@ -27,7 +27,7 @@ class PrintedRows {
 
  private:
   const RegisterMap& map_;
-  std::shared_ptr<ImportLine> missing_columns_;
+  std::shared_ptr<PrintedLine> missing_columns_;
 };
 
 }  // namespace kimberlite::registers

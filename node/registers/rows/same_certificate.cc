@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
-#include "node/registers/mapping/column_fields.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
@@ -185,7 +184,7 @@ void list_origins(v1::CertificateIssue& first, v1::CertificateIssue& next) {
 
 }  // namespace
 
-void join_rows(ImportLine& first, ImportLine next, const EventKind& event, FilledFieldSets& field_sets) {
+void join_rows(ImportLine& first, ImportLine next, const EventKind& event, bool is_split, FilledFieldSets& field_sets) {
   first.last = next.last;
   if (first.fault) return;
   if (next.fault) {
@@ -193,11 +192,6 @@ void join_rows(ImportLine& first, ImportLine next, const EventKind& event, Fille
         "line " + std::to_string(next.number) + " (part of the same certificate): " + next.fault->message;
     return reject_line(first, *std::move(next.fault));
   }
-  // The received figures of two rows add up only if the printed certificate's goods do.
-  const bool has_printed = first.printed && first.printed->event;
-  const bool has_own_weight = has_printed && next.printed->event && next.printed->filled_fields->contains("carats");
-  if (has_printed) join_rows(*first.printed, *next.printed, *event_kind_named(kRecordEvent), field_sets);
-  const bool is_split = has_own_weight && first.printed->event;
   if (first.event->has_certificate_issue()) {
     list_origins(*first.event->mutable_certificate_issue(), *next.event->mutable_certificate_issue());
     if (first.event->certificate_issue().origins_size() > 0) first.fields["origins"] = true;

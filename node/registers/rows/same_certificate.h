@@ -10,7 +10,8 @@ namespace kimberlite::registers {
 
 /// Merges the line `next` into the line `first`: appends its list entries, and adds up carats, dollars and parcels.
 /// Sets `first.fault` if either row has an error, or if the rows are contradictory or ambiguous.
-void join_rows(ImportLine& first, ImportLine next, const EventKind& event, FilledFieldSets& field_sets);
+/// `is_split` is true for a receipt whose rows are known to hold different goods.
+void join_rows(ImportLine& first, ImportLine next, const EventKind& event, bool is_split, FilledFieldSets& field_sets);
 
 /// Sets a fault on all lines that share a certificate number. Adjacent rows with the same number are already joined, so
 /// a remaining duplicate is a typing error.

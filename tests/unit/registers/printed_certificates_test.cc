@@ -124,7 +124,7 @@ constexpr std::string_view kPrintedRegister =
 TEST(RegisterOfImports, SuppliesARecordAndAReceipt) {
   Office office = recording_office();
   EXPECT_EQ(office.read(kPrintedRegister), "[receipt.confirm AO-0000001 10.50 1200.00 2 2026-12-21]\n");
-  expect_event_fields(*office.file().lines.at(0).printed,
+  expect_event_fields(office.file().lines.at(0).printed->as_line(),
                       R"({"number":"AO-0000001","carats":"10.50","usd":"1200.00","parcels":2,"origins":["AO","NA"],)"
                       R"("hs":[{"hs":"710231","carats":"10.50","usd":"1200.00"}],"issue_date":"2026-12-13",)"
                       R"("expiry_date":"2027-02-13","seals":["S1","S2"],"importer_trader":"BW-TRADER-01"})");
@@ -152,8 +152,9 @@ TEST(RegisterOfImports, KeepsPrintedAndReceivedFiguresApart) {
             "[receipt.confirm AO-0000001 9.00 50.00 1]\n! 3 carats\n"
             "[receipt.confirm AO-0000003 9.00 50.00 1]\n");
   const std::vector<ImportLine>& lines = office.file().lines;
-  EXPECT_THAT(fields_or_fault(*lines.at(0).printed), ::testing::HasSubstr(R"("carats":"10.00","usd":"50.00")"));
-  EXPECT_EQ(fields_or_fault(*lines.at(2).printed),
+  EXPECT_THAT(fields_or_fault(lines.at(0).printed->as_line()),
+              ::testing::HasSubstr(R"("carats":"10.00","usd":"50.00")"));
+  EXPECT_EQ(fields_or_fault(lines.at(2).printed->as_line()),
             "declared_carats: the certificate must be recorded from paper, but the row does not state the weight. Copy "
             "what the printed certificate states.");
 }
@@ -163,7 +164,7 @@ TEST(RegisterOfImports, JoinsOneRowForEachHsCode) {
   EXPECT_EQ(office.read("Certificate no,Date of issue,Carats,Value,Parcels,HS code,Origin\n"
                         "AO-0000001,2026-12-13,10.00,50.00,2,710231,NA\n,,4.00,8.00,,710221,AO/NA\n"),
             "[receipt.confirm AO-0000001 14.00 58.00 2]\n+ 2 3\n");
-  expect_event_fields(*office.file().lines.at(0).printed,
+  expect_event_fields(office.file().lines.at(0).printed->as_line(),
                       R"({"number":"AO-0000001","carats":"14.00","usd":"58.00","parcels":2,"origins":["AO","NA"],)"
                       R"("hs":[{"hs":"710231","carats":"10.00","usd":"50.00"},)"
                       R"({"hs":"710221","carats":"4.00","usd":"8.00"}],"issue_date":"2026-12-13"})");
@@ -176,7 +177,7 @@ TEST(RegisterOfImports, NamesTheMissingColumnsAndAsksAboutABareDate) {
       "[receipt.confirm AO-0000001 1.00 2.00 3]\n?? columns Date (dd/mm/yyyy): unread_column\n");
   EXPECT_THAT(office.file().reading->questions.front().choices,
               ::testing::IsSupersetOf({"issue_date", "receipt_date"}));
-  EXPECT_EQ(fields_or_fault(*office.file().lines.at(0).printed),
+  EXPECT_EQ(fields_or_fault(office.file().lines.at(0).printed->as_line()),
             "issue_date: the certificate must be recorded from paper, but the register has no column for the date of "
             "issue (issue_date), the HS code (hs). Add what is missing, or assign an ignored column to the field.");
 }

@@ -28,8 +28,10 @@ std::string only_certificate(const std::string& text) {
 const std::string kTwoSources = "reexport|30.50|900.00|1|710231 30.50 900.00|AO-0000123 10.50, AO-0000124 20.00|";
 
 TEST(Reexports, ListTheirSourcesInOneCell) {
-  const std::string begin = "Register of re-exports\nKPC No.,Carats,Value,Parcels,HS code,Import KPC No.\nBW-0000001,30.50,900,1,710231,";
-  for (const char* cell : {"AO-0000123:10.50; AO-0000124:20", "AO-0000123 (10.50 ct), AO-0000124 (20 ct)", "AO 0000123 (10,50)\nAO-0000124 = 20"})
+  const std::string begin =
+      "Register of re-exports\nKPC No.,Carats,Value,Parcels,HS code,Import KPC No.\nBW-0000001,30.50,900,1,710231,";
+  for (const char* cell : {"AO-0000123:10.50; AO-0000124:20", "AO-0000123 (10.50 ct), AO-0000124 (20 ct)",
+                           "AO 0000123 (10,50)\nAO-0000124 = 20"})
     EXPECT_EQ(only_certificate(begin + '"' + cell + "\"\n"), kTwoSources);
   EXPECT_EQ(only_certificate(begin + "AO-0000123\n"), "reexport|30.50|900.00|1|710231 30.50 900.00|AO-0000123 30.50|");
   EXPECT_EQ(only_certificate(begin + "AO-0000123 (part)\n"), "! 3 sources[0].carats\n");
@@ -49,13 +51,16 @@ TEST(Reexports, HaveOneRowForEachSource) {
 
 TEST(Reexports, TakeTheirWeightAndOriginsFromTheRowsOfTheirSources) {
   EXPECT_EQ(only_certificate("KPC No.,Value,Parcels,HS code,Import KPC No.,Carats drawn,Origin\n"
-                             "BW-0000001,900,1,710231,AO-0000123,10.50,Russia\n,,,,AO-0000124,20,Angola\n"), kTwoSources + "AO, RU|");
+                             "BW-0000001,900,1,710231,AO-0000123,10.50,Russia\n,,,,AO-0000124,20,Angola\n"),
+            kTwoSources + "AO, RU|");
 }
 
 TEST(Reexports, NameTheirBasisInTheConsolesLanguages) {
-  for (const std::string word : {"Réexportation", "Re\u0301exportation", "Reexportação", "Реэкспорт", "再出口", "إعادة تصدير"})
+  for (const std::string word :
+       {"Réexportation", "Re\u0301exportation", "Reexportação", "Реэкспорт", "再出口", "إعادة تصدير"})
     EXPECT_EQ(only_certificate("KPC No.,Basis\nBW-0000001," + word), "reexport|");
-  for (const std::string word : {"Production nationale", "Produção própria", "Собственная добыча", "自产", "إنتاج محلي"})
+  for (const std::string word :
+       {"Production nationale", "Produção própria", "Собственная добыча", "自产", "إنتاج محلي"})
     EXPECT_EQ(only_certificate("KPC No.,Basis\nBW-0000001," + word), "production|");
   EXPECT_EQ(only_certificate("KPC No.,Basis\nBW-0000001,RX"), "! 2 basis\n? values RX: unknown_choice\n");
 }
@@ -68,9 +73,11 @@ TEST(MixedGoods, HaveSeveralColumnsOfOrigins) {
 }
 
 TEST(MixedGoods, HaveAPairOfColumnsForEachHsCode) {
-  for (const std::string head : {"KPC No.,Parcels,7102.10 ct,7102.10 US$,Carats HS 710221,Value HS 710221,7102.31 weight,7102.31 USD\n",
-                                 "KPC No.,Parcels,7102.1,,7102.21,,7102.31,\n,,Carats,Value,Carats,Value,Carats,Value\n"}) {
-    EXPECT_EQ(only_certificate(head + "BW-0000001,2,1.50,10,-,-,2,300\n"), "production|3.50|310.00|2|710210 1.50 10.00, 710231 2.00 300.00|");
+  for (const std::string head :
+       {"KPC No.,Parcels,7102.10 ct,7102.10 US$,Carats HS 710221,Value HS 710221,7102.31 weight,7102.31 USD\n",
+        "KPC No.,Parcels,7102.1,,7102.21,,7102.31,\n,,Carats,Value,Carats,Value,Carats,Value\n"}) {
+    EXPECT_EQ(only_certificate(head + "BW-0000001,2,1.50,10,-,-,2,300\n"),
+              "production|3.50|310.00|2|710210 1.50 10.00, 710231 2.00 300.00|");
     EXPECT_THAT(only_certificate(head + "BW-0000001,2,1.50,,,,2,300\n"), testing::EndsWith(" usd_710210\n"));
   }
 }
