@@ -32,12 +32,14 @@ constexpr std::string_view kOpenMark = "? ";
 class FailedSheet {
  public:
   FailedSheet(PreparedSheet& sheet, const ImportFile& file, const Problems& problems)
-      : table_(sheet.table), reading_(sheet.reading), columns_(sheet.table, sheet.reading), problems_(problems) {
+      : table_(sheet.table),
+        reading_(sheet.reading),
+        columns_(sheet.table, sheet.reading),
+        problems_(problems),
+        incomplete_(file.reading->incomplete) {
     for (const auto& [first, further] : file.reading->joined)
       for (const std::uint64_t line : further) first_lines_[line] = first;
     for (const SkippedRow& row : file.reading->skipped) skipped_.insert(row.line);
-    for (const ImportLine& line : file.lines)
-      if (line.fault && line.fault->field == kHiddenRows) partly_hidden_.insert(line.number);
   }
 
   std::string write() {
@@ -87,8 +89,8 @@ class FailedSheet {
       else if (is_read && can_sum(columns_.all()[at].field) &&
                (is_shared_with_above(index, at) || is_shared_with_above(index + 1, at)))
         cell.insert(0, kOpenMark);
-      if (at == columns_.number() && partly_hidden_.contains(row.line))
-        cell.insert(0, std::string(kOpenMark) + "partly hidden ");
+      if (at == columns_.number() && incomplete_.contains(row.line))
+        cell.insert(0, std::string(kOpenMark) + "incomplete ");
       cells[at] = std::move(cell);
     }
     if (has_failed) rows_.emplace_back(&row, std::move(cells));
@@ -125,9 +127,10 @@ class FailedSheet {
   SheetReading& reading_;
   RegisterColumns columns_;
   const Problems& problems_;
+  const std::set<std::uint64_t>& incomplete_;
   std::map<std::uint64_t, std::uint64_t> first_lines_;  ///< for each further row of an event, the event's first line
   std::set<std::uint64_t> skipped_;
-  std::set<std::uint64_t> partly_hidden_;  ///< first lines of the certificates whose hidden rows the new file lacks
+
   std::vector<std::pair<const Row*, std::vector<std::string>>> rows_;
 };
 

@@ -75,6 +75,7 @@ struct SheetReading {
   std::vector<SkippedRow> skipped;
   /// For each event that several rows make up: the line number of its first row, and those of its other rows.
   std::map<std::uint64_t, std::vector<std::uint64_t>> joined;
+  std::set<std::uint64_t> incomplete;  ///< first lines of the certificates that failed because a row may be missing
   std::vector<ListedText> texts;
   std::set<std::string> notices;
   Totals totals;

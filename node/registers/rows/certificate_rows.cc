@@ -9,6 +9,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "node/registers/mapping/column_fields.h"
+#include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/event_sheet.h"
 #include "node/registers/rows/origin_cells.h"
@@ -17,6 +18,7 @@
 #include "node/registers/rows/stated_details.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
+#include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"
 #include "proto/text/event_countries.h"
 #include "proto/text/event_json.h"
@@ -169,6 +171,11 @@ void CertificateRows::read_input(const Input& input, const Row& row, RowFields& 
     const std::string more = columns_.value_or_above(row, at);
     // A dash says that there is no further origin, or no source.
     if (more.empty() || (more == "-" && (!cell.empty() || key == kSourcesKey))) continue;
+    if (key == kOriginKey && !cell.empty() && normalized_words(more) == "n a") continue;
+    if (key == kOriginKey && cell.size() > 2 && cell != to_upper_ascii(cell) && to_upper_ascii(more) == "NA")
+      fields.keep_first(Error{Reason::FIELD_OUT_OF_RANGE, key,
+                              "beside a full name, \"NA\" may mean Namibia or \"not applicable\". Write Namibia, or "
+                              "leave the cell empty."});
     cell.append(cell.empty() ? "" : "\n").append(more);
     if (const auto mark = columns_.mark_of(row, at)) marks.emplace(input.name, *mark);
   }

@@ -21,6 +21,7 @@
 #include "node/registers/rows/same_certificate.h"
 #include "node/registers/sheet/side_text.h"
 #include "proto/base/decimal.h"
+#include "proto/base/digits.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
 
@@ -28,6 +29,13 @@ namespace kimberlite::registers {
 namespace {
 
 using google::protobuf::FieldDescriptor;
+
+constexpr std::string_view kPartlyHidden = "another row with this certificate is hidden. Show that row, or delete it.";
+constexpr std::string_view kPartlyCancelled =
+    "a further row of this certificate is marked as cancelled or detained. Mark its first row too, or delete the "
+    "further row if its goods are not on the certificate.";
+constexpr std::string_view kMayBeContinued =
+    "the next row has words instead of a number, so it may belong to this certificate. Enter its certificate number.";
 
 /// Returns true if the event occurs at most once per certificate. Notes and events with an `id` field may repeat.
 bool occurs_once(const EventKind& event) {
@@ -166,14 +174,18 @@ class RegisterReader {
     // In a file of failed rows, the first row of each certificate has its error.
     const bool continues = (kind == RowKind::kContinued || (!number.empty() && number == last_number_)) &&
                            cell_text(row, problem_column_).empty();
-    // A cancelled number may be followed by a valid row with the same number, unless both rows share one cell.
-    const bool follows_cancelled =
-        above_ == Above::kCancelled && continues && (number.empty() || row.is_merged(columns_.number()));
+    // A spoilt form may be followed by a valid row with the same number, unless both rows share one cell.
+    const bool follows_cancelled = above_ == Above::kCancelled && continues &&
+                                   (number.empty() || row.is_merged(columns_.number()) ||
+                                    (event_.name != kIssueEvent && skip_reason_ != kHiddenRows && !was_struck_));
     if (const auto why = follows_cancelled ? skip_reason_ : reason_to_skip(row, columns_, reading_); !why.empty()) {
       sums_.add(row, false);
       if (!continues) begin(Above::kCancelled, std::move(number));
-      if (above_ == Above::kCertificate && why == kHiddenRows) reject_as_partly_hidden();
+      if (above_ == Above::kCertificate && why == kHiddenRows) reject_as_incomplete(kPartlyHidden);
+      if (above_ == Above::kCertificate && why != kHiddenRows && !row.struck && occurs_once(event_))
+        reject_as_incomplete(kPartlyCancelled);
       skip_reason_ = why;
+      was_struck_ = row.struck;
       const bool cancels_number = why == "cancelled" && !continues && event_.name == kIssueEvent;
       return reading_.skipped.push_back({row.line, why, cancels_number ? last_number_ : std::string()});
     }
@@ -189,16 +201,19 @@ class RegisterReader {
     if (continues && above_ == Above::kCertificate && occurs_once(event_) && (!number.empty() || may_join(row)))
       return join(std::move(row));
     if (kind == RowKind::kCertificate) ask_about_empty_cells(row);
+    if (above_ == Above::kCertificate && !draft_->line.fault && kind == RowKind::kCertificate && number.empty() &&
+        std::ranges::none_of(cell_text(row, columns_.number()), is_decimal_digit))
+      reject_as_incomplete(kMayBeContinued);
     const bool follows_hidden = continues && above_ == Above::kCancelled && skip_reason_ == kHiddenRows;
     begin(Above::kCertificate, std::move(number));
     add(std::move(row));
-    if (follows_hidden) reject_as_partly_hidden();
+    if (follows_hidden) reject_as_incomplete(kPartlyHidden);
   }
 
-  /// A filter can hide some goods or sources of a certificate, which must not be signed without them.
-  void reject_as_partly_hidden() {
-    reject_line(draft_->line, {Reason::BAD_REQUEST, std::string(kHiddenRows),
-                               "another row with this certificate is hidden. Show that row, or delete it."});
+  /// A certificate must not be signed without some of its goods or sources.
+  void reject_as_incomplete(std::string_view cause) {
+    reading_.incomplete.insert(draft_->line.number);
+    reject_line(draft_->line, {Reason::BAD_REQUEST, "row", std::string(cause)});
   }
 
   void begin(Above kind, std::string number) {
@@ -293,6 +308,7 @@ class RegisterReader {
   std::vector<bool> has_values_;  ///< for each column, whether a certificate so far had a value in it
   Above above_ = Above::kNothing;
   std::string last_number_;
+  bool was_struck_{};  ///< whether that row was struck through, as a clerk does before writing it again
   bool has_rows_{};
   /// the weight in the first row of the last certificate, less that of its further rows; -1 once they exceed it
   std::int64_t unmatched_weight_{};

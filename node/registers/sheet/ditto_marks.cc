@@ -15,8 +15,9 @@ namespace kimberlite::registers {
 bool is_ditto_mark(std::string_view cell) {
   constexpr std::size_t kBytesMax = 16;
   constexpr std::array<std::string_view, 8> kSigns{"\"", "''", "-\"-", ",,", "\u201C", "\u201D", "\u00BB", "\u3003"};
-  // In capitals, "DO" is a country's code.
-  if (cell.empty() || cell.size() > kBytesMax || cell == "DO" || std::ranges::any_of(cell, is_decimal_digit))
+  // In capitals, "DO" and "ID" are countries' codes.
+  if (cell.empty() || cell.size() > kBytesMax || cell == "DO" || cell == "ID" ||
+      std::ranges::any_of(cell, is_decimal_digit))
     return false;
   return std::ranges::count(kSigns, trimmed(cell)) > 0 || is_word(Word::kDitto, cell);
 }
@@ -25,7 +26,7 @@ void resolve_ditto_marks(Table& table, const SheetReading& reading) {
   const std::vector<std::string> labels = column_labels(table.names);
   for (std::size_t column = 0; column < labels.size(); ++column) {
     const std::string key = reading.key_of_column(labels[column]);
-    if (key.empty() || key == kNumberKey || is_amount_key(key) || key.ends_with("parcels")) continue;
+    if (key.empty() || is_amount_key(key) || key.ends_with("parcels")) continue;
     const Row* above = nullptr;
     for (Row& row : table.rows) {
       if (column >= row.cells.size() || row.cells[column].empty()) continue;

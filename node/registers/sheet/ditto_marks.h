@@ -11,7 +11,7 @@ namespace kimberlite::registers {
 bool is_ditto_mark(std::string_view cell);
 
 /// Replaces the ditto marks in mapped columns, and records that in `table.completed`. A mark stays, and so fails its
-/// row, if it stands for a number or an amount, or has nothing above it.
+/// row, if it stands for an amount or a count, or has nothing above it.
 void resolve_ditto_marks(Table& table, const SheetReading& reading);
 
 }  // namespace kimberlite::registers

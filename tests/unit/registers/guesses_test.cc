@@ -85,11 +85,25 @@ TEST(HiddenRows, AreAskedAboutAndNeverSplitACertificate) {
   Office office;
   EXPECT_THAT(office.read(book), HasSubstr("?? rows hidden: hidden_rows"));
   office.answer("rows", "hidden", "skip");
-  EXPECT_EQ(office.read(book), "! 3 hidden\n! 6 hidden\n- 2 hidden\n- 4 hidden\n- 5 hidden\n");
+  EXPECT_EQ(office.read(book), "! 3 row\n! 6 row\n- 2 hidden\n- 4 hidden\n- 5 hidden\n");
   EXPECT_EQ(office.read(office.failed()), "! 2 number\n! 3 number\n");
   office.answer("rows", "hidden", "import");
   office.read(book);
   EXPECT_EQ(office.file().reading->totals.sums.at("carats"), 1500);
+}
+
+TEST(ACertificate, IsNeverSignedWithoutOneOfItsRows) {
+  const std::string head = "KPC No.,Date of issue,Carats,Value,Parcels,HS code,Origin,Detained\n";
+  const std::string first = head + "AO-0000001,2026-12-01,100,5000,1,710231,Russia,";
+  Office office;
+  office.options.rules_version = 4;
+  EXPECT_EQ(office.read(first + "\ndo,do,50,900,,710221,id.,\n"),
+            "[receipt.confirm AO-0000001 150.00 5900.00 1]\n+ 2 3\n");
+  EXPECT_THAT(office.file().lines.at(0).stated, testing::Not(HasSubstr("ID"))) << "idem is not Indonesia";
+  EXPECT_THAT(office.read(first + "\ncontd,do,50,900,,710221,Angola,\n"), testing::StartsWith("! 2 row\n! 3 number\n"));
+  EXPECT_EQ(office.read(first + "\n,,50,900,,710221,Angola,Yes\n"), "! 2 row\n- 3 cancelled\n");
+  EXPECT_EQ(office.read(first + "Yes\nAO-0000001,2026-12-01,50,900,1,710221,Angola,\n"),
+            "- 2 cancelled\n- 3 cancelled\n");
 }
 
 TEST(OtherDollars, AreAskedAbout) {

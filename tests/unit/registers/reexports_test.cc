@@ -69,7 +69,8 @@ TEST(MixedGoods, HaveSeveralColumnsOfOrigins) {
   const std::string begin = "KPC No.,Origin,Origin 2,Third origin\nBW-0000001,Botswana,";
   EXPECT_EQ(only_certificate(begin + "Russia,Angola"), "production|AO, BW, RU|");
   EXPECT_EQ(only_certificate(begin + "mixed,"), "production|BW|true|");
-  EXPECT_EQ(only_certificate(begin + "-,"), "production|BW|");
+  EXPECT_EQ(only_certificate(begin + "-,N/A"), "production|BW|");
+  EXPECT_EQ(only_certificate(begin + "NA,"), "! 2 origin\n");
 }
 
 TEST(MixedGoods, HaveAPairOfColumnsForEachHsCode) {
