@@ -64,7 +64,7 @@ std::optional<std::string> CompanyCells::answer_about(const std::string& text) {
   const std::string answer(answer_in(reading_.map.values, text));
   if (answer.empty() && !reading_.map.values.contains(text)) return std::nullopt;
   if (answer.empty() || answer == kNoValue) return "";
-  const std::string code = code_of_text(answer);
+  std::string code = code_of_text(answer);
   const bool is_code = is_numbered_code(code) && (code == text || !search_key(code).contains(search_key(text)));
   if (is_code || is_pseudonym(code)) return code;
   refused_answers_[text] = answer;
@@ -124,7 +124,7 @@ std::optional<Error> CompanyCells::name_in_causes(const boost::json::object& fie
     if (is_new) known->second = !companies().empty() && std::ranges::any_of(pseudonyms_ | std::views::keys, is_in_text);
     if (known->second || std::ranges::any_of(names, is_in_text, search_key))
       return Error{Reason::BAD_REQUEST, field.key(),
-                   "the reason names a company, and it would stay on the ledger for good. Write \"the importer\" or "
+                   "the reason names a company, and it would stay on the ledger permanently. Write \"the importer\" or "
                    "\"the exporter\" instead."};
   }
   return std::nullopt;

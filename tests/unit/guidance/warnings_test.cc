@@ -170,7 +170,7 @@ TEST(Warnings, FlagMistypedTerritoriesInEveryKindOfEvent) {
                            warnings);
     return warnings;
   };
-  const std::pair<const char*, bool> kEventsAndWhetherMined[] = {
+  const std::pair<const char*, bool> events_and_whether_mined[] = {
       {R"({"action":"cert.issue","origin":"@"})", true},
       {R"({"action":"cert.record","origins":["AO","@"]})", true},
       {R"({"action":"participant.admit","code":"KE","stock":[{"origin":"KE"},{"origin":"@"}]})", true},
@@ -178,7 +178,7 @@ TEST(Warnings, FlagMistypedTerritoriesInEveryKindOfEvent) {
       {R"({"action":"measure.impose","target":"@"})", false},
       {R"({"action":"motion.open","event":{"action":"measure.impose","target":"@"}})", false},
       {R"({"action":"stats.trade","exports_to":[{"partner":"@"},{"partner":"@"}]})", false}};
-  for (const auto& entry : kEventsAndWhetherMined) {
+  for (const auto& entry : events_and_whether_mined) {
     SCOPED_TRACE(entry.first);
     const auto with = [&](const char* code) { return names(warned(absl::StrReplaceAll(entry.first, {{"@", code}}))); };
     EXPECT_EQ(with("XQ"), "unknown_country");
