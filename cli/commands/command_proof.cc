@@ -331,10 +331,14 @@ ExitCode verify(const Context& context, const VerifyOptions& options) {
   const std::string genesis_file = options.genesis.empty() ? home_genesis_file(context).string() : options.genesis;
   const auto genesis = load_genesis(genesis_file);
   if (const std::string wrong = describe_wrong_file(*bytes, FileKind::kProof); !wrong.empty()) {
-    // The exit code is the one that any other file gets with these options.
-    if (genesis && options.fingerprint.empty())
-      return report_invalid_proof(context, options.file, {Reason::MALFORMED, "", wrong});
-    return context.report(Error{Reason::MALFORMED, options.file, wrong}, ExitCode::kUsage);
+    // The reason and the exit code are those that any other file gets with these options.
+    if (!options.fingerprint.empty() || !genesis)
+      return context.report(
+          Error{options.fingerprint.empty() ? genesis.error().reason : Reason::BAD_REQUEST, options.file, wrong},
+          ExitCode::kUsage);
+    const auto original = restore_binary_file(*bytes, "");
+    const auto proven = original ? verify_state_proof(*original, *genesis) : std::unexpected(original.error());
+    if (!proven) return report_invalid_proof(context, options.file, {proven.error().reason, "", wrong});
   }
   if (!options.fingerprint.empty())
     return context.report(

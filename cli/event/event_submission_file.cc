@@ -19,13 +19,14 @@ Result<EnvelopePtr> read_transaction_file(const std::string& file, const Digest&
         Reason::BAD_REQUEST, "EVENT",
         "this is neither a JSON object nor an existing file. Give an event in JSON, or a file that --save wrote.");
   TRY(content);
-  TRY(check_file_kind(*content, FileKind::kTransaction, file));
-  TRY_ASSIGN(const auto bytes, restore_binary_file(*std::move(content), file));
+  TRY_ASSIGN(const auto bytes,
+             explain_wrong_file(restore_binary_file(*content, file), *content, FileKind::kTransaction, file));
   auto envelope = open_envelope(bytes, chain_id);
   if (envelope) return envelope;
-  return fail(envelope.error().reason, file,
-              "this is not a valid transaction file of this network (" + envelope.error().message +
-                  "). Sign the event again with --save, in a home folder with this network's genesis.json.");
+  envelope = fail(envelope.error().reason, file,
+                  "this is not a valid transaction file of this network (" + envelope.error().message +
+                      "). Sign the event again with --save, in a home folder with this network's genesis.json.");
+  return explain_wrong_file(std::move(envelope), *content, FileKind::kTransaction, file);
 }
 
 }  // namespace

@@ -219,6 +219,11 @@ class ConfidentialValues : public testing::Test {
     const auto dry_run = [&](const Client& signer, const json::object& event) {
       json::object entry = complete("BW", client, signer, event);
       const bool is_repeated = entry.contains("seed") && text_at(entry, "seed") == seeds_.front();
+      // The bytes are as random as the event, and must hold nothing else.
+      if (entry.contains("bytes")) {
+        EXPECT_EQ(text_at(entry, "bytes"), to_hex(event_from_json(entry.at("event").as_object())->SerializeAsString()));
+        entry["bytes"] = true;
+      }
       for (const char* key : {"event", "plaintext", "seed"}) entry.erase(key);
       return json::serialize(entry) + (is_repeated ? " with the declared value" : "");
     };
