@@ -18,7 +18,7 @@ inline constexpr std::uint32_t kFirstRulesVersion = 1;
 inline constexpr std::uint32_t kDefaultRulesVersion = 2;
 /// The newest version in this release. Call ledger::newest_supported_rules_version() to read it: tests replace that
 /// function to simulate the next release.
-inline constexpr std::uint32_t kNewestRulesVersion = 4;
+inline constexpr std::uint32_t kNewestRulesVersion = 5;
 
 /// A behaviour that one rules version introduced and all later versions keep.
 enum class RulesFeature : std::uint8_t {
@@ -255,6 +255,16 @@ enum class RulesFeature : std::uint8_t {
   kOriginSets,
   /// A production or purchase note has the weight limit of a certificate, so that sums of notes cannot overflow.
   kNoteWeightLimit,
+
+  // Version 5: corrections.
+  /// A party can undo and amend its entries. The earlier events for corrections wait for the same signatures.
+  kCorrections,
+  /// With a reason, a receipt, or the shipment of a corrected certificate, can state its date however early it is.
+  kTrueDatesAtAnyTime,
+  /// A re-export can declare further origins besides those of its sources.
+  kFurtherOrigins,
+  /// `receipt.supplement` must pass the importer's bans.
+  kSupplementPassesBans,
 };
 
 /// One row of the feature table.
@@ -351,6 +361,10 @@ inline constexpr auto kRulesFeatures = std::to_array<RulesFeatureRow>({
     {RulesFeature::kUnconnectedParticipants, "unconnected_participants", 4},
     {RulesFeature::kOriginSets, "origin_sets", 4},
     {RulesFeature::kNoteWeightLimit, "note_weight_limit", 4},
+    {RulesFeature::kCorrections, "corrections", 5},
+    {RulesFeature::kTrueDatesAtAnyTime, "true_dates_at_any_time", 5},
+    {RulesFeature::kFurtherOrigins, "further_origins", 5},
+    {RulesFeature::kSupplementPassesBans, "supplement_passes_bans", 5},
 });
 
 static_assert(

@@ -8,6 +8,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/corrections/advice.h"
 #include "node/ledger/legacy/handlers.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/lookups/key_proofs.h"
@@ -92,7 +93,10 @@ Result<void> apply_event(Context& context, const EventContent& event) {
   // A delegate passes check_signer() only if the schema lists delegates.
   context.delegate_acts_as_root =
       context.has(RulesFeature::kDelegatesDoClericalWork) && context.signer.kind() == v1::KEY_KIND_DELEGATE;
-  TRY(run_handler(context, event, nullptr));
+  if (Result<void> applied = run_handler(context, event, nullptr); !applied) {
+    if (context.has(RulesFeature::kCorrections)) advise_correction(context, event, applied.error());
+    return applied;
+  }
   return context.has(RulesFeature::kEveryKeyProvesPossession) ? check_key_proofs(context, *event.message)
                                                               : Result<void>();
 }

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
@@ -53,18 +54,21 @@ Error refine_signer_error(const Transaction& transaction, const v1::Envelope& en
 }
 
 /// Returns true for events that one party can repeat on its own, in a record that other parties also need to write.
-bool is_repeatable(const v1::Event& event) {
+bool is_repeatable(const v1::Event& event, std::uint32_t version) {
   const bool self_suspension =
       event.has_measure_impose() && event.measure_impose().kind() == v1::MEASURE_KIND_SELF_SUSPENSION;
-  return event.has_certificate_correct() || event.has_receipt_supplement() || self_suspension ||
-         event_name(event) == "receipt.withdraw";
+  const bool corrects_in_place = !has_feature(version, RulesFeature::kCorrections) &&
+                                 (event.has_certificate_correct() || event_name(event) == "receipt.withdraw");
+  return event.has_receipt_supplement() || self_suspension || corrects_in_place;
 }
 
-Result<void> check_sizes(const v1::Envelope& envelope, const StateChanges& changes) {
-  const bool repeatable = std::ranges::any_of(envelope.events(), is_repeatable);
+Result<void> check_sizes(const v1::Envelope& envelope, const StateChanges& changes, std::uint32_t version) {
+  const bool repeatable =
+      std::ranges::any_of(envelope.events(), [&](const v1::Event& event) { return is_repeatable(event, version); });
   const std::size_t bytes_max = repeatable ? kRepeatedRecordBytesMax : kRecordBytesMax;
+  // A correction has its own limit, which applies when it is proposed, so that its lapsing never blocks a step.
   for (const auto& [key, value] : changes)
-    if (value.size() > bytes_max)
+    if (value.size() > bytes_max && !key.starts_with(key_of<v1::CorrectionRecord>()))
       return fail(Reason::RECORD_FULL, key,
                   concat({"the record would grow to ", std::to_string(value.size()),
                           " bytes, but the limit for these events is ", std::to_string(bytes_max), " bytes"}));
@@ -195,7 +199,7 @@ std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const B
   complete_departures(context);
   const std::uint64_t work_bytes = transaction.work_bytes();
   StateChanges changes = std::move(transaction).take_changes();
-  if (Result<void> fit = check_sizes(content, changes); !fit) {
+  if (Result<void> fit = check_sizes(content, changes, version); !fit) {
     Error& error = fit.error();
     return std::unexpected(Refusal{error.reason, 0, std::move(error.field), std::move(error.message), work_bytes});
   }

@@ -32,6 +32,7 @@
   SUBJECT(kContacts)                 \
   SUBJECT(kDocuments)                \
   SUBJECT(kRecording)                \
+  SUBJECT(kCorrections)              \
   SUBJECT(kCertificates)
 
 namespace kimberlite::ledger {

@@ -421,6 +421,10 @@ std::string_view describe_default(const FieldDescriptor& field) {
                      field_option(field).form() == v1::FieldOption::TECHNICAL_NUMBER
                  ? "as recorded on the ledger"
                  : "as on the certificate";
+    case v1::FieldOption::AS_RECEIVED:
+      return "as on the receipt";
+    case v1::FieldOption::NEXT_REVISION:
+      return "the next revision";
     case v1::FieldOption::OFFICE_DAY:
       return "today";
     case v1::FieldOption::VALIDITY:

@@ -1,13 +1,13 @@
+#include "node/ledger/certificate/correct.h"
+
 #include <cstdint>
 #include <string>
 
 #include "kimberlite/v1/event.pb.h"
-#include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/confidentiality.h"
-#include "node/ledger/values/encrypted_values.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::ledger {
@@ -19,8 +19,8 @@ bool within_percent(std::int64_t corrected, std::int64_t declared, std::int32_t 
   return !exceeds_tolerance(corrected, declared, basis_points) && !below_tolerance(corrected, declared, basis_points);
 }
 
-/// Returns the weight to which the percentage limit on corrections applies. That is the weight first declared or, under
-/// old rules versions, the latest weight.
+}  // namespace
+
 std::int64_t correction_base_weight(const Context& context, const v1::CertificateRecord& certificate) {
   const bool corrected =
       context.has(RulesFeature::kCorrectionLimitFromFirstWeight) && certificate.first_weight_centicarats() != 0;
@@ -35,39 +35,29 @@ Result<void> check_correction(const Context& context, const v1::CertificateRecor
         Reason::CORRECTION_NOT_ALLOWED, "number",
         "the importer recorded this certificate from paper. Ask the importing office to amend its record (event "
         "cert.amend_record), or contest it (event cert.contest).");
+  const bool has_other_way = context.has(RulesFeature::kCorrections);
+  constexpr const char* kOtherWay = "To make this correction, change the details (event correct.certificate).";
   if (certificate.basis() != v1::BASIS_PRODUCTION)
     return fail(Reason::CORRECTION_NOT_ALLOWED, "number",
-                "the certificate is a re-export, and only certificates for production (diamonds mined in the "
-                "exporter's territory) can be corrected. If the figures on a re-export are wrong, the importing office "
-                "must refuse the goods and return them.");
+                concat({"the certificate is a re-export, and this event corrects only certificates for production "
+                        "(diamonds mined in the exporter's territory). ",
+                        has_other_way ? kOtherWay
+                                      : "If the figures on a re-export are wrong, the importing office must refuse the "
+                                        "goods and return them."}));
   const std::int32_t percent = context.network.parameters().correction_percent();
   const std::int64_t declared = correction_base_weight(context, certificate);
   if (event.weight_centicarats() <= 0 || !within_percent(event.weight_centicarats(), declared, percent))
-    return fail(Reason::CORRECTION_TOO_LARGE, "weight_centicarats",
-                concat({"the corrected weight must be within ", std::to_string(percent), "% of ",
-                        format_hundredths(declared), " ct, but is ", format_hundredths(event.weight_centicarats()),
-                        " ct. Check the weight. If the difference really is this large, the importing office must ",
-                        "refuse the goods."}));
+    return fail(
+        Reason::CORRECTION_TOO_LARGE, "weight_centicarats",
+        concat({"the corrected weight must be within ", std::to_string(percent), "% of ", format_hundredths(declared),
+                " ct, but is ", format_hundredths(event.weight_centicarats()), " ct. Check the weight. ",
+                has_other_way
+                    ? kOtherWay
+                    : "If the difference really is this large, the importing office must refuse the goods."}));
   TRY(require_weight(event.weight_centicarats()));
   if (!has_confidential_values(context)) TRY(require_value(event.value_cents()));
   TRY(require_line_amounts(context, event.hs_lines()));
   return require_lines_add_up(event.hs_lines(), event.weight_centicarats(), event.value_cents());
-}
-
-}  // namespace
-
-Result<void> apply(Context& context, const v1::CertificateCorrect& event) {
-  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_exporter(context, event.number()));
-  TRY(check_correction(context, certificate, event));
-
-  if (context.has(RulesFeature::kCorrectionLimitFromFirstWeight))
-    certificate.set_first_weight_centicarats(correction_base_weight(context, certificate));
-  certificate.set_weight_centicarats(event.weight_centicarats());
-  certificate.set_value_cents(event.value_cents());
-  *certificate.mutable_hs_lines() = event.hs_lines();
-  TRY(declare_value(context, certificate, event.number(), event.encrypted_value()));
-  store_certificate(context, certificate, event.cause());
-  return {};
 }
 
 }  // namespace kimberlite::ledger

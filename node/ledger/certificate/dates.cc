@@ -20,6 +20,10 @@ std::int32_t late_entry_days(const Context& context, std::int32_t issue_day) {
   const bool is_history = context.has(RulesFeature::kCertificatesFromBeforeJoining) &&
                           issue_day < day_of(joined_ledger_at(context, context.signer.party()));
   if (is_history) return std::max(today(context) - std::max(issue_day, 0), 0);
+  return late_entry_period(context);
+}
+
+std::int32_t late_entry_period(const Context& context) {
   const v1::Parameters& parameters = context.network.parameters();
   return parameters.has_late_entry_days() ? parameters.late_entry_days() : kLateEntryDaysDefault;
 }
@@ -70,10 +74,14 @@ Result<std::int32_t> local_day(const Context& context, const StatedDay& stated, 
   if (!stated.has_late_cause)
     return refuse(concat({" is before the ledger's date, ", format_date(ledger_day),
                           ". Correct the date, or give the reason for the delay (late_cause)."}));
+  if (stated.may_be_any_age && context.has(RulesFeature::kTrueDatesAtAnyTime)) return stated.day;
   const std::int32_t late_days = late_entry_days(context, stated.day);
   if (stated.day >= ledger_day - late_days) return stated.day;
-  return refuse(concat({" is more than ", std::to_string(late_days), " days before the ledger's date, ",
-                        format_date(ledger_day), ". Check the date, or omit it to use today's."}));
+  return refuse(
+      concat({" is more than ", std::to_string(late_days), " days before the ledger's date, ", format_date(ledger_day),
+              context.has(RulesFeature::kCorrections)
+                  ? ". If the date is right, enter it as a correction (event correct.certificate)."
+                  : ". Check the date, or omit it to use today's."}));
 }
 
 Result<void> require_allowed_on_day(const Context& context, std::int32_t day, std::string_view field,

@@ -23,6 +23,8 @@ std::int32_t today(const Context& context);
 Result<void> require_dates(const Context& context, std::int32_t issue_day, std::int32_t expiry_day,
                            std::int32_t late_days = 0);
 
+/// Returns the network's period for late entries, in days.
+std::int32_t late_entry_period(const Context& context);
 /// Returns how many days after its issue a certificate may still be entered, for example after an outage. There is no
 /// limit for a certificate that was issued before the signer's participant joined the ledger.
 std::int32_t late_entry_days(const Context& context, std::int32_t issue_day);
@@ -32,6 +34,7 @@ struct StatedDay {
   std::int32_t day{};  ///< 0 if the event states none.
   bool has_late_cause{};
   std::string_view field;
+  bool may_be_any_age{};  ///< True if a date with a cause may lie before the period for late entries.
 };
 
 /// Returns the stated date or, if there is none, the later of today and `earliest_day`. Fails with BAD_DATES if the

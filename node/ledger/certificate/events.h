@@ -16,7 +16,6 @@
 namespace kimberlite::v1 {
 class CertificateArrive;
 class CertificateCoapprove;
-class CertificateCorrect;
 class CertificateExpire;
 class CertificateIssue;
 class CertificateLost;
@@ -60,10 +59,6 @@ Result<void> apply(Context& context, const v1::CertificateExpire& event);
 Result<void> apply(Context& context, const v1::CertificateShip& event);
 /// Handles `cert.arrive`. Fails with WRONG_STATE unless the certificate is shipped or lost.
 Result<void> apply(Context& context, const v1::CertificateArrive& event);
-/// Handles `cert.correct`, by which the exporter corrects the declared amounts. Fails with WRONG_STATE,
-/// CORRECTION_NOT_ALLOWED (a re-export or a recorded certificate), CORRECTION_TOO_LARGE, BAD_AMOUNT, HS_NOT_ROUGH or
-/// HS_SUM_MISMATCH.
-Result<void> apply(Context& context, const v1::CertificateCorrect& event);
 /// Handles `cert.lost` from the exporter or the importer. Fails with SIGNER_NOT_AUTHORISED or WRONG_STATE.
 Result<void> apply(Context& context, const v1::CertificateLost& event);
 /// Handles `cert.replace`, which gives a lost certificate a new number. Fails with UNKNOWN_CERTIFICATE,
@@ -90,7 +85,8 @@ Result<void> apply(Context& context, const v1::ReceiptAcknowledge& event);
 /// event finally fails with WRONG_STATE if the office's weight contradicts the trader's.
 Result<void> apply(Context& context, const v1::ReceiptConfirm& event);
 /// Handles `receipt.supplement`, which records the late arrival of goods that were missing from a confirmed shipment.
-/// Fails with MISSING_FIELD (no id), EXISTS_ALREADY (a repeated id), WRONG_STATE, BAD_AMOUNT or EXCESS_OVER_TOLERANCE.
+/// Fails with MISSING_FIELD (no id), EXISTS_ALREADY (a repeated id), WRONG_STATE, BAD_AMOUNT, EXCESS_OVER_TOLERANCE or
+/// IMPORTER_RULE.
 Result<void> apply(Context& context, const v1::ReceiptSupplement& event);
 /// Handles `receipt.hold`, by which the importing office holds the goods. Fails with WRONG_STATE.
 Result<void> apply(Context& context, const v1::ReceiptHold& event);

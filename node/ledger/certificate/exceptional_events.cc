@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/entry_limit.h"
@@ -15,12 +14,10 @@
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
-#include "proto/genesis/parameter_defaults.h"
 
 namespace kimberlite::ledger {
 namespace {
 
-constexpr std::int64_t kHourMs = 3'600'000;
 /// The most entries that a record keeps from one party. This allows corrections and leaves space for other parties.
 constexpr std::ptrdiff_t kNotesPerPartyMax = 4;
 
@@ -34,42 +31,7 @@ Result<void> reserve_entry(const Context& context, Entries& entries, By by, std:
                       " entries about ", number}));
 }
 
-Result<void> check_withdrawal(const Context& context, const v1::CertificateRecord& certificate) {
-  TRY(require_state(context, certificate));
-  if (certificate.drawn_centicarats() != 0)
-    return fail(Reason::WRONG_STATE, "number",
-                "the receipt cannot be withdrawn, because a re-export draws on these goods (its certificate lists them "
-                "as a source). If the re-export has not been shipped, void its certificate and try again.");
-  if (certificate.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY &&
-      !acts_for(context, context.signer.party(), certificate.exporter()))
-    return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
-                "the exporter recorded this receipt from paper, so you cannot withdraw it. If it is wrong, attach a "
-                "note to the certificate (event cert.note).");
-  if (certificate.receiving_body() != context.signer.holder())
-    return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
-                concat({"a receipt must be withdrawn by the office that confirmed it (",
-                        certificate.receiving_body().empty() ? "none so far, as only the trader has confirmed it"
-                                                             : certificate.receiving_body(),
-                        "), not by ", context.signer.holder()}));
-  const v1::Parameters& parameters = context.network.parameters();
-  const std::int32_t hours = parameters.has_receipt_withdrawal_hours() ? parameters.receipt_withdrawal_hours()
-                                                                       : kReceiptWithdrawalHoursDefault;
-  const TimeMs end{certificate.received_ms() + hours * kHourMs};
-  if (context.now.value <= end.value) return {};
-  return fail(Reason::TOO_LATE, "number", concat({"the deadline for withdrawing this receipt was ", format_time(end)}));
-}
-
 }  // namespace
-
-Result<void> apply(Context& context, const v1::ReceiptWithdraw& event) {
-  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
-  TRY(check_withdrawal(context, certificate));
-  clear_receipt(certificate);
-  certificate.clear_receiving_body();
-  certificate.set_state(v1::CERTIFICATE_STATE_ARRIVED);
-  store_certificate(context, certificate, event.cause());
-  return {};
-}
 
 Result<void> apply(Context& context, const v1::CertificateClose& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_certificate(context, event.number()));

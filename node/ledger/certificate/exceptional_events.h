@@ -1,4 +1,4 @@
-// Event handlers for exceptions in a certificate's life cycle: disputed and withdrawn receipts, closing by agreement,
+// Event handlers for exceptions in a certificate's life cycle: disputed receipts, closing by agreement,
 // denied co-approval, late evidence, duplicate certificates and responses to incidents. Thread-safe: no state.
 #pragma once
 
@@ -16,10 +16,6 @@ inline constexpr int kDisputeDays = 30;
 Result<void> apply(Context& context, const v1::ReceiptDispute& event);
 /// Handles `receipt.close_dispute`. Fails with an error of load_as_importer(), or WRONG_STATE (no open dispute).
 Result<void> apply(Context& context, const v1::ReceiptCloseDispute& event);
-/// Handles `receipt.withdraw`, which undoes a mistaken confirmation. Fails with an error of load_as_importer(),
-/// WRONG_STATE (not confirmed, or carats were re-exported from it), SIGNER_NOT_AUTHORISED (another office confirmed it)
-/// or TOO_LATE (after `receipt_withdrawal_hours`).
-Result<void> apply(Context& context, const v1::ReceiptWithdraw& event);
 /// Handles `cert.close`. The certificate is closed once both the exporter and the importer have sent this event. Fails
 /// with UNKNOWN_CERTIFICATE, SIGNER_NOT_AUTHORISED, WRONG_STATE (not refused, seized or lost) or EXISTS_ALREADY (this
 /// side has already agreed).

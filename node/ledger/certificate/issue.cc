@@ -1,3 +1,5 @@
+#include "node/ledger/certificate/issue.h"
+
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -48,18 +50,6 @@ Result<void> check_number(const Context& context, const v1::CertificateIssue& ev
   return {};
 }
 
-Result<void> check_importer(const Context& context, const v1::CertificateIssue& event) {
-  const std::string& importer = event.importer();
-  if (importer == context.signer.party())
-    return fail(Reason::INTRA_PARTICIPANT, "importer", concat({"the exporter and the importer are both ", importer}));
-  if (!is_member(context, importer))
-    return fail(Reason::IMPORTER_NOT_PARTICIPANT, "importer", concat({importer, " is not currently a participant"}));
-  if (const auto bar = trade_bar(context, importer))
-    return fail(Reason::IMPORTER_EMBARGOED, "importer",
-                concat({"the measure ", bar->id(), " bars ", importer, " from trade"}));
-  return {};
-}
-
 /// Returns the origins that the event states, which are none for a mixed parcel without a list.
 Result<OriginSet> stated_origins(const v1::CertificateIssue& event) {
   OriginSet listed = listed_origins(event);
@@ -95,11 +85,13 @@ Result<void> prove_production(const Context& context, const v1::CertificateIssue
 
 Result<OriginSet> prove_reexport(Context& context, const v1::CertificateIssue& event) {
   TRY_ASSIGN(OriginSet proven, draw_sources(context, event));
-  if (const OriginSet listed = listed_origins(event); !listed.empty()) {
-    if (listed == proven) return proven;
+  if (OriginSet listed = listed_origins(event); !listed.empty()) {
+    const bool may_add = context.has(RulesFeature::kFurtherOrigins);
+    if (may_add ? proven.without(listed).empty() : listed == proven) return listed;
     return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
-                concat({"the list of origins (", listed.to_string(), ") must equal the origins of the sources (",
-                        proven.to_string(), "). Correct the list or the sources, or omit the list."}));
+                concat({"the list of origins (", listed.to_string(), may_add ? ") must include" : ") must equal",
+                        " the origins of the sources (", proven.to_string(),
+                        "). Correct the list or the sources, or omit the list."}));
   }
   // Released clients state no list. Their mixed parcels still get all origins of their sources.
   const std::string single = proven.single();
@@ -152,26 +144,41 @@ v1::CertificateRecord record_of(const Context& context, const v1::CertificateIss
 /// Marks the certificate as pending if a measure requires an expert to co-approve the exporter's production.
 void await_coapproval_if_monitored(const Context& context, v1::CertificateRecord& record) {
   if (record.basis() != v1::BASIS_PRODUCTION) return;
-  auto measure = export_monitoring(context, record.exporter());
-  if (!measure) measure = partial_export(context, record.exporter());
-  if (!measure || (measure->kind() == v1::MEASURE_KIND_PARTIAL_EXPORT && measure->approvers().empty())) return;
+  const auto measure = measure_needing_approval(context, record.exporter());
+  if (!measure) return;
   record.set_state(v1::CERTIFICATE_STATE_PENDING_COAPPROVAL);
   *record.mutable_approvers() = measure->approvers();
 }
 
-Result<void> check_traders(const Context& context, const v1::CertificateIssue& event) {
-  TRY(require_registered_trader(context, context.signer.party(), event.exporter_trader(), "exporter_trader"));
-  Result<void> known = require_registered_trader(context, event.importer(), event.importer_trader(), "importer_trader");
-  // An importer that is not connected has registered no traders.
-  return !known && is_unconnected(context, event.importer()) ? Result<void>() : known;
+}  // namespace
+
+Result<void> check_importer(const Context& context, const std::string& importer) {
+  if (importer == context.signer.party())
+    return fail(Reason::INTRA_PARTICIPANT, "importer", concat({"the exporter and the importer are both ", importer}));
+  if (!is_member(context, importer))
+    return fail(Reason::IMPORTER_NOT_PARTICIPANT, "importer", concat({importer, " is not currently a participant"}));
+  if (const auto bar = trade_bar(context, importer))
+    return fail(Reason::IMPORTER_EMBARGOED, "importer",
+                concat({"the measure ", bar->id(), " bars ", importer, " from trade"}));
+  return {};
 }
 
-}  // namespace
+Result<void> check_importing_trader(const Context& context, const std::string& importer, const std::string& trader) {
+  Result<void> known = require_registered_trader(context, importer, trader, "importer_trader");
+  // An importer that is not connected has registered no traders.
+  return !known && is_unconnected(context, importer) ? Result<void>() : known;
+}
+
+std::optional<v1::MeasureRecord> measure_needing_approval(const Context& context, const std::string& exporter) {
+  if (auto measure = export_monitoring(context, exporter)) return measure;
+  auto measure = partial_export(context, exporter);
+  return measure && !measure->approvers().empty() ? measure : std::nullopt;
+}
 
 Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   TRY(check_exporter(context, event));
   TRY(check_number(context, event));
-  TRY(check_importer(context, event));
+  TRY(check_importer(context, event.importer()));
   TRY(require_declared_amounts(context, event.weight_centicarats(), event.value_cents(), event.parcels(),
                                event.hs_lines()));
   const std::int32_t late_days = event.late_cause().empty() ? 0 : late_entry_days(context, event.issue_day());
@@ -184,7 +191,8 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   }
   TRY_ASSIGN(const OriginSet origins, prove_origins(context, event));
   if (event.basis() == v1::BASIS_PRODUCTION) TRY(require_open_zone(context, context.signer.party(), event.zone()));
-  TRY(check_traders(context, event));
+  TRY(require_registered_trader(context, context.signer.party(), event.exporter_trader(), "exporter_trader"));
+  TRY(check_importing_trader(context, event.importer(), event.importer_trader()));
 
   v1::CertificateRecord record = record_of(context, event);
   TRY(declare_value(context, record, event.number(), event.encrypted_value()));

@@ -108,6 +108,12 @@ void clear_receipt(v1::CertificateRecord& certificate) {
   certificate.clear_receipt_digest();
 }
 
+void undo_receipt(v1::CertificateRecord& certificate) {
+  clear_receipt(certificate);
+  certificate.clear_receiving_body();
+  certificate.clear_supplements();
+}
+
 bool can_hold_unchecked(const v1::CertificateRecord& certificate) {
   return certificate.unchecked() && certificate.drawn_centicarats() == 0;
 }

@@ -49,6 +49,8 @@ void confirm_with(const Context& context, v1::CertificateRecord& certificate, co
 
 /// Removes the received figures from the certificate.
 void clear_receipt(v1::CertificateRecord& certificate);
+/// Like clear_receipt(), but also removes the confirming office and the ids of the supplements.
+void undo_receipt(v1::CertificateRecord& certificate);
 
 /// Undoes a receipt that only the importing trader confirmed, and puts the goods on hold. REQUIRES:
 /// can_hold_unchecked().

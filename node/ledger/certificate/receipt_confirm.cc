@@ -81,7 +81,7 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   TRY(require_unconfirmed(context, certificate));
   // The importer's date can be behind the exporter's.
   const std::int32_t earliest_day = certificate.issue_day() - context.network.parameters().issue_date_slack_days();
-  TRY(local_day(context, {event.receipt_day(), !event.late_cause().empty(), "receipt_day"}, earliest_day));
+  TRY(local_day(context, {event.receipt_day(), !event.late_cause().empty(), "receipt_day", true}, earliest_day));
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels(), event.receipt_day(),
                                 &event.encrypted_value()};
   TRY(require_valid_figures(context, figures));

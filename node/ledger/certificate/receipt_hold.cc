@@ -18,7 +18,10 @@ Result<void> apply(Context& context, const v1::ReceiptHold& event) {
           concat({"the receipt was already confirmed by ",
                   certificate.unchecked() ? "the importing trader" : certificate.receiving_body(),
                   ". If a re-export already uses these goods, they cannot be held. Otherwise, the confirming office "
-                  "must first withdraw its receipt (event receipt.withdraw), before the deadline for withdrawals."}));
+                  "must first ",
+                  context.has(RulesFeature::kCorrections)
+                      ? "undo its receipt (event correct.undo)."
+                      : "withdraw its receipt (event receipt.withdraw), before the deadline for withdrawals."}));
     TRY(require_state(context, certificate));
     certificate.set_state(v1::CERTIFICATE_STATE_HELD);
   }

@@ -8,6 +8,7 @@
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "proto/base/decimal.h"
@@ -38,6 +39,7 @@ Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
   TRY(require_received_value(*value));
   TRY(require_received_parcels(parcels));
   TRY(require_no_excess(context, certificate, *weight));
+  if (context.has(RulesFeature::kSupplementPassesBans)) TRY(require_no_ban(context, certificate));
   TRY(add_received_value(context, certificate, event.encrypted_value()));
 
   if (!event.id().empty()) *supplements.Add() = event.id();

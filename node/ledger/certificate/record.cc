@@ -8,7 +8,9 @@
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"
+#include "node/ledger/certificate/steps.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/correction_queue.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/recordings.h"
@@ -98,6 +100,10 @@ Result<void> require_state(const Context& context, const v1::CertificateRecord& 
   return fail(Reason::WRONG_STATE, "number", std::move(message));
 }
 
+std::uint32_t revision_of(const v1::CertificateRecord& certificate) {
+  return std::max(certificate.revision(), 1U);
+}
+
 std::string_view state_name(v1::CertificateState state) {
   std::string_view name = v1::CertificateState_Name(state);
   constexpr std::string_view kPrefix = "CERTIFICATE_STATE_";
@@ -109,8 +115,8 @@ std::string state_label(v1::CertificateState state) {
   return absl::AsciiStrToLower(std::string(state_name(state)));
 }
 
-void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause,
-                       std::string_view on_behalf_of) {
+void add_history_line(const Context& context, v1::CertificateRecord& certificate, std::string_view cause,
+                      std::string_view on_behalf_of) {
   v1::HistoryLine& line = *certificate.add_history();
   line.set_event(std::string(context.event_name));
   line.set_by(context.signer.party());
@@ -119,6 +125,14 @@ void store_certificate(Context& context, v1::CertificateRecord& certificate, std
   line.set_cause(std::string(cause));
   line.set_on_behalf_of(on_behalf_of.empty() ? represented_side(context, certificate) : std::string(on_behalf_of));
   line.set_envelope_id(std::string(context.envelope_id.view()));
+}
+
+void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause,
+                       std::string_view on_behalf_of) {
+  add_history_line(context, certificate, cause, on_behalf_of);
+  if (certificate.has_proposals() && (step_entered_by(context.event_name) != v1::STEP_KIND_UNSPECIFIED ||
+                                      certificate.state() == v1::CERTIFICATE_STATE_REPLACED))
+    end_pending_corrections(context, *certificate.mutable_proposals(), v1::CORRECTION_STATE_LAPSED);
   book_values(context, certificate);
   context.transaction.store(key_of<v1::CertificateRecord>(certificate.number()), certificate);
 }

@@ -1,6 +1,7 @@
 // Loads and stores certificate records, and checks the signer and the certificate's state. Thread-safe: no state.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -37,8 +38,15 @@ std::string_view state_name(v1::CertificateState state);
 /// Returns the name of a state as users see it, such as "shipped".
 std::string state_label(v1::CertificateState state);
 
-/// Appends the current event to the certificate's history, books its encrypted values, and stores it. `on_behalf_of`
-/// names the unconnected participant whose act the event reports. Omit it if one side signs an event of the other side.
+/// Returns the certificate's revision, which is 1 until it is amended.
+std::uint32_t revision_of(const v1::CertificateRecord& certificate);
+
+/// Appends the current event to the certificate's history. `on_behalf_of` names the unconnected participant whose act
+/// the event reports. Omit it if one side signs an event of the other side.
+void add_history_line(const Context& context, v1::CertificateRecord& certificate, std::string_view cause = {},
+                      std::string_view on_behalf_of = {});
+/// Calls add_history_line(), books the certificate's encrypted values, and stores it. A step lets its pending
+/// corrections lapse.
 void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause = {},
                        std::string_view on_behalf_of = {});
 

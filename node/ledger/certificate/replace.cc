@@ -52,6 +52,12 @@ Result<void> apply(Context& context, const v1::CertificateReplace& event) {
   record.set_replaces(event.replaces());
   record.clear_history();
   record.clear_presented_twice();
+  record.clear_revision();
+  record.clear_revision_envelope_id();
+  record.clear_corrections();
+  record.clear_last_correction();
+  record.clear_receipt_corrections();
+  record.clear_proposals();
   store_certificate(context, record);
   update_duplicate_flags(context, event.number());
 

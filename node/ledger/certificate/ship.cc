@@ -1,3 +1,5 @@
+#include "node/ledger/certificate/ship.h"
+
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/events.h"
@@ -8,8 +10,8 @@
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
-Result<void> apply(Context& context, const v1::CertificateShip& event) {
-  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_exporter(context, event.number()));
+Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certificate,
+                            const v1::CertificateShip& event, bool is_corrected) {
   if (certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL)
     return fail(Reason::CO_APPROVAL_MISSING, "number",
                 "this export is monitored under a measure (a restriction on the exporter's trade), and no expert has "
@@ -17,7 +19,8 @@ Result<void> apply(Context& context, const v1::CertificateShip& event) {
                 "denied, void the certificate.");
   TRY(require_state(context, certificate));
   TRY_ASSIGN(const std::int32_t day,
-             local_day(context, {event.ship_day(), !event.late_cause().empty(), "ship_day"}, certificate.issue_day()));
+             local_day(context, {event.ship_day(), !event.late_cause().empty(), "ship_day", is_corrected},
+                       certificate.issue_day()));
   if (day > certificate.expiry_day())
     return fail(Reason::CERT_EXPIRED, "number",
                 concat({"the certificate expired on ", format_date(certificate.expiry_day())}));
@@ -30,6 +33,12 @@ Result<void> apply(Context& context, const v1::CertificateShip& event) {
   certificate.set_shipped_ms(context.now.value);
   if (context.has(RulesFeature::kShipAndReceiptDays)) certificate.set_ship_day(day);
   *certificate.mutable_seals() = event.seals();
+  return {};
+}
+
+Result<void> apply(Context& context, const v1::CertificateShip& event) {
+  TRY_ASSIGN(v1::CertificateRecord certificate, load_as_exporter(context, event.number()));
+  TRY(enter_shipment(context, certificate, event, certificate.corrections() > 0));
   store_certificate(context, certificate, event.late_cause());
   return {};
 }

@@ -1,5 +1,6 @@
 #include "node/ledger/certificate/sources.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -55,6 +56,11 @@ Result<OriginSet> draw_import(Context& context, v1::CertificateRecord import, co
   if (import.has_contest())
     return fail(Reason::SOURCE_FROZEN, "number",
                 concat({"the exporter, ", import.exporter(), ", contests the source ", source.number()}));
+  if (const std::int64_t frozen = frozen_centicarats(import); source.weight_centicarats() > balance - frozen)
+    return fail(Reason::SOURCE_FROZEN, "weight_centicarats",
+                concat({"only ", format_hundredths(balance - frozen), " ct of ", source.number(),
+                        " can be drawn, because a correction added carats after ", import.exporter(),
+                        " had connected. Ask it to attest the record (event cert.attest)."}));
   import.set_drawn_centicarats(import.drawn_centicarats() + source.weight_centicarats());
   context.transaction.store(key_of<v1::CertificateRecord>(import.number()), import);
   return origins_of(import);
@@ -74,9 +80,15 @@ Result<OriginSet> draw_any(Context& context, const v1::Source& source) {
                       "participant had when it joined). Check the source's number."}));
 }
 
-/// Deducts carats from one source of a re-export, and adds its origins to `origins`. Rejects an embargoed source,
-/// because its stones could otherwise be exported in a parcel of mixed origin.
-Result<void> draw(Context& context, const v1::Source& source, OriginSet& origins) {
+}  // namespace
+
+std::int64_t frozen_centicarats(const v1::CertificateRecord& import) {
+  if (import.unattested_centicarats() == 0) return 0;
+  const std::int64_t usable = import.weight_centicarats() - import.unattested_centicarats();
+  return std::max<std::int64_t>(import.received_centicarats() - std::max(usable, import.drawn_centicarats()), 0);
+}
+
+Result<void> draw_source(Context& context, const v1::Source& source, OriginSet& origins) {
   TRY_ASSIGN(const OriginSet drawn, draw_any(context, source));
   for (const std::string& origin : drawn.known) {
     // Older rules versions look up the embargo for every source, and lookups count towards the work limit.
@@ -91,15 +103,13 @@ Result<void> draw(Context& context, const v1::Source& source, OriginSet& origins
   return {};
 }
 
-}  // namespace
-
 Result<OriginSet> draw_sources(Context& context, const v1::CertificateIssue& event) {
   std::int64_t total = 0;
   OriginSet origins;
   for (int index = 0; index < event.sources_size(); ++index) {
     const v1::Source& source = event.sources(index);
     TRY(context.transaction.check_work());
-    if (Result<void> drawn = draw(context, source, origins); !drawn) {
+    if (Result<void> drawn = draw_source(context, source, origins); !drawn) {
       Error& error = drawn.error();
       return fail(error.reason, concat({"sources[", std::to_string(index), "].", error.field}),
                   std::move(error.message));
@@ -120,20 +130,22 @@ void return_draws(Context& context, const v1::CertificateRecord& certificate) {
   // Sum the draws first, so that each source record is read and written only once.
   std::map<std::string_view, std::int64_t> draws;
   for (const v1::Source& source : certificate.sources()) draws[source.number()] += source.weight_centicarats();
-  for (const auto& [number, weight] : draws) {
-    if (auto lot = context.transaction.find<v1::LotRecord>(number)) {
-      KIMBERLITE_ASSERT(lot->drawn_centicarats() >= weight,
-                        "no more carats are returned to a lot than were drawn from it");
-      lot->set_drawn_centicarats(lot->drawn_centicarats() - weight);
-      context.transaction.store(key_of<v1::LotRecord>(number), *lot);
-      continue;
-    }
-    auto import = context.transaction.find<v1::CertificateRecord>(number);
-    KIMBERLITE_ASSERT(import && import->drawn_centicarats() >= weight,
-                      "no more carats are returned to an import than were drawn from it");
-    import->set_drawn_centicarats(import->drawn_centicarats() - weight);
-    context.transaction.store(key_of<v1::CertificateRecord>(number), *import);
+  for (const auto& [number, weight] : draws) return_draw(context, number, weight);
+}
+
+void return_draw(Context& context, std::string_view number, std::int64_t weight) {
+  if (auto lot = context.transaction.find<v1::LotRecord>(number)) {
+    KIMBERLITE_ASSERT(lot->drawn_centicarats() >= weight,
+                      "no more carats are returned to a lot than were drawn from it");
+    lot->set_drawn_centicarats(lot->drawn_centicarats() - weight);
+    context.transaction.store(key_of<v1::LotRecord>(number), *lot);
+    return;
   }
+  auto import = context.transaction.find<v1::CertificateRecord>(number);
+  KIMBERLITE_ASSERT(import && import->drawn_centicarats() >= weight,
+                    "no more carats are returned to an import than were drawn from it");
+  import->set_drawn_centicarats(import->drawn_centicarats() - weight);
+  context.transaction.store(key_of<v1::CertificateRecord>(number), *import);
 }
 
 }  // namespace kimberlite::ledger

@@ -1,5 +1,7 @@
 // Event handlers for returning a refused shipment. The goods travel back under a technical certificate, which has its
 // own number series. When they reach the exporter, the carats of a re-export return to their sources.
+#include "node/ledger/certificate/technical.h"
+
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -39,13 +41,18 @@ Result<v1::CertificateRecord> load_returning(const Context& context, const std::
 
 }  // namespace
 
+std::string technical_key_of(const v1::CertificateRecord& certificate, const std::string& technical) {
+  return technical_key(certificate, technical, has_recorded_return(certificate));
+}
+
 Result<void> apply(Context& context, const v1::TechnicalIssue& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
   TRY(require_state(context, certificate));
   const bool is_recorded = is_unconnected(context, certificate.importer());
   const std::string& issuer = is_recorded ? certificate.importer() : context.signer.party();
   const std::string key = technical_key(certificate, event.technical(), is_recorded);
-  if (context.transaction.contains(key))
+  if (context.transaction.contains(key) && !(context.has(RulesFeature::kCorrections) &&
+                                             context.transaction.load<v1::TechnicalRecord>(key).value().cancelled()))
     return fail(Reason::DUPLICATE_NUMBER, "technical",
                 concat({"the technical certificate ", event.technical(),
                         " is already on the ledger. To return these refused goods, use a technical certificate number "
@@ -73,9 +80,9 @@ Result<void> apply(Context& context, const v1::TechnicalIssue& event) {
 
 Result<void> apply(Context& context, const v1::TechnicalClose& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_returning(context, event.number()));
-  const std::string key = technical_key(certificate, event.technical(), has_recorded_return(certificate));
+  const std::string key = technical_key_of(certificate, event.technical());
   std::optional<v1::TechnicalRecord> technical = context.transaction.load<v1::TechnicalRecord>(key);
-  if (!technical || technical->number() != event.number())
+  if (!technical || technical->cancelled() || technical->number() != event.number())
     return fail(Reason::WRONG_STATE, "technical",
                 concat({"no technical certificate ", event.technical(), " was issued for ", event.number(),
                         ". Check both numbers. The technical certificate is the document that the importer issued to ",

@@ -48,7 +48,10 @@ void note_measures(const Context& context, v1::CertificateRecord& certificate) {
 }
 
 Result<void> require_no_ban(const Context& context, const v1::CertificateRecord& certificate) {
-  const auto ban = find_import_ban(context.transaction, context.rules_version, context.signer.party(), certificate);
+  // Only corrections and recorded supplements let another party than the importer get here.
+  const bool is_other = context.has(RulesFeature::kCorrections) && context.signer.party() != certificate.importer();
+  const std::string importer = is_other ? acting_participant(context, certificate.importer()) : context.signer.party();
+  const auto ban = find_import_ban(context.transaction, context.rules_version, importer, certificate);
   if (!ban) return {};
   return fail(Reason::IMPORTER_RULE, "number", ban->description);
 }

@@ -22,7 +22,7 @@ Result<void> require_may_trade(const Context& context, const v1::CertificateReco
 /// goods for inspection: a shipment that left before a measure began is not refused.
 void note_measures(const Context& context, v1::CertificateRecord& certificate);
 
-/// Fails with IMPORTER_RULE if the signer's participant bans the goods. See find_import_ban().
+/// Fails with IMPORTER_RULE if the importer bans the goods. See find_import_ban().
 Result<void> require_no_ban(const Context& context, const v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

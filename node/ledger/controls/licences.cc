@@ -46,6 +46,9 @@ Result<v1::LicenceRecord> load_valid_licence(const Context& context, const std::
                                              std::initializer_list<std::string_view> kinds) {
   auto licence = load_own_licence(context, id, "licence");
   TRY(licence);
+  if (licence->cancelled())
+    return fail(Reason::WRONG_STATE, "licence",
+                concat({"the licence ", id, " was cancelled as a mistake. Name a valid licence."}));
   if (licence->revoked_ms() != 0 || licence->until_day() < day_of(context.now))
     return fail(Reason::WRONG_STATE, "licence",
                 concat({"the licence ", id, " has expired or was revoked. Name a valid licence."}));
@@ -74,6 +77,7 @@ Result<void> apply(Context& context, const v1::LicenceGrant& event) {
   licence.set_holder(event.holder());
   licence.set_area(event.area());
   licence.set_until_day(event.until_day());
+  if (context.has(RulesFeature::kCorrections)) licence.set_granted_ms(context.now.value);
   store(context, licence);
   return {};
 }

@@ -1,3 +1,5 @@
+#include "node/ledger/controls/notes.h"
+
 #include <optional>
 #include <string>
 #include <string_view>
@@ -19,10 +21,6 @@
 namespace kimberlite::ledger {
 namespace {
 
-using Draws = google::protobuf::RepeatedPtrField<v1::NoteDraw>;
-
-constexpr std::string_view kPurchase = "purchase";
-
 void store(Context& context, const v1::TradeNoteRecord& note) {
   context.transaction.store(key_of<v1::TradeNoteRecord>(note.id()), note);
 }
@@ -39,8 +37,30 @@ Result<void> require_signed(const Context& context, const v1::TradeNoteRecord& n
               ", which records the purchase of these goods. The buyer must sign it first (event purchase.sign)."}));
 }
 
-/// Deducts the listed carats from each production or purchase note in `sources`, and returns their total.
-Result<std::int64_t> draw(Context& context, const Draws& sources) {
+Result<void> check_new(const Context& context, const std::string& id) {
+  if (!context.transaction.contains(key_of<v1::TradeNoteRecord>(id))) return {};
+  return fail(
+      Reason::EXISTS_ALREADY, "id",
+      concat({"the production or purchase note ", id, " is already on the ledger. For a new note, use another id."}));
+}
+
+/// Loads a certificate that the signer's participant exports. Fails with UNKNOWN_CERTIFICATE or WRONG_PARTY.
+Result<v1::CertificateRecord> load_own_export(const Context& context, const std::string& number) {
+  auto certificate = context.transaction.find<v1::CertificateRecord>(number);
+  if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(number));
+  if (certificate->exporter() != context.signer.party())
+    return fail(Reason::WRONG_PARTY, "number",
+                concat({number, " was issued by another participant, ", certificate->exporter()}));
+  return *std::move(certificate);
+}
+
+bool is_production(const v1::CertificateRecord& certificate) {
+  return certificate.basis() == v1::BASIS_PRODUCTION;
+}
+
+}  // namespace
+
+Result<std::int64_t> draw_notes(Context& context, const NoteDraws& sources) {
   std::int64_t sum = 0;
   for (const v1::NoteDraw& source : sources) {
     if (source.weight_centicarats() <= 0)
@@ -76,25 +96,6 @@ Result<std::int64_t> draw(Context& context, const Draws& sources) {
   return sum;
 }
 
-Result<void> check_new(const Context& context, const std::string& id) {
-  if (!context.transaction.contains(key_of<v1::TradeNoteRecord>(id))) return {};
-  return fail(
-      Reason::EXISTS_ALREADY, "id",
-      concat({"the production or purchase note ", id, " is already on the ledger. For a new note, use another id."}));
-}
-
-/// Loads a certificate that the signer's participant exports. Fails with UNKNOWN_CERTIFICATE or WRONG_PARTY.
-Result<v1::CertificateRecord> load_own_export(const Context& context, const std::string& number) {
-  auto certificate = context.transaction.find<v1::CertificateRecord>(number);
-  if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(number));
-  if (certificate->exporter() != context.signer.party())
-    return fail(Reason::WRONG_PARTY, "number",
-                concat({number, " was issued by another participant, ", certificate->exporter()}));
-  return *std::move(certificate);
-}
-
-/// Returns the export note of the certificate's goods. For a replacement, the note is stored under the number of the
-/// original certificate.
 std::optional<v1::ExportNoteRecord> find_export_note(const Context& context, v1::CertificateRecord certificate) {
   constexpr int kReplacementChainMax = 10;
   for (int depth = 0; depth < kReplacementChainMax; ++depth) {
@@ -106,11 +107,11 @@ std::optional<v1::ExportNoteRecord> find_export_note(const Context& context, v1:
   return std::nullopt;
 }
 
-bool is_production(const v1::CertificateRecord& certificate) {
-  return certificate.basis() == v1::BASIS_PRODUCTION;
+void return_to_note(Context& context, const std::string& id, std::int64_t weight) {
+  auto note = context.transaction.find<v1::TradeNoteRecord>(id).value();
+  note.set_drawn_centicarats(note.drawn_centicarats() - weight);
+  store(context, note);
 }
-
-}  // namespace
 
 Result<void> apply(Context& context, const v1::ProductionNote& event) {
   TRY(require_member_exporting_office(context));
@@ -138,7 +139,7 @@ Result<void> apply(Context& context, const v1::PurchaseNote& event) {
   TRY(require_member_exporting_office(context));
   TRY(check_new(context, event.id()));
   TRY_ASSIGN(const auto buyer, load_valid_licence(context, event.licence(), {"buyer", "exporter"}));
-  TRY_ASSIGN(const auto carats, draw(context, event.sources()));
+  TRY_ASSIGN(const auto carats, draw_notes(context, event.sources()));
   v1::TradeNoteRecord note;
   note.set_id(event.id());
   note.set_participant(context.signer.party());
@@ -189,7 +190,7 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
                 concat({"the certificate ", event.number(),
                         " already has an export note, which lists the production or purchase notes of its goods. A "
                         "certificate can have only one export note."}));
-  TRY_ASSIGN(const auto carats, draw(context, event.sources()));
+  TRY_ASSIGN(const auto carats, draw_notes(context, event.sources()));
   if (carats != certificate.weight_centicarats())
     return fail(
         Reason::SOURCES_NOT_EQUAL, "sources",
@@ -220,11 +221,8 @@ Result<void> apply(Context& context, const v1::ExportRelease& event) {
                 "this certificate's carats cannot be released back to its production or purchase notes for use in "
                 "another export. Either they were already released, or the certificate is not voided, expired or "
                 "returned. Check the certificate's number and its current state.");
-  for (const v1::NoteDraw& source : exported->sources()) {
-    auto note = context.transaction.find<v1::TradeNoteRecord>(source.note());
-    note->set_drawn_centicarats(note->drawn_centicarats() - source.weight_centicarats());
-    store(context, *note);
-  }
+  for (const v1::NoteDraw& source : exported->sources())
+    return_to_note(context, source.note(), source.weight_centicarats());
   exported->set_released_ms(context.now.value);
   context.transaction.store(key_of<v1::ExportNoteRecord>(exported->number()), *exported);
   return {};

@@ -6,6 +6,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/meetings.pb.h"
 #include "kimberlite/v1/motions.pb.h"
+#include "kimberlite/v1/recording.pb.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::ledger {
@@ -33,6 +34,10 @@ constexpr std::array kLegacyHandlers{
     LegacyHandler{RulesFeature::kAnyParticipantClosesMotion, wrap_handler<v1::MotionClose, close_motion_by_chair>()},
     LegacyHandler{RulesFeature::kIndependentRecommendationVerifier,
                   wrap_handler<v1::RecommendationProgress, record_progress_with_group_verifier>()},
+    LegacyHandler{RulesFeature::kCorrections, wrap_handler<v1::CertificateCorrect, correct_alone>()},
+    LegacyHandler{RulesFeature::kCorrections, wrap_handler<v1::ReceiptWithdraw, withdraw_receipt_in_time>()},
+    LegacyHandler{RulesFeature::kCorrections, wrap_handler<v1::CertificateAmendRecord, amend_undrawn_record>()},
+    LegacyHandler{RulesFeature::kCorrections, wrap_handler<v1::CertificateVoidRecord, void_undrawn_record>()},
 };
 
 }  // namespace

@@ -7,9 +7,13 @@
 #include "proto/base/error.h"
 
 namespace kimberlite::v1 {
+class CertificateAmendRecord;
+class CertificateCorrect;
+class CertificateVoidRecord;
 class IncidentClose;
 class MotionClose;
 class ParticipantAdmit;
+class ReceiptWithdraw;
 class RecommendationProgress;
 }  // namespace kimberlite::v1
 
@@ -37,5 +41,18 @@ Result<void> close_motion_by_chair(Context& context, const v1::MotionClose& even
 /// Handles `recommendation.progress` in rules versions without kIndependentRecommendationVerifier. The monitoring
 /// group's chair or the scheme's Chair verifies a recommendation.
 Result<void> record_progress_with_group_verifier(Context& context, const v1::RecommendationProgress& event);
+
+// The following handlers are for rules versions without kCorrections.
+
+/// Handles `cert.correct`. Fails with an error of load_as_exporter() or check_correction().
+Result<void> correct_alone(Context& context, const v1::CertificateCorrect& event);
+/// Handles `receipt.withdraw`. Fails with an error of load_as_importer(), WRONG_STATE (not confirmed, or drawn from),
+/// SIGNER_NOT_AUTHORISED (another office confirmed it) or TOO_LATE (after `receipt_withdrawal_hours`).
+Result<void> withdraw_receipt_in_time(Context& context, const v1::ReceiptWithdraw& event);
+/// Handles `cert.amend_record`. Fails with an error of load_as_importer(), WRONG_STATE (not recorded, or drawn from),
+/// RECORD_FULL, ORIGIN_NOT_PROVEN (an origin is removed) or an error of check_printed_fields().
+Result<void> amend_undrawn_record(Context& context, const v1::CertificateAmendRecord& event);
+/// Handles `cert.void_record`. Fails with an error of load_as_importer(), or WRONG_STATE (not recorded, or drawn from).
+Result<void> void_undrawn_record(Context& context, const v1::CertificateVoidRecord& event);
 
 }  // namespace kimberlite::ledger

@@ -11,6 +11,12 @@ void OriginSet::add(const OriginSet& other) {
   has_unknown = has_unknown || other.has_unknown;
 }
 
+OriginSet OriginSet::without(const OriginSet& other) const {
+  OriginSet rest{known, has_unknown && !other.has_unknown};
+  for (const std::string& origin : other.known) rest.known.erase(origin);
+  return rest;
+}
+
 std::string OriginSet::single() const {
   return known.size() == 1 && !has_unknown ? *known.begin() : std::string();
 }

@@ -1,6 +1,6 @@
-// The set of territories where the diamonds of a lot or certificate were mined. Mixing unites the sets, and nothing
-// removes a member. Shares by weight are not part of the rules, so rounding cannot drop an origin. Thread-safe: a value
-// type.
+// The set of territories where the diamonds of a lot or certificate were mined. Mixing unites the sets, and only a
+// correction removes a member. Shares by weight are not part of the rules, so rounding cannot drop an origin.
+// Thread-safe: a value type.
 #pragma once
 
 #include <set>
@@ -14,6 +14,8 @@ struct OriginSet {
 
   /// Adds the origins of `other`.
   void add(const OriginSet& other);
+  /// Returns the origins that `other` lacks.
+  [[nodiscard]] OriginSet without(const OriginSet& other) const;
   /// Returns true if the set has no origin, not even an unknown one.
   [[nodiscard]] bool empty() const { return known.empty() && !has_unknown; }
   /// Returns the only origin, or "" if the diamonds are of mixed or unknown origin.

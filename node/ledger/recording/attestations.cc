@@ -38,6 +38,7 @@ Result<void> apply(Context& context, const v1::CertificateAttest& event) {
                         " ct. Check the weight. If the record is wrong, contest it (event cert.contest)."}));
   record.set_vouched_by(v1::VOUCHER_EXPORTER);
   record.clear_contest();
+  record.clear_unattested_centicarats();
   store_certificate(context, record);
   update_duplicate_flags(context, record.printed_number());
   return {};

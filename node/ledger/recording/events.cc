@@ -15,7 +15,6 @@ Result<void> require_recorded(const v1::CertificateRecord& certificate) {
 }
 
 const Subject kRecording =
-    handlers_of<v1::CertificateRecordPrinted, v1::CertificateAmendRecord, v1::CertificateVoidRecord,
-                v1::CertificateAttest, v1::CertificateContest, v1::CertificateAnswerContest, v1::ReceiptRecordPrinted>;
+    handlers_of<v1::CertificateAttest, v1::CertificateContest, v1::CertificateAnswerContest, v1::ReceiptRecordPrinted>;
 
 }  // namespace kimberlite::ledger

@@ -11,16 +11,6 @@
 
 namespace kimberlite::ledger {
 
-/// Handles `cert.record`. Fails with NOT_A_PARTICIPANT, SIGNER_NOT_AUTHORISED, INTRA_PARTICIPANT, ALREADY_CONNECTED,
-/// BAD_AMOUNT, HS_NOT_ROUGH, HS_SUM_MISMATCH, BAD_DATES, VALIDITY_TOO_LONG, PREFIX_MISMATCH, an error of
-/// require_may_trade() on the issue date, UNKNOWN_TRADER, DUPLICATE_NUMBER or RECORD_FULL.
-Result<void> apply(Context& context, const v1::CertificateRecordPrinted& event);
-/// Handles `cert.amend_record`. Fails with an error of load_as_importer(), WRONG_STATE (not recorded, or drawn from),
-/// RECORD_FULL, ORIGIN_NOT_PROVEN (an origin is removed) or an error that `cert.record` has for the same fields.
-Result<void> apply(Context& context, const v1::CertificateAmendRecord& event);
-/// Handles `cert.void_record`. Fails with an error of load_as_importer(), or WRONG_STATE (not recorded, or drawn from).
-Result<void> apply(Context& context, const v1::CertificateVoidRecord& event);
-
 /// Handles `cert.attest`. Fails with an error of load_as_exporter(), WRONG_STATE (not recorded, voided, or amended
 /// since), EXISTS_ALREADY or BAD_AMOUNT (the weights differ).
 Result<void> apply(Context& context, const v1::CertificateAttest& event);

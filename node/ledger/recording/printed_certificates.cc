@@ -1,4 +1,5 @@
-// Event handlers by which an importing office records a printed certificate, and amends or voids its record.
+#include "node/ledger/recording/printed_certificates.h"
+
 #include <algorithm>
 #include <cstdint>
 #include <functional>
@@ -13,6 +14,7 @@
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/correction_queue.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/key_roles.h"
@@ -29,32 +31,14 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// The most revisions of one record. The limit leaves space in its history for other parties.
-constexpr std::uint32_t kRevisionsMax = 8;
-
-/// Copies what the printed certificate states from `cert.record` or `cert.amend_record`.
-template <typename Event>
-void copy_printed_fields(const Event& event, v1::CertificateRecord& record) {
-  record.set_weight_centicarats(event.weight_centicarats());
-  record.set_value_cents(event.value_cents());
-  record.set_parcels(event.parcels());
-  *record.mutable_hs_lines() = event.hs_lines();
-  OriginSet origins = listed_origins(event);
-  if (origins.empty()) origins.has_unknown = true;
-  set_origins(record, origins);
-  record.set_issue_day(event.issue_day());
-  record.set_expiry_day(event.expiry_day());
-  *record.mutable_seals() = event.seals();
-  record.set_importer_trader(event.importer_trader());
-  record.set_scan_digest(event.scan_digest());
-  // A printed certificate has no shipment date. Assume that the goods left at the end of the issue date.
-  record.set_ship_day(event.issue_day());
-  record.set_shipped_ms(std::min(record.issued_ms(), (std::int64_t{event.issue_day()} + 1) * kDayMs - 1));
-  record.set_vouched_by(v1::VOUCHER_IMPORTER_ONLY);
+std::string_view late_recording_advice(const Context& context) {
+  return context.has(RulesFeature::kCorrections)
+             ? " To record it after the deadline, with a second key, give a reason (correction_cause)."
+             : "";
 }
 
 /// Checks that the exporter's certificates can be recorded now.
-Result<void> check_recordable_exporter(const Context& context, const std::string& code) {
+Result<void> check_recordable_exporter(const Context& context, const std::string& code, Deadline deadline) {
   if (code == context.signer.party())
     return fail(Reason::INTRA_PARTICIPANT, "exporter",
                 concat({"the exporter and the importer are both ", code, ". Check the exporter's code."}));
@@ -63,64 +47,14 @@ Result<void> check_recordable_exporter(const Context& context, const std::string
     return fail(Reason::NOT_A_PARTICIPANT, "exporter",
                 concat({code, " is not listed as a participant. Check the code. If it takes part in the scheme, a ",
                         "motion must list it first (event participant.add_unconnected)."}));
-  if (has_recordable_certificates(context, *exporter)) return {};
+  const bool used_paper = exporter->connected_ms() != 0;
+  if (has_recordable_certificates(context, *exporter) || (used_paper && deadline == Deadline::kWaived)) return {};
   const std::int32_t days = context.network.parameters().validity_days();
   return fail(Reason::ALREADY_CONNECTED, "exporter",
               concat({code, " uses this ledger, and a printed certificate can be recorded only until ",
                       std::to_string(days), " days after its exporter connects. Ask ", code,
-                      " to enter the certificate. If it did not issue it, report an incident."}));
-}
-
-/// Checks the typed dates against the day on which the certificate was recorded.
-Result<void> check_printed_dates(const Context& context, const v1::CertificateRecord& record) {
-  Context then = context;
-  then.now = TimeMs{record.issued_ms()};
-  TRY(require_dates(then, record.issue_day(), record.expiry_day(), std::numeric_limits<std::int32_t>::max()));
-  if (const std::int32_t days_expired = today(then) - record.expiry_day(); days_expired > 0) {
-    const std::string expired = concat({"the certificate expired on ", format_date(record.expiry_day())});
-    if (record.late_cause().empty())
-      return fail(Reason::BAD_DATES, "expiry_day",
-                  concat({expired, ". Check the dates. If the goods left in time, give the reason for recording the ",
-                          "certificate now (late_cause)."}));
-    if (const std::int32_t days = late_entry_days(then, record.expiry_day()); days_expired > days)
-      return fail(Reason::BAD_DATES, "expiry_day",
-                  concat({expired, ", but can be recorded only until ", std::to_string(days),
-                          " days after that. Check the dates."}));
-  }
-  const TimeMs connected{context.transaction.find<v1::ParticipantRecord>(record.exporter()).value().connected_ms()};
-  if (connected.value == 0 || record.issue_day() <= day_of(connected)) return {};
-  return fail(Reason::ALREADY_CONNECTED, "issue_day",
-              concat({record.exporter(), " connected to this ledger on ", format_date(day_of(connected)),
-                      ", so its later certificates must be on the ledger. Check the issue date, or ask ",
-                      record.exporter(), " to enter the certificate."}));
-}
-
-/// Applies those checks of `cert.issue` that the printed certificate allows, for its issue date.
-Result<void> check_printed_fields(const Context& context, const v1::CertificateRecord& record) {
-  TRY(require_declared_amounts(context, record.weight_centicarats(), record.value_cents(), record.parcels(),
-                               record.hs_lines()));
-  TRY(check_printed_dates(context, record));
-  const auto on_issue_day = [&](const std::function<Result<void>(const Context&)>& check) {
-    return require_allowed_during(context, record.issue_day(), "issue_day", check);
-  };
-  // The registry knows a listed participant's prefix only from the day of its listing, so today's holder counts too.
-  const auto has_prefix = [&](const Context& at) {
-    return require_number_of(at, record.exporter(), record.printed_number());
-  };
-  if (const Result<void> own = has_prefix(context); !own && !on_issue_day(has_prefix)) return own;
-  TRY(on_issue_day([&](const Context& then) { return require_may_trade(then, record); }));
-  return require_registered_trader(context, record.importer(), record.importer_trader(), "importer_trader");
-}
-
-/// Sets the state to ARRIVED or HELD, and stores the record with `cause` and the cause of a hold in its history.
-void store_as_arrived(Context& context, v1::CertificateRecord& record, std::string_view cause,
-                      std::string_view on_behalf_of) {
-  const std::string hold = cause_of_hold(context, record);
-  const bool is_held = !hold.empty() || record.state() == v1::CERTIFICATE_STATE_HELD;
-  record.set_state(is_held ? v1::CERTIFICATE_STATE_HELD : v1::CERTIFICATE_STATE_ARRIVED);
-  note_measures(context, record);
-  store_certificate(context, record, concat({cause, cause.empty() || hold.empty() ? "" : "; ", hold}), on_behalf_of);
-  update_duplicate_flags(context, record.printed_number());
+                      " to enter the certificate. If it did not issue it, report an incident.",
+                      used_paper ? late_recording_advice(context) : ""}));
 }
 
 /// Returns the id for a new record. A number that the importer already has needs a stated cause, so that a repeated
@@ -157,24 +91,80 @@ void inherit_contest(const Context& context, const v1::RecordingsRecord& recordi
   }
 }
 
-/// Loads a record that its importer may still amend or void.
-Result<v1::CertificateRecord> load_undrawn_record(const Context& context, const std::string& id) {
-  TRY_ASSIGN(v1::CertificateRecord record, load_as_importer(context, id));
-  TRY(require_recorded(record));
-  TRY(require_state(context, record));
-  if (record.drawn_centicarats() == 0) return record;
-  return fail(Reason::WRONG_STATE, "number",
-              "the record cannot be changed, because a re-export draws on these goods. If the re-export has not been "
-              "shipped, void its certificate and try again. Otherwise attach a note (event cert.note).");
-}
-
-void undo_receipt(v1::CertificateRecord& record) {
-  clear_receipt(record);
-  record.clear_receiving_body();
-  record.clear_supplements();
-}
-
 }  // namespace
+
+Result<void> check_printed_dates(const Context& context, const v1::CertificateRecord& record, Deadline deadline) {
+  Context then = context;
+  then.now = TimeMs{record.issued_ms()};
+  TRY(require_dates(then, record.issue_day(), record.expiry_day(), std::numeric_limits<std::int32_t>::max()));
+  if (const std::int32_t days_expired = today(then) - record.expiry_day();
+      days_expired > 0 && deadline == Deadline::kEnforced) {
+    const std::string expired = concat({"the certificate expired on ", format_date(record.expiry_day())});
+    if (record.late_cause().empty())
+      return fail(Reason::BAD_DATES, "expiry_day",
+                  concat({expired, ". Check the dates. If the goods left in time, give the reason for recording the ",
+                          "certificate now (late_cause)."}));
+    if (const std::int32_t days = late_entry_days(then, record.expiry_day()); days_expired > days)
+      return fail(Reason::BAD_DATES, "expiry_day",
+                  concat({expired, ", but can be recorded only until ", std::to_string(days),
+                          " days after that. Check the dates.", late_recording_advice(context)}));
+  }
+  const TimeMs connected{context.transaction.find<v1::ParticipantRecord>(record.exporter()).value().connected_ms()};
+  if (connected.value == 0 || record.issue_day() <= day_of(connected)) return {};
+  return fail(Reason::ALREADY_CONNECTED, "issue_day",
+              concat({record.exporter(), " connected to this ledger on ", format_date(day_of(connected)),
+                      ", so its later certificates must be on the ledger. Check the issue date, or ask ",
+                      record.exporter(), " to enter the certificate."}));
+}
+
+Result<void> check_printed_fields(const Context& context, const v1::CertificateRecord& record, Deadline deadline) {
+  TRY(require_declared_amounts(context, record.weight_centicarats(), record.value_cents(), record.parcels(),
+                               record.hs_lines()));
+  TRY(check_printed_dates(context, record, deadline));
+  const auto on_issue_day = [&](const std::function<Result<void>(const Context&)>& check) {
+    return require_allowed_during(context, record.issue_day(), "issue_day", check);
+  };
+  // The registry knows a listed participant's prefix only from the day of its listing, so today's holder counts too.
+  const auto has_prefix = [&](const Context& at) {
+    return require_number_of(at, record.exporter(), record.printed_number());
+  };
+  if (const Result<void> own = has_prefix(context); !own && !on_issue_day(has_prefix)) return own;
+  TRY(on_issue_day([&](const Context& then) { return require_may_trade(then, record); }));
+  return require_registered_trader(context, record.importer(), record.importer_trader(), "importer_trader");
+}
+
+void store_as_arrived(Context& context, v1::CertificateRecord& record, std::string_view cause,
+                      std::string_view on_behalf_of) {
+  const std::string hold = cause_of_hold(context, record);
+  const bool is_held = !hold.empty() || record.state() == v1::CERTIFICATE_STATE_HELD;
+  record.set_state(is_held ? v1::CERTIFICATE_STATE_HELD : v1::CERTIFICATE_STATE_ARRIVED);
+  note_measures(context, record);
+  store_certificate(context, record, concat({cause, cause.empty() || hold.empty() ? "" : "; ", hold}), on_behalf_of);
+  update_duplicate_flags(context, record.printed_number());
+}
+
+void set_printed_shipment(v1::CertificateRecord& record) {
+  // A printed certificate has no shipment date. Assume that the goods left at the end of the issue date.
+  record.set_ship_day(record.issue_day());
+  record.set_shipped_ms(std::min(record.issued_ms(), (std::int64_t{record.issue_day()} + 1) * kDayMs - 1));
+}
+
+void mark_recording(Context& context, const v1::CertificateRecord& record) {
+  v1::RecordingsRecord recordings = recordings_of(context.transaction, record.printed_number());
+  std::ranges::find(*recordings.mutable_entries(), record.number(), &v1::Recording::id)->set_voided(!is_in_use(record));
+  context.transaction.store(key_of<v1::RecordingsRecord>(record.printed_number()), recordings);
+}
+
+void void_recording(Context& context, v1::CertificateRecord& record) {
+  undo_receipt(record);
+  // No goods travelled under a record that was made by mistake.
+  record.clear_shipped_ms();
+  record.clear_ship_day();
+  record.clear_arrived_ms();
+  record.set_presented_twice(false);
+  record.set_state(v1::CERTIFICATE_STATE_VOIDED);
+  mark_recording(context, record);
+}
 
 bool has_recordable_certificates(const Context& context, const v1::ParticipantRecord& exporter) {
   const std::int32_t days = context.network.parameters().validity_days();
@@ -196,11 +186,12 @@ std::string cause_of_hold(const Context& context, const v1::CertificateRecord& r
   return {};
 }
 
-Result<void> apply(Context& context, const v1::CertificateRecordPrinted& event) {
+Result<v1::CertificateRecord> record_printed(Context& context, const v1::CertificateRecordPrinted& event,
+                                             Deadline deadline) {
   TRY(require_member(context));
   TRY(require_importing_office(context.signer));
   TRY(require_named_office(context.signer, event.body()));
-  TRY(check_recordable_exporter(context, event.exporter()));
+  TRY(check_recordable_exporter(context, event.exporter(), deadline));
 
   v1::CertificateRecord record;
   record.set_printed_number(event.number());
@@ -212,7 +203,7 @@ Result<void> apply(Context& context, const v1::CertificateRecordPrinted& event) 
   record.set_late_cause(event.late_cause());
   record.set_revision(1);
   copy_printed_fields(event, record);
-  TRY(check_printed_fields(context, record));
+  TRY(check_printed_fields(context, record, deadline));
   TRY(declare_value(context, record, event.number(), event.encrypted_value()));
 
   v1::RecordingsRecord recordings = recordings_of(context.transaction, event.number());
@@ -224,53 +215,11 @@ Result<void> apply(Context& context, const v1::CertificateRecordPrinted& event) 
   v1::Recording& entry = *recordings.add_entries();
   entry.set_id(id);
   entry.set_importer(record.importer());
+  if (recordings.has_proposals())
+    end_pending_corrections(context, *recordings.mutable_proposals(), v1::CORRECTION_STATE_LAPSED, record.importer());
   context.transaction.store(key_of<v1::RecordingsRecord>(event.number()), recordings);
   store_as_arrived(context, record, event.duplicate_cause(), record.exporter());
-  return {};
-}
-
-Result<void> apply(Context& context, const v1::CertificateAmendRecord& event) {
-  TRY_ASSIGN(const v1::CertificateRecord before, load_undrawn_record(context, event.number()));
-  if (before.revision() >= kRevisionsMax)
-    return fail(Reason::RECORD_FULL, "number",
-                concat({"a record can have at most ", std::to_string(kRevisionsMax),
-                        " revisions. Void the record, and record the certificate again."}));
-  v1::CertificateRecord record = before;
-  copy_printed_fields(event, record);
-  OriginSet united = origins_of(record);
-  united.add(origins_of(before));
-  if (united != origins_of(record))
-    return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
-                concat({"an amendment must keep all recorded origins (", origins_of(before).to_string(),
-                        "). To remove one, void the record, and record the certificate again."}));
-  if (record.late_cause().empty() && record.expiry_day() < day_of(TimeMs{record.issued_ms()}))
-    record.set_late_cause(event.cause());
-  TRY(check_printed_fields(context, record));
-  TRY(declare_value(context, record, event.number(), event.encrypted_value()));
-
-  record.set_revision(before.revision() + 1);
-  undo_receipt(record);
-  // An acknowledgement is the word of the trader that the record named.
-  if (record.importer_trader() != before.importer_trader()) record.clear_acknowledgement();
-  store_as_arrived(context, record, event.cause(), "");
-  return {};
-}
-
-Result<void> apply(Context& context, const v1::CertificateVoidRecord& event) {
-  TRY_ASSIGN(v1::CertificateRecord record, load_undrawn_record(context, event.number()));
-  v1::RecordingsRecord recordings = recordings_of(context.transaction, record.printed_number());
-  std::ranges::find(*recordings.mutable_entries(), record.number(), &v1::Recording::id)->set_voided(true);
-  context.transaction.store(key_of<v1::RecordingsRecord>(record.printed_number()), recordings);
-  undo_receipt(record);
-  // No goods travelled under a record that was made by mistake.
-  record.clear_shipped_ms();
-  record.clear_ship_day();
-  record.clear_arrived_ms();
-  record.set_presented_twice(false);
-  record.set_state(v1::CERTIFICATE_STATE_VOIDED);
-  store_certificate(context, record, event.cause());
-  update_duplicate_flags(context, record.printed_number());
-  return {};
+  return record;
 }
 
 }  // namespace kimberlite::ledger

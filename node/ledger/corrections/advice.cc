@@ -1,0 +1,87 @@
+#include "node/ledger/corrections/advice.h"
+
+#include <string>
+#include <vector>
+
+#include "node/ledger/certificate/steps.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/corrections/proposals.h"
+#include "node/ledger/corrections/signatures.h"
+#include "node/ledger/state_key.h"
+
+namespace kimberlite::ledger {
+namespace {
+
+std::string advice_on_pending(const Context& context, const v1::CertificateRecord& certificate) {
+  for (const v1::PendingCorrection& entry : certificate.proposals().pending()) {
+    const auto correction = context.transaction.find<v1::CorrectionRecord>(entry.id()).value();
+    if (correction_state(context, correction) == v1::CORRECTION_STATE_PENDING)
+      return concat({"The correction ", entry.id(), " has not taken effect yet. It needs the signature of ",
+                     describe_missing_signatures(correction), " (event correct.sign)."});
+  }
+  return {};
+}
+
+std::string advice_on_state(const v1::CertificateRecord& certificate, const EventKind& event) {
+  if (event.name == "cert.correct" || event.name == "cert.amend_record")
+    return "To correct it in another state, change the details (event correct.certificate).";
+  const std::vector<CertificateStep> steps = steps_of(certificate);
+  if (steps.empty() || !certificate.replaced_by().empty() || step_entered_by(event.name) == v1::STEP_KIND_UNSPECIFIED)
+    return {};
+  if (event.name == "cert.void" && steps.back().kind == v1::STEP_KIND_SHIPMENT)
+    return "If the goods never left, cancel the shipment (event correct.cancel).";
+  return concat({"If the ", step_label(steps.back().kind), " was entered by mistake, ", steps.back().entry.by(),
+                 " can undo it (event correct.undo)."});
+}
+
+std::string advice_on_certificate(const v1::CertificateRecord& certificate, const EventKind& event, Reason reason) {
+  const bool is_recorded = !certificate.printed_number().empty();
+  const std::string can_change = concat(
+      {is_recorded ? certificate.importer() : certificate.exporter(), " can change it (event correct.certificate)."});
+  switch (reason) {
+    case Reason::WRONG_STATE:
+      return advice_on_state(certificate, event);
+    case Reason::ALREADY_CONFIRMED:
+      return "If its figures are wrong, change them (event correct.receipt). If it belongs to other goods, undo it "
+             "(event correct.undo). If it is right, and goods are presented again, hold and report them.";
+    case Reason::NOT_IMPORTING_AUTHORITY:
+      return is_recorded ? "" : concat({"Check the number. If the destination is wrong, ", can_change});
+    case Reason::NOT_THE_IMPORTER:
+      return concat({"If the certificate names the wrong trader, an office of ", certificate.importer(),
+                     " can change that (event correct.trader)."});
+    case Reason::EXCESS_OVER_TOLERANCE:
+      return concat(
+          {"Check the weight, and hold the goods if it is right. If the declared weight is wrong, ", can_change});
+    case Reason::EXISTS_ALREADY:
+      return event.name == "export.note" ? concat({"If it is wrong, ", can_change}) : "";
+    default:
+      return {};
+  }
+}
+
+std::string correction_advice(const Context& context, const EventContent& event, Reason reason) {
+  const std::string_view name = event.kind->name;
+  if (name.starts_with("correct.")) return {};
+  if (reason == Reason::SOURCE_OVERDRAWN && !proposes_correction(*event.message))
+    return concat({"If the source's own weight is wrong, correct it first (event ",
+                   name == "cert.issue" ? "correct.receipt" : "correct.note", ")."});
+  const std::string key = required_record_key(event);
+  if (!key.starts_with(key_of<v1::CertificateRecord>())) return {};
+  const auto certificate = context.transaction.load<v1::CertificateRecord>(key);
+  if (!certificate) return {};
+  std::string advice = advice_on_certificate(*certificate, *event.kind, reason);
+  // A trader that the certificate does not name must learn nothing more about it.
+  if (advice.empty() || reason == Reason::NOT_THE_IMPORTER) return advice;
+  std::string pending = advice_on_pending(context, *certificate);
+  return pending.empty() ? advice : pending;
+}
+
+}  // namespace
+
+void advise_correction(const Context& context, const EventContent& event, Error& error) {
+  if (error.message.contains("(event correct.")) return;
+  if (const std::string advice = correction_advice(context, event, error.reason); !advice.empty())
+    error.message += concat({error.message.ends_with('.') ? " " : ". ", advice});
+}
+
+}  // namespace kimberlite::ledger

@@ -1,0 +1,276 @@
+// Amendments of a certificate and of its receipt. Each checks only the fields that it changes.
+#include <algorithm>
+#include <cstdint>
+#include <string>
+
+#include "node/ledger/certificate/dates.h"
+#include "node/ledger/certificate/duplicates.h"
+#include "node/ledger/certificate/issue.h"
+#include "node/ledger/certificate/receipt.h"
+#include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/trade_restrictions.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/corrections/certificate_change.h"
+#include "node/ledger/corrections/draws.h"
+#include "node/ledger/lookups/amounts.h"
+#include "node/ledger/lookups/closed_areas.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/registries.h"
+#include "node/ledger/lookups/traders.h"
+#include "node/ledger/recording/printed_certificates.h"
+#include "node/ledger/values/encrypted_values.h"
+#include "proto/base/civil_time.h"
+#include "proto/confidential/value.h"
+#include "proto/messages/strict.h"
+
+namespace kimberlite::ledger {
+namespace {
+
+Result<void> refuse_field(std::string_view field, std::string_view kind) {
+  return fail(Reason::CORRECTION_NOT_ALLOWED, std::string(field),
+              concat({"this field does not apply to ", kind, ". Omit it."}));
+}
+
+Result<void> check_applicable_fields(const v1::CertificateRecord& certificate, const v1::CorrectCertificate& event) {
+  const bool is_recorded = !certificate.printed_number().empty();
+  const bool is_production = certificate.basis() == v1::BASIS_PRODUCTION;
+  const char* issued = is_production ? "a certificate for production" : "a re-export";
+  const char* kind = is_recorded ? "a certificate that was recorded from paper" : issued;
+  if (certificate.basis() != v1::BASIS_REEXPORT && !event.sources().empty()) return refuse_field("sources", kind);
+  if (!is_production && !event.notes().empty()) return refuse_field("notes", kind);
+  if (!is_recorded) return event.scan_digest().empty() ? Result<void>() : refuse_field("scan_digest", kind);
+  if (event.importer() != certificate.importer()) return refuse_field("importer", kind);
+  if (!event.zone().empty()) return refuse_field("zone", kind);
+  if (!event.exporter_trader().empty()) return refuse_field("exporter_trader", kind);
+  if (!event.private_digest().empty()) return refuse_field("private_digest", kind);
+  if (event.ship_day() != 0 && event.ship_day() != certificate.ship_day() && event.ship_day() != event.issue_day())
+    return refuse_field("ship_day", kind);
+  return {};
+}
+
+Result<void> require_amendable(const v1::CertificateRecord& certificate) {
+  if (holds_its_sources(certificate)) return {};
+  std::string advice = "If that is a mistake, undo it first (event correct.undo).";
+  if (!certificate.replaced_by().empty()) advice = concat({"Correct ", certificate.replaced_by(), " instead."});
+  return fail(Reason::WRONG_STATE, "number",
+              concat({"the certificate is ", state_label(certificate.state()), ", so its details cannot be changed. ",
+                      advice}));
+}
+
+bool are_same_draws(const NoteDraws& a, const NoteDraws& b) {
+  return std::ranges::equal(a, b, [](const v1::NoteDraw& x, const v1::NoteDraw& y) {
+    return x.note() == y.note() && x.weight_centicarats() == y.weight_centicarats();
+  });
+}
+
+/// Gives the receipt each declared figure that differs between `before` and `after`.
+void carry_over_to_receipt(const v1::CertificateRecord& before, v1::CertificateRecord& after) {
+  if (after.weight_centicarats() != before.weight_centicarats())
+    after.set_received_centicarats(after.weight_centicarats());
+  if (after.parcels() != before.parcels()) after.set_received_parcels(after.parcels());
+  if (after.value_cents() != before.value_cents()) after.set_received_value_cents(after.value_cents());
+  if (after.declared_value().commitment() != before.declared_value().commitment())
+    set_received_value(after, after.declared_value());
+}
+
+}  // namespace
+
+bool CertificateChange::is_unchanged() const {
+  return new_notes_.empty() && !shipment_ && serialize_canonical(after_) == serialize_canonical(before_);
+}
+
+Result<void> CertificateChange::redirect(const std::string& importer) {
+  if (importer == after_.importer()) return {};
+  for (const CertificateStep& step : steps_of(after_))
+    if (!is_exporters_step(context_, after_, step) || !step.entry.on_behalf_of().empty())
+      return fail(Reason::WRONG_STATE, "importer",
+                  concat({"the destination cannot change while the ", step_label(step.kind), " in ", after_.importer(),
+                          " stands. An office of ", step.entry.by(), " must undo it first (event correct.undo)."}));
+  TRY(check_importer(context_, importer));
+  if (std::ranges::count(after_.former_importers(), after_.importer()) == 0)
+    after_.add_former_importers(after_.importer());
+  after_.set_importer(importer);
+  // A replacement inherits an agreement to close, and a dispute outlasts its receipt. Neither concerns the new
+  // importer.
+  auto& closing = *after_.mutable_closing();
+  closing.erase(std::remove(closing.begin(), closing.end(), before_.importer()), closing.end());
+  after_.clear_dispute();
+  remove_lines_of("receipt.dispute");
+  remove_lines_of("receipt.close_dispute");
+  return {};
+}
+
+Result<void> CertificateChange::set_importing_trader(const std::string& trader) {
+  if (trader == after_.importer_trader() && after_.importer() == before_.importer()) return {};
+  if (after_.unchecked())
+    return fail(Reason::WRONG_STATE, "importer_trader",
+                concat({"the receipt rests on the word of ", after_.importer_trader(),
+                        " alone. The importing office must first confirm it (event receipt.confirm) or undo it (event "
+                        "correct.undo)."}));
+  TRY(check_importing_trader(context_, after_.importer(), trader));
+  after_.set_importer_trader(trader);
+  // An acknowledgement is the word of the trader that the certificate named.
+  if (!after_.has_acknowledgement()) return {};
+  remove_acknowledgement();
+  if (after_.state() == v1::CERTIFICATE_STATE_HELD) restore_state();
+  return {};
+}
+
+Result<void> CertificateChange::name_importing_trader(const std::string& trader) {
+  TRY(correct_as(Side::kImporter, before_.issued_ms(), "the importing trader"));
+  TRY(require_amendable(after_));
+  if (after_.shipped_ms() == 0)
+    return fail(Reason::NOT_SHIPPED, "number",
+                "until the goods are shipped, only the exporter can change the importing trader. Ask it to change the "
+                "details (event correct.certificate).");
+  return set_importing_trader(trader);
+}
+
+Result<void> CertificateChange::amend_amounts(const v1::CorrectCertificate& event) {
+  TRY(require_declared_amounts(context_, event.weight_centicarats(), event.value_cents(), event.parcels(),
+                               event.hs_lines()));
+  after_.set_weight_centicarats(event.weight_centicarats());
+  after_.set_value_cents(event.value_cents());
+  after_.set_parcels(event.parcels());
+  *after_.mutable_hs_lines() = event.hs_lines();
+  const bool repeats_value =
+      !event.has_encrypted_value() || is_same_value(event.encrypted_value(), before_.declared_value());
+  const bool is_redirected = after_.importer() != before_.importer();
+  const std::string& box = event.encrypted_value().importer_box();
+  if (is_redirected && !box.empty() && box == before_.declared_value().importer_box())
+    return fail(
+        Reason::VIEWING_KEY, "encrypted_value.importer_box",
+        concat({"the value is encrypted for ", before_.importer(), ". Encrypt it again for ", after_.importer(), "."}));
+  if (!repeats_value || is_redirected || after_.hs_lines_size() != before_.hs_lines_size())
+    TRY(declare_value(context_, after_, after_.number(), event.encrypted_value()));
+  if (!event.with_receipt()) return {};
+  if (!is_confirmed(after_)) return refuse_field("with_receipt", "a certificate without a receipt");
+  carry_over_to_receipt(before_, after_);
+  return {};
+}
+
+Result<void> CertificateChange::amend_provenance(const v1::CorrectCertificate& event) {
+  OriginSet origins = listed_origins(event);
+  if (origins.empty()) origins.has_unknown = true;
+  if (origins != origins_of(before_)) set_origins(after_, origins);
+  *after_.mutable_sources() = event.sources();
+  after_.set_zone(event.zone());
+  if (after_.basis() != v1::BASIS_PRODUCTION) return {};
+
+  const OriginSet added = origins.without(origins_of(before_));
+  const auto is_foreign = [&](const std::string& origin) {
+    return territory_holder(at_entry(), origin) != before_.exporter();
+  };
+  if (added.has_unknown || std::ranges::any_of(added.known, is_foreign))
+    return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
+                concat({"a certificate for production can name only territories of ", before_.exporter(),
+                        ", but the origins are ", origins.to_string(), ". Check the origins."}));
+  // Stones must not leave a closed area on paper either.
+  if (!before_.zone().empty() && event.zone() != before_.zone())
+    TRY(require_area_open(context_, actor(Side::kExporter), before_.zone()));
+  const auto noted = find_export_note(context_, before_);
+  if (!noted || !are_same_draws(noted->sources(), event.notes())) new_notes_ = event.notes();
+  return {};
+}
+
+Result<void> CertificateChange::amend_printed_dates() {
+  if (after_.issue_day() == before_.issue_day() && after_.expiry_day() == before_.expiry_day()) return {};
+  TRY(check_printed_dates(context_, after_, Deadline::kWaived));
+  if (after_.late_cause().empty() && after_.expiry_day() < today(at_entry()))
+    after_.set_late_cause(change_.record.cause());
+  change_.passes_deadline = !check_printed_dates(context_, after_, Deadline::kEnforced);
+  const Result<void> unbanned = require_no_ban(context_, after_);
+  set_printed_shipment(after_);
+  if (unbanned || !require_no_ban(context_, after_)) return {};
+  return fail(Reason::IMPORTER_RULE, "issue_day",
+              concat({unbanned.error().message,
+                      ", and the issue date cannot move before the start of that ban. Keep the recorded date, and "
+                      "attach a note (event cert.note)."}));
+}
+
+Result<void> CertificateChange::amend_issued_dates(const v1::CorrectCertificate& event) {
+  const bool has_new_validity =
+      after_.issue_day() != before_.issue_day() || after_.expiry_day() != before_.expiry_day();
+  const Context then = at_entry();
+  if (has_new_validity)
+    if (const auto dates =
+            require_dates(then, after_.issue_day(), after_.expiry_day(), late_entry_days(then, after_.issue_day()));
+        !dates)
+      return fail(dates.error().reason, dates.error().field,
+                  concat({"as of the day on which the certificate was entered, ", dates.error().message}));
+  if (after_.shipped_ms() == 0) {
+    if (event.ship_day() == 0)
+      return event.seals().empty() ? Result<void>() : refuse_field("seals", "a certificate that is not shipped");
+    v1::CertificateShip& shipment = shipment_.emplace();
+    shipment.set_ship_day(event.ship_day());
+    *shipment.mutable_seals() = event.seals();
+    shipment.set_late_cause(change_.record.cause());
+    change_.passes_deadline = event.ship_day() < today(context_) - late_entry_period(context_);
+    return {};
+  }
+  const bool has_new_day = event.ship_day() != before_.ship_day();
+  if (has_new_day && event.ship_day() == 0)
+    return fail(Reason::MISSING_FIELD, "ship_day",
+                "the goods have been shipped, so the correction must state that date and the seals. Read the "
+                "certificate again.");
+  // The goods of a replacement left under the lost certificate.
+  if (!after_.replaces().empty()) return has_new_day ? refuse_field("ship_day", "a replacement") : Result<void>();
+  if (!has_new_day && !has_new_validity) return {};
+  const std::int32_t day = event.ship_day() != 0 ? event.ship_day() : day_of(TimeMs{after_.shipped_ms()});
+  TRY(local_day(context_, {day, true, "ship_day", true}, after_.issue_day()));
+  if (day > after_.expiry_day())
+    return fail(Reason::BAD_DATES, "ship_day",
+                concat({"the goods must have left by the expiry date, ", format_date(after_.expiry_day()),
+                        ", but left on ", format_date(day), ". Check both dates."}));
+  after_.set_ship_day(event.ship_day());
+  // Bans use this time, so it can move only forward.
+  if (has_new_day) after_.set_shipped_ms(std::max(after_.shipped_ms(), std::min(day * kDayMs, context_.now.value)));
+  return {};
+}
+
+Result<void> CertificateChange::amend(const v1::CorrectCertificate& event) {
+  TRY(correct_as_author());
+  if (event.revive())
+    TRY(undo(after_.state() == v1::CERTIFICATE_STATE_EXPIRED ? v1::STEP_KIND_EXPIRY : v1::STEP_KIND_VOIDING));
+  TRY(require_amendable(after_));
+  TRY(check_applicable_fields(after_, event));
+  is_amended_ = true;
+  TRY(redirect(event.importer()));
+  TRY(amend_amounts(event));
+  TRY(amend_provenance(event));
+  after_.set_issue_day(event.issue_day());
+  after_.set_expiry_day(event.expiry_day());
+  TRY(is_recorded() ? amend_printed_dates() : amend_issued_dates(event));
+  *after_.mutable_seals() = event.seals();
+  after_.set_private_digest(event.private_digest());
+  after_.set_scan_digest(event.scan_digest());
+  if (event.exporter_trader() != before_.exporter_trader())
+    TRY(require_registered_trader(context_, before_.exporter(), event.exporter_trader(), "exporter_trader"));
+  after_.set_exporter_trader(event.exporter_trader());
+  return set_importing_trader(event.importer_trader());
+}
+
+Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
+  TRY(require_state(context_, after_));
+  const bool is_from_paper = after_.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY;
+  TRY(correct_as(is_from_paper ? Side::kExporter : Side::kImporter, after_.received_ms(), "the receipt"));
+  TRY(require_valid_figures(context_, {event.weight_centicarats(), event.value_cents(), event.parcels()}));
+  after_.set_received_centicarats(event.weight_centicarats());
+  after_.set_received_value_cents(event.value_cents());
+  after_.set_received_parcels(event.parcels());
+  const bool repeats_value =
+      after_.received_values_size() == 1 && is_same_value(event.encrypted_value(), after_.received_values(0));
+  if (event.has_encrypted_value() && !repeats_value) {
+    TRY(check_received_value(context_, after_, event.encrypted_value()));
+    set_received_value(after_, event.encrypted_value());
+  }
+  if (event.receipt_day() == 0 || event.receipt_day() == after_.receipt_day()) return {};
+  const std::int32_t earliest =
+      after_.ship_day() != 0 ? std::min(after_.ship_day(), after_.issue_day()) : after_.issue_day();
+  TRY(local_day(context_, {event.receipt_day(), true, "receipt_day", true},
+                earliest - context_.network.parameters().issue_date_slack_days()));
+  after_.set_receipt_day(event.receipt_day());
+  return {};
+}
+
+}  // namespace kimberlite::ledger

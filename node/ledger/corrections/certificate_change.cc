@@ -1,0 +1,319 @@
+#include "node/ledger/corrections/certificate_change.h"
+
+#include <algorithm>
+#include <ranges>
+#include <utility>
+
+#include "node/ledger/certificate/dates.h"
+#include "node/ledger/certificate/duplicates.h"
+#include "node/ledger/certificate/issue.h"
+#include "node/ledger/certificate/receipt.h"
+#include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/ship.h"
+#include "node/ledger/certificate/trade_restrictions.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/controls/controls.h"
+#include "node/ledger/corrections/draws.h"
+#include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/recording/events.h"
+#include "node/ledger/recording/printed_certificates.h"
+#include "node/ledger/state_key.h"
+#include "node/ledger/values/totals.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
+#include "proto/confidential/value.h"
+#include "proto/crypto/digest.h"
+#include "proto/messages/strict.h"
+
+namespace kimberlite::ledger {
+namespace {
+
+bool has_same_receipt(const v1::CertificateRecord& a, const v1::CertificateRecord& b) {
+  return a.received_centicarats() == b.received_centicarats() && a.received_value_cents() == b.received_value_cents() &&
+         a.received_parcels() == b.received_parcels() && a.receipt_day() == b.receipt_day() &&
+         std::ranges::equal(a.received_values(), b.received_values(), is_same_value);
+}
+
+}  // namespace
+
+bool is_exporters_step(const Context& context, const v1::CertificateRecord& certificate, const CertificateStep& step) {
+  const std::string& by = step.entry.by();
+  if (by == certificate.exporter() || by == certificate.importer()) return by == certificate.exporter();
+  const bool can_be_importers = step.kind != v1::STEP_KIND_SHIPMENT && step.kind != v1::STEP_KIND_EXPIRY &&
+                                (step.kind != v1::STEP_KIND_VOIDING || !certificate.printed_number().empty());
+  return !can_be_importers || acting_participant(context, by) != acting_participant(context, certificate.importer());
+}
+
+CertificateChange::CertificateChange(Context& context, const v1::CertificateRecord& certificate, Change& change)
+    : context_(context), change_(change), before_(certificate), after_(certificate) {
+  change_.record.set_about(certificate.number());
+  change_.record.set_entered_ms(context.now.value);
+}
+
+bool CertificateChange::revives() const {
+  return !holds_its_sources(before_) && holds_its_sources(after_);
+}
+
+std::string CertificateChange::actor(Side side) const {
+  return acting_participant(context_, side == Side::kExporter ? before_.exporter() : before_.importer());
+}
+
+Context CertificateChange::at_entry() const {
+  Context then = context_;
+  then.now = TimeMs{before_.issued_ms()};
+  return then;
+}
+
+Result<void> CertificateChange::correct_as(Side side, std::int64_t entered_ms, const std::string& entry) {
+  if (const std::string party = actor(side); party != context_.signer.party())
+    return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
+                concat({"only ", party, " can correct ", entry, ". Ask one of its offices to do so."}));
+  side_ = side;
+  change_.record.set_entered_ms(std::min(change_.record.entered_ms(), entered_ms));
+  return side == Side::kExporter ? require_exporting_office(context_.signer)
+                                 : require_importing_office(context_.signer);
+}
+
+Result<void> CertificateChange::correct_as_author() {
+  // Replacing an old certificate must not make its details young again.
+  const std::int64_t entered_ms = before_.replaces().empty() ? before_.issued_ms() : before_.shipped_ms();
+  return correct_as(is_recorded() ? Side::kImporter : Side::kExporter, entered_ms, "the details of this certificate");
+}
+
+void CertificateChange::remove_lines(std::vector<int> positions) {
+  std::ranges::sort(positions);
+  for (const int position : positions) *change_.record.add_undone() = after_.history(position);
+  for (const int position : std::views::reverse(positions)) after_.mutable_history()->DeleteSubrange(position, 1);
+}
+
+void CertificateChange::remove_lines_of(std::string_view event_name) {
+  std::vector<int> positions;
+  for (int index = 0; index < after_.history_size(); ++index)
+    if (after_.history(index).event() == event_name) positions.push_back(index);
+  remove_lines(std::move(positions));
+}
+
+Result<bool> CertificateChange::move_sources() {
+  if (after_.basis() != v1::BASIS_REEXPORT) return false;
+  TRY_ASSIGN(const bool takes_more, redraw_sources(context_, before_, after_));
+  if (!is_amended_ && !revives()) return takes_more;
+  TRY_ASSIGN(OriginSet origins, current_source_origins(context_, after_));
+  const OriginSet lacking = origins.without(origins_of(after_));
+  if (lacking.empty()) return takes_more;
+  // An amendment becomes the printed certificate, so it must state every origin itself.
+  if (is_amended_)
+    return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
+                concat({"a re-export must name all origins of its sources, but the list lacks ", lacking.to_string(),
+                        ". Add that to the origins, or correct the source first."}));
+  origins.add(origins_of(after_));
+  set_origins(after_, origins);
+  return takes_more;
+}
+
+Result<bool> CertificateChange::move_notes() {
+  if (after_.basis() != v1::BASIS_PRODUCTION) return false;
+  std::optional<v1::ExportNoteRecord> note = find_export_note(context_, before_);
+  if (!note && new_notes_.empty()) {
+    if (after_.shipped_ms() == 0 || after_.weight_centicarats() <= before_.weight_centicarats() ||
+        require_notes(context_, after_))
+      return false;
+    return fail(Reason::NOT_FOUND, "notes",
+                concat({after_.exporter(),
+                        " now requires an export note, so a higher weight needs one. List the production or purchase "
+                        "notes of the goods in the correction."}));
+  }
+  if (!note) {
+    note.emplace().set_number(after_.number());
+    note->set_noted_ms(context_.now.value);
+  }
+  const NoteDraws held = note->released_ms() == 0 ? note->sources() : NoteDraws();
+  *change_.record.mutable_before()->mutable_notes() = held;
+  *change_.record.mutable_after()->mutable_notes() = held;
+  const bool holds = holds_its_sources(after_);
+  if (holds == holds_its_sources(before_) && new_notes_.empty() &&
+      after_.weight_centicarats() == before_.weight_centicarats())
+    return false;
+
+  if (!new_notes_.empty()) *note->mutable_sources() = new_notes_;
+  const NoteDraws wanted = holds ? note->sources() : NoteDraws();
+  const Result<bool> takes_more = redraw_notes(context_, held, wanted, holds ? after_.weight_centicarats() : 0);
+  if (!takes_more) return fail(takes_more.error().reason, "notes", takes_more.error().message);
+  note->set_released_ms(holds ? 0 : context_.now.value);
+  context_.transaction.store(key_of<v1::ExportNoteRecord>(note->number()), *note);
+  *change_.record.mutable_after()->mutable_notes() = wanted;
+  return *takes_more;
+}
+
+Result<void> CertificateChange::settle_receipt() {
+  if (!is_confirmed(after_)) return {};
+  const std::int64_t received = after_.received_centicarats();
+  if (after_.ship_day() > before_.ship_day() && after_.receipt_day() != 0 &&
+      after_.ship_day() > after_.receipt_day() + context_.network.parameters().issue_date_slack_days())
+    return fail(Reason::BAD_DATES, is_recorded() ? "issue_day" : "ship_day",
+                concat({"the date is after the receipt on ", format_date(after_.receipt_day()),
+                        ". If the receipt's date is wrong too, it must be changed first (event correct.receipt)."}));
+  if (received < after_.drawn_centicarats())
+    return fail(
+        Reason::SOURCE_OVERDRAWN, "weight_centicarats",
+        concat({"re-exports draw ", format_hundredths(after_.drawn_centicarats()),
+                " ct from this receipt, so it cannot be lowered to ", format_hundredths(received),
+                " ct. Those re-exports must first get their true weights and sources (event correct.certificate)."}));
+  const bool has_new_weight =
+      received != before_.received_centicarats() || after_.weight_centicarats() != before_.weight_centicarats();
+  if (Result<void> fits = require_no_excess(context_, after_, received); !fits && has_new_weight) {
+    fits.error().message +=
+        is_amended_ ? ". If the receipt is wrong too, change both together (with_receipt)."
+                    : ". If the declared weight is wrong too, it must be changed first (event correct.certificate).";
+    return fits;
+  }
+  if (received > before_.received_centicarats()) TRY(require_no_ban(context_, after_));
+  if (has_new_weight || after_.parcels() != before_.parcels() ||
+      after_.received_parcels() != before_.received_parcels())
+    after_.set_state(is_incomplete(context_, after_, {received, 0, after_.received_parcels()})
+                         ? v1::CERTIFICATE_STATE_CONFIRMED_SHORT
+                         : v1::CERTIFICATE_STATE_CONFIRMED);
+  return {};
+}
+
+Result<void> CertificateChange::check_past_measures() const {
+  const bool widens = change_.record.widens();
+  // No measure may refuse the admission of an origin, so a mere change of dates is checked with the earlier origins.
+  const auto may_trade = [&](const Context& then) { return require_may_trade(then, widens ? after_ : before_); };
+  if (widens || after_.issue_day() != before_.issue_day())
+    TRY(is_recorded() ? require_allowed_during(context_, after_.issue_day(), "issue_day", may_trade)
+                      : require_allowed_on_day(at_entry(), after_.issue_day(), "issue_day", may_trade));
+  if (is_recorded() || after_.ship_day() == 0 || (!widens && after_.ship_day() == before_.ship_day())) return {};
+  return require_allowed_on_day(context_, after_.ship_day(), "ship_day", may_trade);
+}
+
+Result<void> CertificateChange::check_todays_measures() const {
+  const auto refuse = [](const Error& error) {
+    return fail(error.reason, error.field,
+                concat({"a correction that adds carats, removes an origin, changes the zone or the importer, or "
+                        "revives a certificate must pass today's restrictions, but ",
+                        error.message, error.message.ends_with('.') ? "" : ".",
+                        " Until that ends, attach a note with the true details (event cert.note)."}));
+  };
+  if (const Result<void> allowed = require_may_trade(context_, after_); !allowed) return refuse(allowed.error());
+  // A ban acts at the receipt. It refuses the correction only if it could not stop the goods there.
+  if (!is_confirmed(after_) && !require_no_ban(context_, after_)) return {};
+  v1::CertificateRecord shipped_now = after_;
+  shipped_now.clear_shipped_ms();
+  if (const Result<void> allowed = require_no_ban(context_, shipped_now); !allowed) return refuse(allowed.error());
+  return {};
+}
+
+void CertificateChange::update_noted_measures() {
+  if (origins_of(after_) == origins_of(before_) && after_.arrived_ms() == before_.arrived_ms() &&
+      after_.received_ms() == before_.received_ms())
+    return;
+  after_.clear_measures();
+  Context then = context_;
+  const bool has_office_receipt = !after_.unchecked() && after_.receipt_vouched_by() != v1::VOUCHER_EXPORTER_ONLY;
+  for (const std::int64_t at_ms : {after_.arrived_ms(), has_office_receipt ? after_.received_ms() : 0}) {
+    then.now = TimeMs{at_ms};
+    if (at_ms != 0) note_measures(then, after_);
+  }
+}
+
+void CertificateChange::settle_recording() {
+  const bool is_revived = !is_in_use(before_);
+  if (!is_amended_ && !is_revived) return;
+  if (is_revived) mark_recording(context_, after_);
+  after_.set_vouched_by(v1::VOUCHER_IMPORTER_ONLY);
+  remove_lines_of("cert.attest");
+  if (!is_unconnected(context_, after_.exporter())) {
+    const std::int64_t usable = is_revived ? 0 : before_.weight_centicarats() - before_.unattested_centicarats();
+    after_.set_unattested_centicarats(std::max<std::int64_t>(after_.weight_centicarats() - usable, 0));
+  }
+  // The hold of a record follows from its details, unless a step caused it.
+  if (after_.state() == v1::CERTIFICATE_STATE_HELD && steps_of(after_).empty()) restore_state();
+  if (after_.state() == v1::CERTIFICATE_STATE_ARRIVED && !cause_of_hold(context_, after_).empty())
+    after_.set_state(v1::CERTIFICATE_STATE_HELD);
+}
+
+void CertificateChange::need_importer() {
+  if (side_ != Side::kExporter || is_unconnected(context_, before_.importer())) return;
+  const auto is_importers = [&](const CertificateStep& step) {
+    return !is_exporters_step(context_, before_, step) || step.entry.on_behalf_of() == before_.importer();
+  };
+  if (std::ranges::none_of(steps_of(before_), is_importers)) return;
+  v1::CertificateRecord with_old_trader = after_;
+  with_old_trader.set_exporter_trader(before_.exporter_trader());
+  const bool changes_only_trader = after_.exporter_trader() != before_.exporter_trader() && new_notes_.empty() &&
+                                   serialize_canonical(with_old_trader) == serialize_canonical(before_);
+  if (!changes_only_trader) change_.needed.push_back({v1::SIGNER_ROLE_IMPORTER, {actor(Side::kImporter)}});
+}
+
+void CertificateChange::need_expert() {
+  if (after_.basis() != v1::BASIS_PRODUCTION) return;
+  // An export that is only revived awaits its approval again, and a denied one can never be shipped. An amendment needs
+  // the expert even now, because `cert.coapprove` does not name the revision that the expert saw.
+  if (after_.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL && (!is_amended_ || after_.approvers().empty()))
+    return;
+  const auto measure = measure_needing_approval(context_, actor(Side::kExporter));
+  const auto& experts = measure ? measure->approvers() : after_.approvers();
+  if (measure || !experts.empty()) change_.needed.push_back({v1::SIGNER_ROLE_EXPERT, {experts.begin(), experts.end()}});
+}
+
+void CertificateChange::store() {
+  v1::CorrectionRecord& record = change_.record;
+  if (is_amended_) {
+    after_.set_revision(revision_of(before_) + 1);
+    after_.set_revision_envelope_id(std::string(context_.envelope_id.view()));
+  }
+  if (after_.weight_centicarats() != before_.weight_centicarats() && after_.first_weight_centicarats() == 0)
+    after_.set_first_weight_centicarats(before_.weight_centicarats());
+  if (!has_same_receipt(before_, after_)) after_.set_receipt_corrections(after_.receipt_corrections() + 1);
+  count_correction(after_, change_);
+
+  // What the certificate no longer needs stays only in the correction, so that corrections never fill the record.
+  auto& history = *after_.mutable_history();
+  history.erase(std::remove_if(history.begin() + 1, history.end(),
+                               [](const v1::HistoryLine& line) { return !line.correction().empty(); }),
+                history.end());
+  add_history_line(context_, after_, record.cause());
+  history.rbegin()->set_correction(record.id());
+  book_values(context_, after_);
+  after_.clear_earlier_values();
+  for (const v1::Booking& booking : std::exchange(*after_.mutable_bookings(), {}))
+    *(booking.reversed_period().empty() ? after_.add_bookings() : record.add_bookings()) = booking;
+
+  context_.transaction.store(key_of<v1::CertificateRecord>(after_.number()), after_);
+  update_duplicate_flags(context_, is_recorded() ? after_.printed_number() : after_.number());
+  *record.mutable_before()->mutable_certificate() = before_;
+  *record.mutable_after()->mutable_certificate() =
+      context_.transaction.find<v1::CertificateRecord>(after_.number()).value();
+}
+
+Result<void> CertificateChange::finish() {
+  TRY_ASSIGN(const bool takes_from_sources, move_sources());
+  TRY_ASSIGN(const bool takes_from_notes, move_notes());
+  if (shipment_) {
+    Context shipping = context_;
+    shipping.event_name = "cert.ship";
+    TRY(enter_shipment(shipping, after_, *shipment_, true));
+    add_history_line(shipping, after_, shipment_->late_cause());
+  }
+  TRY(settle_receipt());
+
+  const OriginSet removed = origins_of(before_).without(origins_of(after_));
+  const bool widens = takes_from_sources || takes_from_notes || !removed.empty() || revives() ||
+                      after_.weight_centicarats() > before_.weight_centicarats() || after_.zone() != before_.zone() ||
+                      after_.importer() != before_.importer();
+  change_.record.set_widens(widens);
+  if (widens) TRY(check_todays_measures());
+  TRY(check_past_measures());
+
+  need_importer();
+  if (widens) need_expert();
+  removed_origins_.add(removed);
+  note_removed_origins(context_, removed_origins_, after_, change_);
+  update_noted_measures();
+  if (is_recorded()) settle_recording();
+  store();
+  return {};
+}
+
+}  // namespace kimberlite::ledger

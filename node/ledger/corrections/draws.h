@@ -1,0 +1,30 @@
+// Moves the draws of a corrected certificate or note. Only the differences move, so that a source that is frozen or
+// embargoed today does not prevent a correction that takes no more from it. Weights are in hundredths of a carat.
+// Thread-safe: no state.
+#pragma once
+
+#include <cstdint>
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/ledger/context.h"
+#include "node/ledger/controls/notes.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "proto/base/error.h"
+
+namespace kimberlite::ledger {
+
+/// Returns true unless the certificate is voided, expired, returned or replaced, and so holds no carats of its sources.
+bool holds_its_sources(const v1::CertificateRecord& certificate);
+
+/// Changes the draws on the sources from those of `before` to those of `after`, and returns true if it takes more from
+/// any. Fails like draw_sources(), or with CORRECTION_NOT_ALLOWED if an added source could descend from the
+/// certificate.
+Result<bool> redraw_sources(Context& context, const v1::CertificateRecord& before, const v1::CertificateRecord& after);
+/// Returns the origins that the certificate's sources have now. Fails with TOO_COSTLY. REQUIRES: they exist.
+Result<OriginSet> current_source_origins(const Context& context, const v1::CertificateRecord& certificate);
+
+/// Changes the draws on notes from `before` to `after`, which must add up to `weight`, and returns true if it takes
+/// more from any. Fails like draw_notes(), or with SOURCES_NOT_EQUAL.
+Result<bool> redraw_notes(Context& context, const NoteDraws& before, const NoteDraws& after, std::int64_t weight);
+
+}  // namespace kimberlite::ledger
