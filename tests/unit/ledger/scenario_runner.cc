@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/keys/key_claim.h"
@@ -85,6 +86,12 @@ void ScenarioRunner::prepare(const ScenarioLine& line) {
 std::string ScenarioRunner::play(const ScenarioLine& line) {
   v1::Event event = *line.event;
   give_missing_keys(event, genesis_.rules());
+  // A file cannot know the digest of a proposal, so the import fills it in.
+  if (v1::CorrectSign signature; event.other().UnpackTo(&signature)) {
+    signature.set_envelope_id(
+        world_.state().record<v1::CorrectionRecord>("correction/" + signature.id()).envelope_id());
+    event = make_event(signature);
+  }
   return submit(signer_of(line), event);
 }
 

@@ -12,6 +12,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "node/ledger/lookups/origin_set.h"
@@ -28,14 +29,16 @@ namespace {
 using Counts = std::map<std::string, int>;
 using Rows = std::vector<std::string>;
 
-constexpr const char* kFullYear = "./for-rules newest data/scenario-2007.ndjson";
+std::string full_year(std::uint32_t rules = kNewestRulesVersion) {
+  return absl::StrCat("./for-rules ", rules, " data/scenario-2007.ndjson");
+}
 
 bool is_founder(const std::string& code) {
   return code == "AE" || code == "BW" || code == "EC" || code == "IN";
 }
 
-v1::Genesis partial_genesis(const Scenario& year) {
-  v1::Genesis genesis = scenario_genesis(year, kNewestRulesVersion);
+v1::Genesis partial_genesis(const Scenario& year, std::uint32_t rules = kNewestRulesVersion) {
+  v1::Genesis genesis = scenario_genesis(year, rules);
   for (v1::GenesisParticipant& participant : *genesis.mutable_participants()) {
     if (is_founder(participant.code())) continue;
     participant.set_unconnected(true);
@@ -100,7 +103,7 @@ Counts count_founders_trade(const MemoryState& state) {
 }
 
 TEST(PartialYear, GivesTheFoundersTheTradeAndOriginsOfTheFullYear) {
-  const Scenario year = converted_scenario(absl::StrCat(kFullYear, " | ./for-partial /dev/stdin"));
+  const Scenario year = converted_scenario(absl::StrCat(full_year(), " | ./for-partial /dev/stdin"));
   ScenarioRunner partial(partial_genesis(year));
   Counts accepted = play_year(partial, year);
   // Of 876 shipments from the others, 862 arrive. Two further certificates repeat a number in another country.
@@ -121,8 +124,18 @@ TEST(PartialYear, GivesTheFoundersTheTradeAndOriginsOfTheFullYear) {
   EXPECT_EQ(presented_twice, (Rows{"CD-0003801-AE", "CD-0003801-EC", "ZA-0005201-AE", "ZA-0005201-EC"}));
 
   ScenarioRunner full(kNewestRulesVersion);
-  play_year(full, converted_scenario(kFullYear));
+  play_year(full, converted_scenario(full_year()));
   EXPECT_EQ(founders_trade(state), founders_trade(full.world().state()));
+}
+
+TEST(PartialYear, EndsInTheFrozenStatesOfVersion4) {
+  for (const auto& [name, option] :
+       {std::pair{"year of four governments", ""}, std::pair{"year with a fifth government", "--join"}}) {
+    const Scenario year = converted_scenario(absl::StrCat(full_year(4), " | ./for-partial ", option, " /dev/stdin"));
+    ScenarioRunner runner(partial_genesis(year, 4));
+    play_year(runner, year);
+    expect_frozen_year(name, runner);
+  }
 }
 
 /// The year in which IL connects, with its tables.
@@ -133,7 +146,7 @@ struct YearWithJoiner {
 
   TemporaryFolder folder;
   std::filesystem::path file = folder.path() / "tables.sqlite";
-  Scenario year = converted_scenario(absl::StrCat(kFullYear, " | ./for-partial --join /dev/stdin"));
+  Scenario year = converted_scenario(absl::StrCat(full_year(), " | ./for-partial --join /dev/stdin"));
   ScenarioRunner runner{partial_genesis(year)};
   Counts accepted;
 };

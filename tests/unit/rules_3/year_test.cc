@@ -1,4 +1,4 @@
-// Replays the trading year of 2007 under rules version 3 and under the newest version. The script
+// Replays the trading year of 2007 under each rules version from 3 on. The script
 // deploy/quickstart/for-rules converts the lines and their expected verdicts without using the ledger's code.
 #include <gtest/gtest.h>
 
@@ -35,7 +35,7 @@ TEST(TradingYear, GetsItsVerdictsUnderVersion3) {
 }
 
 // These are the lines of `deploy/quickstart/run --year`: 8,619 of trade, 125 of peer reviews, and three that the
-// conversion adds.
+// conversion adds. From version 5, it also adds the signatures of 11 corrections.
 TEST(TradingYear, GetsItsVerdictsWithItsReviewsFromVersion4On) {
   for (std::uint32_t rules = 4; rules <= kNewestRulesVersion; ++rules) {
     auto lines =
@@ -43,7 +43,7 @@ TEST(TradingYear, GetsItsVerdictsWithItsReviewsFromVersion4On) {
             "./merge data/scenario-2007.ndjson data/peers-2007.ndjson data/peers-in-trade-2007.ndjson | ./for-rules " +
             std::to_string(rules) + " /dev/stdin")
             .lines;
-    EXPECT_EQ(lines.size(), 8747U);
+    EXPECT_EQ(lines.size(), rules == 4 ? 8747U : 8758U);
     expect_verdicts_of_year(rules, lines);
   }
 }
