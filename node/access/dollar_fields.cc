@@ -26,4 +26,8 @@ bool is_dollar_field(const google::protobuf::FieldDescriptor& field) {
   return std::ranges::find(kDollarFields, field.full_name()) != std::end(kDollarFields);
 }
 
+bool is_encoded_with_dollars(const google::protobuf::FieldDescriptor& field) {
+  return field.full_name() == "kimberlite.v1.CorrectionRecord.event";
+}
+
 }  // namespace kimberlite::access

@@ -8,12 +8,14 @@
 
 #include "kimberlite/v1/confidential.pb.h"
 #include "kimberlite/v1/controls.pb.h"
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/access/document_access.h"
 #include "node/access/dollar_fields.h"
 #include "node/ledger/reports/period.h"
+#include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/messages/schema.h"
@@ -32,23 +34,59 @@ bool is_certificate(const RecordKind* kind) {
   return kind != nullptr && kind->type == v1::CertificateRecord::descriptor();
 }
 
+/// Returns true if the reading trader holds the licence or trade note.
 template <typename Record>
-bool holds(const std::string& value, const Reader& reader) {
-  Record record;
-  return record.ParseFromString(value) && record.participant() == reader.participant &&
-         record.holder() == reader.trader;
-}
-
-/// Returns true if the record is a licence or trade note that the reading trader holds.
-bool is_held_by_trader(const RecordKind* kind, const std::optional<std::string>& value, const Reader& reader) {
-  if (kind == nullptr || !value) return false;
-  if (kind->type == v1::LicenceRecord::descriptor()) return holds<v1::LicenceRecord>(*value, reader);
-  return kind->type == v1::TradeNoteRecord::descriptor() && holds<v1::TradeNoteRecord>(*value, reader);
+bool names_trader(const Record& record, const Reader& reader) {
+  return record.participant() == reader.participant && record.holder() == reader.trader;
 }
 
 bool names_trader(const v1::CertificateRecord& certificate, const Reader& reader) {
   return (certificate.exporter() == reader.participant && certificate.exporter_trader() == reader.trader) ||
          (certificate.importer() == reader.participant && certificate.importer_trader() == reader.trader);
+}
+
+bool names_trader(const v1::CorrectedRecord& copy, const Reader& reader) {
+  if (copy.has_licence()) return names_trader(copy.licence(), reader);
+  return copy.has_note() ? names_trader(copy.note(), reader) : names_trader(copy.certificate(), reader);
+}
+
+template <typename Record>
+bool holds(const std::optional<std::string>& value, const Reader& reader) {
+  Record record;
+  return value && record.ParseFromString(*value) && names_trader(record, reader);
+}
+
+/// Returns true if the record is a licence or trade note that the reading trader holds.
+bool is_held_by_trader(const RecordKind* kind, const std::optional<std::string>& value, const Reader& reader) {
+  if (kind == nullptr) return false;
+  if (kind->type == v1::LicenceRecord::descriptor()) return holds<v1::LicenceRecord>(value, reader);
+  return kind->type == v1::TradeNoteRecord::descriptor() && holds<v1::TradeNoteRecord>(value, reader);
+}
+
+/// How much of a correction a trader may read.
+enum class CorrectionAccess { kNone, kWithoutPrices, kWhole };
+
+/// Returns kNone for other readers and other kinds of record. A copy that names another trader has that one's price.
+CorrectionAccess correction_access(const Reader& reader, const RecordKind* kind,
+                                   const std::optional<std::string>& value, const StateReader* state) {
+  using enum CorrectionAccess;
+  if (reader.scope != AccessScope::kOwnParcels || state == nullptr || kind == nullptr ||
+      kind->type != v1::CorrectionRecord::descriptor())
+    return kNone;
+  v1::CorrectionRecord correction;
+  if (!value || !correction.ParseFromString(*value)) return kNone;
+  const auto is_named_now = [&]<typename Record>(const Record& /*copy*/) {
+    return holds<Record>(state->get(ledger::key_of<Record>(correction.about())), reader);
+  };
+  const v1::CorrectedRecord& after = correction.after();
+  if (!(after.has_certificate() && is_named_now(after.certificate())) &&
+      !(after.has_licence() && is_named_now(after.licence())) && !(after.has_note() && is_named_now(after.note())))
+    return kNone;
+  // The id in a proposal to record a certificate is a forecast, and another record may have got it.
+  const bool is_new_record = after.has_certificate() && !correction.before().has_certificate();
+  if (is_new_record && correction.state() != v1::CORRECTION_STATE_APPLIED) return kNone;
+  return names_trader(after, reader) && (is_new_record || names_trader(correction.before(), reader)) ? kWhole
+                                                                                                     : kWithoutPrices;
 }
 
 bool is_recordings(const RecordKind* kind) {
@@ -64,7 +102,8 @@ std::optional<std::string> own_recordings(const std::optional<std::string>& valu
   for (const v1::Recording& entry : all.entries())
     if (entry.importer() == reader.participant) *own.add_entries() = entry;
   if (own.entries().empty()) return std::nullopt;
-  return own.entries_size() == all.entries_size() ? *value : serialize_canonical(own);
+  return own.entries_size() == all.entries_size() && all.proposals().pending().empty() ? *value
+                                                                                       : serialize_canonical(own);
 }
 
 bool is_review_of_reader(const RecordKind* kind, const std::optional<std::string>& value, const Reader& reader) {
@@ -95,7 +134,7 @@ void clear_dollars(google::protobuf::Message& message) {
   std::vector<const google::protobuf::FieldDescriptor*> set;
   reflection.ListFields(message, &set);
   for (const google::protobuf::FieldDescriptor* field : set) {
-    if (is_dollar_field(*field))
+    if (is_dollar_field(*field) || is_encoded_with_dollars(*field))
       reflection.ClearField(&message, field);
     else if (field->message_type() != nullptr && field->is_repeated())
       for (int entry = 0; entry < reflection.FieldSize(message, field); ++entry)
@@ -150,7 +189,8 @@ std::unexpected<Error> access_denied(const Reader& reader, std::string_view what
   return fail(Reason::NOT_A_PARTICIPANT, std::string(what), std::move(message));
 }
 
-Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value) {
+Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value,
+                             const StateReader* state) {
   const RecordKind* kind = record_kind_of_key(key);
   if (reader.scope == AccessScope::kEverything || is_open(kind) || is_public_total(reader, kind, key)) return {};
   // Any client may look up the owner of a public key that it already has.
@@ -170,6 +210,7 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
   if (reader.scope == AccessScope::kOwnParcels && is_held_by_trader(kind, value, reader)) return {};
   if (reader.scope == AccessScope::kOwnParcels && is_recordings(kind) && own_recordings(value, reader) == value)
     return {};
+  if (correction_access(reader, kind, value, state) == CorrectionAccess::kWhole) return {};
   if (reader.scope != AccessScope::kOwnParcels || !is_certificate(kind))
     return access_denied(reader, key, "a participant");
   v1::CertificateRecord certificate;
@@ -178,13 +219,13 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
 }
 
 Result<std::optional<std::string>> redacted_record(const Reader& reader, std::string_view key,
-                                                   std::optional<std::string> value) {
+                                                   std::optional<std::string> value, const StateReader* state) {
   const RecordKind* kind = record_kind_of_key(key);
   if (reader.scope == AccessScope::kOwnParcels && is_recordings(kind)) return own_recordings(value, reader);
   const bool cleared = reader.scope == AccessScope::kWithoutDollars && kind != nullptr && !kind->option->open() &&
                        value && has_dollar_fields(*kind->type);
-  if (!cleared) {
-    const Result<void> may = may_read_record(reader, key, value);
+  if (!cleared && correction_access(reader, kind, value, state) != CorrectionAccess::kWithoutPrices) {
+    const Result<void> may = may_read_record(reader, key, value, state);
     return may ? Result<std::optional<std::string>>(std::move(value)) : std::unexpected(may.error());
   }
   TRY(may_observe(reader, key, kind, value));

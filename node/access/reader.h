@@ -10,6 +10,7 @@
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/crypto/ed25519.h"
+#include "proto/state/state_reader.h"
 
 namespace kimberlite::v1 {
 class CertificateRecord;
@@ -74,12 +75,16 @@ std::unexpected<Error> access_denied(const Reader& reader, std::string_view what
 /// Checks that the reader may see the unredacted record at the state key `key`. `value` is the record, or nullopt if it
 /// does not exist. Every client may see a proven total once kProvenTotalDelayQuarters have passed, and the record of
 /// any document that it may read. Fails with NOT_A_PARTICIPANT.
-Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value);
+///
+/// A trader may see a correction only while the corrected record in `state` names it, and so sees none without `state`.
+Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value,
+                             const StateReader* state = nullptr);
 /// Returns the record as the reader may see it, which for observers is without dollar amounts. A trader sees only
-/// its own participant's entries in a list of recorded certificates. Fails with NOT_A_PARTICIPANT if the reader may not
-/// see the record at all.
+/// its own participant's entries in a list of recorded certificates, and no prices in a correction that adds or removes
+/// it. Fails with NOT_A_PARTICIPANT if the reader may not see the record at all.
 Result<std::optional<std::string>> redacted_record(const Reader& reader, std::string_view key,
-                                                   std::optional<std::string> value);
+                                                   std::optional<std::string> value,
+                                                   const StateReader* state = nullptr);
 /// Checks that the reader may dry-run an event signed by `key`, given in hex. Members may use any key, because they can
 /// read everything. Other readers may use only their own key.
 Result<void> may_dry_run(const Reader& reader, std::string_view key);

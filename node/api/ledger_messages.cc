@@ -179,7 +179,7 @@ void add_related(const storage::Snapshot& at, const std::set<std::string>& keys,
 
 void add_related(const storage::Snapshot& at, const access::Reader& reader, v1::StateProof& proof) {
   const auto may_prove = [&](const std::string& key, const std::optional<std::string>& value) {
-    return access::may_read_record(reader, key, value).has_value();
+    return access::may_read_record(reader, key, value, &at).has_value();
   };
   add_related(at, guidance::related_to_certificate(at, at.tip().block_time_ms, proof.key(), may_prove), proof);
 }

@@ -98,7 +98,7 @@ grpc::ServerUnaryReactor* LedgerService::GetState(grpc::CallbackServerContext* c
   const auto snapshot = node_.snapshot();
   std::optional<std::string> value;
   const auto may = [&](const access::Reader& reader) -> Result<void> {
-    TRY_ASSIGN(auto shown, redacted_record(reader, request->key(), snapshot->get(request->key())));
+    TRY_ASSIGN(auto shown, redacted_record(reader, request->key(), snapshot->get(request->key()), &*snapshot));
     value = std::move(shown);
     return {};
   };
@@ -166,7 +166,7 @@ grpc::ServerUnaryReactor* LedgerService::Prove(grpc::CallbackServerContext* cont
                                                v1::ProveResponse* response) {
   const auto at = node_.snapshot();
   const auto may = [&](const access::Reader& reader) {
-    return may_read_record(reader, request->key(), at->get(request->key()));
+    return may_read_record(reader, request->key(), at->get(request->key()), &*node_.snapshot());
   };
   const auto caller = node_.reader(caller_of(*context), may);
   if (!caller) return refuse(*context, caller.error());

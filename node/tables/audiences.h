@@ -12,7 +12,10 @@ namespace kimberlite::tables::audiences {
 /// Temporary views for the conditions below:
 /// - The view `own` lists the certificates that name the reader as a trader.
 /// - The view `own_events` lists the events about those certificates. The printed number in a `cert.record` does not
-///   identify a certificate, because other importers can record the same number.
+///   identify a certificate, because other importers can record the same number. The view omits the events with
+///   another trader's price: a proposal to name that trader, and what was declared before an amendment named the
+///   reader.
+/// - The view `own_corrections` lists the corrections that a trader may read in full, as in access::may_read_record().
 /// - The view `discussed` lists the reviews whose report is hidden from the reader. A report is hidden while it awaits
 ///   publication, unless the reader is an observer on the review team.
 /// - The view `shared_documents` lists the documents that are public, or that name the reader as their party or as a
@@ -24,8 +27,27 @@ CREATE TEMP VIEW own AS
   SELECT key AS number FROM main.certificates JOIN reader ON exporter_trader = trader AND exporter = participant
   UNION SELECT key FROM main.certificates JOIN reader ON importer_trader = trader AND importer = participant;
 CREATE TEMP VIEW own_events AS
-  SELECT log_index, position FROM main.events WHERE number IN (SELECT number FROM own) AND action <> 'cert.record'
+  SELECT log_index, position FROM main.events e WHERE number IN (SELECT number FROM own) AND action <> 'cert.record'
+    AND NOT EXISTS (
+      SELECT 1 FROM naming_corrections k WHERE k.about = e.number AND after_state IS NOT NULL AND (
+        (NOT names_after AND k.envelope_id = e.envelope_id AND k.action = e.action) OR
+        (NOT names_before AND names_after AND k.state = 'applied' AND k.action = 'correct.certificate'
+         AND e.action IN ('cert.issue', 'cert.replace', 'cert.correct') AND julianday(e.at) <= julianday(k.ended))))
   UNION ALL SELECT log_index, position FROM main.recording_events WHERE number IN (SELECT number FROM own);
+CREATE TEMP VIEW naming_corrections AS
+  SELECT k.*,
+         (before_exporter, before_exporter_trader) IS (r.participant, trader) OR action = 'cert.record'
+           OR (before_importer, before_importer_trader) IS (r.participant, trader)
+           OR coalesce(before_licence_holder, before_note_holder) IS trader AS names_before,
+         (after_exporter, after_exporter_trader) IS (r.participant, trader)
+           OR (after_importer, after_importer_trader) IS (r.participant, trader)
+           OR coalesce(after_licence_holder, after_note_holder) IS trader AS names_after
+  FROM main.corrections k, reader r;
+CREATE TEMP VIEW own_corrections AS
+  SELECT key FROM naming_corrections k WHERE names_before AND names_after AND CASE action
+    WHEN 'correct.licence' THEN (SELECT participant, holder FROM main.licences l WHERE l.key = k.about) IN reader
+    WHEN 'correct.note' THEN (SELECT participant, holder FROM main.trade_notes n WHERE n.key = k.about) IN reader
+    ELSE about IN (SELECT number FROM own) AND (action <> 'cert.record' OR state = 'applied') END;
 CREATE TEMP VIEW discussed AS SELECT key FROM main.reviews WHERE state = 'reported'
   AND key NOT IN (SELECT key FROM main.reviews_observers JOIN reader ON value = participant);
 CREATE TEMP VIEW shared_documents AS SELECT key FROM main.documents WHERE audience = 'public'
@@ -86,6 +108,10 @@ inline constexpr Audience kTradeNotes{.trader = rows_where("key IN (SELECT key F
                                                            "ON t.participant = r.participant AND t.holder = r.trader)"),
                                       .observer = kEveryRow,
                                       .member = kEveryRow};
+
+/// A trader sees the corrections of its own records, unless they add or remove it.
+inline constexpr Audience kCorrections{
+    .trader = rows_where("key IN own_corrections"), .observer = kEveryRow, .member = kEveryRow};
 
 /// An applicant sees its own reviews.
 inline constexpr Audience kReviews{.applicant = kOwnReviews, .observer = kEveryRow, .member = kEveryRow};

@@ -8,6 +8,7 @@
 #include <system_error>
 #include <utility>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
@@ -42,6 +43,16 @@ constexpr const char* kBulkLoadSettings =
 
 constexpr std::string_view kMetadataTable = "tables";
 constexpr std::string_view kAllEvents = "events";
+
+/// Returns the certificate that an event is about, or "". The id of a correction, such as BW-0002601-C1, names it too.
+std::string certificate_of_event(const v1::Event& event, const EventContent& content) {
+  const google::protobuf::Descriptor* type = content.kind->type;
+  if (type != v1::CorrectSign::descriptor() && type != v1::CorrectReject::descriptor())
+    return event_certificate_number(event);
+  const std::string id = content.message->GetReflection()->GetString(*content.message, type->FindFieldByName("id"));
+  const std::size_t suffix = id.rfind("-C");
+  return suffix == id.rfind('-') ? id.substr(0, suffix) : "";
+}
 
 }  // namespace
 
@@ -250,7 +261,7 @@ Result<void> LedgerTables::add_envelope(const TableBlock& block, std::uint64_t l
       TRY(writer->second.add_event(database_, index, position, revealed ? *revealed : *content->message, zero_price()));
     if (!all_events_) continue;
     const std::string at = format_time(replay_ ? clock_ : block.time_ms);
-    const std::string number = event_certificate_number(event);
+    const std::string number = certificate_of_event(event, *content);
     event_rows_.add(index).add(std::int64_t{position}).add(static_cast<std::int64_t>(block.height.value)).add(at);
     event_rows_.add(envelope.envelope().participant()).add(content->kind->name);
     (number.empty() ? event_rows_.add_null() : event_rows_.add(number))

@@ -12,6 +12,8 @@
 #include <utility>
 
 #include "kimberlite/v1/confidential.pb.h"
+#include "kimberlite/v1/corrections.pb.h"
+#include "node/access/dollar_fields.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/messages/schema.h"
@@ -61,19 +63,43 @@ Column column_for(std::string name, std::vector<const FieldDescriptor*> path) {
   return column;
 }
 
+/// The few fields of a correction's two copies that get a column, by the kind of record.
+constexpr std::pair<const char*, const char*> kCorrectedFields[] = {
+    {"certificate",
+     "state exporter importer exporter_trader importer_trader weight_centicarats value_cents shipped_ms ship_day "
+     "received_ms receipt_day received_centicarats received_value_cents receipt_corrections zone"},
+    {"licence", "holder area"},
+    {"note", "holder licence weight_centicarats"},
+};
+
+/// Adds columns such as `before_state` for a certificate, and `before_note_holder` for another record.
+void add_corrected_columns(const FieldDescriptor& copy, std::vector<Column>& columns) {
+  for (const auto& [kind, names] : kCorrectedFields) {
+    const FieldDescriptor* record = copy.message_type()->FindFieldByName(kind);
+    const std::string prefix = copy.name() + (record->name() == "certificate" ? "_" : "_" + record->name() + "_");
+    for (const auto name : absl::StrSplit(names, ' ')) {
+      const FieldDescriptor* field = record->message_type()->FindFieldByName(std::string(name));
+      columns.push_back(column_for(prefix + column_name(*field), {&copy, record, field}));
+    }
+  }
+}
+
 void add_columns(const Descriptor& type, const std::string& prefix,
                  const std::vector<const FieldDescriptor*>& parent_path, std::vector<Column>& columns,
                  std::vector<const FieldDescriptor*>& lists) {
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor* field = type.field(index);
     if (is_salt(*field) || field->message_type() == v1::ConfidentialValue::descriptor()) continue;
+    if (access::is_encoded_with_dollars(*field)) continue;
     if (field->is_repeated()) {
       if (parent_path.empty()) lists.push_back(field);
       continue;
     }
     std::vector<const FieldDescriptor*> path = parent_path;
     path.push_back(field);
-    if (field->message_type() != nullptr)
+    if (field->message_type() == v1::CorrectedRecord::descriptor())
+      add_corrected_columns(*field, columns);
+    else if (field->message_type() != nullptr)
       add_columns(*field->message_type(), prefix + column_name(*field) + "_", path, columns, lists);
     else
       columns.push_back(column_for(prefix + column_name(*field), std::move(path)));

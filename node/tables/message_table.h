@@ -1,7 +1,8 @@
 // Maps a protobuf message to SQL tables by reflection: one table for the scalar fields, and one for each repeated
 // field. Columns have the fields' JSON names (proto/text/message_json.h), except that amounts stay integers and keep
 // their unit in the name, as in weight_centicarats and value_cents. Dates and times are sortable text. Unset fields are
-// NULL. A field with an encrypted value gets no column (see value_tables.h). Thread-safe: pure functions.
+// NULL. A field with an encrypted value gets no column (see value_tables.h), and neither do most fields of the
+// copies in a correction. Thread-safe: pure functions.
 #pragma once
 
 #include <google/protobuf/descriptor.h>

@@ -28,17 +28,20 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "unchecked tech replaces replaced_by zone late_cause first_weight_centicarats second_papers ship_date "
      "receipt_date dispute_cause dispute_at dispute_closed_by dispute_decision dispute_closed unknown_origin "
      "vouched_by receipt_vouched_by receipt_digest presented_twice printed_number recording_body scan_digest revision "
-     "contest_cause contest_at contest_response contest_responded",
+     "contest_cause contest_at contest_response contest_responded corrections last_correction proposals_count "
+     "revision_envelope_id receipt_corrections unattested_centicarats",
      "value_cents received_value_cents acknowledgement_value_cents"},
     {"certificates_approvers", kCertificates, "key entry value"},
     {"certificates_bookings", kCertificates, "key entry flow period commitment omitted reversed_period"},
     {"certificates_closing", kCertificates, "key entry value"},
     {"certificates_earlier_acknowledgements", kCertificates,
      "key entry trader weight_centicarats parcels seals_intact at", "value_cents"},
-    {"certificates_history", kCertificates, "key entry event by holder at cause envelope_id on_behalf_of"},
+    {"certificates_former_importers", kCertificates, "key entry value"},
+    {"certificates_history", kCertificates, "key entry event by holder at cause envelope_id on_behalf_of correction"},
     {"certificates_hs", kCertificates, "key entry hs weight_centicarats", "value_cents"},
     {"certificates_measures", kCertificates, "key entry value"},
     {"certificates_origins", kCertificates, "key entry value"},
+    {"certificates_removed_origins", kCertificates, "key entry value"},
     {"certificates_seals", kCertificates, "key entry value"},
     {"certificates_sources", kCertificates, "key entry number weight_centicarats"},
     {"certificates_supplements", kCertificates, "key entry value"},
@@ -55,6 +58,22 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"controls", kMembersAndObservers, "key participant from buyers_sign"},
     {"convictions", kMembersAndObservers,
      "key id participant name_digest trader offence judged_date sentence quashed cause"},
+    {"corrections", kCorrections,
+     "key id about action state participant cause envelope_id entered proposed until ended rejected_by rejection step "
+     "late widens previous before_state before_exporter before_importer before_exporter_trader before_importer_trader "
+     "before_weight_centicarats before_shipped before_ship_date before_received before_receipt_date "
+     "before_received_centicarats before_receipt_corrections before_zone before_licence_area before_note_licence "
+     "before_licence_holder before_note_holder before_note_weight_centicarats after_state "
+     "after_exporter after_importer after_exporter_trader after_importer_trader after_weight_centicarats after_shipped "
+     "after_ship_date after_received after_receipt_date after_received_centicarats after_receipt_corrections "
+     "after_zone after_licence_area after_note_licence after_licence_holder "
+     "after_note_holder after_note_weight_centicarats",
+     "before_value_cents before_received_value_cents after_value_cents after_received_value_cents"},
+    {"corrections_bookings", kCorrections, "key entry flow period commitment omitted reversed_period"},
+    {"corrections_missing", kCorrections, "key entry role party"},
+    {"corrections_removed_origins", kCorrections, "key entry value"},
+    {"corrections_signatures", kCorrections, "key entry party holder public_key motion at envelope_id"},
+    {"corrections_undone", kCorrections, "key entry event by holder at cause envelope_id on_behalf_of correction"},
     {"document_balance", kMembersAndObservers, "key bytes at"},
     {"documents", kDocuments,
      "key party digest bytes type audience added withdrawn cause review reviewed review_leader review_team_size "
@@ -83,7 +102,9 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"keys", kMembersAndObservers,
      "key public_key kind party holder exporting importing from to revoked private_digest next_digest replaces "
      "successor proven later_digest later_from registered_by registered awaits_approval approved_by root_replacements"},
-    {"licences", kLicences, "key id participant kind holder area until_date revoked cause"},
+    {"licences", kLicences,
+     "key id participant kind holder area until_date revoked cause corrections last_correction proposals_count "
+     "cancelled granted"},
     {"licences_inspections", kLicences, "key entry by finding at"},
     {"lots", kMembersAndObservers, "key lot holder origin weight_centicarats drawn_centicarats unknown_origin"},
     {"lots_origins", kMembersAndObservers, "key entry value"},
@@ -143,7 +164,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"recognitions", kPublic, "key importer participant from cause"},
     {"recommendations", kMembersAndObservers, "key id review text owner state due_date made_by"},
     {"recommendations_progress", kMembersAndObservers, "key entry state by text evidence_digest at"},
-    {"recordings", kMembersAndObservers, "key"},
+    {"recordings", kMembersAndObservers, "key proposals_count"},
     {"recordings_entries", kMembersAndObservers, "key entry id importer voided"},
     {"review_round", kPublic, "key round opened"},
     {"reviews", kReviews,
@@ -164,12 +185,12 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "exported_value_cents imported_value_cents produced_value_cents"},
     {"statistics_queries", kMembersAndObservers,
      "key id asked_by addressee period text digest at answered answer answer_digest"},
-    {"technical", kMembersAndObservers, "key tech number issued_by cause closed"},
+    {"technical", kMembersAndObservers, "key tech number issued_by cause closed cancelled"},
     {"territories", kPublic, "key"},
     {"territories_holders", kPublic, "key entry participant from to digits"},
     {"trade_notes", kTradeNotes,
      "key id participant kind licence weight_centicarats drawn_centicarats mined_date warranty_digest noted holder "
-     "signed"},
+     "signed corrections last_correction proposals_count cancelled first_weight_centicarats"},
     {"trade_notes_sources", kTradeNotes, "key entry note weight_centicarats"},
     {"traders", kMembersAndObservers, "key participant trader keys"},
     {"unknown_origin_bans", kPublic, "key"},

@@ -114,7 +114,7 @@ ApiResponse handle_record(const HttpBackend& backend, const ApiRequest& request,
   const auto snapshot = backend.snapshot();
   std::optional<std::string> value;
   const auto check_access = [&](const access::Reader& reader) -> Result<void> {
-    TRY_ASSIGN(auto shown, redacted_record(reader, key, snapshot->get(key)));
+    TRY_ASSIGN(auto shown, redacted_record(reader, key, snapshot->get(key), &*snapshot));
     value = std::move(shown);
     return {};
   };
@@ -130,7 +130,9 @@ ApiResponse handle_proof(const HttpBackend& backend, const ApiRequest& request, 
   if (const auto checked = check_key_length(name); !checked) return error_response(checked.error());
   const std::string key(name);
   const auto at = backend.snapshot();
-  const auto check_access = [&](const access::Reader& reader) { return may_read_record(reader, key, at->get(key)); };
+  const auto check_access = [&](const access::Reader& reader) {
+    return may_read_record(reader, key, at->get(key), &*backend.snapshot());
+  };
   const auto reader = backend.authorize(request.caller, check_access);
   if (!reader) return error_response(reader.error());
   const Result<bool> with_related = wants_related_records(request);

@@ -59,7 +59,7 @@ guidance::Concerns concerns_for_recipient(Node& node, const std::string& number,
     audience.messages = [&](const v1::CertificateRecord& record) { return open_messages_about(node, record.number()); };
   else if (node.genesis().genesis->log_readers() != v1::LOG_READERS_PUBLIC)
     audience.may_read = [&](const std::string& key) {
-      return access::redacted_record(reader, key, state->get(key)).has_value();
+      return access::redacted_record(reader, key, state->get(key), &*state).has_value();
     };
   return guidance::Assessor(*state, ledger::ledger_time(*state, state->tip().block_time_ms), audience).of_id(number);
 }
