@@ -9,6 +9,7 @@
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/remote_state.h"
 #include "kimberlite/v1/motions.pb.h"
+#include "kimberlite/v1/recording.pb.h"
 #include "node/ledger/genesis_state.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/prices.h"
@@ -20,6 +21,7 @@
 namespace kimberlite::cli {
 namespace {
 
+constexpr std::string_view kNetworkRecordKey = "network";
 constexpr std::string_view kViewingKeyRecords = "viewing-key/";
 constexpr std::string_view kParticipantRecords = "participant/";
 constexpr std::string_view kCertificateRecords = "certificate/";
@@ -99,9 +101,11 @@ Result<guidance::Encrypted> PriceEncryption::encrypt(const EncryptionRequest& re
 
   // The other records come from the genesis document, so that no node can deny that values are confidential.
   const StateChanges founding = ledger::genesis_state(genesis_);
+  // Whether these two events can keep the declared value depends on the current rules version.
+  const bool needs_rules = event.has_certificate_correct() || event.other().Is<v1::CertificateAmendRecord>();
   RemoteState state([&](const std::string& key) -> Result<std::optional<std::string>> {
     const bool names_recipient = key.starts_with(kViewingKeyRecords) || key.starts_with(kCertificateRecords);
-    if (names_recipient || key.starts_with(kParticipantRecords)) {
+    if (names_recipient || key.starts_with(kParticipantRecords) || (needs_rules && key == kNetworkRecordKey)) {
       if (!request.is_offline) return fetch_record(key, founding);
       TRY_ASSIGN(auto proven, stored_proof(request.proof_files, key));
       if (proven && key.starts_with(kViewingKeyRecords))

@@ -15,6 +15,7 @@
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/trader_messages.h"
 #include "cli/nodes/value_reader.h"
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/guidance/completion_request.h"
 #include "node/guidance/encryption.h"
@@ -172,6 +173,11 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
       context.list_records = record_lister(session.config, timeout_ms);
       if (user.is_trader)
         context.may_open = [&](const v1::CertificateRecord& certificate) { return is_named_trader(user, certificate); };
+      // The value of a proposed recording belongs to no certificate yet, so only the correction's id finds its seed.
+      for (const guidance::TypedEvent& one : local.events)
+        if (v1::CorrectSign sign; !user.is_trader && one.event && one.event->other().UnpackTo(&sign))
+          if (const auto correction = ledger::Transaction(state).find<v1::CorrectionRecord>(sign.id()))
+            values.fetch_seeds(*correction);
       return guidance::complete_events(context, local);
     };
     TRY_ASSIGN(auto response, read_both(records, proven, answer));
@@ -184,24 +190,35 @@ Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const 
   TRY_ASSIGN(const auto session, session_of(user));
   TRY_ASSIGN(auto values, ValueReader::create(session.options, session.config, &genesis_));
   const std::string typed = parse_typed_id(number).number;
-  const auto find = [&](const StateReader& state) {
+  const bool is_correction = !user.is_trader && guidance::is_certificate_correction_id(number);
+  std::vector<v1::CorrectionRecord> corrections;
+  const auto find = [&](const StateReader& state) -> std::optional<v1::CertificateRecord> {
+    if (is_correction) {
+      const auto correction = ledger::Transaction(state).find<v1::CorrectionRecord>(number);
+      if (!correction) return std::nullopt;
+      corrections = {*correction};
+      return correction->after().certificate();
+    }
     const std::vector<std::string> ids = guidance::resolve_number(state, typed, user.party);
-    return ids.size() == 1 ? ledger::Transaction(state).find<v1::CertificateRecord>(ids.front()) : std::nullopt;
+    auto found = ids.size() == 1 ? ledger::Transaction(state).find<v1::CertificateRecord>(ids.front()) : std::nullopt;
+    if (found && !user.is_trader) corrections = guidance::corrections_to_open(state, *found);
+    return found;
   };
   std::optional<v1::CertificateRecord> certificate;
-  if (!typed.empty()) {
+  if (is_correction || !typed.empty()) {
     TRY_ASSIGN(certificate, call_any_node(session.config, selector_.nodes().timeout_ms,
                                           [&](NodeClient& node) { return state_of_node(node).read(find); }));
   }
   if (certificate && (!user.is_trader || is_named_trader(user, *certificate))) {
-    const auto has_access = [&](ValueAccess access) {
-      return std::ranges::any_of(values_of(*certificate), [&](const v1::ConfidentialValue* value) {
-        return values.access_to(*certificate, *value) == access;
-      });
+    std::set<ValueAccess> accesses;
+    const auto add_accesses = [&](const auto& record) {
+      for (const v1::ConfidentialValue* value : values_of(record)) accesses.insert(values.access_to(record, *value));
     };
-    if (has_access(ValueAccess::kOpens) || has_access(ValueAccess::kDoesNotOpen))
-      return guidance::opening_to_json(*certificate, values.opener());
-    if (has_access(ValueAccess::kNodeUnavailable))
+    std::ranges::for_each(corrections, add_accesses);
+    add_accesses(*certificate);
+    if (accesses.contains(ValueAccess::kOpens) || accesses.contains(ValueAccess::kDoesNotOpen))
+      return guidance::opening_to_json(*certificate, values.opener(), corrections);
+    if (accesses.contains(ValueAccess::kNodeUnavailable))
       return fail(Reason::UNAVAILABLE, "node",
                   "your government's node does not respond, and only that node can decrypt this value. Read the value "
                   "on the printed certificate, or try again later.");

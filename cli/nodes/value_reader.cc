@@ -16,6 +16,8 @@
 #include "cli/home/wallet.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/http_get.h"
+#include "kimberlite/v1/corrections.pb.h"
+#include "node/guidance/opening.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
 #include "proto/text/message_json.h"
@@ -102,6 +104,7 @@ void ValueReader::read_as_signer(std::string party) {
   readers_ = std::move(signer);
   // A value that the previous reader could not open may be meant for this one.
   ++reader_changes_;
+  sought_corrections_.clear();
 }
 
 void ValueReader::add_seed(const std::string& commitment, const std::string& seed) {
@@ -162,7 +165,10 @@ ValueReader::Source& ValueReader::source_of(const std::string& party) {
 }
 
 ValueReader::Finding& ValueReader::finding_of(const std::string& commitment) {
-  if (findings_.size() >= kRememberedValuesMax && !findings_.contains(commitment)) findings_.clear();
+  if (findings_.size() >= kRememberedValuesMax && !findings_.contains(commitment)) {
+    findings_.clear();
+    sought_corrections_.clear();
+  }
   return findings_[commitment];
 }
 
@@ -184,7 +190,8 @@ ValueAccess ValueReader::seek(const std::string& party, const std::string& numbe
     else if (!open_locally(*value))
       missing.push_back(value);
   if (missing.empty()) return ValueAccess::kOpens;
-  if (config_.nodes.empty() || !is_certificate_id(number)) return ValueAccess::kConfidential;
+  if (config_.nodes.empty() || (!is_certificate_id(number) && !guidance::is_certificate_correction_id(number)))
+    return ValueAccess::kConfidential;
   if (!source.node) return ValueAccess::kNodeUnavailable;
   const auto body = call_unless_silent(source.address, {NodePort::kHttp, options_.timeout_s * 1000},
                                        [&] { return source.node->get(opening_path(number)); });
@@ -200,11 +207,7 @@ ValueAccess ValueReader::seek(const std::string& party, const std::string& numbe
   return ValueAccess::kDoesNotOpen;
 }
 
-void ValueReader::fetch_seeds(const v1::CertificateRecord& certificate) {
-  Values wanted = is_confidential_ ? values_of(certificate) : Values();
-  std::erase_if(wanted, [&](const v1::ConfidentialValue* value) {
-    return finding_of(value->commitment()).sought_in == reader_changes_ || open_locally(*value);
-  });
+void ValueReader::seek_as_sides(const v1::CertificateRecord& certificate, const std::string& id, const Values& wanted) {
   for (const bool is_exporter : {true, false}) {
     Values boxed = wanted;
     std::erase_if(boxed, [&](const v1::ConfidentialValue* value) {
@@ -213,11 +216,32 @@ void ValueReader::fetch_seeds(const v1::CertificateRecord& certificate) {
     const std::string party =
         boxed.empty() ? "" : reader_for(is_exporter ? certificate.exporter() : certificate.importer());
     if (party.empty()) continue;
-    const ValueAccess failure = seek(party, certificate.number(), boxed);
+    const ValueAccess failure = seek(party, id, boxed);
     if (failure == ValueAccess::kOpens || failure == ValueAccess::kConfidential) continue;
     for (const v1::ConfidentialValue* value : boxed) finding_of(value->commitment()).failure = failure;
   }
+}
+
+void ValueReader::fetch_seeds(const v1::CertificateRecord& certificate) {
+  Values wanted = is_confidential_ ? values_of(certificate) : Values();
+  std::erase_if(wanted, [&](const v1::ConfidentialValue* value) {
+    return finding_of(value->commitment()).sought_in == reader_changes_ || open_locally(*value);
+  });
+  seek_as_sides(certificate, certificate.number(), wanted);
   for (const v1::ConfidentialValue* value : wanted) finding_of(value->commitment()).sought_in = reader_changes_;
+}
+
+void ValueReader::fetch_seeds(const v1::CorrectionRecord& correction) {
+  if (sought_corrections_.size() >= kRememberedValuesMax) sought_corrections_.clear();
+  if (!is_confidential_ || !sought_corrections_.insert(correction.id()).second) return;
+  // A redirect keeps the commitment, so a value that was sought in vain may be meant for the reader in another copy.
+  for (const v1::CorrectedRecord* copy : {&correction.after(), &correction.before()}) {
+    Values wanted = values_of(copy->certificate());
+    std::erase_if(wanted, [&](const v1::ConfidentialValue* value) { return open_locally(*value).has_value(); });
+    seek_as_sides(copy->certificate(), correction.id(), wanted);
+  }
+  // The correction of a dry run is not on the ledger, and a trader can open only the certificate itself.
+  fetch_seeds(correction.before().certificate());
 }
 
 void ValueReader::prefetch_seeds(const v1::CertificateRecord& certificate) {
@@ -260,12 +284,17 @@ void ValueReader::reveal(v1::CertificateRecord& certificate) {
   reveal_prices(certificate, [this](const v1::ConfidentialValue& value) { return open_locally(value); });
 }
 
+void ValueReader::reveal(v1::CorrectionRecord& correction) {
+  fetch_seeds(correction);
+  reveal_prices(correction, [this](const v1::ConfidentialValue& value) { return open_locally(value); });
+}
+
 RevealedState ValueReader::revealed(const StateReader& state) {
-  return {state, [this](const v1::ConfidentialValue& value) { return open_locally(value); },
-          [this](const v1::CertificateRecord& certificate) {
-            fetch_seeds(certificate);
-            return true;
-          }};
+  const auto fetch = [this](const auto& record) {
+    fetch_seeds(record);
+    return true;
+  };
+  return {state, [this](const v1::ConfidentialValue& value) { return open_locally(value); }, fetch, fetch};
 }
 
 ValueOpener ValueReader::opener() {
@@ -279,6 +308,11 @@ ValueOpener ValueReader::opener() {
 
 ValueAccess ValueReader::access_to(const v1::CertificateRecord& certificate, const v1::ConfidentialValue& value) {
   fetch_seeds(certificate);
+  return open_locally(value) ? ValueAccess::kOpens : finding_of(value.commitment()).failure;
+}
+
+ValueAccess ValueReader::access_to(const v1::CorrectionRecord& correction, const v1::ConfidentialValue& value) {
+  fetch_seeds(correction);
   return open_locally(value) ? ValueAccess::kOpens : finding_of(value.commitment()).failure;
 }
 

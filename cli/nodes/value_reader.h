@@ -10,6 +10,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -62,17 +63,21 @@ class ValueReader {
 
   /// Looks for the seeds of all values of the certificate. A node that fails to respond is not asked again.
   void fetch_seeds(const v1::CertificateRecord& certificate);
+  /// Looks for the seeds of the values before and after a correction. Only a government gets them from its node.
+  void fetch_seeds(const v1::CorrectionRecord& correction);
   /// Announces a later call of fetch_seeds(), so that the requests for many certificates can be in flight together.
   void prefetch_seeds(const v1::CertificateRecord& certificate);
   /// Calls fetch_seeds() and reveal_prices().
   void reveal(v1::CertificateRecord& certificate);
-  /// Returns a view of `state` with revealed certificates. REQUIRES: this object and `state` outlive the view.
+  void reveal(v1::CorrectionRecord& correction);
+  /// Returns a view of `state` with revealed prices. REQUIRES: this object and `state` outlive the view.
   RevealedState revealed(const StateReader& state);
   /// Returns a function that opens a value, and looks for its seed if necessary. REQUIRES: this object outlives the
   /// function, and is not moved.
   ValueOpener opener();
-  /// Returns the reader's access to one of the certificate's values. Calls fetch_seeds().
+  /// Returns the reader's access to one of the record's values. Calls fetch_seeds().
   ValueAccess access_to(const v1::CertificateRecord& certificate, const v1::ConfidentialValue& value);
+  ValueAccess access_to(const v1::CorrectionRecord& correction, const v1::ConfidentialValue& value);
 
  private:
   /// The secrets and the node of one party.
@@ -99,6 +104,9 @@ class ValueReader {
   Source& source_of(const std::string& party);
   /// Looks for seeds in the keyring and at the node of `party`. Returns the access to the values that it does not find.
   ValueAccess seek(const std::string& party, const std::string& number, const Values& values);
+  /// Looks for seeds as each side of the certificate that the reader is, and remembers the failures. `id` names the
+  /// certificate, or the correction that has this copy of it.
+  void seek_as_sides(const v1::CertificateRecord& certificate, const std::string& id, const Values& wanted);
   void seek_by_number(const v1::ConfidentialValue& value);
   /// Opens a value with a remembered seed or with the secrets that all readers of the home folder share.
   std::optional<OpenedValue> open_locally(const v1::ConfidentialValue& value);
@@ -114,6 +122,7 @@ class ValueReader {
   std::map<std::string, Source> sources_;          ///< by party
   std::map<std::string, std::string> successors_;  ///< by participant; empty if it has not merged
   std::map<std::string, Finding> findings_;        ///< by commitment
+  std::set<std::string> sought_corrections_;       ///< by id, for the current reader
 };
 
 }  // namespace kimberlite::cli

@@ -6,14 +6,18 @@
 #include <utility>
 #include <vector>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/guidance/rules_view.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/corrections/restatement.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
+#include "proto/messages/strict.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::guidance {
 namespace {
@@ -65,17 +69,123 @@ Result<v1::CertificateRecord> certificate_for(const ledger::Context& rules, cons
   return certificate;
 }
 
-/// Returns the opened declared value if the event is a receipt that can repeat it. A side that has registered its first
-/// viewing key since then gets a new value instead.
-std::optional<OpenedValue> repeatable_value(const EncryptionContext& context, const EventContent& event,
-                                            const v1::CertificateRecord& certificate, const Recipients& recipients) {
-  const bool is_receipt = event.kind->type == v1::ReceiptConfirm::descriptor() ||
-                          event.kind->type == v1::ReceiptRecordPrinted::descriptor();
-  const v1::ConfidentialValue& declared = certificate.declared_value();
-  if (!is_receipt || declared.importer_box().empty() != recipients.importer.public_key.empty()) return std::nullopt;
-  std::optional<OpenedValue> opened = context.open(declared);
-  return opened && opened->cents == stated_cents(*event.message) ? opened : std::nullopt;
-}
+/// The encrypted value that an event gets.
+struct ChosenValue {
+  std::optional<v1::ConfidentialValue> value = {};  ///< nullopt if the event needs none
+  std::string seed = {};
+};
+
+/// Decides whether an event repeats a value of its certificate, seals one again, or gets a new one.
+class ValueChooser {
+ public:
+  ValueChooser(const EncryptionContext& context, const ledger::Context& rules, const EventContent& event,
+               const v1::CertificateRecord& certificate, std::string number)
+      : context_(context),
+        rules_(rules),
+        event_(event),
+        certificate_(certificate),
+        number_(std::move(number)),
+        has_prices_(!find_plaintext_price(*event.kind, *event.message).empty()),
+        amendment_(dynamic_cast<const v1::CorrectCertificate*>(&*event.message)) {}
+
+  [[nodiscard]] Result<ChosenValue> choose() const {
+    if (is<v1::CorrectReceipt>() && (!has_prices_ || received_cents() == stated_cents(*event_.message)))
+      return ChosenValue();
+    const bool is_older_amendment = is<v1::CertificateCorrect>() || is<v1::CertificateAmendRecord>();
+    if (amendment_ != nullptr || (is_older_amendment && rules_.has(RulesFeature::kCorrections))) return for_amendment();
+    if (!has_prices_ && certificate_.has_declared_value() && !context_.open(declared())) return refuse_unopened();
+    TRY_ASSIGN(const std::vector<std::int64_t> amounts, amounts_to_encrypt(*event_.message));
+    const bool is_receipt = is<v1::ReceiptConfirm>() || is<v1::ReceiptRecordPrinted>() || is<v1::CorrectReceipt>();
+    // A side that has registered its first viewing key since the declaration gets a new value.
+    if (is_receipt && declared().importer_box().empty() == recipients().importer.public_key.empty())
+      if (const auto opened = context_.open(declared()); opened && opened->cents == amounts.front())
+        return ChosenValue{declared(), opened->seed};
+    return seal(amounts, new_value_seed());
+  }
+
+ private:
+  template <typename Event>
+  [[nodiscard]] bool is() const {
+    return event_.kind->type == Event::descriptor();
+  }
+  [[nodiscard]] const v1::ConfidentialValue& declared() const { return certificate_.declared_value(); }
+
+  static std::unexpected<Error> refuse_unopened() {
+    return fail(Reason::MISSING_FIELD, "value_cents",
+                "the declared value cannot be decrypted here, so it cannot be filled in. Give the value in US dollars, "
+                "which the printed certificate shows.");
+  }
+
+  /// Returns 0 unless all received values open.
+  [[nodiscard]] std::int64_t received_cents() const {
+    v1::CertificateRecord revealed = certificate_;
+    reveal_prices(revealed, context_.open);
+    return revealed.received_value_cents();
+  }
+
+  [[nodiscard]] bool redirects() const {
+    return amendment_ != nullptr && amendment_->importer() != certificate_.importer();
+  }
+
+  [[nodiscard]] Recipients recipients() const {
+    // The rules refuse another importer for a recorded certificate, but a dry run would already have shown its box.
+    if (!redirects() || !certificate_.printed_number().empty()) return ledger::recipients_of(rules_, certificate_);
+    v1::CertificateRecord redirected = certificate_;
+    redirected.set_importer(amendment_->importer());
+    return ledger::recipients_of(rules_, redirected);
+  }
+
+  [[nodiscard]] ChosenValue seal(const std::vector<std::int64_t>& amounts, const std::string& seed) const {
+    return {encrypt_value(context_.chain_id, number_, amounts, seed, recipients()), seed};
+  }
+
+  /// The encrypted amounts belong to the goods lines by position. A line can get another code, but cannot move.
+  [[nodiscard]] bool keeps_order_of_lines() const {
+    const ledger::HsLines lines = goods_lines_of(*event_.message).value();
+    for (int now = 0; now < lines.size(); ++now)
+      for (int before = 0; before < certificate_.hs_lines_size(); ++before)
+        if (now != before && lines[now].code() == certificate_.hs_lines(before).code()) return false;
+    return lines.size() == certificate_.hs_lines_size();
+  }
+
+  /// Returns true if the amendment may be meant for a side that cannot open the value. That side then holds the goods,
+  /// or has a new viewing key, and the exporter restates the certificate as it is.
+  [[nodiscard]] bool repairs_boxes() const {
+    if (amendment_ != nullptr) {
+      v1::CorrectCertificate bare = *amendment_;
+      clear_prices(*event_.kind, bare);
+      bare.clear_cause();
+      bare.clear_notes();
+      if (serialize_canonical(bare) != serialize_canonical(ledger::restatement_of(certificate_))) return false;
+    }
+    return certificate_.printed_number().empty() && (certificate_.state() == v1::CERTIFICATE_STATE_HELD ||
+                                                     recipients().importer.serial != declared().importer_serial());
+  }
+
+  [[nodiscard]] Result<ChosenValue> for_amendment() const {
+    const std::optional<OpenedValue> opened = context_.open(declared());
+    if (has_prices_) {
+      TRY_ASSIGN(const std::vector<std::int64_t> amounts, amounts_to_encrypt(*event_.message));
+      if (!opened || opened->line_cents != amounts) return seal(amounts, new_value_seed());
+    } else if (!keeps_order_of_lines()) {
+      return fail(Reason::MISSING_FIELD, "value_cents",
+                  "the correction adds, removes or moves a goods line, so it cannot keep the declared value. Give the "
+                  "value of each line in US dollars.");
+    }
+    if (!opened && redirects()) return refuse_unopened();
+    if (!opened || (!redirects() && !repairs_boxes())) return ChosenValue{declared(), opened ? opened->seed : ""};
+    // A seed is valid for one number, and a replacement has the value of the lost certificate.
+    return seal(opened->line_cents, declared().number() == number_ ? opened->seed : new_value_seed());
+  }
+
+  const EncryptionContext& context_;
+  const ledger::Context& rules_;
+  const EventContent& event_;
+  const v1::CertificateRecord& certificate_;
+  const std::string number_;
+  const bool has_prices_;
+  const v1::CorrectCertificate* const amendment_;  ///< null for other events
+};
 
 /// Returns the path of the price whose removal loses information, for an event that cannot carry an encrypted value.
 Result<std::string> dropped_price(const EncryptionContext& context, const v1::Event& event,
@@ -122,20 +232,11 @@ Result<Encrypted> encrypt_prices(const EncryptionContext& context, const v1::Eve
   signer.set_party(context.party);
   RulesView rules(context.state, context.ledger_time, signer);
   TRY_ASSIGN(const v1::CertificateRecord certificate, certificate_for(rules.context(), event, content));
-  if (plaintext.empty() && certificate.has_declared_value() && !context.open(certificate.declared_value()))
-    return fail(Reason::MISSING_FIELD, "value_cents",
-                "the declared value cannot be decrypted here, so it cannot be filled in. Give the value in US dollars, "
-                "which the printed certificate shows.");
-  TRY_ASSIGN(const std::vector<std::int64_t> amounts, amounts_to_encrypt(*content.message));
-  const Recipients recipients = ledger::recipients_of(rules.context(), certificate);
-  const std::optional<OpenedValue> repeated = repeatable_value(context, content, certificate, recipients);
-  std::string seed = repeated ? repeated->seed : new_value_seed();
-  message->GetReflection()
-      ->MutableMessage(message.get(), kind.encrypted_value_field)
-      ->CopyFrom(repeated
-                     ? certificate.declared_value()
-                     : encrypt_value(context.chain_id, event_certificate_number(event), amounts, seed, recipients));
-  return Encrypted{make_event(*message), std::move(seed)};
+  const ValueChooser chooser(context, rules.context(), content, certificate, event_certificate_number(event));
+  TRY_ASSIGN(ChosenValue chosen, chooser.choose());
+  if (chosen.value)
+    message->GetReflection()->MutableMessage(message.get(), kind.encrypted_value_field)->CopyFrom(*chosen.value);
+  return Encrypted{make_event(*message), std::move(chosen.seed)};
 }
 
 }  // namespace kimberlite::guidance

@@ -24,7 +24,7 @@ bool has_confidential_values(const StateReader& state);
 
 struct Encrypted {
   v1::Event event;        ///< The event to sign, which has no plaintext price.
-  std::string seed = {};  ///< The seed of its encrypted value, or empty if none was added.
+  std::string seed = {};  ///< The seed of its encrypted value, or empty if none was added or opened.
   /// The path of a price that was removed because the event cannot carry an encrypted one, or "". Tell the user. A
   /// price that only repeats the declared value is removed without notice.
   std::string dropped_field = {};
@@ -43,6 +43,11 @@ struct EncryptionContext {
 /// Moves the prices of a completed event into its encrypted value. A receipt repeats the declared value if that opens
 /// and has the same amount. Returns the event unchanged on a network with plaintext values, or if it has no prices and
 /// needs none.
+///
+/// A correction that states the same amounts, or none, keeps the commitment, so that it books nothing. It copies the
+/// declared value, which need not open, and `correct.receipt` omits its value. For a new importer, the same seed is
+/// sealed again. A seed is never used for other amounts. The importer of a `correct.certificate` receives the price,
+/// so a client must never fill it in from an unverified record.
 ///
 /// Fails with BAD_AMOUNT or HS_SUM_MISMATCH as the rules do for plaintext, with MISSING_FIELD if the event has no
 /// value, and with UNKNOWN_CERTIFICATE, REPLACEMENT_DIFFERS or VALUE_NOT_ENCRYPTED (both forms of the value).

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/messages/strict.h"
 
@@ -57,6 +58,14 @@ std::vector<const v1::ConfidentialValue*> values_of(const v1::CertificateRecord&
   return values;
 }
 
+std::vector<const v1::ConfidentialValue*> values_of(const v1::CorrectionRecord& correction) {
+  std::vector<const v1::ConfidentialValue*> values = values_of(correction.before().certificate());
+  for (const v1::ConfidentialValue* value : values_of(correction.after().certificate()))
+    if (std::ranges::none_of(values, [&](const auto* other) { return is_same_value(*other, *value); }))
+      values.push_back(value);
+  return values;
+}
+
 bool reveal_prices(const EventKind& kind, Message& event, const ValueOpener& open) {
   const v1::ConfidentialValue* value = encrypted_value_of(kind, event);
   const std::optional<OpenedValue> opened = value == nullptr ? std::nullopt : open(*value);
@@ -95,9 +104,22 @@ void reveal_prices(v1::CertificateRecord& certificate, const ValueOpener& open) 
   certificate.set_received_value_cents(received_cents);
 }
 
+void reveal_prices(v1::CorrectionRecord& correction, const ValueOpener& open) {
+  if (correction.before().has_certificate()) reveal_prices(*correction.mutable_before()->mutable_certificate(), open);
+  if (correction.after().has_certificate()) reveal_prices(*correction.mutable_after()->mutable_certificate(), open);
+}
+
 std::optional<std::string> RevealedState::get(std::string_view key) const {
   std::optional<std::string> value = state_.get(key);
   const RecordKind* kind = value ? record_kind_of_key(key) : nullptr;
+  if (kind != nullptr && kind->type == v1::CorrectionRecord::descriptor()) {
+    v1::CorrectionRecord correction;
+    if (!correction.ParseFromString(*value) || values_of(correction).empty() ||
+        !(correction_filter_ ? correction_filter_(correction) : !filter_))
+      return value;
+    reveal_prices(correction, open_);
+    return serialize_canonical(correction);
+  }
   v1::CertificateRecord certificate;
   if (kind == nullptr || kind->type != v1::CertificateRecord::descriptor() || !certificate.ParseFromString(*value) ||
       !certificate.has_declared_value() || (filter_ && !filter_(certificate)))

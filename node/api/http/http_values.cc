@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/opening.h"
@@ -51,8 +52,20 @@ ApiResponse handle_opening(const HttpBackend& backend, const ApiRequest& request
     if (found.empty() && !access::may_open_values(reader)) return access::values_denied("number");
     return {};
   };
-  if (const auto reader = backend.authorize(request.caller, check_access); !reader)
-    return error_response(reader.error());
+  const auto reader = backend.authorize(request.caller, check_access);
+  if (!reader) return error_response(reader.error());
+  const auto respond = [&](const v1::CertificateRecord& certificate,
+                           const std::vector<v1::CorrectionRecord>& corrections) {
+    const json::object opening = guidance::opening_to_json(certificate, node_opener(backend), corrections);
+    return ApiResponse{200, "application/json", kCacheNoStore, false, json::serialize(opening) + "\n"};
+  };
+  const bool opens_corrections = access::may_open_values(*reader);
+  if (opens_corrections && guidance::is_certificate_correction_id(number)) {
+    if (const auto correction = ledger::Transaction(*snapshot).find<v1::CorrectionRecord>(number))
+      return respond(correction->after().certificate(), {*correction});
+    return error_response(
+        {Reason::NOT_FOUND, "number", "the ledger has no correction with this id. Give an id such as BW-0002601-C1."});
+  }
   if (found.empty())
     return error_response({Reason::NOT_FOUND, "number",
                            "the ledger has no certificate with this number. Give a number such as BW-0002601."});
@@ -61,8 +74,8 @@ ApiResponse handle_opening(const HttpBackend& backend, const ApiRequest& request
     for (const v1::CertificateRecord& certificate : found) ids.push_back(certificate.number());
     return error_response({Reason::BAD_REQUEST, "number", guidance::ambiguous_number_message(number, ids)});
   }
-  const json::object opening = guidance::opening_to_json(found.front(), node_opener(backend));
-  return {200, "application/json", kCacheNoStore, false, json::serialize(opening) + "\n"};
+  if (!opens_corrections) return respond(found.front(), {});
+  return respond(found.front(), guidance::corrections_to_open(*snapshot, found.front()));
 }
 
 void add_value_access(const HttpBackend& backend, const access::Caller& caller, json::object& status) {
