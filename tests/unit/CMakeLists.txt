@@ -22,6 +22,13 @@ target_sources(unit_rules_3 PRIVATE ledger/scenario_file.cc ledger/scenario_gene
 # Tests the changes of rules version 4, and the property that a hostile party can take or block nothing of others.
 kimberlite_unit_test(rules_4 1 kimberlite_guidance test_ledger Boost::headers)
 kimberlite_unit_test(hostile_actor 1 kimberlite_guidance test_ledger Boost::headers)
+target_sources(unit_hostile_actor PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
+# Tests that every kind of wrong entry can be repaired with true statements.
+kimberlite_unit_test(repairability 2 test_ledger kimberlite_tables)
+target_sources(unit_repairability PRIVATE hostile_actor/balances.cc rules_4/partial_world.cc rules_4/rules_4_world.cc)
+# Tests the corrections of rules version 5, each with the abuses that it must not allow.
+kimberlite_unit_test(rules_5 1 kimberlite_guidance test_ledger Boost::headers)
+target_sources(unit_rules_5 PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
 kimberlite_unit_test(guidance 1 kimberlite_guidance test_ledger)
 target_sources(unit_guidance PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
 kimberlite_unit_test(access 1 kimberlite_access test_ledger)
@@ -60,6 +67,7 @@ kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_ledger)
 target_sources(unit_cli PRIVATE proto/sample_proof.cc proto/samples.cc)
 target_link_options(unit_cli PRIVATE LINKER:--wrap=PKCS5_PBKDF2_HMAC
   LINKER:--wrap=fsync,--wrap=fdatasync,--wrap=rename,--wrap=renameat2)
+kimberlite_use_jemalloc(unit_repairability)
 kimberlite_use_jemalloc(unit_api unit_confidential unit_custody unit_hostile_actor unit_ledger unit_partial_adoption
   unit_rules_3 unit_rules_4 unit_runtime unit_storage unit_tables)
 

@@ -13,7 +13,7 @@ namespace kimberlite::ledger {
 
 struct CertificateStep {
   v1::StepKind kind{};
-  /// The line that first entered the step, which states who did so and when.
+  /// The line that entered the step, which states who did so and when.
   v1::HistoryLine entry;
   /// The positions of all its lines in the history. An acknowledgement that a replacement inherited has none.
   std::vector<int> lines;

@@ -230,8 +230,8 @@ Result<void> CertificateChange::amend_issued_dates(const v1::CorrectCertificate&
 
 Result<void> CertificateChange::amend(const v1::CorrectCertificate& event) {
   TRY(correct_as_author());
-  if (event.revive())
-    TRY(undo(after_.state() == v1::CERTIFICATE_STATE_EXPIRED ? v1::STEP_KIND_EXPIRY : v1::STEP_KIND_VOIDING));
+  if (event.revive() && holds_its_sources(after_)) return refuse_field("revive", "a certificate that is in use");
+  if (event.revive()) TRY(undo(steps_of(after_).back().kind));
   TRY(require_amendable(after_));
   TRY(check_applicable_fields(after_, event));
   is_amended_ = true;
@@ -263,6 +263,14 @@ Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
   if (event.has_encrypted_value() && !repeats_value) {
     TRY(check_received_value(context_, after_, event.encrypted_value()));
     set_received_value(after_, event.encrypted_value());
+  }
+  if (after_.unchecked() && !is_unchanged()) {
+    // The figures are now the office's word, so the trader must not be able to replace them.
+    Context confirming = context_;
+    confirming.event_name = "receipt.confirm";
+    add_history_line(confirming, after_, event.cause());
+    after_.set_unchecked(false);
+    after_.set_receiving_body(context_.signer.holder());
   }
   if (event.receipt_day() == 0 || event.receipt_day() == after_.receipt_day()) return {};
   const std::int32_t earliest =

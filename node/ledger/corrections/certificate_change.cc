@@ -35,6 +35,15 @@ bool has_same_receipt(const v1::CertificateRecord& a, const v1::CertificateRecor
          std::ranges::equal(a.received_values(), b.received_values(), is_same_value);
 }
 
+void note_added_origins(Context& context, OriginSet added) {
+  if (added.empty()) return;
+  auto record = context.transaction.find<v1::AddedOriginsRecord>().value_or(v1::AddedOriginsRecord());
+  added.add(listed_origins(record));
+  record.mutable_origins()->Assign(added.known.begin(), added.known.end());
+  record.set_unknown_origin(added.has_unknown);
+  context.transaction.store(key_of<v1::AddedOriginsRecord>(), record);
+}
+
 }  // namespace
 
 bool is_exporters_step(const Context& context, const v1::CertificateRecord& certificate, const CertificateStep& step) {
@@ -98,17 +107,14 @@ Result<bool> CertificateChange::move_sources() {
   if (after_.basis() != v1::BASIS_REEXPORT) return false;
   TRY_ASSIGN(const bool takes_more, redraw_sources(context_, before_, after_));
   if (!is_amended_ && !revives()) return takes_more;
-  TRY_ASSIGN(OriginSet origins, current_source_origins(context_, after_));
+  TRY_ASSIGN(const OriginSet origins, current_source_origins(context_, after_));
   const OriginSet lacking = origins.without(origins_of(after_));
   if (lacking.empty()) return takes_more;
-  // An amendment becomes the printed certificate, so it must state every origin itself.
-  if (is_amended_)
-    return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
-                concat({"a re-export must name all origins of its sources, but the list lacks ", lacking.to_string(),
-                        ". Add that to the origins, or correct the source first."}));
-  origins.add(origins_of(after_));
-  set_origins(after_, origins);
-  return takes_more;
+  // Only an amendment can add them, because the printed certificate must state every origin.
+  return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
+              concat({"a re-export must name all origins of its sources, but the list lacks ", lacking.to_string(),
+                      is_amended_ ? ". Add that to the origins, or correct the source first."
+                                  : ". Revive the certificate with all its origins (event correct.certificate)."}));
 }
 
 Result<bool> CertificateChange::move_notes() {
@@ -184,7 +190,7 @@ Result<void> CertificateChange::check_past_measures() const {
     TRY(is_recorded() ? require_allowed_during(context_, after_.issue_day(), "issue_day", may_trade)
                       : require_allowed_on_day(at_entry(), after_.issue_day(), "issue_day", may_trade));
   if (is_recorded() || after_.ship_day() == 0 || (!widens && after_.ship_day() == before_.ship_day())) return {};
-  return require_allowed_on_day(context_, after_.ship_day(), "ship_day", may_trade);
+  return require_allowed_during(context_, after_.ship_day(), "ship_day", may_trade);
 }
 
 Result<void> CertificateChange::check_todays_measures() const {
@@ -309,7 +315,9 @@ Result<void> CertificateChange::finish() {
   need_importer();
   if (widens) need_expert();
   removed_origins_.add(removed);
+  if (is_recorded() && !is_in_use(before_)) removed_origins_.add(origins_dropped_by(context_, after_));
   note_removed_origins(context_, removed_origins_, after_, change_);
+  if (after_.drawn_centicarats() > 0) note_added_origins(context_, origins_of(after_).without(origins_of(before_)));
   update_noted_measures();
   if (is_recorded()) settle_recording();
   store();

@@ -207,8 +207,7 @@ Result<void> CertificateChange::cancel() {
   void_recording(context_, after_);
   // Recording a number again before voiding its first record must not be an easier way to remove an origin.
   for (const v1::CertificateRecord& other : certificates_in_use(context_, after_.printed_number()))
-    if (other.importer() == after_.importer() && other.vouched_by() == v1::VOUCHER_IMPORTER_ONLY &&
-        other.number() > after_.number())
+    if (other.importer() == after_.importer() && other.vouched_by() == v1::VOUCHER_IMPORTER_ONLY)
       removed_origins_.add(origins_of(after_).without(origins_of(other)));
   return {};
 }

@@ -1,0 +1,154 @@
+// Tests amendments of issued certificates and of receipts, and that they achieve nothing that a new entry could not.
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "tests/unit/rules_5/correcting.h"
+
+namespace kimberlite::ledger {
+namespace {
+
+using namespace test;
+
+using Amending = Correcting;
+
+TEST_F(Amending, AnEmbargoedExporterCanLowerAWeightButNotRaiseIt) {
+  certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  embargo("BW");
+  refused("BW", amend(kNumber, {{"carats", "10000.01"}}), Reason::EXPORTER_EMBARGOED);
+  refused("BW", amend(kNumber, {{"importer", "IN"}, {"importer_trader", nullptr}}), Reason::EXPORTER_EMBARGOED);
+  by("BW", amend(kNumber, {{"carats", "9999"}}));
+  EXPECT_EQ(certificate().first_weight_centicarats(), kWeight);
+  by("BW", cancel_shipment(world, kNumber));
+  refused("BW", undo("voiding"), Reason::EXPORTER_EMBARGOED);
+}
+
+TEST_F(Amending, AShipmentDateMovesNeitherIntoAnEmbargoNorOutOfABan) {
+  by("BW", production(world, kNumber, "EC"));
+  ban("EC", "BW");
+  by("BW", ship(kNumber));
+  by("BW", amend(kNumber, {{"ship_date", "2007-03-01"}}));
+  refused("EC", confirm(kNumber, "EC"), Reason::IMPORTER_RULE);
+  embargo("BW");
+  world.advance_days(1);
+  refused("BW", amend(kNumber, {{"ship_date", date_in(world, 0)}}), Reason::EXPORTER_EMBARGOED);
+  refused("BW", amend(kNumber, {{"expiry_date", "2007-12-31"}}), Reason::VALIDITY_TOO_LONG);
+}
+
+TEST_F(Amending, GoodsThatLeftBeforeABanCannotGrow) {
+  ship_to("EC");
+  ban("EC", "BW");
+  refused("BW", amend(kNumber, {{"carats", "90000"}}), Reason::IMPORTER_RULE);
+}
+
+TEST_F(Amending, AReceivedReexportCannotSwapItsSourceForABannedOne) {
+  ban("IN", "RU");
+  import_on_paper("RU-0000001");
+  deliver(reexport(world, kOnward, "IN", {{"OPEN-EC-ZA", 500}}, "ZA"));
+  const auto russian = draws({{"RU-0000001-EC", 500}});
+  refused("EC", amend(kOnward, {{"sources", russian}}), Reason::ORIGIN_NOT_PROVEN);
+  refused("EC", amend(kOnward, {{"sources", russian}, {"origins", {"RU", "ZA"}}}), Reason::IMPORTER_RULE);
+}
+
+TEST_F(Amending, DrawsCannotShiftToAnEmbargoedSourceButAnOriginCanBeAdmitted) {
+  import_on_paper();
+  deliver(reexport(world, kOnward, "IN", {{"OPEN-EC-ZA", 500}, {kRecord, 500}}));
+  embargo("AO");
+  refused("EC", amend(kOnward, {{"sources", draws({{"OPEN-EC-ZA", 1}, {kRecord, 999}})}}), Reason::ORIGIN_EMBARGOED);
+  by("EC", amend(kOnward, {{"origins", {"AO", "CI", "ZA"}}}));
+  by("IN", signature(kOnward));
+  EXPECT_EQ(certificate(kOnward).origins_size(), 3);
+}
+
+TEST_F(Amending, APendingCorrectionReservesNoCarats) {
+  import_on_paper();
+  deliver(reexport(world, kOnward, "IN", {{kRecord, 500}}, "AO"));
+  by("EC", amend(kOnward, {{"carats", "6"}, {"sources", draws({{kRecord, 600}})}}));
+  by("EC", reexport(world, "EC-0000002", "IN", {{kRecord, kWeight - 500}}, "AO"));
+  refused("IN", signature(kOnward), Reason::SOURCE_OVERDRAWN);
+}
+
+TEST_F(Amending, ACertificateCannotDrawOnItsDescendantOrReturnItsDrawsTwice) {
+  deliver(reexport(world, kOnward, "IN", {{"OPEN-EC-ZA", 500}}, "ZA"));
+  deliver(reexport(world, "IN-0000001", "EC", {{kOnward, 500}}, "ZA"));
+  refused("EC", amend(kOnward, {{"sources", draws({{"IN-0000001", 500}})}}), Reason::CORRECTION_NOT_ALLOWED);
+  by("EC", reexport(world, "EC-0000002", "IN", {{"OPEN-EC-ZA", 300}}, "ZA"), void_certificate("EC-0000002"));
+  refused("EC", amend("EC-0000002", {{"carats", "1"}, {"sources", draws({{"OPEN-EC-ZA", 100}})}}), Reason::WRONG_STATE);
+  refused("EC", cancel_shipment(world, "EC-0000002"), Reason::WRONG_STATE);
+}
+
+TEST_F(Amending, AReceiptStaysBetweenWhatIsDrawnAndWhatIsDeclared) {
+  deliver(production(world, kNumber, "EC"));
+  by("EC", reexport(world, kOnward, "IN", {{kNumber, 5000}}, "BW"));
+  refused("EC", amend_receipt(world, kNumber, {{"carats", "10050.01"}}), Reason::EXCESS_OVER_TOLERANCE);
+  refused("EC", amend_receipt(world, kNumber, {{"carats", "49.99"}}), Reason::SOURCE_OVERDRAWN);
+  refused("BW", amend(kNumber, {{"carats", "1000"}}), Reason::EXCESS_OVER_TOLERANCE);
+  refused("BW", amend(kNumber, {{"carats", "49.99"}, {"with_receipt", true}}), Reason::SOURCE_OVERDRAWN);
+  by("EC", amend_receipt(world, kNumber, {{"carats", "50"}}));
+  EXPECT_EQ(certificate().state(), v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
+  by("BW", amend(kNumber, {{"carats", "50"}}));
+  by("EC", signature());
+  EXPECT_EQ(certificate().state(), v1::CERTIFICATE_STATE_CONFIRMED);
+}
+
+TEST_F(Amending, MoreCaratsOfAnOriginThatWasAdmittedLaterMustPassTheBan) {
+  ban("IN", "RU");
+  by("EC", reexport(world, kOnward, "IN", {{"OPEN-EC-ZA", 500}}, "ZA"), ship(kOnward));
+  by("IN", confirm_alone(kOnward, "IN", 100));
+  by("EC", amend(kOnward, {{"origins", {"RU", "ZA"}}}));
+  by("IN", signature(kOnward));
+  refused("IN", amend_receipt(world, kOnward, {{"carats", "5"}}), Reason::IMPORTER_RULE);
+  refused("IN", with(supplement(kOnward, 400), {{"id", "S1"}}), Reason::IMPORTER_RULE);
+}
+
+TEST_F(Amending, ATraderCannotReplaceTheFiguresThatItsOfficeCorrected) {
+  ship_to("AE");
+  accept(world, trader("AE"), acknowledge(kNumber));
+  by("AE", amend_receipt(world, kNumber, {{"carats", "50"}}));
+  expect_refused(world, trader("AE"), acknowledge(kNumber), Reason::ALREADY_ACKNOWLEDGED);
+}
+
+TEST_F(Amending, TheImportingOfficeNamesTheTrader) {
+  by("BW", with(production(world, kNumber, "IN"), {{"importer_trader", nullptr}}), ship(kNumber));
+  const v1::Event event = with(correction_of<v1::CorrectTrader>(world, kNumber), {{"importer_trader", "IN-TRADER-01"}});
+  refused("BW", event, Reason::SIGNER_NOT_AUTHORISED);
+  refused("IN", with(event, {{"importer_trader", "IN-NOBODY"}}), Reason::UNKNOWN_TRADER);
+  by("IN", event);
+  accept(world, trader("IN"), acknowledge(kNumber));
+}
+
+TEST_F(Amending, AnOmittedShipmentIsEnteredWithASecondKey) {
+  by("BW", production(world, kNumber, "EC"));
+  world.advance_days(100);
+  refused("BW", with(ship(kNumber), {{"ship_date", "2007-03-02"}, {"late_cause", "forgotten"}}), Reason::BAD_DATES);
+  by("BW", amend(kNumber, {{"ship_date", "2007-03-02"}}));
+  accept(world, root("BW"), signature());
+  EXPECT_EQ(certificate().state(), v1::CERTIFICATE_STATE_SHIPPED);
+  EXPECT_EQ(certificate().shipped_ms(), world.now().value);
+}
+
+TEST_F(Amending, AConfidentialValueStaysUnlessTheImporterChanges) {
+  world = world_under(5, make_confidential);
+  ship_to("EC");
+  const v1::CertificateRecord before = certificate();
+  world.encrypts_prices = false;
+  refused("BW", amend(kNumber, {{"usd", "5"}}), Reason::VALUE_NOT_ENCRYPTED);
+  by("BW", amend(kNumber, {{"parcels", 3}}));
+  EXPECT_EQ(certificate().bookings(0).commitment(), before.declared_value().commitment());
+  v1::CorrectCertificate redirect;
+  amend(kNumber, {{"importer", "IN"}, {"importer_trader", nullptr}}).other().UnpackTo(&redirect);
+  refused("BW", redirect, Reason::VALUE_NOT_ENCRYPTED);
+  *redirect.mutable_encrypted_value() = before.declared_value();
+  refused("BW", redirect, Reason::VIEWING_KEY);
+}
+
+TEST_F(Amending, ANewReexportCanDeclareFurtherOrigins) {
+  const auto issue = reexport(world, kOnward, "IN", {{"OPEN-EC-ZA", 500}});
+  refused("EC", with(issue, {{"origins", {"BW", "RU"}}}), Reason::ORIGIN_NOT_PROVEN);
+  refused("EC", with(issue, {{"origins", {"CI", "ZA"}}}), Reason::ORIGIN_EMBARGOED);
+  by("EC", with(issue, {{"origins", {"RU", "ZA"}}}));
+  EXPECT_EQ(certificate(kOnward).origins_size(), 2);
+}
+
+}  // namespace
+}  // namespace kimberlite::ledger
