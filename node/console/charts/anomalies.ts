@@ -79,10 +79,16 @@ const placeholderColumns: Partial<Record<string, string[]>> = {
   A33: ['observed', 'baseline'],
   A34: ['observed', 'baseline'],
   A35: ['first_number', 'last_number'],
+  A36: ['first_number', 'baseline', 'observed'],
+  A37: ['first_number'],
+  A38: ['observed', 'sample_size'],
+  A39: ['first_number'],
+  A41: ['first_number'],
+  A42: ['baseline', 'observed'],
 };
 
 /// The indicators that measure several quantities, each of which has its own sentence.
-const indicatorsByQuantity = ['A26', 'A33'];
+const indicatorsByQuantity = ['A26', 'A33', 'A40'];
 
 /// An A03 anomaly is a figure in a participant's report that differs from the ledger. Returns that figure's translated
 /// name, such as "exported, carats", or '' if `quantity` belongs to another kind of anomaly.

@@ -50,14 +50,20 @@ const countryOf = (code: unknown, {countries}: Names) =>
 const advice: Partial<Record<string, TextKey>> = {
   confirmation_to_request: 'advice_confirmation_to_request',
   contest_to_answer: 'advice_contest_to_answer',
+  correction_lapsed: 'advice_correction_failed',
+  correction_needs_motion: 'advice_correction_needs_motion',
+  correction_refused: 'advice_correction_failed',
+  correction_to_sign: 'advice_correction_to_sign',
   duplicate_reported: 'advice_duplicate_reported',
   exports_to_prove: 'advice_to_prove',
   imports_to_prove: 'advice_to_prove',
   incident_to_answer: 'advice_incident_to_answer',
   key_assigned: 'advice_key_assigned',
+  origin_to_add: 'advice_origin_to_add',
   presented_twice: 'advice_presented_twice',
   recovery_key_change: 'advice_recovery_key_change',
   report_to_restate: 'advice_report_to_restate',
+  shipment_corrected: 'advice_shipment_corrected',
   to_attest: 'advice_to_attest',
   value_does_not_open: 'advice_value_does_not_open',
   viewing_key_to_register: 'advice_viewing_key_to_register',
@@ -65,8 +71,9 @@ const advice: Partial<Record<string, TextKey>> = {
   withdrawal: 'advice_withdrawal',
   write_quota: 'advice_write_quota',
 };
-/// The duties whose remarks quote a party. The node writes all other remarks in English, so they are not shown.
-const quotingDuties = ['contest_to_answer', 'motion_about_you', 'decision_about_you', 'withdrawal'];
+/// The duties whose remarks quote a party or list codes. All other remarks are in English, so they are not shown.
+const quotingDuties =
+    ['contest_to_answer', 'correction_refused', 'origin_to_add', 'motion_about_you', 'decision_about_you', 'withdrawal'];
 
 /// Returns the heading and the advice that all duties of a kind share. The advice may be empty.
 export function textsOfKind(kind: string): [string, string] {

@@ -55,6 +55,19 @@ export const anomalyTexts = {
       'The exporting country contests this certificate. The importing country had entered it in the ledger from a ' +
       'printed copy. {first} of the shipment’s {second} carats have already been re-exported.',
   odd_A35: '{value} certificates were presented with the same number ({first}, {second}).',
+  odd_A36: 'Correction {first} changed a weight from {second} to {third} carats.',
+  odd_A37: 'Correction {first} was made late. Age of the entry in days: {value}.',
+  odd_A38:
+      'The participant made unusually many corrections in the quarter: {first}. Number of its shipments: {second}.',
+  odd_A39: 'Correction {first} removed an origin from a shipment of {value} carats.',
+  odd_cancelled_carats:
+      'The exporting country cancelled a shipment of {value} carats without the importing country’s signature.',
+  odd_redirected_carats:
+      'The exporting country redirected a shipment of {value} carats without the importing country’s signature.',
+  odd_A41: 'This re-export of {value} carats lacks an origin of its source {first}.',
+  odd_A42:
+      'The importing country raised the recorded weight from {first} to {second} carats after the exporting country' +
+      ' had joined the ledger.',
   odd_importer_vs_declared_pct: 'The importing trader reported {first} carats. The certificate states {second} carats.',
   odd_importer_vs_confirmed_pct: 'The importing trader reported {first} carats. The office confirmed {second} carats.',
   odd_confidential:

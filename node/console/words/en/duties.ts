@@ -13,6 +13,18 @@ export const dutyTexts = {
       'Your authority signs the response with its root key (its main key).',
   advice_presented_twice:
       'Two or more certificates have the same number. Ask the exporting country which one is genuine.',
+  advice_correction_to_sign:
+      'Check the changes, then sign or refuse them. If you proposed the correction yourself, a colleague must sign ' +
+      'with another key.',
+  advice_correction_needs_motion:
+      'A party whose signature is needed cannot sign. Ask your authority to open a motion that signs in its place.',
+  advice_correction_failed:
+      'Your correction did not take effect. If the entry is still wrong, propose a new correction.',
+  advice_shipment_corrected:
+      'The exporting country changed, cancelled or redirected this shipment. If the goods arrive, check the ' +
+      'certificate before you release them.',
+  advice_origin_to_add:
+      'A source of this re-export was corrected and now has another origin. Add that origin to the certificate.',
   advice_to_attest:
       'Importing countries recorded these paper certificates, which name you as the issuer. Check each one ' +
       'against your files, then confirm it as genuine or contest it.',
@@ -27,9 +39,9 @@ export const dutyTexts = {
       'may have stolen your root key (your main key). To stop the withdrawal, replace the root key. To do so, use ' +
       'the recovery key that you keep for emergencies.',
   advice_report_to_restate:
-      'A late entry or correction has changed this quarter’s certificates or carats. Open the quarter’s trade report ' +
-      'and sign it again. The new report gives no US dollars for the changed figures, because the difference would ' +
-      'reveal a price.',
+      'A late entry or correction has changed this quarter’s figures. Open the quarter’s trade report and sign it ' +
+      'again. If values are confidential, the new report gives no US dollars for the changed figures, because the ' +
+      'difference would reveal a price.',
   advice_to_prove:
       'Your quarterly totals are ready to publish, with proof that they match your certificates. To publish the ' +
       'totals, open the quarter’s trade report and sign it.',
@@ -94,6 +106,12 @@ export const dutyTexts = {
   duty_write_quota: 'your ledger data allowance is running low',
   duty_confirmation_to_request: 'import confirmations to request',
   duty_contest_to_answer: 'contested certificates awaiting your response',
+  duty_correction_to_sign: 'corrections to sign',
+  duty_correction_needs_motion: 'corrections that need a motion',
+  duty_correction_refused: 'refused corrections',
+  duty_correction_lapsed: 'lapsed corrections',
+  duty_shipment_corrected: 'incoming shipments changed by the exporting country',
+  duty_origin_to_add: 're-exports that lack an origin',
   duty_to_attest: 'certificates to confirm as genuine',
   duty_value_does_not_open: 'shipments whose value cannot be read',
   duty_viewing_key_to_register: 'price decryption key to register',

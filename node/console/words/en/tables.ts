@@ -8,6 +8,7 @@ export const tableTexts = {
   table_totals: 'Status of the totals in US dollars',
   table_of_anomalies: 'Anomalies',
   table_of_certificates: 'Certificates',
+  table_of_corrections: 'Corrections',
   table_of_dollars: 'Trade in US dollars, by quarter',
   table_of_flows: 'Trade by quarter and partner',
   table_of_goods: 'Trade by type of goods',
