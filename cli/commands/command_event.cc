@@ -296,7 +296,8 @@ bool accepts_several_certificates(const EventVerb& verb) {
     return (field.asked() && shape_of(*option.field) == Shape::kHundredths) ||
            field.form() == v1::FieldOption::TECHNICAL_NUMBER || field.form() == v1::FieldOption::CERTIFICATE_NUMBER;
   };
-  return is_about_certificate(verb) && std::ranges::none_of(verb.options, is_certificate_specific);
+  return is_about_certificate(verb) && verb.group != kCorrectionGroup &&
+         std::ranges::none_of(verb.options, is_certificate_specific);
 }
 
 /// Submits the event for the first certificate and then for each number in `others`. Returns the exit code of the first
@@ -455,6 +456,25 @@ void require_comment_text(const Context& context, const EventVerb& verb, const E
     throw CLI::RequiredError("--text");
 }
 
+/// `correct` is both the group of the corrections and the released command of cert.correct. Its own arguments are
+/// therefore required only for that event.
+void share_with_corrections(CLI::App* command, std::function<void()> submit) {
+  std::vector<CLI::Option*> required = command->get_options([](CLI::Option* one) { return one->get_required(); });
+  for (CLI::Option* option : required) option->required(false);
+  command->callback([command, required, submit = std::move(submit)] {
+    const auto given = command->get_options([](CLI::Option* one) { return one->count() > 0; });
+    if (!command->get_subcommands().empty()) {
+      // The parser passes a subcommand's unknown arguments on to this command.
+      if (given.empty()) return;
+      throw CLI::ExtrasError({given[0]->nonpositional() ? given[0]->get_name() : given[0]->results().front()});
+    }
+    for (CLI::Option* option : required) option->required();
+    for (const CLI::Option* option : required)
+      if (option->count() == 0) throw CLI::RequiredError(option->get_name());
+    submit();
+  });
+}
+
 void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
   const v1::EventOption& event = *verb.event->option;
   command->footer("Signed by: " + signer_description(*verb.event) + "." + std::string(stand_in_note(*verb.event)) +
@@ -481,6 +501,12 @@ void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
   add_holder_option(*command, verb, arguments->holder);
   for (const EventOption& option : verb.options) add_option(*command, option, *arguments);
   add_attach_options(*command, verb, arguments->attach);
+  if (verb.event->name == "cert.record")
+    command
+        ->add_option("--replaces", arguments->replaced_record,
+                     "Under rules version 4, a mistaken record to void in the same transaction. It stays if the new "
+                     "record is refused")
+        ->type_name("ID");
   if (verb.event->name == kAdmissionEvent) {
     for (const EventOption& option : verb.options)
       if (option.flag != kDecisionFlag) command->get_option(option.flag)->required(false);
@@ -505,12 +531,16 @@ void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
         ->add_option("NUMBERS", *others,
                      "More certificate numbers; the command submits the same event for each certificate")
         ->excludes(command->get_option("--save"));
-  command->callback([&context, &verb, arguments, others] {
+  const auto submit = [&context, &verb, arguments, others] {
     require_without_offer(verb, *arguments);
     require_motion(verb, *arguments);
     require_comment_text(context, verb, *arguments);
     context.action = [&context, &verb, arguments, others] { return submit_all(context, verb, *arguments, *others); };
-  });
+  };
+  if (verb.command() == kCorrectionGroup)
+    share_with_corrections(command, submit);
+  else
+    command->callback(submit);
 }
 
 /// Returns `record` as `cert record`, so that it also appears beside the commands that amend and void its result.

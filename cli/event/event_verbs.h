@@ -14,6 +14,8 @@ namespace kimberlite::cli {
 inline constexpr std::string_view kDocumentAddEvent = "document.add";
 /// The group of commands whose default signer is the only party that has keys in the home folder.
 inline constexpr std::string_view kDocumentGroup = "document";
+/// The group of commands that propose, sign and reject corrections.
+inline constexpr std::string_view kCorrectionGroup = "correct";
 
 /// A command-line option that sets one field of an event.
 struct EventOption {

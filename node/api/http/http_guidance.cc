@@ -3,7 +3,8 @@
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
 
-#include <boost/json.hpp>
+#include <algorithm>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <utility>
@@ -11,9 +12,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/http_concerns.h"
-#include "node/api/http/http_values.h"
-#include "node/guidance/actions.h"
-#include "node/guidance/next_block.h"
+#include "node/guidance/rules_view.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/guidance/verdicts/import_receipt.h"
 #include "node/guidance/verdicts/printed_certificate.h"
@@ -32,13 +31,14 @@
 namespace kimberlite::api {
 namespace {
 
-namespace json = boost::json;
 using tables::QueryResult;
 
 struct CheckRequest {
   std::string number;
   std::optional<std::int64_t> stated_centicarats;
   std::string receipt_token;
+  std::optional<std::uint32_t> revision;
+  std::string envelope_id;
 };
 
 Result<CheckRequest> parse_check_request(const tables::Query& query) {
@@ -59,15 +59,25 @@ Result<CheckRequest> parse_check_request(const tables::Query& query) {
       if (check.receipt_token.size() != guidance::kReceiptTokenBytes)
         return fail(Reason::BAD_REQUEST, "receipt_token",
                     "expected the 32 hex digits of the token in a receipt's QR code. Scan the code again.");
+    } else if (condition.column == "revision") {
+      TRY_ASSIGN(check.revision, guidance::parse_revision(condition.value));
+    } else if (condition.column == "envelope_id") {
+      check.envelope_id = from_hex(condition.value).value_or("");
+      if (!Digest::from_bytes(check.envelope_id))
+        return fail(Reason::BAD_REQUEST, "envelope_id",
+                    "expected the 64 hex digits of the id of the envelope in the QR code. Scan the code again.");
     } else {
       return fail(Reason::BAD_REQUEST, condition.column,
-                  "unknown parameter. Use only number, carats and receipt_token, as in "
+                  "unknown parameter. Use only number, carats, revision, envelope_id and receipt_token, as in "
                   "/v1/check?number=BW-0000001&carats=490.00.");
     }
   }
   if (check.number.empty())
     return fail(Reason::BAD_REQUEST, "number",
                 "the certificate number is missing. Add a parameter such as number=BW-0000001.");
+  if (!check.envelope_id.empty() && !check.revision)
+    return fail(Reason::BAD_REQUEST, "revision",
+                "envelope_id needs the revision of the signed event. Add it, as in revision=1 for cert.issue.");
   return check;
 }
 
@@ -135,17 +145,47 @@ void add_contact(Row& row, const std::string& prefix, const std::optional<v1::Co
 }
 
 /// Adds the status of the import receipt. The importing trader and the weights are added only for the right token.
-void add_receipt(Row& row, const v1::CertificateRecord& certificate, std::string_view token) {
-  row.add("receipt", std::string(guidance::receipt_status(certificate)));
-  row.add("receipt_date", guidance::receipt_date(certificate));
+void add_receipt(Row& row, const guidance::Revisions& revisions, std::string_view token,
+                 const std::vector<std::int64_t>& earlier_centicarats) {
+  const v1::CertificateRecord& certificate = revisions.certificate();
+  const auto printed = guidance::find_printed_receipt(revisions, token, earlier_centicarats);
+  const bool is_reassigned = printed && printed->is_reassigned;
+  const bool is_outdated = printed && printed->is_outdated;
+  std::string status(is_reassigned ? "withdrawn" : guidance::receipt_status(certificate));
+  // The token may be older than the corrections that were read.
+  if (!token.empty() && !printed && !revisions.is_complete()) status.clear();
+  row.add("receipt", std::move(status));
+  row.add("receipt_date", is_reassigned ? "" : guidance::receipt_date(certificate));
   row.add("receipt_unchecked", certificate.unchecked() ? "yes" : "");
-  row.add("receipt_revised", guidance::is_receipt_revised(certificate) ? "yes" : "");
+  row.add("receipt_revised", is_outdated || guidance::is_receipt_revised(certificate) ? "yes" : "");
   row.add("receipt_dispute", std::string(guidance::dispute_status(certificate)));
-  if (!guidance::is_receipt_token(certificate, token)) return;
-  row.add("importer", certificate.importer());
-  row.add("importer_trader", certificate.importer_trader());
-  row.add("weight_centicarats", std::to_string(certificate.weight_centicarats()));
-  row.add("received_centicarats", std::to_string(certificate.received_centicarats()));
+  if (!printed) return;
+  row.add("importer", printed->certificate.importer());
+  row.add("importer_trader", printed->certificate.importer_trader());
+  row.add("weight_centicarats", std::to_string(printed->certificate.weight_centicarats()));
+  row.add("received_centicarats", std::to_string(printed->certificate.received_centicarats()));
+  if (is_outdated) row.add("receipt_outdated", is_reassigned ? "importer" : "details");
+}
+
+/// A reader that may not read the certificate learns which details changed only by showing one of its QR codes.
+guidance::PrintedChanges changes_for(const access::Reader& reader, const StateReader& state,
+                                     const guidance::Revisions& revisions, const CheckRequest& check) {
+  using enum guidance::ChangeDetail;
+  if (revisions.corrections().empty()) return {};
+  const std::uint32_t revision = check.revision.value_or(1);
+  if (const std::string key = ledger::key_of<v1::CertificateRecord>(revisions.certificate().number());
+      access::redacted_record(reader, key, state.get(key), &state)) {
+    const bool sees_prices = std::ranges::all_of(revisions.corrections(), [&](const v1::CorrectionRecord& correction) {
+      const std::string its_key = ledger::key_of<v1::CorrectionRecord>(correction.id());
+      return access::may_read_record(reader, its_key, state.get(its_key), &state).has_value();
+    });
+    return revisions.changes_since(revision, sees_prices ? kAll : kWithoutPrices);
+  }
+  if (check.envelope_id.empty()) return {};
+  const auto code = revisions.compare(revision, check.envelope_id);
+  const bool is_genuine =
+      code == v1::PAPER_VERDICT_VALID || (code == v1::PAPER_VERDICT_CORRECTED && revisions.is_complete());
+  return is_genuine ? revisions.changes_since(revision, kNames) : guidance::PrintedChanges{};
 }
 
 }  // namespace
@@ -159,7 +199,8 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
   const auto found = guidance::find_checked_certificate(*snapshot, check.number, check.stated_centicarats);
   const v1::CertificateRecord& certificate = found ? *found : v1::CertificateRecord::default_instance();
   Result<std::vector<std::int64_t>> earlier;
-  if (check.stated_centicarats && *check.stated_centicarats != certificate.weight_centicarats())
+  if (!check.receipt_token.empty() ||
+      (check.stated_centicarats && *check.stated_centicarats != certificate.weight_centicarats()))
     earlier = guidance::weight_history(certificate, [&](const Digest& id) { return logged_envelope(*snapshot, id); });
   TRY(earlier);
   const guidance::CertificateAssessment assessment =
@@ -168,15 +209,14 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
                                             .stated_centicarats = check.stated_centicarats,
                                             .is_state_current = up_to_date,
                                             .earlier_centicarats = *earlier,
-                                            .audience = audience_of(backend, *snapshot, reader)});
+                                            .audience = audience_of(backend, *snapshot, reader),
+                                            .revision = check.revision,
+                                            .envelope_id = check.envelope_id});
   const v1::VerdictOption& words = guidance::verdict_texts(assessment.headline());
 
-  TimeMs changed;
-  TimeMs corrected;
-  for (const v1::HistoryLine& line : certificate.history()) {
-    changed = TimeMs{line.at_ms()};
-    if (guidance::is_correction(line)) corrected = changed;
-  }
+  const guidance::Revisions revisions(*snapshot, certificate);
+  const v1::HistoryLine* amendment = revisions.latest_amendment();
+  const TimeMs now = ledger::ledger_time(*snapshot, block_time);
   Row row;
   row.add("number", check.number);
   row.add("genuine", genuineness(found, assessment.verdict));
@@ -184,8 +224,8 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
   // For a recorded certificate, `issued_ms` is the time of recording.
   row.add("issued",
           TimeMs{is_recorded_id(certificate.number()) ? certificate.issue_day() * kDayMs : certificate.issued_ms()});
-  row.add("changed", changed);
-  row.add("as_of", ledger::ledger_time(*snapshot, block_time));
+  row.add("changed", TimeMs{certificate.history().empty() ? 0 : certificate.history().rbegin()->at_ms()});
+  row.add("as_of", now);
   row.add("verdict", name_of(assessment.verdict));
   row.add("colour", absl::AsciiStrToLower(v1::VerdictOption::Colour_Name(words.colour())));
   row.add("title", words.title());
@@ -194,9 +234,8 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
   row.add("participant", assessment.party);
   row.add("office", assessment.signer);
   row.add("day", assessment.at.value == 0 ? "" : format_date(day_of(assessment.at)));
-  row.add("corrected", corrected);
-  if (found && check.stated_centicarats)
-    row.add("weight", name_of(guidance::assess_weight(certificate, *check.stated_centicarats, *earlier).verdict));
+  row.add("corrected", TimeMs{amendment == nullptr ? 0 : amendment->at_ms()});
+  if (assessment.of_weight) row.add("weight", name_of(*assessment.of_weight));
   // Also return the texts with their placeholders unfilled, so that clients can translate them.
   row.add("text_words", assessment.text);
   row.add("order_words", words.order());
@@ -205,66 +244,16 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
           found ? absl::StrJoin(guidance::resolve_number(*snapshot, printed_number_of(check.number), ""), ", ") : "");
   add_vouchers(row, found);
   row.add("recorded_by", assessment.recorded_by);
-  add_receipt(row, certificate, check.receipt_token);
+  add_receipt(row, revisions, check.receipt_token, *earlier);
   add_contact(row, "issuer_", assessment.issuer_contact);
   add_contact(row, "call_", assessment.contact_to_call);
   row.add("headline", name_of(assessment.headline()));
   row.add("concerns", absl::StrJoin(guidance::concern_lines(assessment.concerns), " | "));
-  return CheckResult{std::move(row).take(), assessment.concerns};
-}
-
-ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request) {
-  const auto query = tables::parse_query(request.target);
-  if (!query) return error_response(query.error());
-  std::string record;
-  std::string hex;
-  for (const tables::Condition& condition : query->conditions) {
-    if (condition.column != "record" && condition.column != "key")
-      return error_response(
-          {Reason::BAD_REQUEST, condition.column,
-           "unknown parameter. Use only record and key, as in /v1/actions?record=certificate/NUMBER&key=HEX."});
-    (condition.column == "record" ? record : hex) = condition.value;
-  }
-  const auto snapshot = backend.snapshot();
-  std::optional<std::string> value;
-  const auto check_access = [&](const access::Reader& identity) -> Result<void> {
-    if (!hex.empty()) TRY(access::may_dry_run(identity, hex));
-    TRY_ASSIGN(auto shown, access::redacted_record(identity, record, snapshot->get(record)));
-    value = std::move(shown);
-    return {};
-  };
-  const auto reader = backend.authorize(request.caller, check_access);
-  if (!reader) return error_response(reader.error());
-  if (!value)
-    return error_response(
-        {Reason::NOT_FOUND, "record",
-         "the ledger has no record with this key. Check the record's key, which has a form such as participant/BW."});
-  const auto bytes = from_hex(hex);
-  const auto key = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
-  if (!hex.empty() && !key)
-    return error_response({Reason::BAD_REQUEST, "key", "expected a public key of 64 hex digits"});
-
-  json::array next;
-  v1::CertificateRecord certificate;
-  if (record.starts_with(ledger::key_of<v1::CertificateRecord>()) && certificate.ParseFromString(*value))
-    for (const guidance::DueStep& step :
-         guidance::next_steps(certificate, guidance::unconnected_sides(*snapshot, certificate)))
-      next.push_back(json::object{{"event", step.event->name}, {"participant", step.party}, {"duty", step.duty}});
-  ValueOpener open;
-  if (certificate.has_declared_value() && access::may_open_values(*reader, certificate)) open = node_opener(backend);
-  const auto status = backend.status();
-  if (!status) return error_response(status.error());
-  const auto place =
-      guidance::next_block(TimeMs{status->ledger_time_ms()}, TimeMs{status->block_time_ms()}, Epoch{status->epoch()});
-  json::array actions;
-  if (key)
-    for (guidance::Action& action : guidance::actions_on(*snapshot, place, record, *key, open))
-      actions.push_back(json::object{{"event", action.event->name},
-                                     {"values", std::move(action.values)},
-                                     {"missing", json::array(action.missing.begin(), action.missing.end())},
-                                     {"decided", action.is_decided}});
-  const json::object response{{"record", record}, {"next", std::move(next)}, {"actions", std::move(actions)}};
-  return ApiResponse{200, "application/json", kCacheRevalidate, false, json::serialize(response) + "\n"};
+  const bool has_revision =
+      assessment.revision != 0 && guidance::RulesView(*snapshot, now).context().has(RulesFeature::kCorrections);
+  row.add("revision", has_revision ? std::to_string(assessment.revision) : "");
+  row.add("copy", assessment.of_revision ? name_of(*assessment.of_revision) : "");
+  return CheckResult{std::move(row).take(), assessment.concerns, changes_for(reader, *snapshot, revisions, check)};
 }
 
 }  // namespace kimberlite::api

@@ -1,25 +1,21 @@
-// HTTP handlers that give guidance to officers:
-// - GET /v1/check?number=NUMBER&carats=WEIGHT: whether goods may travel on this certificate now. The optional weight is
-//   the one on the printed certificate.
-// - GET /v1/actions?record=KEY&key=HEX: the events that the key may sign on a record now, and which party acts next.
-//
-// Thread-safe if the backend is.
+// Handles GET /v1/check?number=NUMBER&carats=WEIGHT&revision=REVISION: whether goods may travel on this certificate
+// now. The optional weight and revision are those on the printed certificate. Thread-safe if the backend is.
 #pragma once
 
 #include <string_view>
 
 #include "node/api/http/http_handler.h"
 #include "node/guidance/concerns/concern.h"
+#include "node/guidance/verdicts/revisions.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
 
 namespace kimberlite::api {
 
-inline constexpr std::string_view kActionsPath = "/v1/actions";
-
 struct CheckResult {
-  tables::QueryResult table;    ///< One row, with the verdict.
-  guidance::Concerns concerns;  ///< Those that the reader may see.
+  tables::QueryResult table;         ///< One row, with the verdict.
+  guidance::Concerns concerns;       ///< Those that the reader may see.
+  guidance::PrintedChanges changes;  ///< Those since the stated revision, or else the first, that the reader may know.
 };
 
 /// Returns a result that states whether goods may travel on a certificate. Reads the ledger state instead of
@@ -27,7 +23,5 @@ struct CheckResult {
 /// BAD_AMOUNT for invalid parameters.
 Result<CheckResult> check_certificate(const HttpBackend& backend, const access::Reader& reader,
                                       const tables::Query& query);
-
-ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

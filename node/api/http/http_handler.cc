@@ -11,6 +11,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/epoch_links.h"
 #include "node/api/http/html_page.h"
+#include "node/api/http/http_actions.h"
 #include "node/api/http/http_completion.h"
 #include "node/api/http/http_concerns.h"
 #include "node/api/http/http_custody.h"
