@@ -58,6 +58,7 @@ const englishFiles = readdirSync(new URL('en/', folder));
 /// The folder that holds the translations of a file of en/, if that is not words/ itself.
 const folderOf = {
   'public.ts': 'public/',
+  'checks.ts': 'checks/',
   'custody.ts': 'evidence/',
   'evidence.ts': 'evidence/'
 };
@@ -176,12 +177,13 @@ test('the public bundle includes every text that it uses', () => {
   // The bundle has no types and no unused functions, and --minify-syntax turns row['year'] into row.year. Any remaining
   // string may be a text's key.
   const bundle = execFileSync(
-      'esbuild', ['--bundle', '--minify-syntax', '--external:*/en/public', 'node/console/public.ts'],
+      'esbuild',
+      ['--bundle', '--minify-syntax', '--external:*/en/public', '--external:*/en/checks', 'node/console/public.ts'],
       {encoding: 'utf8'});
   const asked = new Set(bundle.match(/"\w+"/g).map((text) => text.slice(1, -1)));
   assert.ok(asked.has('check_title'));
   // The page loads the texts of concerns when it needs them.
-  const available = [...Object.keys(publicEnglish), ...concernKeys];
+  const available = [...Object.keys(publicEnglish), ...keysIn('checks.ts'), ...concernKeys];
   const missing = Object.keys(english).filter((text) => asked.has(text) && !available.includes(text));
   assert.deepEqual(missing, []);
 });

@@ -5,10 +5,16 @@ import {printedNumberOf} from '../formats/codes';
 import {h, link} from '../ui/dom';
 import {translate} from '../words/words';
 
-/// Returns the row of /v1/check, which is empty if the node sent none, and the concerns. Throws Refusal.
-export async function loadCheck(ledger: Ledger, query: Query): Promise<[Row, Assessment]> {
-  const response: Table&Partial<Assessment> = await ledger.table('check', query);
-  return [response.rows[0] ?? {}, assessmentIn(response)];
+import {Change, Changes} from './changes';
+
+/// Returns the row of /v1/check, which is empty if the node sent none, the concerns and the changes. Throws Refusal.
+export async function loadCheck(ledger: Ledger, query: Query): Promise<[Row, Assessment, Changes]> {
+  const response: Table&Partial<Assessment>&{changes?: Change[], later_changes?: Change[]} =
+      await ledger.table('check', query);
+  return [
+    response.rows[0] ?? {}, assessmentIn(response),
+    {amended: response.changes ?? [], later: response.later_changes ?? []}
+  ];
 }
 
 /// Returns the ids of all certificates that have the number of a /v1/check row.

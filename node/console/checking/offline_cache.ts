@@ -98,7 +98,8 @@ async function cacheFiles(): Promise<void> {
   if (!frame.ok) return;
   const [head = ''] = (await frame.clone().text()).split('</head>');
   const named = [...head.matchAll(/(?:src|href)="(\/[^"]+)"/g)].map((found) => found[1] ?? '');
-  const words = language === 'en' ? [] : [wordsPath('public', language), wordsPath('schema', language)];
+  const words =
+      language === 'en' ? [] : (['public', 'schema', 'checks'] as const).map((file) => wordsPath(file, language));
   const wanted = [...named, ...words];
   await store.addAll(wanted);
   await store.put('/', frame);

@@ -1,14 +1,16 @@
 // The public check of a certificate number. It shows the verdict, and the values that a genuine printed certificate
 // must have.
-import {Ledger, Row} from '../api/ledger';
+import {Ledger, Query, Row} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
-import {Assessment, hasStop} from '../concerns/concern';
+import {hasStop} from '../concerns/concern';
 import {concernList, uncheckedLine} from '../concerns/panel';
+import {plainSigns} from '../formats/codes';
 import {vouchingNotes} from '../records/vouching';
 import {Child, h, link, replace} from '../ui/dom';
 import {loadConcernTexts, TextKey, translate} from '../words/words';
 
 import {loadCheck, recordButton, recordList} from './border_check';
+import {changeLists} from './changes';
 import {checkQrCode, QrCheckResult} from './qr_check';
 import {ScannedCode} from './qr_payload';
 import {contactLine, showVerdict, verdictOf, worst} from './verdict';
@@ -19,17 +21,41 @@ const weights: Record<string, TextKey> = {
   corrected: 'weight_corrected',
 };
 
-/// Renders the form for the weight on the printed certificate. The node reveals only whether it matches the ledger.
-function weightForm(compare: (carats: string) => Promise<void>): HTMLElement {
-  const input = h('input', {id: 'weight', name: 'weight', inputmode: 'decimal', autocomplete: 'off', required: true});
+/// Likewise for the revision.
+const copies: Record<string, TextKey> = {
+  valid: 'copy_current',
+  corrected: 'copy_earlier',
+};
+
+/// Renders the form for the weight on the printed certificate, of which the node reveals only whether it matches the
+/// ledger. Unless `current` is 0, it also asks for the revision, which an amended certificate needs.
+function copyForm(stated: Query, current: number, compare: (typed: Query) => Promise<void>): HTMLElement {
+  const input = (id: string, value: Row[string], required: boolean) =>
+      h('input', {id, name: id, value, inputmode: 'decimal', autocomplete: 'off', required});
+  const weight = input('weight', stated['carats'], current < 2);
+  const revision = input('revision', stated['revision'], current > 1);
   const problem = h('p', {class: 'error', role: 'alert'});
   const submit = (event: Event) => {
     event.preventDefault();
     replace(problem);
-    void compare(input.value).catch((error: Error) => replace(problem, error.message));
+    const typed =
+        Object.entries({carats: weight.value, revision: plainSigns(revision.value)}).filter(([, text]) => text);
+    void compare(Object.fromEntries(typed)).catch((error: Error) => replace(problem, error.message));
   };
-  return h('form', {class: 'check', submit}, h('label', {for: 'weight'
-           }, translate('weight_label')), input, h('button', {type: 'submit'}, translate('weight_compare')), problem);
+  return h(
+      'form', {class: 'check', submit},
+      current > 0 ? [h('label', {'for': 'revision'}, translate('copy_label')), revision] : null,
+      h('label', {'for': 'weight'}, translate('weight_label')), weight,
+      h('button', {type: 'submit'}, translate('weight_compare')), problem);
+}
+
+/// Renders the results for the stated revision and weight in a row of /v1/check, which a worse verdict would hide.
+function comparisons({revision = 0, copy, weight}: Row): Child {
+  const isNotable = Number(revision) > 1 || copy === 'altered';
+  return [
+    isNotable ? h('p', {}, translate(copies[String(copy)] ?? 'copy_latest', {revision})) : null,
+    weight && weight !== 'cannot_tell' ? h('p', {}, translate(weights[weight] ?? 'weight_altered')) : null
+  ];
 }
 
 /// Renders advice for the holder of an import receipt, if the row of /v1/check is about a certificate that has or had
@@ -45,13 +71,17 @@ export async function showChecked(
     ledger: Ledger, place: Element, number: string, scanned?: ScannedCode): Promise<void> {
   // The service worker shows the public page in place of the receipt's page while the browser is offline.
   if (location.pathname.startsWith('/receipt')) return location.reload();
-  const [[row, found], known] = await Promise.all([loadCheck(ledger, {number}), localizedNames(ledger)]);
+  const [first, known] = await Promise.all([loadCheck(ledger, {number}), localizedNames(ledger)]);
+  const [row] = first;
   if (!row['verdict']) throw new Error(translate('no_answer'));
   const code: QrCheckResult =
       scanned?.envelope ? await checkQrCode(ledger, scanned, row, known) : {asksWeight: true, below: []};
   if (code.receipt) return location.replace(`/receipt/#${number}.${scanned?.envelope}.${scanned?.seed}`);
   const rescan = code.isIncomplete ? h('p', {class: 'order'}, translate('code_unreadable')) : null;
-  const draw = async(result: Row, assessment: Assessment, ...more: Child[]): Promise<void> => {
+  // The row has a revision only if the network's rules have them.
+  const copy = row['revision'] ? scanned?.revision ? {revision: scanned.revision} : code.copy : undefined;
+  const draw = async(stated?: Query): Promise<void> => {
+    const [result, assessment, changes] = stated ? await loadCheck(ledger, {number, ...stated}) : first;
     const {concerns, unchecked, failed} = assessment;
     if (concerns.length + unchecked.length > 0) await loadConcernTexts();
     const ofNode = verdictOf(result, known);
@@ -59,10 +89,10 @@ export async function showChecked(
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);
     if ((code.isIncomplete || failed) && verdict.colour === 'green')
       verdict = {...verdict, colour: 'amber', title: translate('code_incomplete')};
-    const compare = async(carats: string): Promise<void> => {
-      const [again, now] = await loadCheck(ledger, {number, carats});
-      await draw(again, now, h('p', {}, translate(weights[String(again['weight'])] ?? 'weight_altered')));
-    };
+    // Signed values that are outdated or were never in effect are not what the paper must show.
+    const signed = ['corrected', 'not_in_effect'].includes(String(result['copy'])) ? null : code.below;
+    const form =
+        copyForm(stated ?? {}, copy ? 0 : Number(result['revision'] ?? 0), (typed) => draw({...typed, ...copy}));
     const id = result['id'];
     const history = id ? h('p', {}, h('a', {href: `/certificate/${id}`}, translate('history'))) : null;
     // A forged QR code replaces the node's instruction, and with it the office to call.
@@ -74,11 +104,11 @@ export async function showChecked(
     // Goods that were imported as they should be have a red verdict too, because they must not travel again.
     const isSound = !hasStop(assessment) && (verdict.colour !== 'red' || verdict.name === 'used');
     replace(
-        place, showVerdict(verdict, rescan, report, contacts, receiptHint(result), ...more),
+        place, showVerdict(verdict, comparisons(result), rescan, report, contacts, receiptHint(result)),
+        changeLists(changes, stated?.['revision'] ?? 1, known),
         list && h('section', {class: 'card'}, h('h2', {class: 'sr'}, translate('concerns')), list),
         uncheckedLine(assessment), vouchingNotes(isSound, result['vouched_by'], result['receipt_vouched_by']),
-        recordButton(ledger, result), id && code.asksWeight ? weightForm(compare) : null, code.below,
-        recordList(result) ?? history);
+        recordButton(ledger, result), id && code.asksWeight ? form : null, signed, recordList(result) ?? history);
   };
-  await draw(row, found);
+  await draw(copy);
 }

@@ -1,6 +1,6 @@
 // Checks the signed envelope in a printed certificate's QR code, either against the ledger or offline.
 import {nowMs} from '../api/clock';
-import {Ledger, Row, unlessRefused} from '../api/ledger';
+import {Ledger, Query, Row, unlessRefused} from '../api/ledger';
 import {openValue, revealPrices} from '../proof/value';
 import {Fields, hundredths, Json, Schema, toHex} from '../proof/wire';
 import {eventTable} from '../records/event_table';
@@ -18,10 +18,23 @@ export interface QrCheckResult {
   receipt?: boolean;       ///< true if the code is from a receipt, which was then not checked
   isIncomplete?: boolean;  ///< true if the code is truncated
   asksWeight?: boolean;    ///< true if the user must type the printed weight to compare it
+  copy?: Query;            ///< the parameters of /v1/check that identify the printed revision
   below: Child[];
 }
 
 export const isReceipt = ({kind}: QrPayload) => kind.name === 'receipt.confirm';
+const revisionOf = ({event}: QrPayload) => Number(event['revision'] ?? 1);
+
+/// The fields of an amendment that `cert.issue` lacks, and that a print does not show.
+const unprinted = {
+  cause: null,
+  corrections: null,
+  notes: null,
+  ship_date: null,
+  seals: null,
+  with_receipt: null,
+  revive: null
+};
 
 /// The length of a seed in base64url.
 const seedCharacters = 43;
@@ -44,8 +57,14 @@ export function signedValues(
   const value = event['encrypted_value'] as Fields | undefined;
   const opened = value ? openSignedValue(payload, seed) : event;
   const isOpen = typeof opened !== 'string';
-  const shown: Fields = {...correction ?? (isOpen ? opened : event), encrypted_value: null};
-  let note: Child = null;
+  const shown: Fields = {
+    ...correction ?? (isOpen ? opened : event),
+    ...revisionOf(payload) > 1 ? unprinted : {},
+    encrypted_value: null
+  };
+  // An amendment need not repeat a confidential value.
+  let note: Child =
+      revisionOf(payload) > 1 && !shown['usd'] ? h('p', {class: 'warning'}, translate('code_value_absent')) : null;
   if (value && !shown['usd']) {
     // The signer is the exporter of a certificate, and the importer of a receipt.
     const [exporter, importer] =
@@ -56,10 +75,11 @@ export function signedValues(
         h('p', opened === 'code_value_wrong' ? {class: 'verdict red', role: 'alert'} : {class: 'warning'}, why, h('br'),
           confidentialText(value, nameOf(exporter), nameOf(importer)));
   }
-  const introduction = isReceipt(payload) ?
-      h('h2', {}, translate('receipt_signed')) :
-      [h('h2', {}, translate('seal_title')), h('p', {}, translate('seal_text', {who: nameOf(participant)}))];
-  return h('section', {}, note, introduction, eventTable(schema, payload.kind, shown, known));
+  const introduction = isReceipt(payload) ? h('h2', {}, translate('receipt_signed')) : [
+    h('h2', {}, translate('seal_title')), h('p', {}, translate('seal_text', {who: nameOf(participant)})),
+    event['revision'] ? h('p', {}, h('b', {}, translate('copy_revision', {revision: revisionOf(payload)}))) : null
+  ];
+  return h('section', {}, note, introduction, eventTable(schema, payload.kind, {...shown, revision: null}, known));
 }
 
 /// Decodes and verifies a QR code's envelope. Returns a verdict if it is forged, or undefined if it is unreadable.
@@ -97,25 +117,36 @@ async function corrected(ledger: Ledger, schema: Schema, payload: QrPayload): Pr
 }
 
 /// Checks a QR code against the ledger. The verdict is "forged" if the code's envelope is invalid or the ledger never
-/// accepted it. The row `checked` is the node's /v1/check result for the certificate number.
+/// accepted it. The row `checked` is the node's /v1/check result for the certificate number. An accepted amendment may
+/// be a mere proposal, so the caller must still ask the node about `copy`.
 export async function checkQrCode(
     ledger: Ledger, code: ScannedCode, checked: Row, known: Map<string, string>): Promise<QrCheckResult> {
-  const {network_name: network, chain_id: chainId} = ledger.status;
+  const {network_name: network, chain_id: chainId, progressing} = ledger.status;
   const schema = await ledger.schema();
   const payload = verifyPayload(schema, code, {network, chainId});
   if (!payload) return {isIncomplete: true, asksWeight: true, below: []};
   if (!('event' in payload)) return {verdict: payload, below: []};
   if (isReceipt(payload)) return {receipt: true, below: []};
-  // Skip the envelope lookup if the node lacks the certificate because it is behind the network. Such a node may lack a
-  // genuine envelope too.
-  const isBehind = checked['verdict'] === 'cannot_tell' && checked['genuine'] === 'unknown';
+  const [revision, current] = [revisionOf(payload), Number(checked['revision'] ?? 1)];
+  // Skip the envelope lookup if the node lacks the certificate or its revision because it is behind the network. Such a
+  // node may lack a genuine envelope too.
+  const isBehind = (checked['verdict'] === 'cannot_tell' && checked['genuine'] === 'unknown') ||
+      (!progressing && revision > current);
   if (!isBehind && (await ledger.envelopeOutcome(payload.envelopeId)).outcome !== 'final')
     return {verdict: verdictByName(schema, 'forged', {text: translate('code_not_taken')}), below: []};
   const isIncomplete = code.seed !== '' && code.seed.length < seedCharacters;
-  if (!checked['corrected']) return {isIncomplete, below: [signedValues(schema, payload, code.seed, known)]};
+  const copy = {revision, envelope_id: payload.envelopeId};
+  if (!checked['corrected'] || current > 1)
+    return {isIncomplete, copy, below: [signedValues(schema, payload, code.seed, known)]};
+  // Before rules version 5, a correction made no revision, so the corrected print has the same code.
   const {event, whole} = await corrected(ledger, schema, payload);
   const since = h('p', {class: 'warning'}, translate('code_corrected', {day: day(checked['corrected'])}));
-  return {isIncomplete, asksWeight: !whole, below: [since, signedValues(schema, payload, code.seed, known, event)]};
+  return {
+    isIncomplete,
+    copy,
+    asksWeight: !whole,
+    below: [since, signedValues(schema, payload, code.seed, known, event)]
+  };
 }
 
 /// Checks a QR code's signature offline, against the keys in the offline cache.
@@ -138,11 +169,15 @@ export function checkQrCodeOffline(cache: OfflineCache|undefined, code: ScannedC
     return warning(translate('code_key_ended', {who, day: day(key.until)}));
   const today = cache.replays ? cache.time : new Date(nowMs()).toISOString();
   const until = String(payload.event['expiry_date'] ?? '');
+  const revision = revisionOf(payload);
   const expired = until !== '' && until < today.slice(0, 10);
   return h(
       'div', {},
       showVerdict(
           verdictByName(schema, expired ? 'expired' : 'signed', {who, day: day(until)}),
+          isReceipt(payload) ?
+              null :
+              h('p', {}, translate(revision > 1 ? 'code_offline_amended' : 'code_offline_first', {revision})),
           h('p', {}, translate(expired ? 'code_left_in_time' : 'code_signed_text', {time}))),
       signedValues(schema, payload, code.seed, known));
 }

@@ -1,14 +1,15 @@
-// The payload of a printed certificate's QR code: the complete signed envelope that issued the certificate. It is in
+// The payload of a printed certificate's QR code: the complete signed envelope that issued or last amended it. It is in
 // the URL's fragment, which browsers do not send. With it, a phone can detect changes to the printed values.
 //
-// The fragment is NUMBER, NUMBER.ENVELOPE or NUMBER.ENVELOPE.SEED. The envelope and the seed are in base64url without
-// padding, and the seed opens the envelope's confidential value.
-import {fetchBytes, Ledger, unlessRefused} from '../api/ledger';
+// The fragment is NUMBER, NUMBER.REVISION, NUMBER.ENVELOPE or NUMBER.ENVELOPE.SEED. The envelope and the seed are in
+// base64url without padding, and the seed opens the envelope's confidential value.
+import {fetchBytes, Ledger, Row, unlessRefused} from '../api/ledger';
+import {printedNumberOf} from '../formats/codes';
 import {envelopeTag} from '../keys/keys';
-import {fieldsOf, shapeOf} from '../proof/decode';
+import {decodeEvent} from '../proof/decode';
 import {verifySignature} from '../proof/ed25519';
 import {envelopeIdOf, envelopeShape, signedShape} from '../proof/envelope';
-import {read, Shape} from '../proof/reader';
+import {read} from '../proof/reader';
 import {join} from '../proof/sha2';
 import {EventKind, Fields, Schema, toHex} from '../proof/wire';
 
@@ -34,10 +35,12 @@ async function entry(ledger: Ledger, index: number): Promise<Uint8Array> {
   return bundle.subarray(at + 2, at + 2 + size());
 }
 
-/// Returns the latest envelope that contains the event named `action` for this certificate. Returns undefined if that
-/// envelope also has other events, or if the user may not read the log.
-export async function ownEnvelope(ledger: Ledger, number: string, action: QrEventName): Promise<Uint8Array|undefined> {
-  const [issue] = await ledger.query('events', {number, action, order: '-log_index', limit: 1});
+/// Returns the envelope with the event named `action` for this certificate, and with the id `envelopeId` if that is
+/// given. Returns undefined if there is none, if it also has other events, or if the user may not read the log.
+export async function ownEnvelope(
+    ledger: Ledger, number: string, action: QrEventName, envelopeId?: Row[string]): Promise<Uint8Array|undefined> {
+  const [issue] =
+      await ledger.query('events', {number, action, ...envelopeId ? {envelope_id: envelopeId} : {}, limit: 1});
   if (!issue) return undefined;
   const leaf = await unlessRefused(entry(ledger, Number(issue['log_index'])), undefined);
   if (!leaf) return undefined;
@@ -51,6 +54,7 @@ export interface ScannedCode {
   number: string;
   envelope: string;
   seed: string;
+  revision?: string;  ///< set if the code has a revision in place of an envelope
 }
 
 /// The verified contents of a QR code: a signed certificate or receipt.
@@ -64,14 +68,15 @@ export interface QrPayload {
 }
 
 /// The events that QR codes contain, on certificates and on receipts.
-export type QrEventName = 'cert.issue'|'receipt.confirm';
-const qrEventNames: string[] = ['cert.issue', 'receipt.confirm'];
+export type QrEventName = 'cert.issue'|'correct.certificate'|'receipt.confirm';
+const qrEventNames: string[] = ['cert.issue', 'correct.certificate', 'receipt.confirm'];
 
 export function qrEventKinds(schema: Schema): EventKind[] {
   return schema.events.filter(({name}) => qrEventNames.includes(name));
 }
 
-/// Thrown if a QR code's signature is invalid. Any other decoding error means that the code is incomplete.
+/// Thrown if a QR code's signature is invalid, or is one that no print has. Any other decoding error means that the
+/// code is incomplete.
 export class BadSignature extends Error {}
 
 const signatureBytes = 64;
@@ -84,16 +89,19 @@ export function decodeQrPayload(schema: Schema, encodedEnvelope: string): QrPayl
   if (signature.length !== signatureBytes) throw new Error('it ends early');
   if (!verifySignature(key, join(new TextEncoder().encode(`${envelopeTag}\n`), payload), signature))
     throw new BadSignature();
-  const kinds = qrEventKinds(schema);
-  const shape: Shape = {};
-  for (const {field, name, message} of kinds) shape[field ?? 0] = [name, shapeOf(schema, message)];
-  const event = read(envelope['events'][0], shape);
-  const kind = kinds.find(({name}) => event[name] !== undefined);
+  const {action, ...event} = decodeEvent(schema, envelope['events'][0]);
+  const kind = qrEventKinds(schema).find(({name}) => name === action);
   if (!kind) throw new Error('it is neither a certificate nor a receipt');
+  // The ledger knows a revision by its envelope, so a second proposal in it could lend its effect to the first. An
+  // importer's amendment of its record, whose id ends in a code, is no certificate.
+  if (action === 'correct.certificate' &&
+      (envelope['events'].length > 1 || !event['revision'] ||
+       printedNumberOf(String(event['number'])) !== event['number']))
+    throw new BadSignature();
   return {
     kind,
     participant: envelope['participant'],
-    event: fieldsOf(schema, kind.message, event[kind.name]),
+    event,
     chainId: toHex(envelope['chainId']),
     publicKey: toHex(key),
     envelopeId: envelopeIdOf(signed)

@@ -19,14 +19,19 @@ function officeOf(row: Row, known: Known): string {
   return [known.get(party) ?? party, party === office ? '' : office].filter(Boolean).join(' · ');
 }
 
+/// Returns the row's text. Two of the node's texts are not among the schema's, and have their own translations.
+function textOf({verdict, day: date, copy, text_words: text}: Row): string {
+  if (verdict === 'cannot_tell' && !date) return translate('no_updates_yet');
+  return verdict === 'altered' && copy === verdict ? translate('copy_unknown') : String(text);
+}
+
 /// Converts a /v1/check row to a verdict. `known` maps participant codes to names.
 export function verdictOf(row: Row, known: Known): Verdict {
   return {
     name: String(row['headline'] ?? row['verdict']),
     colour: row['colour'] as VerdictWords['colour'],
     title: String(row['title']),
-    // Before the first block, the ledger has no date, and the node's text is not one of the schema's.
-    text: row['verdict'] === 'cannot_tell' && !row['day'] ? translate('no_updates_yet') : String(row['text_words']),
+    text: textOf(row),
     order: String(row['order_words']),
     who: officeOf(row, known),
     day: day(row['day']),

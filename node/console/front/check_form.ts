@@ -13,7 +13,8 @@ export function scannedCode(): ScannedCode {
   const text = decodeURIComponent(location.hash || location.pathname.slice(1)).replace(/^#/, '');
   const [number = ''] = text.split('.');
   const [, envelope = '', seed = ''] = /\.([\w-]*)\.?([\w-]{0,43})/.exec(text) ?? [];
-  return {number: certificateId(number).number ?? number.trim(), envelope, seed};
+  const copy = /^[1-9]\d*$/.test(envelope) ? {envelope: '', revision: envelope} : {envelope};
+  return {number: certificateId(number).number ?? number.trim(), ...copy, seed};
 }
 
 /// Renders the check form, and runs the check at once if a QR code was scanned. The form works before the node has
@@ -48,7 +49,7 @@ export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode): HTMLE
     const code = number === scanned.number ? scanned : {number, envelope: '', seed: ''};
     const cache = loadOfflineCache();
     replace(verdict, h('p', {class: 'soft'}, translate('asking')));
-    await verdictWords;
+    await Promise.all([verdictWords, loadTranslations('checks')]);
     if (cache && code.envelope) append(verdict, checkQrCodeOffline(cache, code));
     try {
       const ledger = await opening;

@@ -1,5 +1,5 @@
 // The page of one application. The trader follows, revises or withdraws it, and an officer decides on it.
-import {Ledger, Refusal} from '../api/ledger';
+import {Ledger, Refusal, Row} from '../api/ledger';
 import {Application, applications} from '../api/office';
 import {isClear} from '../concerns/concern';
 import {concernPanel} from '../concerns/panel';
@@ -50,6 +50,16 @@ function stateNote({state, reason, number}: Application, isTrader: boolean, cert
     case 'withdrawn':
       return null;
   }
+}
+
+/// Warns if the certificate of an approved application was amended. A trader that it no longer names may get no row.
+async function amendmentNote(ledger: Ledger, {state, number = '', trader}: Application): Promise<Child> {
+  if (state !== 'approved') return null;
+  const [[{revision = 0} = {} as Row], [certificate]] =
+      await Promise.all([ledger.query('check', {number}), ledger.query('certificates', {key: number})]);
+  if (Number(revision) < 2) return null;
+  const isNamed = certificate?.['exporter_trader'] === trader;
+  return alertBox('attention', translate(isNamed ? 'application_amended' : 'application_reassigned', {revision}));
 }
 
 function checkNotes({countries}: FormContext, {problem, warnings, assessment}: ApplicationCheck): Child {
@@ -137,8 +147,8 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
   const event = {...check?.event ?? application.event, exporter_trader: application.trader};
   replace(
       page, back, pageHead(title, {status: applicationTag(application.state, certificateState), lead, actions}),
-      problem, stateNote(application, isTrader, certificateState), lostRevisionNote(application),
-      check && checkNotes(context, check),
+      problem, stateNote(application, isTrader, certificateState), await amendmentNote(ledger, application),
+      lostRevisionNote(application), check && checkNotes(context, check),
       isToDecide && !check ? alertBox('progress', translate('new_needs_exporting_office')) : null,
       await applicationSummary(context, {...application, event}, isOpen(application)));
 }

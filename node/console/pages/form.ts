@@ -32,6 +32,7 @@ function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>
   };
   return {
     ledger,
+    revision: 2,
     certificate,
     kinds: [goods('710210', 1_200), goods('710221', 10_000), goods('710231', 12_500)],
     companies: {exporter: company, importer: company},

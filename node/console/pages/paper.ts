@@ -12,7 +12,7 @@ import {foreignPartyControl} from '../printing/foreign_party';
 import {loadLayout} from '../printing/form_layout';
 import {officerField, officerName, signsFor} from '../printing/officer';
 import {drawForm} from '../printing/preprinted_sheet';
-import {fitsQrCode, namesOnPaper, Sheet} from '../printing/sheet';
+import {fitsQrCode, namesOnPaper, revisionOnPaper, Sheet} from '../printing/sheet';
 import {certificateSheet, receiptSheet} from '../printing/standard_sheets';
 import {loadCertificate} from '../records/origins';
 import {receiptFragment, receiptToken, registeredImporter} from '../trader/receipt_code';
@@ -81,6 +81,9 @@ function drawCertificate(sheet: Sheet): Drawn {
   const onForm = location.search === '?form';
   const form = onForm && isIssuer(ledger, certificate) ? loadLayout(String(certificate['exporter'])) : undefined;
   if (!form) return {content: certificateSheet(sheet), notices: onForm ? ['form_unset'] : []};
+  // A print without its revision counts as revision 1.
+  if (revisionOnPaper(sheet) && !form.places['revision']?.printed)
+    return {content: certificateSheet(sheet), notices: ['form_no_revision']};
   const notices: TextKey[] = ['form_print_text'];
   if (!ledger.status.public_address) notices.push('paper_no_address');
   const printsCompanies = form.places['exporter_company']?.printed || form.places['importer_company']?.printed;
@@ -96,7 +99,7 @@ interface Paper {
 
 /// Renders the document that the URL selects: the certificate, the receipt, or the fields for a preprinted form.
 async function paperOf(ledger: Ledger, number: string, companies: CompanyNames): Promise<Paper> {
-  const [certificate, kinds, participants, [checked, assessment], schema] = await Promise.all([
+  const [certificate, kinds, participants, [checked, assessment, changes], schema] = await Promise.all([
     loadCertificate(ledger, number), ledger.query('certificates_hs', {key: number}), ledger.query('participants'),
     loadCheck(ledger, {number}), ledger.schema()
   ]);
@@ -108,15 +111,20 @@ async function paperOf(ledger: Ledger, number: string, companies: CompanyNames):
   const receipt = wantsReceipt();
   const unprintable = whyUnprintable(certificate, receipt);
   if (unprintable) return none(unprintable);
+  // The check reads the ledger's state, which can be ahead of the tables.
+  const revision = Number(checked['revision'] ?? 0);
+  if (revision && revision !== Number(certificate['revision'] || 1)) return none('paper_just_amended');
   const verdict = schema.verdicts.find(({name}) => name === checked['verdict']);
   const signs = signsFor(ledger, certificate[receipt ? 'importer' : 'exporter']);
   const {names, who} = namesOnPaper(participants);
   const {notices, ...contents} =
-      await loadContents({ledger, certificate, kinds, names}, receipt ? 'receipt.confirm' : 'cert.issue');
+      await loadContents({ledger, certificate, kinds, names, revision}, receipt ? 'receipt.confirm' : 'cert.issue');
   const sheet: Sheet = {
     ledger,
     ...contents,
     assessment,
+    revision,
+    changes,
     companies:
         {exporter: companies.details(certificate, 'exporter'), importer: companies.details(certificate, 'importer')},
     mark: verdict?.crosses && !receipt ? translateSchemaText(verdict.title) : '',

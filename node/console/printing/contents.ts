@@ -4,31 +4,41 @@ import {isLocalConsole} from '../account/local_console';
 import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
 import {CertificateRows, fetchSeeds, revealRecord, seedFor, Seeds, withDollarsOf} from '../checking/openings';
-import {ownEnvelope, QrEventName, toBase64Url} from '../checking/qr_payload';
+import {ownEnvelope, toBase64Url} from '../checking/qr_payload';
 import {territoryName} from '../records/origins';
 import {confidentialText} from '../records/vouching';
 import {TextKey} from '../words/words';
 
-import {bilingual, fitsQrCode, Sheet} from './sheet';
+import {bilingual, fitsQrCode, isAmended, Sheet} from './sheet';
 
 export interface Contents extends Pick<Sheet, 'certificate'|'kinds'|'qrFragment'|'confidential'> {
   notices: TextKey[];  ///< shown on the screen only
 }
-type Rows = Pick<Sheet, 'ledger'|'certificate'|'kinds'|'names'>;
+type Rows = Pick<Sheet, 'ledger'|'certificate'|'kinds'|'names'|'revision'>;
+type DocumentEvent = 'cert.issue'|'receipt.confirm';
 
 /// The largest envelope with plaintext values, in bytes, whose URL the node can draw (QR version 25, with 997 bytes).
 const plaintextEnvelopeBytesMax = 690;
 
-/// Returns the envelope whose figures the document shows, or undefined if there is none. After a supplement, no single
-/// event has the received totals, and a receipt that only the trader has confirmed has no office's envelope.
-async function printedEnvelope({ledger, certificate}: Rows, action: QrEventName): Promise<Uint8Array|undefined> {
+/// Returns the envelope whose figures the document shows, or undefined if there is none. `cert.correct` and
+/// `cert.replace` do not state a whole certificate. After a supplement or a correction, the confirmation lacks the
+/// received totals, and a receipt that only the trader has confirmed has no office's envelope.
+async function printedEnvelope({ledger, certificate}: Rows, action: DocumentEvent): Promise<Uint8Array|undefined> {
   const number = String(certificate['number']);
-  if (action === 'receipt.confirm') {
-    const history = await ledger.query('certificates_history', {key: number, order: '-entry'});
-    const latest = history.find(({event}) => event === action || event === 'receipt.supplement');
-    if (certificate['unchecked'] || latest?.['event'] !== action) return undefined;
-  }
-  return ownEnvelope(ledger, number, action);
+  const amendment = certificate['revision_envelope_id'];
+  if (action === 'cert.issue')
+    return ownEnvelope(ledger, number, amendment ? 'correct.certificate' : action, amendment);
+  const history = await ledger.query('certificates_history', {key: number, order: '-entry'});
+  const latest = history.find(
+      ({event, correction}) =>
+          event === action || event === 'receipt.supplement' || (correction && certificate['receipt_corrections']));
+  if (certificate['unchecked'] || latest?.['event'] !== action) return undefined;
+  return ownEnvelope(ledger, number, action, latest['envelope_id']);
+}
+
+/// Returns the fragment of a code without an envelope. With the revision, a scan can still tell that it is outdated.
+function unsignedFragment({certificate, revision}: Rows, action: DocumentEvent): string {
+  return `${certificate['number']}${revision && action === 'cert.issue' ? `.${revision}` : ''}`;
 }
 
 /// Returns the rows with exact dollars. JSON numbers round the largest amounts, which a record has as text.
@@ -38,12 +48,17 @@ async function withExactDollars(rows: Rows): Promise<CertificateRows> {
   return withDollarsOf(await rows.ledger.record(`certificate/${number}`) ?? {}, rows);
 }
 
-async function plaintextContents(rows: Rows, action: QrEventName): Promise<Contents> {
+async function plaintextContents(rows: Rows, action: DocumentEvent): Promise<Contents> {
   const {certificate, kinds} = await withExactDollars(rows);
   const number = String(certificate['number']);
   const signed = rows.ledger.status.public_address ? await printedEnvelope(rows, action) : undefined;
-  const fits = signed && signed.length <= plaintextEnvelopeBytesMax;
-  return {certificate, kinds, qrFragment: fits ? `${number}.${toBase64Url(signed)}` : number, notices: []};
+  // An amendment is longer than the issue that it replaces, and the browser can draw a larger code than the node.
+  const isAmendment = action === 'cert.issue' && isAmended(rows);
+  const qrFragment = `${number}.${toBase64Url(signed ?? new Uint8Array())}`;
+  if (signed && (isAmendment ? fitsQrCode({...rows, qrFragment}) : signed.length <= plaintextEnvelopeBytesMax))
+    return {certificate, kinds, qrFragment, notices: []};
+  const notices: TextKey[] = isAmendment && rows.ledger.status.public_address ? ['paper_code_number_only'] : [];
+  return {certificate, kinds, qrFragment: unsignedFragment(rows, action), notices};
 }
 
 /// Returns true unless the code's URL could lead to a third government's node. That node would serve the page which
@@ -55,24 +70,24 @@ function isAddressOfParty({status, key}: Ledger, {exporter, importer}: Row): boo
 /// Returns the code's fragment, and a notice about what it reveals. The code has a seed only if the signed value equals
 /// `printedCents`, so that it never reveals another total, such as the one before a correction.
 async function confidentialCode(
-    rows: Rows, action: QrEventName, seeds: Seeds, printedCents: Row[string]): Promise<[string, TextKey?]> {
+    rows: Rows, action: DocumentEvent, seeds: Seeds, printedCents: Row[string]): Promise<[string, TextKey?]> {
   const {ledger, certificate} = rows;
   const withoutEnvelope = action === 'cert.issue' ? 'paper_code_number_only' : 'paper_code_no_value';
   const number = String(certificate['number']);
   if (!ledger.status.public_address) return [number];
   const signed = await printedEnvelope(rows, action);
-  if (!signed) return [number, withoutEnvelope];
+  if (!signed) return [unsignedFragment(rows, action), withoutEnvelope];
   const envelope = toBase64Url(signed);
   const mayReveal = printedCents !== undefined && isAddressOfParty(ledger, certificate);
   const seed = mayReveal ? seedFor(await ledger.schema(), envelope, seeds, BigInt(printedCents)) : undefined;
   const fragment = [number, envelope, seed].filter(Boolean).join('.');
-  if (!fitsQrCode({ledger, qrFragment: fragment})) return [number, withoutEnvelope];
+  if (!fitsQrCode({ledger, qrFragment: fragment})) return [unsignedFragment(rows, action), withoutEnvelope];
   if (printedCents === undefined) return [fragment];
   return [fragment, seed ? 'paper_code_reveals' : 'paper_code_no_value'];
 }
 
 /// Takes the dollars from the values that open in the browser, and never from the node's tables.
-async function confidentialContents(rows: Rows, action: QrEventName): Promise<Contents> {
+async function confidentialContents(rows: Rows, action: DocumentEvent): Promise<Contents> {
   const {ledger, names} = rows;
   const number = String(rows.certificate['number']);
   // The document can still be printed without its value while the user's own node is offline.
@@ -94,6 +109,6 @@ async function confidentialContents(rows: Rows, action: QrEventName): Promise<Co
 }
 
 /// Returns what to print for the document that the event named `action` created.
-export function loadContents(rows: Rows, action: QrEventName): Promise<Contents> {
+export function loadContents(rows: Rows, action: DocumentEvent): Promise<Contents> {
   return (isConfidential(rows.ledger) ? confidentialContents : plaintextContents)(rows, action);
 }

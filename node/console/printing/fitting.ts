@@ -1,5 +1,6 @@
 // Shrinks the values on a preprinted form until they fit their boxes. A figure stays on one line, and a company's name
-// and address end above the next field. The form must be in the document, because this measures its boxes.
+// and address and the changes end above the next field. The form must be in the document, because this measures its
+// boxes.
 import {translate} from '../words/words';
 
 import {sheetRanges} from './form_layout';
@@ -26,7 +27,7 @@ function fits(box: HTMLElement, form: HTMLElement): boolean {
     const drawn = part.getBoundingClientRect();
     return drawn.right <= right + slackPixels && drawn.bottom <= bottom + slackPixels;
   });
-  return isInside('.figure', sheet.bottom) && isInside('.company', bottomLimit(box, form));
+  return isInside('.figure', sheet.bottom) && isInside('.company, .revision', bottomLimit(box, form));
 }
 
 /// Returns false if the box's content does not fit even at the smallest font size.

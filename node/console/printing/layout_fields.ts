@@ -2,7 +2,7 @@
 import {Child, h} from '../ui/dom';
 import {translate, translateName} from '../words/words';
 
-import {companyOnPaper, dayOnly, dollars, figure, originsOnPaper, qrCodeImage, Sheet, unbroken, wholeNumber} from './sheet';
+import {companyOnPaper, dayOnly, dollars, figure, originsOnPaper, qrCodeImage, revisionOnPaper, Sheet, unbroken, wholeNumber} from './sheet';
 
 export interface Place {
   left: number;  ///< distance from the sheet's left edge; all lengths are in millimetres
@@ -80,6 +80,7 @@ export const formFields: FormField[] = [
   field(
       'usd', () => `${translate('paper_total')}: ${translate('usd')}`, [110, 155, 40],
       ({certificate, confidential}) => dollars(certificate['value_cents'], '', confidential)),
+  field('revision', () => translate('form_revision'), [20, 175, 110], revisionOnPaper),
   field('code', () => translate('form_code'), [140, 175, 50], qrCodeImage),
   field(
       'officer', () => translate('form_officer'), [20, 240, 80], ({officer}) => h('span', {class: 'officer'}, officer)),

@@ -3,6 +3,7 @@ import {Side} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
 import {ForeignParty} from '../api/office';
+import {Change, changedValues, changeLabel, Changes} from '../checking/changes';
 import {Assessment} from '../concerns/concern';
 import {originsIn, originsText, territoryName} from '../records/origins';
 import {Child, h, svg} from '../ui/dom';
@@ -22,8 +23,12 @@ export interface Sheet {
   officer: string;             ///< the name printed below the signature line; may be empty
   names: Map<string, string>;  ///< the participants' English names, by code
   confidential?: Child;        ///< states who knows the value; set only if the user cannot open it
+  revision: number;            ///< 0 if the certificate or the network's rules have none
+  changes?: Changes;           ///< since revision 1; absent from a sample
   who: (code: Row[string]) => Child;
 }
+
+export const isAmended = ({revision}: Pick<Sheet, 'revision'>) => revision > 1;
 
 /// Renders a text in the user's language and in English, which every certificate must include.
 export function bilingual(words: () => string): Child {
@@ -69,6 +74,20 @@ export function companyOnPaper({companies}: Sheet, side: Side): HTMLElement|null
   return h('span', {class: 'company'}, h('bdi', {}, company.name), h('bdi', {class: 'address'}, address));
 }
 
+/// Renders the revision and the changes, or returns null if the certificate is as it was issued.
+export function revisionOnPaper(sheet: Sheet): HTMLElement|null {
+  const {revision, changes, names} = sheet;
+  const entry = (change: Change, at: number) =>
+      [at > 0 ? '; ' : ' ', bilingual(() => changeLabel(change)), inEnglish(() => changedValues(change, names))];
+  const line = (title: TextKey, list: Change[] = []) =>
+      list.length > 0 ? h('p', {}, translateBilingual(title, {revision: '1'}), list.map(entry)) : null;
+  const later = line('paper_later_changes', changes?.later);
+  if (!isAmended(sheet) && !later) return null;
+  return h(
+      'div', {class: 'revision'}, h('b', {}, translateBilingual('copy_revision', {revision: String(revision)})),
+      line('copy_changes', changes?.amended), later);
+}
+
 type QrCode = Pick<Sheet, 'ledger'|'qrFragment'|'qrPath'>;
 
 /// Returns the URL that a QR code opens.
@@ -105,6 +124,6 @@ export function qrCodeImage(sheet: Sheet): Element|undefined {
   const [text, label] = [qrAddress(sheet), qrAddress({...sheet, qrFragment: number})];
   // Such a code can contain a seed or a company's name, which must stay in the browser, and can be too long for
   // /v1/code.
-  if (qrPath || (isConfidential(ledger) && qrFragment !== number)) return drawQrCode(text, label);
+  if (qrPath || isAmended(sheet) || (isConfidential(ledger) && qrFragment !== number)) return drawQrCode(text, label);
   return h('img', {src: `/v1/code?text=${encodeURIComponent(text)}`, alt: label, class: 'code'});
 }

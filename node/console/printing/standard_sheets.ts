@@ -8,7 +8,7 @@ import {originsIn} from '../records/origins';
 import {Child, h} from '../ui/dom';
 import {TextKey, translate, translateName} from '../words/words';
 
-import {bilingual, companyOnPaper, dayOnly, dollars, figure, originsOnPaper, qrCodeImage, Sheet, translateBilingual, unbroken, wholeNumber} from './sheet';
+import {bilingual, companyOnPaper, dayOnly, dollars, figure, originsOnPaper, qrCodeImage, revisionOnPaper, Sheet, translateBilingual, unbroken, wholeNumber} from './sheet';
 
 function field(name: TextKey, ...value: Child[]): HTMLElement {
   return h('div', {}, h('dt', {}, translateBilingual(name)), h('dd', {}, ...value));
@@ -95,7 +95,7 @@ export function certificateSheet(sheet: Sheet): HTMLElement {
           sheet, 'paper_title', field('paper_issued', unbroken(dayOnly(certificate['issue_date']))),
           field('paper_expiry', unbroken(dayOnly(certificate['expiry_date']))),
           field('paper_authority', unbroken(String(certificate['issuing_body'])))),
-      openConcerns(sheet),
+      revisionOnPaper(sheet), openConcerns(sheet),
       h('dl', {}, party(sheet, 'exporter'), party(sheet, 'importer'), origins,
         field('parcels', wholeNumber(certificate['parcels']))),
       goodsTable(

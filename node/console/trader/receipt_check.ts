@@ -44,6 +44,7 @@ async function acceptedConfirmation(ledger: Ledger, code: ReceiptCode): Promise<
 /// Returns the reasons why a confirmed import may not be what the reader expects. `checked` is a row of /v1/check.
 function reservations(checked: Row, assessment: Assessment): TextKey[] {
   const all: [unknown, TextKey][] = [
+    [checked['receipt_outdated'], 'receipt_is_outdated'],
     [checked['receipt'] === 'short', 'receipt_is_short'],
     [checked['receipt_dispute'] === 'open', 'receipt_is_disputed'],
     [checked['receipt_unchecked'], 'receipt_is_unchecked'],
@@ -58,7 +59,7 @@ function notes(checked: Row): TextKey[] {
   const all: [unknown, TextKey][] = [
     [checked['vouched_by'] === 'importer_only', 'vouch_importer_only'],
     [checked['receipt_dispute'] === 'closed', 'receipt_dispute_closed'],
-    [checked['receipt_revised'], 'receipt_is_revised'],
+    [checked['receipt_revised'] && !checked['receipt_outdated'], 'receipt_is_revised'],
   ];
   return all.filter(([applies]) => applies).map(([, text]) => text);
 }
@@ -101,6 +102,7 @@ export async function verifyReceipt(ledger: Ledger, code: ReceiptCode): Promise<
   const payload = code.envelope ? await acceptedConfirmation(ledger, code) : undefined;
   if (payload instanceof HTMLElement) return payload;
   if (code.token && !checked['importer']) return rejection('receipt_not_genuine', 'receipt_code_foreign');
+  if (checked['receipt_outdated'] === 'importer') return rejection('receipt_withdrawn', 'receipt_reassigned');
   if (checked['receipt'] === 'withdrawn') return rejection('receipt_withdrawn', 'receipt_withdrawn_text');
   if (checked['receipt'] === 'none') return rejection('receipt_none', 'receipt_none_text');
   const {importer} = code;
@@ -109,6 +111,8 @@ export async function verifyReceipt(ledger: Ledger, code: ReceiptCode): Promise<
   const countries = await localizedNames(ledger);
   return [
     confirmation(checked, assessment, code, countries),
-    payload && h('div', {class: 'card pad'}, signedValues(await ledger.schema(), payload, code.seed, countries))
+    payload && !checked['receipt_outdated'] ?
+        h('div', {class: 'card pad'}, signedValues(await ledger.schema(), payload, code.seed, countries)) :
+        null
   ];
 }

@@ -34,7 +34,8 @@ export async function receiptToken(ledger: Ledger, number: string): Promise<stri
   const firstReceipt = history.find(({event}) => String(event).startsWith('receipt.'));
   if (!firstReceipt) return undefined;
   const [{weight_centicarats: weight} = {} as Row] = await ledger.query('certificates', {number});
-  const ids = [history[0], firstReceipt].map((line) => fromHex(String(line?.['envelope_id'])));
+  const latestCorrection = history.filter(({correction}) => correction).slice(-1);
+  const ids = [history[0], firstReceipt, ...latestCorrection].map((line) => fromHex(String(line?.['envelope_id'])));
   return toHex(tagged('kimberlite/v1/receipt-token', ...ids, utf8(`${number} ${weight}`)).subarray(0, tokenBytes));
 }
 

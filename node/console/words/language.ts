@@ -34,8 +34,8 @@ export function storeLanguage(tag: string): void {
 
 /// The files of one language. "public" translates en/public.ts, "evidence" translates en/custody.ts and en/evidence.ts,
 /// and "console" translates the other files of en/. "concerns" translates concerns/en.json, "schema" has the verdicts
-/// and names of the node's schema, and "reasons" has the advice for refusals.
-export type WordsFile = 'public'|'evidence'|'console'|'concerns'|'schema'|'reasons';
+/// and names of the node's schema, and "reasons" has the advice for refusals. "checks" translates en/checks.ts.
+export type WordsFile = 'public'|'checks'|'evidence'|'console'|'concerns'|'schema'|'reasons';
 
 /// Returns the URL path of a translation file.
 export function wordsPath(file: WordsFile, language: string): string {

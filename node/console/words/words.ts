@@ -1,4 +1,5 @@
 // Translation and locale-aware formatting. Each language has its own files, and English is the fallback.
+import {checkTexts} from './en/checks';
 import {publicEnglish} from './en/public';
 import {chosenLanguage, languages, storeLanguage, WordsFile, wordsPath} from './language';
 import type {english as everyText} from './words_en';
@@ -25,7 +26,7 @@ function numbersOf(): {amounts: Intl.NumberFormat, counts: Intl.NumberFormat} {
   return {amounts: new Intl.NumberFormat(regionalTag(), twoDigits), counts: new Intl.NumberFormat(regionalTag())};
 }
 
-let english: Partial<Words> = publicEnglish;
+let english: Partial<Words> = {...publicEnglish, ...checkTexts};
 /// Installs a larger set of English texts. By default only those of the public page are available.
 export function useEnglish(all: Partial<Words>): void {
   english = all;
@@ -56,7 +57,13 @@ export async function loadTranslations(...files: WordsFile[]): Promise<void> {
       language === 'en' ? [] : files.map((file) => wordsPath(file, language)).filter((path) => !loaded.has(path));
   await Promise.allSettled(missing.map(async (path) => loaded.set(path, await fetchWords(path))));
   const textsOf = (file: WordsFile) => loaded.get(wordsPath(file, language)) ?? {};
-  words = {...textsOf('public'), ...textsOf('evidence'), ...textsOf('console'), ...textsOf('concerns')};
+  words = {
+    ...textsOf('public'),
+    ...textsOf('checks'),
+    ...textsOf('evidence'),
+    ...textsOf('console'),
+    ...textsOf('concerns')
+  };
   schemaWords = textsOf('schema');
 }
 

@@ -226,4 +226,6 @@ export const issuingTexts = {
   application_reject_hint: 'The trader will see the reason you give. A rejected application cannot be reopened.',
   application_reject_send: 'Reject application',
   application_reject_done: 'Application {id} has been rejected.',
+  application_amended: 'The certificate was amended later. Only printed copies of revision {revision} are current.',
+  application_reassigned: 'The certificate was amended later, and no longer names the applicant as its exporter.',
 };

@@ -111,4 +111,9 @@ export const printingTexts = {
   form_code: 'QR code',
   form_officer: 'officer’s name',
   draft_mark: 'DRAFT',
+  paper_later_changes: 'Changed by the importing authority, and not in the QR code:',
+  paper_just_amended: 'This certificate has just been amended. Reload the page to print the new revision.',
+  form_revision: 'Revision and changes (only after a correction)',
+  form_no_revision:
+      'This certificate must show its revision. Print it on plain paper, or add that field to your preprinted form.',
 };

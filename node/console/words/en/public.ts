@@ -22,45 +22,13 @@ export const publicEnglish = {
   check_title: 'Is this certificate genuine?',
   check_label: 'Certificate number, such as BW-0002601',
   check: 'Verify',
-  check_report: 'Officers: report this certificate',
-  seal_title: 'What the printed certificate must show',
-  seal_text:
-      'The issuing authority ({who}) signed the details below. If the printed certificate shows different details, ' +
-      'hold the goods and report the certificate as altered.',
   as_of: 'As of {time}.',
   asking: 'Checking the ledger…',
   office_unavailable: 'This server cannot use the office’s private records at the moment. If this continues, ' +
       'tell the server’s administrator.',
   no_answer: 'The server is not responding. Nothing was lost. Try again.',
   no_line: 'You are offline, so the ledger cannot be reached.',
-  code_incomplete: 'NOT FULLY CHECKED',
-  code_unreadable: 'The QR code is incomplete. Scan it again.',
-  code_signed_text: 'This offline check used the list of authorities’ keys that your browser saved on {time}.',
-  code_left_in_time: 'Goods shipped before expiry may still arrive. Verify the certificate again when you are online.',
-  code_network:
-      'This QR code comes from a different certificate system. No authority in this system ({network}) signed it.',
-  code_other: 'The QR code belongs to another certificate, {number}.',
-  code_not_taken: 'The certificate in this QR code was never recorded on the ledger.',
-  code_corrected: 'The exporting country corrected the certificate on {day}. Earlier printouts show the old details.',
-  code_value_absent: 'The printed value cannot be checked: this QR code does not include it.',
-  code_value_wrong:
-      'The value in this QR code does not match the value that the authority signed. Do not trust the printed ' +
-      'value. Report this certificate.',
-  code_value_before: 'Before the correction, the value was US$ {usd}.',
-  weight_label: 'Weight on the printed certificate, in carats',
-  weight_compare: 'Compare',
-  weight_same: 'The weight matches the official record.',
-  weight_corrected: 'That was the weight before the correction.',
-  weight_altered: 'The weight does not match the official record.',
   did_you_mean: 'That number has too few digits. Did you mean',
-  code_key_unknown:
-      'This QR code may be forged. Its digital signature does not match any authority in the list saved for offline ' +
-      'checks on {time}. The list may also be out of date. Verify the certificate online before you release the ' +
-      'goods.',
-  code_key_ended:
-      'This QR code may be forged. Its signing key has not been valid since {day}. The key belonged to this ' +
-      'authority: {who}. Verify the certificate online before you release the goods.',
-  code_number_alone: 'A number alone cannot be verified offline. Scan the certificate’s QR code.',
   code_first_visit: 'To verify certificates offline, first open this page once while online.',
   bad_number: 'Enter two letters, a hyphen and digits, such as BW-0002601.',
   vouch_exporter: 'The exporting country has confirmed this certificate.',
@@ -69,7 +37,6 @@ export const publicEnglish = {
   vouch_exporter_only:
       'The exporting country recorded the arrival, based on an import confirmation received on paper. The importing ' +
       'country has not confirmed the arrival on this ledger.',
-  records_several: 'These certificates have the same printed number:',
   do_cert_record: 'Record printed certificate',
   measures: 'Measures in force',
   carats: 'carats',
@@ -78,9 +45,7 @@ export const publicEnglish = {
   dollars_amount: 'US${amount}',
   confidential_known: 'Confidential: known to {parties}',
   history: 'History',
-  receipt_holder: 'The advice above is for border officers only. Do you have an import receipt?',
   receipt_verify: 'Verify an import receipt',
-  receipt_signed: 'What the importing authority signed',
   yes: 'yes',
   no: 'no',
   table_long: 'There are more than {count} rows. Choose a shorter period.',

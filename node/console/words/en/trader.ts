@@ -148,4 +148,6 @@ export const traderTexts = {
   receipt_cannot_tell: 'Cannot verify the receipt now',
   receipt_try_later: 'This website’s records are not up to date. Try again later, or verify the receipt on another ' +
       'participant’s website.',
+  receipt_is_outdated: 'The details were corrected after this receipt was printed. Ask for a new printout.',
+  receipt_reassigned: 'The certificate was corrected after this receipt was printed, and now names another importer.',
 };
