@@ -17,7 +17,8 @@ ValueOpener node_opener(const HttpBackend& backend);
 
 /// Handles GET /v1/opening/NUMBER, where NUMBER is a certificate's id or its printed number. The response is {"number":
 /// ID, "values": [{"commitment": HEX, "seed": HEX, "usd": "20524.27", "lines": ["20524.27"]}, ...]}, with each of the
-/// certificate's declared, received and earlier values that opens.
+/// certificate's declared, received and earlier values that opens. The node's own government also gets the values of
+/// the latest corrections, and can give a correction's id as NUMBER.
 ///
 /// A reader that fails the gate gets the same 403 whether or not the certificate exists. The node's own government
 /// gets 404 for an unknown certificate, and 400 for a printed number that fits several.
