@@ -57,6 +57,12 @@ export const warningTexts = {
   malformed_trader: 'Enter a registered trader ID, such as BW-TRADER-01. Never enter a company’s name here.',
   doubt_ambiguous: 'Several certificates have the number {number}. Enter one of these IDs instead: {ids}.',
   doubt_unknown_origin: 'Some of these diamonds are of unknown origin. The certificate will state that.',
+  doubt_price_in_text:
+      'The reason seems to contain a price. Every participant and observer can read the reason, and it cannot be ' +
+      'removed. Give the reason without the amount.',
+  doubt_value_unopened:
+      'The proposed value cannot be read here. Check it on your own government’s website before you sign. If it ' +
+      'cannot be read there, refuse the correction.',
   doubt_unopened:
       'The declared value cannot be read, so the ledger will record the value that this receipt states. Check that ' +
       'it matches the value on the printed certificate.',
