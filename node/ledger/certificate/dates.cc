@@ -16,10 +16,11 @@ std::int32_t today(const Context& context) {
   return day_of(context.now);
 }
 
-std::int32_t late_entry_days(const Context& context, std::int32_t issue_day) {
+std::int32_t late_entry_days(const Context& context, std::int32_t issue_day, bool is_reexport) {
   const bool is_history = context.has(RulesFeature::kCertificatesFromBeforeJoining) &&
                           issue_day < day_of(joined_ledger_at(context, context.signer.party()));
-  if (is_history) return std::max(today(context) - std::max(issue_day, 0), 0);
+  if (is_history || (is_reexport && context.has(RulesFeature::kTrueDatesAtAnyTime)))
+    return std::max(today(context) - std::max(issue_day, 0), 0);
   return late_entry_period(context);
 }
 

@@ -27,7 +27,9 @@ Result<void> require_dates(const Context& context, std::int32_t issue_day, std::
 std::int32_t late_entry_period(const Context& context);
 /// Returns how many days after its issue a certificate may still be entered, for example after an outage. There is no
 /// limit for a certificate that was issued before the signer's participant joined the ledger.
-std::int32_t late_entry_days(const Context& context, std::int32_t issue_day);
+/// Nor is there one for a re-export under RulesFeature::kTrueDatesAtAnyTime: it adds no carats, and a mistake in one of
+/// its sources can have blocked it for any time.
+std::int32_t late_entry_days(const Context& context, std::int32_t issue_day, bool is_reexport = false);
 
 /// The local date that an event states for a shipment or a receipt.
 struct StatedDay {

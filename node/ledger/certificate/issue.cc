@@ -181,7 +181,8 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   TRY(check_importer(context, event.importer()));
   TRY(require_declared_amounts(context, event.weight_centicarats(), event.value_cents(), event.parcels(),
                                event.hs_lines()));
-  const std::int32_t late_days = event.late_cause().empty() ? 0 : late_entry_days(context, event.issue_day());
+  const std::int32_t late_days =
+      event.late_cause().empty() ? 0 : late_entry_days(context, event.issue_day(), event.basis() == v1::BASIS_REEXPORT);
   if (auto dates = require_dates(context, event.issue_day(), event.expiry_day(), late_days); !dates) {
     const bool is_late = dates.error().field == "issue_day" && event.issue_day() < today(context);
     if (is_late && late_days == 0)

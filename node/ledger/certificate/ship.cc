@@ -18,8 +18,10 @@ Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certi
                 "co-approved it. Ask one of the experts named in the measure to approve the export. If approval was "
                 "denied, void the certificate.");
   TRY(require_state(context, certificate));
+  const bool may_be_any_age =
+      is_corrected || (certificate.basis() == v1::BASIS_REEXPORT && !certificate.late_cause().empty());
   TRY_ASSIGN(const std::int32_t day,
-             local_day(context, {event.ship_day(), !event.late_cause().empty(), "ship_day", is_corrected},
+             local_day(context, {event.ship_day(), !event.late_cause().empty(), "ship_day", may_be_any_age},
                        certificate.issue_day()));
   if (day > certificate.expiry_day())
     return fail(Reason::CERT_EXPIRED, "number",

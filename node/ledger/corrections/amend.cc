@@ -194,7 +194,8 @@ Result<void> CertificateChange::amend_issued_dates(const v1::CorrectCertificate&
   const Context then = at_entry();
   if (has_new_validity)
     if (const auto dates =
-            require_dates(then, after_.issue_day(), after_.expiry_day(), late_entry_days(then, after_.issue_day()));
+            require_dates(then, after_.issue_day(), after_.expiry_day(),
+                          late_entry_days(then, after_.issue_day(), after_.basis() == v1::BASIS_REEXPORT));
         !dates)
       return fail(dates.error().reason, dates.error().field,
                   concat({"as of the day on which the certificate was entered, ", dates.error().message}));

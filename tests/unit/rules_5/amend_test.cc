@@ -127,6 +127,17 @@ TEST_F(Amending, AnOmittedShipmentIsEnteredWithASecondKey) {
   EXPECT_EQ(certificate().shipped_ms(), world.now().value);
 }
 
+TEST_F(Amending, ABlockedReexportKeepsItsTrueDatesButProductionHasADeadline) {
+  const v1::Event onward =
+      with(reexport(world, kOnward, "IN", {{"OPEN-EC-ZA", 500}}, "ZA"), {{"late_cause", "blocked"}});
+  const v1::Event mined = with(production(world, kNumber, "EC"), {{"late_cause", "blocked"}});
+  world.advance_days(200);
+  refused("BW", mined, Reason::BAD_DATES);
+  by("EC", onward, with(ship(kOnward), {{"ship_date", "2007-03-02"}, {"late_cause", "blocked"}}));
+  embargo("ZA");
+  refused("EC", with(onward, {{"number", "EC-0000002"}}), Reason::ORIGIN_EMBARGOED);
+}
+
 TEST_F(Amending, AConfidentialValueStaysUnlessTheImporterChanges) {
   world = world_under(5, make_confidential);
   ship_to("EC");
