@@ -91,6 +91,7 @@ async function applyResult(check: EncryptionCheck, row: Row, completed: Complete
 function obstacleTo(completed: Completed): string {
   const {plan, refusal, onLedger} = completed;
   if (!refusal) return onLedger ? '' : stopsOf(completed).map((stop) => concernText(stop, new Map())).join(' ');
+  if (plan?.values?.['remedy']) return translate('register_correctable', plan.values);
   return (plan?.why && optionalText(`register_${plan.why}`, plan.values)) || refusalMessage(refusal);
 }
 

@@ -59,6 +59,18 @@ export const registerTexts = {
   register_held:
       'The certificate is recorded, but the goods are being held. Open the certificate to decide what to do with ' +
       'them. Reason: {cause}',
+  register_correctable:
+      'This row differs from certificate {id}. Correct the row. If the ledger is wrong, open the certificate and ' +
+      'choose “Correct a mistake”.',
+  register_corrected:
+      'This row repeats an entry that correction {correction} undid or changed. Correct or remove the row. If the ' +
+      'row is right, enter it by hand.',
+  register_pending: 'Correction {correction} is waiting for a signature, and has not taken effect.',
+  register_not_applied:
+      'Correction {correction} was refused or withdrawn, or has lapsed. If it is still needed, propose it again ' +
+      'with “Correct a mistake”.',
+  register_needs_signatures:
+      'This correction of {id} needs further signatures, so a file cannot complete it. Use “Correct a mistake”.',
   register_voided:
       'A certificate with the same details ({id}) was recorded earlier and then voided. Correct or remove this ' +
       'row.',

@@ -71,6 +71,19 @@ export const warningTexts = {
       'few certificates, the totals could reveal the price of a single shipment.',
   doubt_held: 'The goods will be held. Reason: {cause}',
   doubt_presented: 'A certificate with this number has already been presented: {ids}.',
+  doubt_final_step: 'This network’s rules cannot undo this step. Check that {number} is the right certificate.',
+  doubt_not_recordable:
+      'This certificate can no longer be recorded again, so you could never re-export its {carats} ct. If the goods' +
+      ' exist, keep the record, and attach a note with the true details.',
+  doubt_first_draw:
+      'Once this re-export is shipped, this network cannot correct the record {number}. Compare its weight ' +
+      '({carats} ct) and origins with the printed certificate first.',
+  doubt_receipt_withdrawn:
+      'An earlier receipt was withdrawn ({cause}). Check that this one does not repeat the mistake.',
+  doubt_further_origins:
+      'You declare origins that none of the sources has: {origins}. Check the origins and the sources, because ' +
+      'every later re-export keeps them.',
+  doubt_restricted: 'After this correction, a restriction covers the goods: {cause}.',
   doubt_receipt_removed:
       'The amendment removes the receipt of {day}, so you must confirm it again. If that date is too old for a late ' +
       'entry, the new receipt needs a later one, and the goods can count in two quarters.',
