@@ -139,7 +139,11 @@ std::string describe_usage_error(const CLI::App& app, const CLI::ParseError& pro
   const bool no_command = !command.get_subcommands([](const CLI::App*) { return true; }).empty();
   std::string what = describe_parse_error(problem);
   if (!unknown.empty() && (no_command || unknown.front().starts_with('-'))) {
-    what = describe_unknown_word(command, unknown.front());
+    // `correct` takes a mistyped subcommand for its number.
+    const CLI::Option* number = command.get_option_no_throw("NUMBER");
+    const bool is_mistaken = !unknown.front().starts_with('-') && number != nullptr && number->count() > 0 &&
+                             !number->results().front().contains('-');
+    what = describe_unknown_word(command, is_mistaken ? number->results().front() : unknown.front());
   } else if (const std::string missing = missing_options(command);
              dynamic_cast<const CLI::RequiredError*>(&problem) != nullptr && !missing.empty()) {
     what = missing + (missing.find(',') == std::string::npos ? " is required" : " are required");

@@ -11,6 +11,7 @@
 #include "cli/event/value_display.h"
 #include "cli/terminal/table.h"
 #include "node/guidance/verdicts/vouching.h"
+#include "node/ledger/certificate/sources.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
@@ -58,6 +59,14 @@ void add_vouching_and_origins(const google::protobuf::Message& record, json::obj
                           {"text", vouching_text(record)}};
     output["origins"] = origins_json(ledger::origins_of(*certificate));
   }
+}
+
+json::object with_correction_fields(const google::protobuf::Message& record, json::object fields) {
+  for (const char* name : {"proposals", "last_correction", "revision_envelope_id"}) fields.stable_erase(name);
+  const auto* certificate = dynamic_cast<const v1::CertificateRecord*>(&record);
+  if (const auto frozen = certificate == nullptr ? 0 : ledger::frozen_centicarats(*certificate); frozen != 0)
+    fields["frozen_carats"] = format_hundredths(frozen);
+  return fields;
 }
 
 void print_history(std::ostream& out, const json::object& record) {

@@ -18,6 +18,9 @@ bool print_vouching(std::ostream& out, const google::protobuf::Message& record);
 /// fields, these are present under every rules version.
 void add_vouching_and_origins(const google::protobuf::Message& record, boost::json::object& output);
 
+/// Returns the displayed fields of a record with its frozen carats, and without the index of its corrections.
+boost::json::object with_correction_fields(const google::protobuf::Message& record, boost::json::object fields);
+
 /// Prints the record's history as a table after an empty line, if it has one. `record` is in its JSON form.
 void print_history(std::ostream& out, const boost::json::object& record);
 

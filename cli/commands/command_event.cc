@@ -12,18 +12,18 @@
 #include "cli/commands/command_documents.h"
 #include "cli/commands/commands.h"
 #include "cli/commands/event_groups.h"
+#include "cli/event/corrections/correction_listing.h"
 #include "cli/event/event_submission.h"
 #include "cli/event/event_verbs.h"
 #include "cli/event/key_review.h"
 #include "cli/event/membership_fields.h"
+#include "cli/event/submission_report.h"
 #include "cli/home/token_key.h"
-#include "cli/terminal/colour.h"
 #include "cli/terminal/context.h"
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/reports.pb.h"
-#include "proto/base/formats.h"
-#include "proto/base/printable.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 
@@ -31,99 +31,10 @@ namespace kimberlite::cli {
 
 namespace {
 
-namespace json = boost::json;
 using google::protobuf::FieldDescriptor;
 
-constexpr std::string_view kReplaceEvent = "key.replace";
 constexpr std::string_view kCommentEvent = "review.comment";
 constexpr std::string_view kConfidentialOnly = "; only on a network with confidential values";
-
-/// Prints whether the ledger accepted or refused the event, and returns the exit code. `more` has further members for
-/// the JSON output.
-ExitCode print_submission_result(const Context& context, EventSubmission& submission, const Verdict& verdict,
-                                 bool dry_run, const json::object& more = {}) {
-  if (context.options.json) {
-    json::object object{{"outcome", verdict.refusal ? "refused"
-                                    : dry_run       ? "would be accepted"
-                                                    : "accepted"},
-                        {"action", submission.action()},
-                        {"number", submission.number()},
-                        {"envelope_id", verdict.id.hex()},
-                        {"node", verdict.node},
-                        {"event", event_to_json(submission.event())}};
-    guidance::add_to_json(submission.advice(), object);
-    if (submission.plaintext()) object["plaintext"] = event_to_json(*submission.plaintext());
-    if (const auto& warnings = submission.safety_warnings(); !warnings.empty())
-      object["warnings"] = json::array(warnings.begin(), warnings.end());
-    if (verdict.refusal) {
-      object["reason"] = verdict.refusal->reason;
-      object["field"] = verdict.refusal->field;
-      object["message"] = verdict.refusal->message;
-    } else {
-      object["height"] = verdict.height;
-      object["log_index"] = verdict.log_index;
-      if (const std::string id = dry_run ? "" : submission.created_id(); !id.empty()) object["created_id"] = id;
-      if (const std::string id = dry_run ? "" : submission.certificate_id(); is_recorded_id(id)) object["id"] = id;
-    }
-    if (!verdict.refusal && !submission.attachments().empty()) object["documents"] = submission.attachments().to_json();
-    object.insert(more.begin(), more.end());
-    context.out << object << '\n';
-  }
-  if (verdict.refusal) {
-    const Reason reason = reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST);
-    return context.report(Error{reason, json_field_path(verdict.refusal->field), verdict.refusal->message},
-                          ExitCode::kRefused);
-  }
-  if (dry_run) {
-    if (!context.options.json) context.out << "The ledger would accept this event. Nothing was sent.\n";
-    return ExitCode::kOk;
-  }
-  if (!context.options.json) {
-    context.out << coloured("accepted", Colour::kGood, context.out) << ' ' << submission.action()
-                << (submission.number().empty() ? "" : " of ") << submission.number() << ": final in block "
-                << verdict.height << ", log entry " << verdict.log_index << "\nenvelope " << verdict.id.hex() << '\n';
-    if (const std::string next_step_text = submission.next_step_text(); !next_step_text.empty())
-      context.out << next_step_text << '\n';
-    submission.attachments().print_result(context.out);
-  }
-  if (!context.out.flush())
-    // Standard output failed, so report the envelope id on standard error.
-    context.err << "accepted; envelope " << verdict.id.hex() << '\n';
-  return ExitCode::kOk;
-}
-
-/// Prints the result of an accepted `key.replace`, and reviews the keys that the old root key has left behind.
-ExitCode report_key_replacement(const Context& context, EventSubmission& submission, const Verdict& verdict,
-                                const EventArguments& arguments) {
-  if (!context.options.json) print_submission_result(context, submission, verdict, false);
-  const auto review = review_keys(context, {submission.party(), arguments.revoke_since, arguments.yes, verdict.node});
-  if (context.options.json)
-    print_submission_result(context, submission, verdict, false,
-                            review ? json::object{{"key_review", *review}} : json::object());
-  // Only participants have keys below their top-level key.
-  if (review || review.error().reason == Reason::NOT_FOUND) return ExitCode::kOk;
-  context.err << "warning: the root key was replaced, but the review of the other keys failed. Do not replace the key "
-                 "again. Run `kimberlite key review --as "
-              << submission.party() << "` instead.\n";
-  if (!arguments.revoke_since.empty()) return context.report(review.error());
-  context.err << "warning: " << printable(review.error().to_string()) << '\n';
-  return ExitCode::kOk;
-}
-
-/// Prints the result of a `document add` that needed no event.
-ExitCode print_unchanged_document(const Context& context, const EventSubmission& submission, bool dry_run) {
-  const Attachments& added = submission.attachments();
-  if (context.options.json) {
-    context.out << json::object{{"outcome", "unchanged"},
-                                {"action", submission.action()},
-                                {"documents", added.to_json()}}
-                << '\n';
-    return ExitCode::kOk;
-  }
-  context.out << "The ledger already lists this document with these readers, so no event is needed.\n";
-  if (!dry_run) added.print_result(context.out);
-  return ExitCode::kOk;
-}
 
 using Submit = std::function<Result<Verdict>(EventSubmission& submission, const EventArguments& arguments)>;
 
@@ -151,11 +62,7 @@ ExitCode submit_one(const Context& context, const Submit& submit, const EventArg
     const bool own = code == ExitCode::kRefused && verdict.error().reason != Reason::UNKNOWN_CERTIFICATE;
     return context.report(verdict.error(), own ? ExitCode::kUsage : code);
   }
-  if (submission.was_unnecessary()) return print_unchanged_document(context, submission, arguments.dry_run);
-  if (submission.action() == kReplaceEvent && !verdict->refusal && !arguments.dry_run &&
-      has_feature(submission.rules_version(), RulesFeature::kRecoveryUndoesRecentActs))
-    return report_key_replacement(context, submission, *verdict, arguments);
-  return print_submission_result(context, submission, *verdict, arguments.dry_run);
+  return report_submission(context, submission, *verdict, arguments);
 }
 
 /// Returns the placeholder for a value of the given form, or "" if the form has none.
@@ -220,7 +127,9 @@ std::string_view input_hint(const FieldDescriptor& field) {
     return "; give it in hexadecimal, or run that event's own command with --propose";
   if (option.form() == v1::FieldOption::PUBLIC_KEY || option.of_key())
     return "; give it in hexadecimal, or name the key file";
-  if (field.name() == "importer_trader" && option.default_() == v1::FieldOption::NOTHING)
+  if (field.name() == "with_receipt") return " (default: if the receipt only repeated the wrong figures)";
+  if (field.name() == "importer_trader" && field.containing_type() != v1::CorrectTrader::descriptor() &&
+      option.default_() == v1::FieldOption::NOTHING)
     return "; omit it if the importer is not enrolled";
   if (has_origin_list(field)) return "; separate several origins with commas, as in BW,NA";
   if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER && option.help().starts_with("the id "))
@@ -394,6 +303,9 @@ void add_holder_option(CLI::App& command, const EventVerb& verb, std::string& ho
                                       : "Trader that signs (default: the trader whose key is in the home folder)";
   else if (verb.group == kDocumentGroup)
     help = "Office that signs (default: the root key, a delegate or the first office whose key is in the home folder)";
+  else if (verb.group == kCorrectionGroup)
+    help =
+        "Office that signs (default: the first key in the home folder that may sign, with offices before the root key)";
   else if (verb.group == "key")
     help = "Office that signs instead of the root key, which is possible only for the key of a trader";
   command.add_option(by_trader ? "--trader,--body" : "--office,--body", holder, help)->type_name("NAME");
@@ -411,8 +323,8 @@ std::string_view stand_in_note(const EventKind& event) {
   if (event.name == "receipt.confirm")
     return " If the importer does not use this ledger, the exporter runs `kimberlite receipt record` instead.";
   // Only a connected importer has recorded certificates and traders.
-  const bool is_for_connected =
-      event.type->file() == v1::CertificateRecordPrinted::descriptor()->file() || event.name == "receipt.close_dispute";
+  const bool is_for_connected = event.type->file() == v1::CertificateRecordPrinted::descriptor()->file() ||
+                                event.name == "receipt.close_dispute" || event.name == "correct.trader";
   if (event.option->signed_by() != v1::EventOption::IMPORTING_BODY || event.option->on().empty() || is_for_connected)
     return "";
   return " If the importer does not use this ledger, an exporting office signs for it.";
@@ -456,23 +368,65 @@ void require_comment_text(const Context& context, const EventVerb& verb, const E
     throw CLI::RequiredError("--text");
 }
 
-/// `correct` is both the group of the corrections and the released command of cert.correct. Its own arguments are
-/// therefore required only for that event.
-void share_with_corrections(CLI::App* command, std::function<void()> submit) {
-  std::vector<CLI::Option*> required = command->get_options([](CLI::Option* one) { return one->get_required(); });
-  for (CLI::Option* option : required) option->required(false);
-  command->callback([command, required, submit = std::move(submit)] {
+/// `correct` lists a record's corrections, is the group of their commands, and is the released command of cert.correct.
+/// Its own options are therefore required only for that event.
+void share_with_corrections(CLI::App* command, Context& context, const EventArguments& arguments,
+                            std::function<void()> submit) {
+  command->description("Correct a mistake in a certificate, receipt, licence or note");
+  command->footer(
+      "With only a NUMBER, lists the corrections that your office can make now, and those that are pending. This and "
+      "the "
+      "commands above need rules version 5.\n\nUnder earlier versions, the exporting office corrects the figures of "
+      "goods "
+      "on hold with `kimberlite correct NUMBER --carats CARATS --cause REASON`.");
+  command->get_option("NUMBER")->description("The number of a certificate, or the id of a licence or note");
+  const auto is_for_event = [](const CLI::Option* one) {
+    return one->nonpositional() && !one->check_lname("as") && !one->check_lname("office") && !one->check_lname("help");
+  };
+  for (CLI::Option* option : command->get_options()) {
+    option->required(false);
+    if (is_for_event(option)) option->group("Options for goods on hold");
+  }
+  command->callback([command, &context, &arguments, is_for_event, submit = std::move(submit)] {
     const auto given = command->get_options([](CLI::Option* one) { return one->count() > 0; });
     if (!command->get_subcommands().empty()) {
       // The parser passes a subcommand's unknown arguments on to this command.
       if (given.empty()) return;
       throw CLI::ExtrasError({given[0]->nonpositional() ? given[0]->get_name() : given[0]->results().front()});
     }
-    for (CLI::Option* option : required) option->required();
-    for (const CLI::Option* option : required)
-      if (option->count() == 0) throw CLI::RequiredError(option->get_name());
-    submit();
+    const bool submits = std::ranges::any_of(given, is_for_event);
+    command->get_option("NUMBER")->required();
+    command->get_option("--cause")->required(submits);
+    for (const CLI::Option* option : command->get_options())
+      if (option->get_required() && option->count() == 0) throw CLI::RequiredError(option->get_name());
+    if (submits) return submit();
+    context.action = [&context, &arguments] {
+      const auto listed = list_corrections(context, arguments.first, arguments.party, arguments.holder);
+      return listed ? ExitCode::kOk : context.report(listed.error());
+    };
   });
+}
+
+/// Adds --clear to a correction whose optional details are otherwise filled in.
+void add_clear_option(CLI::App& command, const EventVerb& verb, EventArguments& arguments) {
+  std::vector<std::string> names;
+  for (const EventOption& option : verb.options) {
+    const v1::FieldOption& field = field_option(*option.field);
+    const bool is_detail = field.optional() && (field.asked() || field.default_() != v1::FieldOption::NOTHING);
+    if ((is_detail && shape_of(*option.field) != Shape::kDate) || option.flag == "--with-receipt")
+      names.push_back(option.flag.substr(2));
+  }
+  if (names.empty()) return;
+  command
+      .add_option(
+          "--clear", arguments.cleared,
+          "Leave this option empty instead of filling it in; repeat for each. One of " + absl::StrJoin(names, ", "))
+      ->type_name("OPTION")
+      ->expected(1)
+      ->take_all()
+      ->allow_extra_args(false)
+      ->delimiter(',')
+      ->check(CLI::IsMember(names).description(""));
 }
 
 void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
@@ -500,6 +454,7 @@ void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
       ->required(named);
   add_holder_option(*command, verb, arguments->holder);
   for (const EventOption& option : verb.options) add_option(*command, option, *arguments);
+  if (verb.group == kCorrectionGroup) add_clear_option(*command, verb, *arguments);
   add_attach_options(*command, verb, arguments->attach);
   if (verb.event->name == "cert.record")
     command
@@ -538,7 +493,7 @@ void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
     context.action = [&context, &verb, arguments, others] { return submit_all(context, verb, *arguments, *others); };
   };
   if (verb.command() == kCorrectionGroup)
-    share_with_corrections(command, submit);
+    share_with_corrections(command, context, *arguments, submit);
   else
     command->callback(submit);
 }

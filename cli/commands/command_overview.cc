@@ -22,9 +22,10 @@ struct TaskCommands {
 
 constexpr std::array kTaskCommands{
     TaskCommands{"Get started", "sandbox console whoami", "help completion"},
-    TaskCommands{"Export goods", "issue ship correct void", "coapprove expire lost replace close-return"},
+    TaskCommands{"Export goods", "issue ship void", "coapprove expire lost replace close-return"},
     TaskCommands{"Import goods", "arrive record acknowledge confirm hold refuse",
                  "supplement receipt return seize release forfeit incident cert"},
+    TaskCommands{"Correct a mistake", "correct", ""},
     TaskCommands{"Submit many events", "import send", ""},
     TaskCommands{"Look up", "today show search trace query", "history list tx due watch"},
     TaskCommands{"Report", "summary trade anomalies stats document", "report notice"},

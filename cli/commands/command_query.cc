@@ -17,6 +17,8 @@
 #include "cli/commands/certificate_verdict.h"
 #include "cli/commands/commands.h"
 #include "cli/event/certificate_records.h"
+#include "cli/event/corrections/correction_listing.h"
+#include "cli/event/corrections/correction_text.h"
 #include "cli/event/current_parameters.h"
 #include "cli/event/referenced_records.h"
 #include "cli/event/value_display.h"
@@ -249,9 +251,12 @@ ExitCode show(const Context& context, const std::string& typed) {
   if (!behind) return context.report(behind.error());
   const std::vector<std::string> notes = fetch_certificate_notes(context, *config, *key, value->value());
   const auto lot_concerns = fetch_lot_concerns(context, *config, *key);
+  const auto corrections = fetch_corrections(context, *config, *key, **message);
+  if (!corrections) return context.report(corrections.error());
   if (context.options.json) {
     json::object response{{"key", *key}, {"height", value->height()}};
     values->add_record(**message, response);
+    if (*corrections) response["corrections"] = guidance::corrections_to_json(**corrections);
     json::object referenced;
     for (const ReferencedRecord& other : *behind) referenced[other.key] = record_to_json(*other.record);
     if (!referenced.empty()) response["referenced"] = std::move(referenced);
@@ -265,15 +270,18 @@ ExitCode show(const Context& context, const std::string& typed) {
       for (const guidance::Concern& concern : assessment->concerns.list) all_notes.emplace_back(describe(concern));
     if (!all_notes.empty()) response["notes"] = std::move(all_notes);
     context.out << response << '\n';
+  } else if (*corrections && (*message)->GetDescriptor() == v1::CorrectionRecord::descriptor()) {
+    print_corrections(context.out, **corrections);
   } else {
     if (assessment) print_verdict(context.out, *assessment);
     if (lot_concerns) print_concerns(context.out, *lot_concerns);
     const bool has_voucher = print_vouching(context.out, **message);
     for (const std::string& note : notes) context.out << "NOTE: " << printable(note) << '\n';
     if (has_voucher) context.out << '\n';
-    const json::object fields = values->fields(**message);
+    const json::object fields = with_correction_fields(**message, values->fields(**message));
     record_fields(fields).print(context.out);
     print_history(context.out, fields);
+    if (*corrections) print_corrections(context.out, **corrections);
     print_unchecked_totals(context, *key);
     if (records.size() > 1) {
       context.out << "\nAll records with this number:\n\n";
@@ -543,7 +551,7 @@ void add_query_commands(CLI::App& app, Context& context) {
   show_command
       ->add_option("NUMBER", *key,
                    "Number of a certificate or technical certificate, id of a recorded certificate (such as "
-                   "AO-0000123-IN), or the key of another record, such as participant/BW")
+                   "AO-0000123-IN) or of a correction, or the key of another record, such as participant/BW")
       ->required();
   show_command->callback([&context, key] { context.action = [&context, key] { return show(context, *key); }; });
 

@@ -55,6 +55,20 @@ const FieldDescriptor* document_part_of(const FieldDescriptor& list) {
   return nullptr;
 }
 
+Result<void> add_cleared_fields(const EventVerb& verb, const EventArguments& arguments, json::object& fields) {
+  for (const EventOption& option : verb.options) {
+    if (std::ranges::count(arguments.cleared, option.flag.substr(2)) == 0) continue;
+    json::value empty = option.field->is_repeated() ? json::value(json::array()) : json::value("");
+    if (option.field->cpp_type() == FieldDescriptor::CPPTYPE_BOOL) empty = false;
+    if (!fields.emplace(json_name(*option.field), std::move(empty)).second)
+      return fail(Reason::BAD_REQUEST, option.flag, "this detail is both given and cleared. Omit one of the two.");
+  }
+  if (verb.event->name == "correct.trader" && !fields.contains("importer_trader"))
+    return fail(Reason::BAD_REQUEST, "--importer-trader",
+                "no trader was given. Name the true trader, or remove the trader with --clear importer-trader.");
+  return {};
+}
+
 }  // namespace
 
 bool cites_documents(const EventVerb& verb) {
@@ -124,6 +138,7 @@ Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arg
       if (!list.empty()) fields[json_name(*option.field)] = std::move(list);
     }
   }
+  TRY(add_cleared_fields(verb, arguments, fields));
   return fields;
 }
 

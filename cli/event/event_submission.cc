@@ -35,6 +35,7 @@
 #include "node/ledger/lookups/recordings.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
+#include "proto/confidential/prices.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/messages/event.h"
 #include "proto/rules_features.h"
@@ -119,6 +120,8 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
     return arguments.party.empty() ? certificate.importer() : arguments.party;
   }
   if (!arguments.party.empty()) return arguments.party;
+  // prepare_correction() chooses the party.
+  if (verb.group == kCorrectionGroup) return std::string();
   if (signer == Option::CLOCK) return "CLOCK";
   if (signer == Option::CHAIR) {
     auto party = chair();
@@ -243,7 +246,8 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   }
   if (const std::string notice = normalize_countries(participant_names(genesis_), event); !notice.empty())
     context_.err << notice << '\n';
-  const auto signer = with_recovery_key_
+  const auto signer = correction_signer_ ? Result<Signer>(*correction_signer_)
+                      : with_recovery_key_
                           ? wallet_.recovery_key(party)
                           : choice_.choose(party, event, event_name(event) == "node.ready" ? key_file_ : holder,
                                            rules_assumed_ ? kNewestRulesVersion : rules_version_, !acts_for_.empty());
@@ -255,6 +259,13 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   TRY(prepare_confidential_event(party, event));
   const AttachNetwork network{ledger_time_, rules_assumed_ ? std::nullopt : std::optional(rules_version_), !status_};
   TRY_ASSIGN(auto events, attachments_.prepare(*signer, network, event));
+  if (!replaced_record_.empty()) {
+    TRY_ASSIGN(auto voiding, completion_.void_before_recording(party, ledger_time_, replaced_record_,
+                                                               event_certificate_number(event)));
+    warn("if the new record is accepted, " + event_certificate_number(voiding) +
+         " is voided with its receipt, which you must then confirm again");
+    events.insert(events.begin(), std::move(voiding));
+  }
   TRY_ASSIGN(auto completed, status_ ? completion_.complete(*signer, ledger_time_, event, typed)
                                      : complete_offline(genesis_, *signer, ledger_time_, event, typed));
   as_declared_ = fields_as_declared(event, completed);
@@ -263,13 +274,15 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   // A trader's messages are for the officers of its government.
   if (event_kind_named(event_name(event))->option->signed_by() != v1::EventOption::TRADER)
     completion_.set_audience(signers_audience(config_, context_.timeout_ms(), *signer, genesis_.chain_id));
-  fetch_advice(event);
   signing_key_ = signer->key->public_key().view();
   action_ = event_name(event);
   number_ = event_certificate_number(event);
+  // This also fetches the seeds of a pending correction, which the advice needs.
+  TRY(check_correction(event, typed));
+  fetch_advice(event);
   TRY_ASSIGN(event_, values_ ? encrypt(event) : Result<v1::Event>(event));
   TRY(guidance::check_no_name_converted(advice_.warnings, typed));
-  events.insert(events.begin(), event_);
+  events.insert(events.begin() + (replaced_record_.empty() ? 0 : 1), event_);
   return sign_events(genesis_.chain_id, *signer, events, TimeMs{ledger_time_.value + kNotAfterMs}, random_nonce());
 }
 
@@ -282,7 +295,8 @@ Result<void> EventSubmission::prepare_confidential_event(const std::string& part
   TRY_ASSIGN(values_, ValueReader::create(context_.options, status_ ? config_ : ClientConfig(), &genesis_));
   values_->read_as_signer(party);
   // An event without a price must not wait for the signer's own node.
-  if (!event_kind_named(event_name(event))->price_fields.empty()) completion_.reveal_with(values_->opener());
+  if (!event_kind_named(event_name(event))->price_fields.empty() || event_name(event) == "correct.sign")
+    completion_.reveal_with(values_->opener());
   ReviewTextOptions options{.findings_file = findings_file_, .is_dry_run = dry_run_};
   if (status_)
     options.fetch_proven = [this](const std::string& key) {
@@ -302,6 +316,8 @@ Result<v1::Event> EventSubmission::encrypt(v1::Event& event) {
                                                   .proof_files = proof_files_,
                                                   .will_send = !dry_run_ && save_.empty()},
                                                  event));
+  if (const auto content = open_event(encrypted.event); content && !encrypted.seed.empty())
+    values_->add_seed(encrypted_value_of(*content->kind, *content->message)->commitment(), encrypted.seed);
   if (!encrypted.dropped_field.empty())
     warn("this network keeps prices confidential, and " + action_ +
          " cannot carry an encrypted one, so the event is signed without its dollars");
@@ -315,11 +331,18 @@ Result<v1::Event> EventSubmission::encrypt(v1::Event& event) {
 Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v1::Event& event,
                                                const SignedBytes& envelope) {
   if (attachments_.needs_no_event() && save_.empty()) return repair_document(envelope);
+  if (repeats_correction_) {
+    if (!dry_run_) pending_.remove(envelope);
+    encryption_.forget_retry();
+    return Verdict{};
+  }
   show_to_signer(party, event);
   if ((prompts_user_ || dry_run_) && !context_.options.json) attachments_.print_plan(context_.err);
-  if (prompts_user_)
+  review_correction(envelope);
+  if (prompts_user_ && !is_correction())
     if (const std::string effect = effect_for_signer(party, event, acts_for_); !effect.empty())
       context_.err << effect << '\n';
+  if (prompts_user_) context_.err << finality_for_signer(event, rules_version_);
   // Saving prints no JSON.
   if (!context_.options.json || !save_.empty()) print_advice(context_, advice_);
   if (!is_routine_event(event)) warn_about_quorum(party, envelope);
@@ -344,6 +367,7 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
         "the event was not sent, because you did not confirm it. To send it, run the command again and confirm.");
   TRY(attachments_.upload());
   auto verdict = submit_deduplicated(envelope, party);
+  read_correction(verdict);
   if (verdict && !verdict->refusal) attachments_.count_copies();
   if (verdict) encryption_.forget_retry();
   if (verdict && !verdict->refusal) completion_.note_accepted(event);
@@ -366,7 +390,7 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
 }
 
 Result<Verdict> EventSubmission::submit_deduplicated(const SignedBytes& envelope, const std::string& party) {
-  if (const auto before = pending_.find_equivalent(envelope)) {
+  if (const auto before = pending_.find_equivalent(envelope); before && !was_undone(before->id)) {
     context_.err << "You signed this event earlier, but no response arrived. Resending the original envelope, so the "
                     "event is recorded only once.\n";
     auto verdict = submitter_.submit(*before, party);
@@ -417,6 +441,7 @@ std::string EventSubmission::created_id() {
 }
 
 std::string EventSubmission::next_step_text() {
+  if (is_correction() && (!correction_ || correction_->state() != v1::CORRECTION_STATE_APPLIED)) return {};
   const auto from_ledger = [&](const StateReader& state) { return next_step(state, event_, party_, signing_key_); };
   std::string text = current_state().read(from_ledger).value_or(next_step(action_));
   if (const std::string& admitted = event_.participant_admit().code(); values_ && !admitted.empty())
@@ -424,17 +449,21 @@ std::string EventSubmission::next_step_text() {
             " registers its viewing key, without which it cannot issue or confirm certificates (kimberlite key "
             "rotate-viewing --as " +
             admitted + ").";
-  if (!text.empty() || number_.empty()) return text;
-  const std::string id = certificate_id();
+  const std::string id = text.empty() ? certificate_id() : "";
+  if (id.empty()) return text;
   return current_state()
       .read([&](const StateReader& state) {
         const std::vector<v1::CertificateRecord> records = certificates_named(state, id);
-        return records.empty() ? "" : next_step(records.front(), guidance::unconnected_sides(state, records.front()));
+        return records.empty() ? ""
+                               : next_step(records.front(), guidance::unconnected_sides(state, records.front()),
+                                           has_feature(rules_version_, RulesFeature::kCorrections));
       })
       .value_or("");
 }
 
 std::string EventSubmission::certificate_id() {
+  if (correction_)
+    return correction_->state() == v1::CORRECTION_STATE_APPLIED ? correction_->after().certificate().number() : number_;
   if (action_ != kRecordEvent) return number_;
   const auto id = current_state().read([&](const StateReader& state) {
     return ledger::own_recording(ledger::recordings_of(ledger::Transaction(state), number_), party_);
@@ -481,6 +510,7 @@ void EventSubmission::apply_send_options(const EventArguments& arguments) {
   save_ = arguments.save;
   proof_files_ = arguments.proof_files;
   findings_file_ = arguments.findings_file;
+  replaced_record_ = absl::AsciiStrToUpper(arguments.replaced_record);
   quorum_checked_ = arguments.quorum_checked;
   with_recovery_key_ = arguments.with_recovery_key;
   prompts_user_ = !arguments.yes && !dry_run_ && save_.empty() && !context_.options.json && on_terminal();
@@ -502,7 +532,8 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   const bool accepts_id = !field_option(*verb.first).as_printed();
   if (is_number && !(accepts_id ? is_certificate_id(arguments.first) : is_certificate_number(arguments.first)))
     return fail(Reason::MALFORMED_NUMBER, arguments.first, invalid_number_message(arguments.first));
-  TRY_ASSIGN(const auto party, choose_party(verb, arguments));
+  if (guidance::answers_correction(verb.event->name)) absl::AsciiStrToUpper(&arguments.first);
+  TRY_ASSIGN(auto party, choose_party(verb, arguments));
   if (!arguments.revoke_since.empty()) TRY(parse_revoke_since(arguments.revoke_since, rules_version_));
   if (status_ && !arguments.offer.empty()) TRY(check_offer_address_is_free(arguments, current_state()));
   std::error_code no_file;
@@ -512,6 +543,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   const bool proposes = !arguments.proposal.motion.empty();
   if (proposes) fields["motion"] = arguments.proposal.motion;
   TRY_ASSIGN(auto event, event_from_json(fields));
+  TRY(prepare_correction(arguments, event, party));
   ask_about_seals(event);
   TRY(add_key_proofs(party, sources, proposes, event));
   if (proposes) {
@@ -534,7 +566,7 @@ Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
   TRY_ASSIGN(auto parsed, event_from_json(object));
   v1::Event event = std::move(parsed);
   const auto* actor = object.if_contains("actor");
-  const std::string party = !arguments.party.empty() ? arguments.party : actor == nullptr ? "" : json_text(*actor);
+  std::string party = !arguments.party.empty() ? arguments.party : actor == nullptr ? "" : json_text(*actor);
   if (party.empty())
     return fail(Reason::BAD_REQUEST, "--as", "no signing party was given. Name the signing party with --as.");
   TRY(fetch_ledger_time(arguments.rules));
@@ -542,6 +574,7 @@ Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
       has_certificate_signer(kind) && has_feature(rules_version_, RulesFeature::kUnconnectedParticipants))
     if (const auto signer = certificate_signer(kind, event_certificate_number(event), party))
       acts_for_ = signer->acts_for;
+  TRY(prepare_correction(arguments, event, party));
   const auto envelope = sign(party, event, object, arguments.holder);
   return envelope ? submit_signed(party, event, *envelope) : outcome_without_signature(envelope.error());
 }

@@ -4,6 +4,7 @@
 
 #include <boost/json/object.hpp>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -27,6 +28,7 @@
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/concerns/advice.h"
+#include "node/guidance/corrections/review.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::cli {
@@ -51,6 +53,8 @@ struct EventArguments {
   std::string revoke_since;        ///< --revoke-since of `key replace`
   std::vector<std::string> proof_files = {};  ///< --with-proof: proofs of the records that encryption needs offline
   std::string findings_file = {};             ///< --findings of the review commands
+  std::string replaced_record = {};           ///< --replaces of `record`
+  std::vector<std::string> cleared = {};      ///< --clear: options, without their dashes
   AttachOptions attach = {};                  ///< --audience, --reader and --no-readers
 };
 
@@ -97,8 +101,29 @@ class EventSubmission {
   [[nodiscard]] bool was_unnecessary() const { return attachments_.needs_no_event() && !saved_; }
   /// Returns the documents that the envelope adds.
   [[nodiscard]] const Attachments& attachments() const { return attachments_; }
+  /// Returns whether the event proposes, signs or rejects a correction.
+  [[nodiscard]] bool is_correction() const;
+  /// Returns that correction after the event or its dry run, or nullopt if it could not be read.
+  [[nodiscard]] const std::optional<v1::CorrectionRecord>& correction() const { return correction_; }
+  /// Returns whether no event was sent, because it only repeats correction(). The verdict is then empty.
+  [[nodiscard]] bool repeats_correction() const { return repeats_correction_; }
 
  private:
+  using FoundCorrection = std::optional<v1::CorrectionRecord>;
+  using CorrectionQuery = std::function<FoundCorrection(const guidance::CorrectionReader&)>;
+
+  /// For an event correct.*, chooses the key and `party`, or completes the event if a motion is to contain it.
+  Result<void> prepare_correction(const EventArguments& arguments, v1::Event& event, std::string& party);
+  /// Notes whether the completed plaintext event repeats a correction. Fails as check_filled_importer() does.
+  Result<void> check_correction(const v1::Event& event, const boost::json::object& typed);
+  /// Prints what a correction would change, and whose signature would still be missing.
+  void review_correction(const SignedBytes& envelope);
+  /// Replaces the forecast of a correction with the record that the accepted event wrote.
+  void read_correction(const Result<Verdict>& verdict);
+  /// Runs the query with the prices that the signer can open.
+  FoundCorrection find_correction(const StateReader& state, const CorrectionQuery& find);
+  /// Returns whether a correction has undone the step that this envelope entered.
+  bool was_undone(const Digest& envelope_id);
   /// Submits a signed transaction file unchanged. This needs no key.
   Result<Verdict> submit_file(const EventArguments& arguments);
   /// Returns the party that signs, and replaces a printed number in `arguments.first` with the id of its record. Also
@@ -165,6 +190,7 @@ class EventSubmission {
   std::optional<ValueReader> values_;  ///< nullopt on a network with plaintext values
   std::vector<std::string> proof_files_;
   std::string findings_file_;
+  std::string replaced_record_;
   std::string party_;
   std::string signing_key_;  ///< the public key that signed the event
   std::string acts_for_;     ///< the side that is not connected and whose event is signed; otherwise empty
@@ -173,6 +199,9 @@ class EventSubmission {
   v1::Event event_;
   std::optional<v1::Event> plaintext_;
   std::set<std::string> as_declared_;  ///< the JSON names of the fields that were copied from the certificate
+  std::optional<Signer> correction_signer_;
+  FoundCorrection correction_;
+  bool repeats_correction_{};
   guidance::Advice advice_;
   std::vector<std::string> safety_warnings_;
   std::optional<v1::GetStatusResponse> status_;  ///< nullopt if the event is signed offline, for --save

@@ -44,6 +44,7 @@ Result<Verdict> EventSubmission::submit_file(const EventArguments& arguments) {
   number_ = event_certificate_number(event_);
   const SignedBytes envelope{opened->signed_bytes(), opened->id()};
   for (const v1::Event& event : opened->envelope().events()) show_to_signer(party_, event);
+  review_correction(envelope);
   // Concerns may have arisen since the file was signed. Any further events only add documents.
   completion_.set_audience(office_audience(config_, context_.timeout_ms()));
   fetch_advice(event_);
@@ -52,7 +53,9 @@ Result<Verdict> EventSubmission::submit_file(const EventArguments& arguments) {
   if (dry_run_) return run_dry_run(envelope);
   declined_ = prompts_user_ && !confirm_sending(context_, advice_);
   if (declined_) return fail(Reason::BAD_REQUEST, "", "the file was not sent, because you did not confirm it.");
-  return submitter_.submit(envelope, party_);
+  auto verdict = submitter_.submit(envelope, party_);
+  read_correction(verdict);
+  return verdict;
 }
 
 }  // namespace kimberlite::cli

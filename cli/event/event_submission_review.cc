@@ -42,6 +42,8 @@ void EventSubmission::warn(std::string text) {
 
 void EventSubmission::show_to_signer(const std::string& party, const v1::Event& event) {
   if (context_.options.json || (!prompts_user_ && is_routine_event(event))) return;
+  // review_correction() shows the record.
+  if (status_ && is_correction()) return print_for_signer(context_, party, event, {}, {}, values_.has_value());
   const auto referenced =
       records_referenced_by(event, [&](const std::string& key) -> Result<std::optional<std::string>> {
         if (!status_) return fail(Reason::UNAVAILABLE, key, "no node responded");

@@ -153,7 +153,8 @@ std::string next_step(std::string_view event) {
   return after == std::end(kAfterEvents) ? "" : "Next: " + std::string(after->second) + ".";
 }
 
-std::string next_step(const v1::CertificateRecord& certificate, guidance::UnconnectedSides sides) {
+std::string next_step(const v1::CertificateRecord& certificate, guidance::UnconnectedSides sides,
+                      bool has_corrections) {
   const guidance::CertificateAssessment assessment = guidance::describe_state(certificate);
   // An attestation leaves the state unchanged.
   const bool was_attested = !certificate.history().empty() && certificate.history().rbegin()->event() == "cert.attest";
@@ -168,7 +169,7 @@ std::string next_step(const v1::CertificateRecord& certificate, guidance::Unconn
   const std::int64_t less = certificate.weight_centicarats() - certificate.received_centicarats();
   if (certificate.received_ms() != 0 && less > 0)
     text += " The received weight is " + format_hundredths(less) + " ct less than declared.";
-  for (const guidance::DueStep& step : guidance::next_steps(certificate, sides))
+  for (const guidance::DueStep& step : guidance::next_steps(certificate, sides, has_corrections))
     text += " Next for " + step.party + ": " + command_of(*step.event) + " (" + step.event->option->help() + ").";
   return text + step_on_behalf(certificate, sides);
 }

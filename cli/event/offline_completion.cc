@@ -12,6 +12,7 @@
 #include "cli/home/signing.h"
 #include "kimberlite/v1/options.pb.h"
 #include "node/guidance/completion.h"
+#include "node/guidance/corrections/review.h"
 #include "node/guidance/empty_field.h"
 #include "node/ledger/genesis_state.h"
 #include "proto/base/formats.h"
@@ -34,7 +35,12 @@ std::vector<std::string> options_needing_ledger(const v1::Event& event, const bo
     const bool is_dropped =
         is_confidential && field_option(*option.field).price() && content->kind->encrypted_value_field == nullptr;
     const bool is_flag = option.field->cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_BOOL;
-    if ((source == v1::FieldOption::AS_DECLARED || source == v1::FieldOption::VALIDITY) && !is_flag && !is_dropped &&
+    const bool is_from_ledger = source == v1::FieldOption::AS_DECLARED || source == v1::FieldOption::VALIDITY ||
+                                source == v1::FieldOption::AS_RECEIVED || source == v1::FieldOption::NEXT_REVISION;
+    // No option can state that there is no such date, and the rules never remove one.
+    const bool may_lack = verb->group == kCorrectionGroup && shape_of(*option.field) == Shape::kDate &&
+                          field_option(*option.field).optional();
+    if (is_from_ledger && !may_lack && !is_flag && !is_dropped &&
         guidance::is_empty(*content->message, *option.field) && !typed.contains(json_name(*option.field)))
       flags.push_back(option.flag);
   }
@@ -53,9 +59,12 @@ Result<v1::Event> complete_offline(const GenesisDocument& genesis, const Signer&
                                    const v1::Event& event, const boost::json::object& typed) {
   if (const std::vector<std::string> flags = options_needing_ledger(event, typed, has_confidential_values(genesis));
       !flags.empty())
-    return fail(Reason::UNAVAILABLE, absl::StrJoin(flags, ", "),
-                "no node responded, so the ledger cannot supply the defaults of these options. Give their values, or "
-                "run the command where a node can be reached.");
+    return fail(
+        Reason::UNAVAILABLE, absl::StrJoin(flags, ", "),
+        std::string("no node responded, so the ledger cannot supply the defaults of these options. Give their values") +
+            (guidance::is_correct_event(event_name(event)) ? " (--clear for none)" : "") +
+            ", or "
+            "run the command where a node can be reached.");
   // Without a party, completion derives no ids or origins from the outdated genesis records.
   const guidance::Office office{.holder = signer.holder, .day = local_civil_day()};
   const auto complete = [&](const StateReader& state) -> Result<v1::Event> {

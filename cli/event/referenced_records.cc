@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "cli/event/corrections/correction_text.h"
 #include "cli/event/value_display.h"
 #include "cli/terminal/message_fields.h"
 #include "cli/terminal/record_table.h"
@@ -107,6 +108,8 @@ boost::json::object displayed_fields(const google::protobuf::Message& record) {
 
 void print_referenced_record(const ReferencedRecord& referenced, std::ostream& out) {
   out << printable(referenced.key) << ", as recorded on the ledger:\n\n";
+  if (const auto* correction = dynamic_cast<const v1::CorrectionRecord*>(referenced.record.get()))
+    return print_correction(out, *correction);
   record_fields(displayed_fields(*referenced.record)).print(out);
   out << '\n';
 }

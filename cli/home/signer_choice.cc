@@ -165,6 +165,8 @@ Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event&
   // Prefer the root key, because the default office may be the one that registered the key.
   if (is_key_approval(event))
     if (auto root = wallet_.root(party)) return root;
+  if (!kind->option->decides().empty() && !authorizing_motion(open_event(event).value()).empty())
+    return root_or_substitute(party, event, holder, rules_version);
   const auto signed_by = kind->option->signed_by();
   const bool is_exporting = (signed_by == v1::EventOption::EXPORTING_BODY) != for_other_side;
   const OfficeRole role = signed_by == v1::EventOption::ANY_BODY ? OfficeRole::kAny
@@ -173,6 +175,9 @@ Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event&
   const std::string stated = office_named_in(event);
   auto signer = stated.empty() ? office_with_role(party, role, number) : wallet_.office(party, stated);
   if (signer && event.has_certificate_issue()) issuing_office_[number] = signer->holder;
+  // An expert has no office, and a root key can stand in for one.
+  if (!signer && kind->option->on().starts_with("correction/"))
+    if (auto own = wallet_.top_level_key(party)) return own;
   return signer;
 }
 

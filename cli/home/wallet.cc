@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <sstream>
 
 #include "proto/base/files.h"
 
@@ -41,6 +42,22 @@ std::vector<std::string> Wallet::parties() const {
     if (folder.is_directory(status)) all.push_back(folder.path().filename().string());
   std::ranges::sort(all);
   return all;
+}
+
+std::vector<std::pair<std::string, PublicKey>> Wallet::official_keys(const std::string& party) const {
+  std::vector<std::string> files;
+  std::error_code status;
+  for (const auto& entry : std::filesystem::directory_iterator(keys_ / party, status))
+    if (std::string file = entry.path().filename().string(); file.starts_with("body-") && file.ends_with(".key"))
+      files.push_back(std::move(file));
+  std::ranges::sort(files);
+  files.push_back(top_level_key_file(party));
+  std::vector<std::pair<std::string, PublicKey>> keys;
+  std::ostringstream ignored_warnings;
+  for (const std::string& file : files)
+    if (const auto key = public_key_for_display(keys_ / party / file, ignored_warnings))
+      keys.emplace_back(holder_in(file), *key);
+  return keys;
 }
 
 std::string Wallet::top_level_key_file(const std::string& party) const {

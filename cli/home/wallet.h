@@ -10,6 +10,7 @@
 #include <iostream>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "cli/home/stored_key.h"
@@ -64,6 +65,9 @@ class Wallet {
   [[nodiscard]] bool has_key(const std::string& party, const std::string& office) const;
   /// Returns the sorted codes of the parties that have a key folder.
   [[nodiscard]] std::vector<std::string> parties() const;
+  /// Returns the party's offices with their public keys, and last its top-level key with an empty name. Skips
+  /// unreadable files. The keys are those of public_key_for_display(), so use them only to choose a file.
+  [[nodiscard]] std::vector<std::pair<std::string, PublicKey>> official_keys(const std::string& party) const;
 
  private:
   Result<Signer> signer(const std::string& party, const std::string& file);

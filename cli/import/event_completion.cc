@@ -6,12 +6,16 @@
 #include "cli/home/signing.h"
 #include "cli/import/line_order.h"
 #include "kimberlite/v1/confidential.pb.h"
+#include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/rules.pb.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/parameters.h"
 #include "node/guidance/rows/usual_in_file.h"
+#include "node/guidance/rules_view.h"
 #include "node/guidance/verdicts/certificate_ids.h"
+#include "node/ledger/recording/events.h"
+#include "node/ledger/recording/printed_certificates.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
@@ -25,7 +29,7 @@ constexpr std::string_view kCertificates = "certificate/";
 
 bool can_have_prices(const v1::Event& event) {
   const EventKind* kind = event_kind_named(event_name(event));
-  return kind != nullptr && !kind->price_fields.empty();
+  return kind != nullptr && (!kind->price_fields.empty() || kind->name == "correct.sign");
 }
 
 }  // namespace
@@ -135,6 +139,33 @@ Result<bool> EventCompletion::signs_for_other_side(const std::string& party, con
   return std::unexpected(record.error());
 }
 
+Result<v1::Event> EventCompletion::void_before_recording(const std::string& party, TimeMs ledger_time,
+                                                         const std::string& replaced, const std::string& number) {
+  if (!is_certificate_id(replaced))
+    return fail(Reason::MALFORMED_NUMBER, "--replaces", invalid_number_message(replaced));
+  TRY_ASSIGN(const auto version, rules_version(party));
+  if (has_feature(version, RulesFeature::kCorrections))
+    return fail(Reason::BAD_REQUEST, "--replaces",
+                "this network corrects a record in place. Run `kimberlite correct certificate`. If the number was "
+                "mistyped, record the right one first, and then run `kimberlite correct cancel`.");
+  TRY_ASSIGN(const auto record, find_certificate(party, replaced, false));
+  v1::CertificateVoidRecord voiding;
+  voiding.set_number(record.number());
+  voiding.set_cause("replaced by a new record of " + number);
+  // The ledger's refusal of the envelope explains why another certificate cannot be voided.
+  if (!ledger::require_recorded(record)) return make_event(voiding);
+  const auto void_locally = [&](const StateReader& state) {
+    guidance::RulesView rules(state, ledger_time);
+    v1::CertificateRecord voided = record;
+    ledger::void_recording(rules.context(), voided);
+    rules.context().transaction.store(std::string(kCertificates) + voided.number(), voided);
+    return std::move(rules.context().transaction).take_changes();
+  };
+  TRY_ASSIGN(const auto changes, read_stored(party, void_locally));
+  state_.apply(changes);
+  return make_event(voiding);
+}
+
 Result<guidance::EarlierEvent> EventCompletion::find_on_ledger(const std::string& party, const v1::Event& event,
                                                                const boost::json::object& typed) {
   const auto compare = [&](const StateReader& state) { return guidance::find_on_ledger(state, event, party, typed); };
@@ -148,6 +179,7 @@ Result<std::optional<std::string>> EventCompletion::stored_record(const std::str
 void EventCompletion::note_accepted(const v1::Event& event) {
   const auto records = records_concerned(event);
   if (records.empty()) invalidate_all();
+  invalidate("correction/");
   // The printed number is a prefix of the ids of all its records, whose flags the event may have changed.
   for (const std::string& record : records)
     for (const std::string_view prefix : kNumberedKeyPrefixes)

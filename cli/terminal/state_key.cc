@@ -18,6 +18,13 @@ const RecordKind* kind_called(std::string_view word) {
   return found == record_kinds().end() ? nullptr : &*found;
 }
 
+/// Returns true for the id of a record followed by a letter and a serial number, as in BW-0002601-C1.
+bool has_correction_suffix(std::string_view id) {
+  const std::size_t letter = id.find_last_not_of("0123456789");
+  return std::ranges::count(id, '-') >= 2 && letter == id.rfind('-') + 1 && letter + 1 < id.size() &&
+         std::string_view("CLNR").contains(id[letter]);
+}
+
 }  // namespace
 
 Result<std::string> state_key_of(std::string_view typed) {
@@ -29,6 +36,8 @@ Result<std::string> state_key_of(std::string_view typed) {
   const std::string_view own = of_certificate ? typed.substr(kOfCertificate.size()) : typed;
   const auto [known_number, meant] = parse_typed_id(own);
   if (!known_number.empty()) return std::string(kOfCertificate).append(known_number);
+  if (const std::string id = absl::AsciiStrToUpper(std::string(typed)); !is_key && has_correction_suffix(id))
+    return "correction/" + id;
   if (!meant.empty()) return fail(Reason::MALFORMED_NUMBER, std::string(typed), invalid_number_message(own));
   const std::string number = absl::AsciiStrToUpper(std::string(own));
   if (!of_certificate && is_technical_number(number)) return std::string(kOfTechnical).append(number);

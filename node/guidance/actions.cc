@@ -13,9 +13,11 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "node/guidance/completion.h"
+#include "node/guidance/corrections/review.h"
 #include "node/guidance/empty_field.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/placeholders.h"
+#include "node/guidance/rules_view.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/prices.h"
@@ -75,6 +77,10 @@ class ActionFinder {
     typed.insert(in_key.begin(), in_key.end());
     const auto begun = event_from_json(typed);
     if (!begun) return std::nullopt;
+    // corrections/offers.h offers these.
+    if (involves_correction(*begun) && !answers_correction(event.name) &&
+        (is_correct_event(event.name) || is_in_force(state_, RulesFeature::kCorrections)))
+      return std::nullopt;
     // The office has no party, because the record's key already has the id, which completion must not replace.
     const v1::Event completed =
         complete(revealed_, now_, {.holder = signer_.holder(), .day = day_of(now_)}, *begun, typed).event;
@@ -183,7 +189,8 @@ std::string signing_party(const EventKind& event, const v1::CertificateRecord& c
   return sides.exporter && !needs_exporter ? certificate.importer() : certificate.exporter();
 }
 
-std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, UnconnectedSides sides) {
+std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, UnconnectedSides sides,
+                                bool has_corrections) {
   const auto* state = v1::CertificateState_descriptor()->FindValueByNumber(certificate.state());
   std::vector<DueStep> steps;
   if (awaits_printed_receipt(certificate, sides))
@@ -199,7 +206,9 @@ std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, Unconn
     if (is_importers_event(event) ? sides.importer : sides.exporter) continue;
     // Only the importer can change a recorded certificate.
     if (event.name == "cert.correct" && !certificate.printed_number().empty()) continue;
-    steps.push_back({&event, signing_party(event, certificate, sides), step.duty()});
+    const bool is_replaced = has_corrections && event.name == "cert.correct";
+    steps.push_back({is_replaced ? event_kind_named("correct.certificate") : &event,
+                     signing_party(event, certificate, sides), step.duty()});
   }
   return steps;
 }

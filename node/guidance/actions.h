@@ -35,6 +35,7 @@ struct DueStep {
 /// applies it to this kind of record and the rules would accept it. For a motion, the result includes the event that
 /// the motion authorizes. Events that are due next come first, and the others follow in schema order.
 /// The default values include the confidential prices of the record that `open` opens. It may be empty.
+/// Events that propose a correction are left out.
 std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo& place, std::string_view record,
                                const PublicKey& key, const ValueOpener& open = {});
 
@@ -53,8 +54,9 @@ UnconnectedSides unconnected_sides(const StateReader& state, const v1::Certifica
 std::string signing_party(const EventKind& event, const v1::CertificateRecord& certificate, UnconnectedSides sides);
 
 /// Returns the steps that are due in the certificate's state. The result is empty if no party has to act. A side that
-/// is not connected has no step.
-std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, UnconnectedSides sides = {});
+/// is not connected has no step. `has_corrections` tells whether RulesFeature::kCorrections is in force.
+std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, UnconnectedSides sides = {},
+                                bool has_corrections = false);
 
 /// Returns the event fields that can be read from a record's state key. For cert.ship and "certificate/BW-0002601", it
 /// returns {"number": "BW-0002601"}. The result is empty if the event does not apply to this kind of record.

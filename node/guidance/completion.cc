@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"
+#include "node/guidance/corrections/defaults.h"
 #include "node/guidance/empty_field.h"
 #include "node/guidance/parameters.h"
 #include "node/guidance/rules_view.h"
@@ -155,6 +156,13 @@ Completed complete(const StateReader& state, TimeMs ledger_time, const Office& o
   Completed completed{resolved.event, std::move(filled)};
   const auto content = open_event(resolved.event);
   if (!content) return completed;
+  if (auto restated = complete_restatement(state, office.party, resolved.event, typed)) {
+    json::object given = event_to_json(resolved.event);
+    for (const auto& [name, value] : event_to_json(*restated))
+      if (given[name] != value) completed.filled[name] = value;
+    completed.event = *std::move(restated);
+    return completed;
+  }
   Completion completion(state, ledger_time, office, *content);
   std::unique_ptr<Message> message;
   const Descriptor& type = *content->kind->type;

@@ -5,16 +5,23 @@
 #include <memory>
 #include <utility>
 
+#include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/concerns/advice.h"
+#include "node/guidance/corrections/defaults.h"
+#include "node/guidance/corrections/filled_price.h"
+#include "node/guidance/corrections/review.h"
 #include "node/guidance/dry_run.h"
 #include "node/guidance/empty_field.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/rows/cancelled_rows.h"
+#include "node/guidance/rows/corrected_lines.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rows/usual_in_file.h"
+#include "node/guidance/rules_view.h"
+#include "node/guidance/state_view.h"
 #include "node/guidance/warnings/quorum_warning.h"
 #include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/lookups/participants.h"
@@ -33,17 +40,6 @@ namespace kimberlite::guidance {
 namespace {
 
 namespace json = boost::json;
-
-/// A state whose records come from a function.
-class StateView final : public StateReader {
- public:
-  using Get = std::function<std::optional<std::string>(std::string_view)>;
-  explicit StateView(Get read) : read_(std::move(read)) {}
-  [[nodiscard]] std::optional<std::string> get(std::string_view key) const override { return read_(key); }
-
- private:
-  const Get read_;
-};
 
 json::object refusal_to_json(const Error& error) {
   return {
@@ -67,13 +63,22 @@ v1::Event event_without_prices(const EventContent& event) {
   return make_event(*message);
 }
 
+/// Adds the fields that the user cleared in a correction, which completing it again would otherwise restore.
+json::object with_cleared_fields(json::object event, const json::object& typed) {
+  if (!is_correct_event(text_at(event, "action"))) return event;
+  for (const auto& [name, value] : typed)
+    if (json_text(value).empty() || value == json::value(false) || (name == "corrections" && value == json::value(0)))
+      event.emplace(name, value);
+  return event;
+}
+
 /// Returns the event as JSON in which a typed 0 stays, so that completing it again does not fill in a default.
 json::object completed_to_json(const v1::Event& event, const json::object& typed) {
   const auto content = open_event(event);
   if (!content) return event_to_json(event);
   json::object object{{"action", content->kind->name}};
   for (auto& [name, value] : with_typed_zeros(*content->message, typed)) object[name] = std::move(value);
-  return object;
+  return with_cleared_fields(std::move(object), typed);
 }
 
 const PrintedRow* printed_row_in(const TypedEvent& one) {
@@ -139,6 +144,7 @@ class RequestCompleter {
       if (const Result<v1::Event>& stated = printed != nullptr ? printed->record : one.event)
         events.push_back(&*stated);
       if (one.event) recorded_.announce(*one.event);
+      if (one.event) corrected_.announce(*one.event);
     }
     usual_in_request_ = usual_among(events);
   }
@@ -211,12 +217,31 @@ class RequestCompleter {
     const auto claim = [&] {
       return changes_recording(*one.event) && recorded_.claim(revealed_, party_, *one.event, one.typed);
     };
-    if (claim()) {
+    const auto reject = [&](RowPlan rejection) {
+      plan = std::move(rejection);
+      return unsent_entry(one, "refusal", refusal_to_json(plan.cause));
+    };
+    const bool is_concerned = concerns_corrections(revealed_, party_, *one.event);
+    const LineMatch match = is_concerned ? corrected_.match(revealed_, party_, *one.event, one.typed) : LineMatch();
+    if (match.rejection) return reject(*match.rejection);
+    if (auto unfinished = unfinished_correction(pending_, now_, match.correction))
+      return reject(*std::move(unfinished));
+    if (claim() || match.is_on_ledger) {
       plan.comparison.uncompared.merge(find_on_ledger(revealed_, *one.event, party_).comparison.uncompared);
       return unsent_entry(one, "on_ledger", true);
     }
     TRY_ASSIGN(json::object entry, entry_for_event(one, &plan));
-    if (!entry.contains("refusal")) claim();
+    if (entry.contains("refusal")) return entry;
+    // A client reports each row that it has signed as done, which a pending correction is not.
+    if (auto unfinished =
+            unfinished_correction(pending_, now_, corrected_.claim_accepted(revealed_, party_, *one.event))) {
+      unfinished->why = "needs_signatures";
+      unfinished->values.erase("correction");
+      unfinished->cause.message =
+          "this correction needs further signatures, so a row cannot complete it. Send it as a single event.";
+      return reject(*std::move(unfinished));
+    }
+    claim();
     return entry;
   }
 
@@ -244,9 +269,17 @@ class RequestCompleter {
     json::object entry{{"event", completed_to_json(completed.event, one.typed)}, {"filled", std::move(filled)}};
     add_to_json(advice, entry);
 
-    const Result<v1::Event> to_sign = is_confidential_ ? encrypt(completed.event, entry) : completed.event;
+    const Result<v1::Event> to_sign = is_confidential_ ? encrypt(completed.event, one.typed, entry) : completed.event;
     if (one.row && repeats_correction(revealed_, completed.event)) {
       entry["on_ledger"] = true;
+      return entry;
+    }
+    const CorrectionReader corrections{pending_, revealed_, now_};
+    const bool reviews = request_.dry_run_key && involves_correction(completed.event) &&
+                         is_in_force(pending_, RulesFeature::kCorrections);
+    if (const auto repeated = reviews ? corrections.repeated_by(completed.event, signer_, one.typed) : std::nullopt) {
+      entry["on_ledger"] = true;
+      entry["correction"] = review_to_json(*repeated);
       return entry;
     }
     // A register leaves a stopped row out, so later rows must not see its effects.
@@ -259,8 +292,11 @@ class RequestCompleter {
       outcome = apply(*to_sign, *request_.dry_run_key, is_left_out);
     if (outcome) {
       entry["bytes"] = to_hex(serialize_canonical(*to_sign));
+      if (const auto correction = reviews ? corrections.result_of(*to_sign, Digest{}.view()) : std::nullopt)
+        entry["correction"] = review_to_json(*correction);
       return entry;
     }
+    if (to_sign && needs_correction_cause(*to_sign)) entry["needs_correction_cause"] = true;
     EarlierEvent earlier = request_.dry_run_key ? find_earlier(one, completed.event) : EarlierEvent();
     if (plan != nullptr) plan->comparison.uncompared.merge(earlier.comparison.uncompared);
     if (plan != nullptr && earlier.explains(reason_name(outcome.error().reason))) {
@@ -268,6 +304,7 @@ class RequestCompleter {
       plan->comparison.differences = earlier.comparison.differences;
       plan->why = earlier.why;
       plan->values = {{"id", earlier.id}};
+      if (!earlier.remedy.empty()) plan->values["remedy"] = earlier.remedy;
     }
     if (earlier.is_same())
       entry["on_ledger"] = true;
@@ -276,6 +313,15 @@ class RequestCompleter {
     else
       entry["refusal"] = refusal_to_json(outcome.error());
     return entry;
+  }
+
+  /// Returns true for a refused cert.record that the rules would accept as a correction.
+  bool needs_correction_cause(const v1::Event& event) {
+    v1::CertificateRecordPrinted recording;
+    if (!request_.dry_run_key || !event.other().UnpackTo(&recording) || apply(event, *request_.dry_run_key, true))
+      return false;
+    recording.set_correction_cause("A");
+    return apply(make_event(recording), *request_.dry_run_key, true).has_value();
   }
 
   /// Returns a record after the events that the dry run has applied so far.
@@ -353,7 +399,7 @@ class RequestCompleter {
   }
 
   /// Returns the event to sign, and writes the keys for confidential values into `entry`. Fails like encrypt_prices().
-  Result<v1::Event> encrypt(const v1::Event& completed, json::object& entry) {
+  Result<v1::Event> encrypt(const v1::Event& completed, const json::object& typed, json::object& entry) {
     TRY_ASSIGN(const EventContent content, open_event(completed));
     const EventKind& kind = *content.kind;
     if (kind.price_fields.empty()) return completed;
@@ -362,13 +408,18 @@ class RequestCompleter {
     entry["plaintext"] = std::move(plaintext);
 
     const StateView state([this](std::string_view key) { return record_for_encryption(key); });
-    Result<Encrypted> encrypted = encrypt_prices(
-        {state, now_, context_.status.chain_id, party_, opener_for(required_record_key(content))}, completed);
+    Result<Encrypted> encrypted = [&]() -> Result<Encrypted> {
+      TRY(check_filled_importer(state, completed, typed));
+      if (context_.proven_state != nullptr)
+        TRY(check_filled_price(state, completed, typed, opener_for(required_record_key(content))));
+      return encrypt_prices({state, now_, context_.status.chain_id, party_, opener_for(required_record_key(content))},
+                            completed);
+    }();
     if (!encrypted) {
       entry["event"] = event_to_json(event_without_prices(content));
       return fail(encrypted.error().reason, typed_path(kind, encrypted.error().field), encrypted.error().message);
     }
-    entry["event"] = event_to_json(encrypted->event);
+    entry["event"] = with_cleared_fields(event_to_json(encrypted->event), typed);
     if (!encrypted->dropped_field.empty()) entry["dropped"] = typed_path(kind, encrypted->dropped_field);
     if (!encrypted->seed.empty()) {
       entry["seed"] = to_hex(encrypted->seed);
@@ -420,6 +471,7 @@ class RequestCompleter {
   std::map<std::string, std::optional<Usual>> usual_;
   Usual usual_in_request_;
   RecordedLines recorded_;
+  CorrectedLines corrected_;
   const StateView pending_{[this](std::string_view key) { return pending_record(key); }};
   const StateView revealed_{[this](std::string_view key) { return shown(pending_, key); }};
   v1::KeyRecord signer_;

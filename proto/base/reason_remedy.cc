@@ -138,10 +138,10 @@ std::string_view reason_remedy(Reason reason) {
     case Reason::NOT_EXPIRED:
       return "Wait until the day after the expiry date.";
     case Reason::CORRECTION_NOT_ALLOWED:
-      return "The importing office must refuse the goods and return them instead.";
+      return "Check which corrections the record allows now (`kimberlite correct NUMBER`).";
     case Reason::CORRECTION_TOO_LARGE:
-      return "Only small clerical errors can be corrected. For a larger difference, the importing office must refuse "
-             "the goods.";
+      return "This event corrects only small clerical errors. From rules version 5, change the certificate's details "
+             "instead. Before that, the importing office must refuse the goods.";
     case Reason::REPLACEMENT_DIFFERS:
       return "Use the same weight, value and importer as on the lost certificate.";
     case Reason::NOT_CHAIR:

@@ -418,7 +418,8 @@ std::string_view describe_default(const FieldDescriptor& field) {
   switch (field_option(field).default_()) {
     case v1::FieldOption::AS_DECLARED:
       return field_option(field).form() == v1::FieldOption::DIGEST ||
-                     field_option(field).form() == v1::FieldOption::TECHNICAL_NUMBER
+                     field_option(field).form() == v1::FieldOption::TECHNICAL_NUMBER ||
+                     field.containing_type()->field(0)->name() == "id"
                  ? "as recorded on the ledger"
                  : "as on the certificate";
     case v1::FieldOption::AS_RECEIVED:

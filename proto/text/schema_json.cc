@@ -143,6 +143,7 @@ json::object schema_to_json() {
     if (!later.empty()) event["later_signed_by"] = std::move(later);
     if (option.confidential_only()) event["confidential_only"] = true;
     if (option.irreversible()) event["irreversible"] = true;
+    if (option.reversible_since() != 0) event["reversible_since"] = option.reversible_since();
     if (kind.encrypted_value_field != nullptr) event["encrypted_value"] = true;
     if (!option.decides().empty()) event["decides"] = option.decides();
     if (!option.on().empty()) event["on"] = option.on();

@@ -17,8 +17,8 @@ namespace kimberlite {
 ///   not set are omitted. "default" describes the value that is filled in before signing. A field with "computed"
 ///   is listed so that clients can decode it, and must not be offered as an input.
 ///
-/// An event that no later event can undo has "irreversible". A field in which the rules refuse a participant that is
-/// not connected has "needs_connected".
+/// An event that no later event can undo has "irreversible", which ends with the rules version "reversible_since". A
+/// field in which the rules refuse a participant that is not connected has "needs_connected".
 ///
 /// Events and fields that only a network with confidential values accepts have "confidential_only". On such a network,
 /// a field with "price" must be empty, and an event with "encrypted_value" carries the amount in that field.

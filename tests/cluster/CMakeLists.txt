@@ -67,6 +67,8 @@ set_tests_properties(confidential_examples PROPERTIES LABELS cluster TIMEOUT 300
 add_test(NAME confidential_import
   COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/submitting/confidential_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(confidential_import PROPERTIES LABELS cluster TIMEOUT 300)
+add_test(NAME corrections COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/submitting/corrections_test" "${CMAKE_BINARY_DIR}")
+set_tests_properties(corrections PROPERTIES LABELS cluster TIMEOUT 300)
 add_test(NAME company_names COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/submitting/company_names_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(company_names PROPERTIES LABELS cluster TIMEOUT 300)
 add_test(NAME document_commands COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/documents/commands_test" "${CMAKE_BINARY_DIR}")

@@ -220,7 +220,7 @@ def check_tables() -> None:
         call(path, "?limit=1000")
         missing = set(table["columns"].split()) - {one["name"] for one in operations["get", path]["parameters"]}
         found.extend(f"{path} has no parameter {column}" for column in missing)
-    for name in ("trace", "shares", "mining_trace", "custody_links"):
+    for name in ("trace", "shares", "mining_trace", "custody_links", "custody_corrections"):
         call("/v1/" + name, f"?number={NUMBER}")
     call("/v1/search", f"?text={NUMBER}")
     for name in ("refusals", "refusals_a24", "refusals_odd"):
@@ -247,6 +247,9 @@ def check_signing() -> None:
     call("/v1/envelopes", body={"envelopes": [base64.b64encode(one).decode() for one in signed]})
     call("/v1/document/{document}", "BW-" + digest)
     complete([{"action": "motion.open", "id": "M-1", "event": {"action": "measure.lift", "id": "M-0"}}])
+    correction = {"action": "correct.certificate", "number": NUMBER, "parcels": 7, "cause": "miscounted"}
+    (entry,) = complete([correction], **{"try": True})
+    assert ("correction" in entry) == (status["rules"] >= 5), entry
 
 
 def check_registers() -> None:

@@ -8,14 +8,45 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/http_values.h"
 #include "node/guidance/actions.h"
+#include "node/guidance/corrections/offers.h"
+#include "node/guidance/corrections/review.h"
 #include "node/guidance/next_block.h"
+#include "node/guidance/rules_view.h"
+#include "node/guidance/state_view.h"
 #include "node/ledger/state_key.h"
 #include "node/tables/query.h"
 #include "proto/base/encoding.h"
+#include "proto/confidential/prices.h"
 
 namespace kimberlite::api {
+namespace {
 
 namespace json = boost::json;
+
+/// Adds "correction" for a correction's own record, and "corrections" for a record that can be corrected. `key` is
+/// empty if the request names none that is on the ledger.
+void add_corrections(const guidance::CorrectionReader& reader, const ledger::BlockInfo& block,
+                     const std::string& record, const v1::KeyRecord& key, json::object& response) {
+  const auto review = [&](const v1::CorrectionRecord& correction) {
+    json::object entry = guidance::review_to_json(correction);
+    entry["can_sign"] = guidance::can_answer(reader.state, block, key, "correct.sign", correction);
+    entry["can_reject"] = guidance::can_answer(reader.state, block, key, "correct.reject", correction);
+    return entry;
+  };
+  if (const std::string kind = ledger::key_of<v1::CorrectionRecord>(); record.starts_with(kind))
+    if (const auto correction = reader.find(record.substr(kind.size()))) response["correction"] = review(*correction);
+  auto history = reader.history_of(record);
+  if (!history) return;
+  json::array pending;
+  for (const v1::CorrectionRecord& correction : std::exchange(history->pending, {}))
+    pending.push_back(review(correction));
+  json::object corrections = guidance::offers_to_json(guidance::correction_offers(reader, block, record, {key}));
+  for (auto& [name, value] : guidance::corrections_to_json(*history)) corrections[name] = std::move(value);
+  corrections["pending"] = std::move(pending);
+  response["corrections"] = std::move(corrections);
+}
+
+}  // namespace
 
 ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request) {
   const auto query = tables::parse_query(request.target);
@@ -33,7 +64,7 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   std::optional<std::string> value;
   const auto check_access = [&](const access::Reader& identity) -> Result<void> {
     if (!hex.empty()) TRY(access::may_dry_run(identity, hex));
-    TRY_ASSIGN(auto shown, access::redacted_record(identity, record, snapshot->get(record)));
+    TRY_ASSIGN(auto shown, access::redacted_record(identity, record, snapshot->get(record), &*snapshot));
     value = std::move(shown);
     return {};
   };
@@ -48,11 +79,12 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   if (!hex.empty() && !key)
     return error_response({Reason::BAD_REQUEST, "key", "expected a public key of 64 hex digits"});
 
+  const bool has_corrections = guidance::is_in_force(*snapshot, RulesFeature::kCorrections);
   json::array next;
   v1::CertificateRecord certificate;
   if (record.starts_with(ledger::key_of<v1::CertificateRecord>()) && certificate.ParseFromString(*value))
     for (const guidance::DueStep& step :
-         guidance::next_steps(certificate, guidance::unconnected_sides(*snapshot, certificate)))
+         guidance::next_steps(certificate, guidance::unconnected_sides(*snapshot, certificate), has_corrections))
       next.push_back(json::object{{"event", step.event->name}, {"participant", step.party}, {"duty", step.duty}});
   ValueOpener open;
   if (certificate.has_declared_value() && access::may_open_values(*reader, certificate)) open = node_opener(backend);
@@ -67,7 +99,18 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
                                      {"values", std::move(action.values)},
                                      {"missing", json::array(action.missing.begin(), action.missing.end())},
                                      {"decided", action.is_decided}});
-  const json::object response{{"record", record}, {"next", std::move(next)}, {"actions", std::move(actions)}};
+  json::object response{{"record", record}, {"next", std::move(next)}, {"actions", std::move(actions)}};
+  if (has_corrections) {
+    const guidance::StateView visible([&](std::string_view name) {
+      return access::redacted_record(*reader, name, snapshot->get(name), &*snapshot).value_or(std::nullopt);
+    });
+    // A trader opens only the present values of its certificates.
+    const auto may_open = [&](const auto&) { return access::may_open_values(*reader); };
+    const RevealedState shown(visible, node_opener(backend), may_open, may_open);
+    v1::KeyRecord signer;
+    if (key) signer.ParseFromString(snapshot->get(ledger::signing_key_key(key->view())).value_or(""));
+    add_corrections({*snapshot, shown, ledger::ledger_time(*snapshot, place.time_ms)}, place, record, signer, response);
+  }
   return ApiResponse{200, "application/json", kCacheRevalidate, false, json::serialize(response) + "\n"};
 }
 

@@ -61,7 +61,7 @@ guidance::CompletionContext completion_context(const HttpBackend& backend, const
     });
   };
   context.redact_record = [&](std::string_view key, std::optional<std::string> value) {
-    return access::redacted_record(reader, key, std::move(value)).value_or(std::nullopt);
+    return access::redacted_record(reader, key, std::move(value), &snapshot).value_or(std::nullopt);
   };
   context.redact_refusal = [&](const StateReader& state, const OpenedEnvelope& envelope, ledger::Refusal refusal) {
     return access::redacted_refusal(state, snapshot.tip().block_time_ms, envelope, std::move(refusal));

@@ -5,26 +5,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "node/guidance/state_view.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/voting_set.h"
 
 namespace kimberlite::guidance {
-namespace {
-
-class StateAfterChanges final : public StateReader {
- public:
-  StateAfterChanges(const StateReader& state, const StateChanges& changes) : state_(state), changes_(changes) {}
-  [[nodiscard]] std::optional<std::string> get(std::string_view key) const override {
-    const auto change = changes_.find(key);
-    return change == changes_.end() ? state_.get(key) : change->second;
-  }
-
- private:
-  const StateReader& state_;
-  const StateChanges& changes_;
-};
-
-}  // namespace
 
 ValidatorSet with_replaced_key(const ValidatorSet& validators, const Validator& replacement) {
   std::vector<Validator> all = validators.all();
@@ -40,7 +25,7 @@ std::optional<ValidatorChange> validator_change_by(const StateReader& state, Tim
   // node's status may be out of date.
   const auto applied = ledger::apply_envelope(state, {.time_ms = ledger_time, .epoch = before.epoch}, envelope);
   if (!applied) return std::nullopt;
-  const ledger::VotingSet after = ledger::voting_set(StateAfterChanges(state, applied->changes));
+  const ledger::VotingSet after = ledger::voting_set(state_with(state, applied->changes));
   ValidatorChange change{.before = before.validators, .after = after.validators};
   for (const ledger::Candidate& candidate : after.candidates)
     if (std::ranges::find(before.candidates, candidate) == before.candidates.end())

@@ -52,16 +52,22 @@ TEST(Placeholders, PassTheSchemasFormatChecks) {
   }
 }
 
-TEST(Actions, CoverEveryEventAllowedInAState) {
+/// Returns true for the events that corrections_test.cc covers under a rules version with corrections.
+bool is_offered_as_correction(const std::string& name, std::uint32_t rules) {
+  return name.starts_with("correct.") ||
+         (has_feature(rules, RulesFeature::kCorrections) && (name == "cert.correct" || name == "receipt.withdraw"));
+}
+
+void expect_every_allowed_event(std::uint32_t rules) {
   std::map<int, std::set<std::string, std::less<>>> wanted;
   for (const EventKind& kind : event_kinds()) {
     // These events need a side that is not connected. recorded_certificates_test.cc covers them.
     if (kind.type->file()->name().ends_with("/recording.proto")) continue;
     for (const int state : kind.option->from()) wanted[state].emplace(kind.name);
   }
-  for (const v1::CertificateState state : all_states(newest_supported_rules_version())) {
+  for (const v1::CertificateState state : all_states(rules)) {
     SCOPED_TRACE(v1::CertificateState_Name(state));
-    World world(small_genesis(newest_supported_rules_version()));
+    World world(small_genesis(rules));
     const std::string number = certificate_in(world, state);
     const v1::CertificateRecord certificate = world.state().certificate(number);
     // Check before and after the expiry date, because cert.ship and cert.expire exclude each other.
@@ -80,9 +86,14 @@ TEST(Actions, CoverEveryEventAllowedInAState) {
       // These three events apply only if the importer confirmed without an office, which is not the case here.
       const bool unchecked = state == v1::CERTIFICATE_STATE_CONFIRMED || state == v1::CERTIFICATE_STATE_CONFIRMED_SHORT;
       if (unchecked && (name == "receipt.confirm" || name == "receipt.hold" || name == "receipt.acknowledge")) continue;
-      EXPECT_THAT(found, Contains(name));
+      EXPECT_NE(found.contains(name), is_offered_as_correction(name, rules)) << name;
     }
   }
+}
+
+TEST(Actions, CoverEveryEventAllowedInAState) {
+  expect_every_allowed_event(4);
+  expect_every_allowed_event(newest_supported_rules_version());
 }
 
 TEST(Actions, LetATraderCorrectAReceiptUntilAnOfficeConfirmsIt) {

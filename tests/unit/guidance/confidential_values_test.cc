@@ -14,6 +14,7 @@
 #include "proto/messages/strict.h"
 #include "proto/text/event_json.h"
 #include "tests/unit/rules_4/partial_world.h"
+#include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/confidential.h"
 
 namespace kimberlite::guidance::confidential_values {
@@ -72,6 +73,31 @@ class ConfidentialCompletion : public testing::Test {
   World world_ = ledger::partial_world(make_confidential);
   const Keyring keyring_ = keyring_of({"IN"}, world_chain_id());
 };
+
+TEST_F(ConfidentialCompletion, ARowNamesItsRemedyAndIsNotDoneWhileItsCorrectionIsPending) {
+  const auto row_by = [&](const char* party, const json::object& event) {
+    const json::object body{{"key", office_key(party).public_key().hex()},
+                            {"day", format_date(world_.today())},
+                            {"try", true},
+                            {"events", json::array{event}},
+                            {"rows", json::parse("[{}]")}};
+    CompletionContext context{.state = world_.state(), .status = WorldStatus{world_.now()}, .genesis_time = {}};
+    context.open = keyring_.opener();
+    return complete_events(context, parse_completion_request(json::serialize(body)).value()).value().at("events").at(0);
+  };
+  accept(world_, office_key("IN"), ledger::confirm_alone(kNumber, "IN"));
+  EXPECT_EQ(row_by("IN", receipt({{"carats", "9.00"}})).at_pointer("/plan/values/remedy"), "correct.receipt");
+  const json::object change{
+      {"action", "correct.certificate"}, {"number", kNumber}, {"usd", "900000.00"}, {"cause", "typing error"}};
+  EXPECT_EQ(row_by("BW", change).at_pointer("/plan/why"), "needs_signatures");
+  accept(world_, office_key("BW"), amend_certificate(world_, kNumber, {{"usd", "900000.00"}}));
+  EXPECT_EQ(row_by("BW", change).at_pointer("/plan/why"), "pending");
+  accept(world_, office_key("IN"), sign_correction(latest_correction(world_, kNumber)));
+  EXPECT_EQ(row_by("BW", change).at("on_ledger"), true);
+  json::object other = change;
+  other["usd"] = "800000.00";
+  EXPECT_EQ(row_by("BW", other).at_pointer("/plan/why"), "needs_signatures");
+}
 
 TEST_F(ConfidentialCompletion, RepeatsTheDeclaredValueInAReceipt) {
   const json::object result = entry(office_key("IN"), receipt());
@@ -224,6 +250,20 @@ TEST_F(ConfidentialCompletion, PlansTheRowsOfARegisterInOrder) {
                                            text_at(record, "carats") + R"("}]})"));
   EXPECT_EQ(second.at("refusal").at("field"), "declared_carats");
   EXPECT_FALSE(second.at("event").as_object().contains("usd"));
+}
+
+TEST_F(ConfidentialCompletion, ReviewsACorrectionWithOnlyThePricesThatTheSenderOpens) {
+  const json::object event{{"action", "correct.certificate"}, {"number", kNumber}, {"usd", "5"}, {"cause", "typo"}};
+  EXPECT_EQ(json_text(entry(office_key("BW"), event).at("correction").at("changes")), "usd 1000000.00 5.00");
+  EXPECT_EQ(json_text(entry(office_key("BW"), event, false).at("correction").at("changes")), "usd confidential 5.00");
+}
+
+TEST_F(ConfidentialCompletion, KeepsAClearedDetailWhenItsResultIsCompletedAgain) {
+  const json::object first =
+      entry(office_key("BW"),
+            {{"action", "correct.certificate"}, {"number", kNumber}, {"importer_trader", ""}, {"cause", "typo"}});
+  EXPECT_EQ(first.at("correction").at("changes").at(0).at("field"), "importer_trader");
+  EXPECT_EQ(entry(office_key("BW"), first.at("event").as_object()).at("bytes"), first.at("bytes"));
 }
 
 TEST_F(ConfidentialCompletion, ComparesARowsPriceOnlyForAReaderWhoCanOpenIt) {

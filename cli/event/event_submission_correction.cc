@@ -1,0 +1,124 @@
+// The part of EventSubmission that chooses the key for a correction, reviews it, and finds out whether it took effect.
+#include <algorithm>
+#include <utility>
+
+#include "cli/event/corrections/correction_keys.h"
+#include "cli/event/corrections/correction_text.h"
+#include "cli/event/event_submission.h"
+#include "cli/nodes/proven_records.h"
+#include "node/guidance/completion.h"
+#include "node/guidance/completion_request.h"
+#include "node/guidance/corrections/changes.h"
+#include "node/guidance/corrections/defaults.h"
+#include "node/guidance/corrections/filled_price.h"
+#include "node/guidance/corrections/review.h"
+#include "node/guidance/state_view.h"
+#include "node/guidance/verdicts/certificate_ids.h"
+#include "node/ledger/transaction.h"
+#include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
+
+namespace kimberlite::cli {
+
+bool EventSubmission::is_correction() const {
+  return has_feature(rules_version_, RulesFeature::kCorrections) && guidance::involves_correction(event_);
+}
+
+Result<void> EventSubmission::prepare_correction(const EventArguments& arguments, v1::Event& event,
+                                                 std::string& party) {
+  if (!guidance::is_correct_event(event_name(event))) return {};
+  if (!status_ && party.empty())
+    return fail(Reason::BAD_REQUEST, "--as",
+                "no node responded, so the signing party cannot be looked up. Name it with --as.");
+  if (!status_) return {};
+  if (!has_feature(rules_version_, RulesFeature::kCorrections))
+    return fail(Reason::NOT_YET_IN_FORCE, std::string(event_name(event)), remedies_without_corrections(rules_version_));
+  const auto prepare = [&](const StateReader& state) -> Result<void> {
+    // A motion contains the finished event, and any participant signs for it.
+    if (!authorizing_motion(open_event(event).value()).empty()) {
+      if (party.empty()) return fail(Reason::BAD_REQUEST, "--as", "no signing party was given. Name it with --as.");
+      event = guidance::complete(state, ledger_time_, {}, event, {}).event;
+      return {};
+    }
+    const CorrectionKeys keys{state, guidance::LedgerStatus(*status_).block, wallet_,
+                              arguments.raw.empty() ? arguments.party : party, arguments.holder};
+    TRY_ASSIGN(const v1::KeyRecord key, keys.choose(guidance::resolve_numbers_in(state, event, party).event));
+    party = key.party();
+    TRY_ASSIGN(correction_signer_,
+               key.holder().empty() ? wallet_.top_level_key(party) : wallet_.office(party, key.holder()));
+    return {};
+  };
+  TRY_ASSIGN(auto prepared, current_state().read(prepare));
+  if (!prepared && prepared.error().reason == Reason::NOT_FOUND) TRY(submitter_.check_records_current());
+  return prepared;
+}
+
+EventSubmission::FoundCorrection EventSubmission::find_correction(const StateReader& state,
+                                                                  const CorrectionQuery& find) {
+  if (!values_) return find({state, state, ledger_time_});
+  return find({state, values_->revealed(state), ledger_time_});
+}
+
+Result<void> EventSubmission::check_correction(const v1::Event& event, const boost::json::object& typed) {
+  if (!status_ || !guidance::involves_correction(event)) return {};
+  v1::KeyRecord signer;
+  signer.set_party(party_);
+  signer.set_public_key(signing_key_);
+  const auto repeated = [&](const StateReader& state) {
+    return find_correction(state, [&](const auto& reader) { return reader.repeated_by(event, signer, typed); });
+  };
+  // The node also states the rules version, so the checks against proofs must not depend on it.
+  if (has_feature(rules_version_, RulesFeature::kCorrections)) TRY_ASSIGN(correction_, current_state().read(repeated));
+  repeats_correction_ = correction_ && save_.empty();
+  if (!values_) return {};
+  RemoteState proven([&](const std::string& key) -> Result<std::optional<std::string>> {
+    TRY_ASSIGN(auto record, fetch_proven_record(config_, genesis_, context_.timeout_ms(), key));
+    return std::move(record.value);
+  });
+  const auto check = [&](const StateReader& state) -> Result<void> {
+    TRY(guidance::check_filled_importer(state, event, typed));
+    return guidance::check_filled_price(state, event, typed, values_->opener());
+  };
+  TRY_ASSIGN(auto checked, proven.read(check));
+  return checked;
+}
+
+void EventSubmission::review_correction(const SignedBytes& envelope) {
+  if (!status_ || !is_correction()) return;
+  const auto opened = open_envelope(envelope.bytes, genesis_.chain_id);
+  if (!opened) return;
+  const auto forecast = current_state().read([&](const StateReader& state) -> FoundCorrection {
+    const auto applied = ledger::apply_envelope(state, guidance::LedgerStatus(*status_).block, **opened);
+    if (!applied) return std::nullopt;
+    return find_correction(guidance::state_with(state, applied->changes),
+                           [&](const auto& reader) { return reader.result_of(event_, envelope.id.view()); });
+  });
+  if (!forecast) warn("the changes of this correction cannot be shown: " + forecast.error().to_string());
+  correction_ = forecast.value_or(std::nullopt);
+  if (!correction_ || context_.options.json) return;
+  print_correction(context_.err, *correction_);
+  context_.err << correction_forecast(*correction_) << '\n';
+}
+
+void EventSubmission::read_correction(const Result<Verdict>& verdict) {
+  if (!verdict || verdict->refusal || !is_correction()) return;
+  const auto stored = current_state().read([&](const StateReader& state) {
+    return find_correction(state, [&](const auto& reader) { return reader.result_of(event_, verdict->id.view()); });
+  });
+  correction_ = stored.value_or(std::nullopt);
+}
+
+bool EventSubmission::was_undone(const Digest& envelope_id) {
+  if (number_.empty() || !has_feature(rules_version_, RulesFeature::kCorrections)) return false;
+  const auto undoes = [&](const v1::CorrectionRecord& correction) {
+    return std::ranges::count(correction.undone(), envelope_id.view(), &v1::HistoryLine::envelope_id) > 0;
+  };
+  const auto search = [&](const StateReader& state) {
+    const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(number_);
+    return certificate &&
+           std::ranges::any_of(guidance::applied_corrections(state, certificate->last_correction()), undoes);
+  };
+  return current_state().read(search).value_or(false);
+}
+
+}  // namespace kimberlite::cli
