@@ -18,8 +18,8 @@ void RecordedCounts::add(const v1::CertificateRecord& record) {
   if (record.presented_twice()) ++presented_twice;
 }
 
-void UncheckedEntryCounter::add(const v1::CertificateRecord& record) {
-  for (const ledger::BookedValue& value : ledger::booked_values(record))
+void UncheckedEntryCounter::add(const std::vector<ledger::BookedValue>& values) {
+  for (const ledger::BookedValue& value : values)
     for (const std::string* quarter : {&value.quarter, &value.reversed_quarter})
       if (value.is_unchecked && !quarter->empty())
         ++by_total_[ledger::total_id(value.participant, value.flow, *quarter)];

@@ -6,12 +6,16 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 namespace kimberlite {
 namespace v1 {
 class CertificateRecord;
 class TotalRecord;
 }  // namespace v1
+namespace ledger {
+struct BookedValue;
+}
 
 namespace cli {
 
@@ -29,7 +33,8 @@ struct RecordedCounts {
 /// Counts the values in proven totals that no second government could open. It takes the records in any order.
 class UncheckedEntryCounter {
  public:
-  void add(const v1::CertificateRecord& record);
+  /// Adds the ledger::booked_values() of a certificate or a correction.
+  void add(const std::vector<ledger::BookedValue>& values);
   void add(const v1::TotalRecord& total);
   [[nodiscard]] std::uint64_t count() const;
 

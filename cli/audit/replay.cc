@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <memory>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/rules.h"
+#include "node/ledger/values/booked_values.h"
 #include "proto/base/assert.h"
 #include "proto/messages/schema.h"
 
@@ -15,6 +17,7 @@ namespace {
 
 constexpr std::string_view kCertificatePrefix = "certificate/";
 constexpr std::string_view kProvenTotalPrefix = "proven-total/";
+constexpr std::string_view kAuditedCorrectionPrefix = "correction/";
 constexpr std::string_view kEncryptedTotalPrefix = "total/";
 /// Number of records per commit when loading a resume file.
 constexpr std::size_t kLoadBatchRecords = 4'096;
@@ -273,13 +276,16 @@ CertificateCounts Replay::certificates() const {
     if (v1::TotalRecord total;
         key.starts_with(kEncryptedTotalPrefix) && total.ParseFromArray(value.data(), static_cast<int>(value.size())))
       unchecked.add(total);
+    if (v1::CorrectionRecord correction; key.starts_with(kAuditedCorrectionPrefix) &&
+                                         correction.ParseFromArray(value.data(), static_cast<int>(value.size())))
+      unchecked.add(ledger::booked_values(correction));
     if (!key.starts_with(kCertificatePrefix)) return;
     v1::CertificateRecord record;
     KIMBERLITE_ASSERT(record.ParseFromArray(value.data(), static_cast<int>(value.size())),
                       "every record that the ledger rules write can be parsed");
     ++by_state[record.state()];
     counts.recorded.add(record);
-    unchecked.add(record);
+    unchecked.add(ledger::booked_values(record));
   });
   counts.proven.unchecked_entries = unchecked.count();
   for (const auto& [state, count] : by_state)

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "kimberlite/v1/confidential.pb.h"
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
@@ -21,7 +22,7 @@ struct ExportedValue {
   std::optional<OpenedValue> opened;  ///< nullopt if no seed in the export opens the value
 };
 
-/// A certificate as its proof shows it.
+/// A certificate as its proof shows it, or as it was before a proven correction. The latter has only earlier values.
 struct ExportedCertificate {
   v1::CertificateRecord record;
   Height height;  ///< the block at which the record is proven
@@ -29,9 +30,12 @@ struct ExportedCertificate {
   std::vector<ExportedValue> values;
 };
 
+/// Returns the values that a correction removed from its certificate, or sealed again for another importer.
+std::vector<const v1::ConfidentialValue*> replaced_values(const v1::CorrectionRecord& correction);
+
 /// Verifies each proof, and opens the certificates' values with the seeds. Fails with the errors of
-/// verify_state_proof(), or with PROOF_INVALID if the export is empty, a proof is not of an existing certificate, a
-/// certificate appears twice, or a seed opens none of the values.
+/// verify_state_proof(), or with PROOF_INVALID if the export is empty, a proof is not of a certificate or an applied
+/// correction, a record appears twice, or a seed opens none of the values.
 Result<std::vector<ExportedCertificate>> verify_value_export(const v1::ValueExport& content,
                                                              const GenesisDocument& genesis);
 

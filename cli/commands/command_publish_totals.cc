@@ -64,10 +64,11 @@ Result<guidance::TradeDraft> draft_quarter(const Context& context, const ClientC
     return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
   });
   TRY_ASSIGN(auto draft, remote.read([&](const StateReader& state) {
-    return guidance::draft_trade_report({state, TimeMs{status.ledger_time_ms()}, arguments.party, arguments.period,
-                                         tables::quarter_figures(trade, "export"),
-                                         tables::quarter_figures(trade, "import"), arguments.discloses, open,
-                                         for_each_certificate, tables::outdated_flows(filed)});
+    return guidance::draft_trade_report(
+        {state, TimeMs{status.ledger_time_ms()}, arguments.party, arguments.period,
+         tables::quarter_figures(trade, "export"), tables::quarter_figures(trade, "import"), arguments.discloses, open,
+         for_each_certificate, tables::outdated_flows(filed),
+         [&](const v1::CorrectionRecord& correction) { values.fetch_seeds(correction); }});
   }));
   return draft;
 }

@@ -24,6 +24,7 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/state_key.h"
 #include "cli/terminal/table.h"
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/state_key.h"
 #include "node/tables/csv.h"
@@ -49,6 +50,10 @@ struct ValueExportArguments {
   std::string out;
 
   [[nodiscard]] bool has_filter() const { return all || !partner.empty() || !from.empty() || !to.empty(); }
+  /// An export for one partner must not reveal the price of a redirected shipment's other deal.
+  [[nodiscard]] bool is_with_partner(const v1::CertificateRecord& record) const {
+    return partner.empty() || record.exporter() == partner || record.importer() == partner;
+  }
 };
 
 /// An export while it is collected.
@@ -56,7 +61,8 @@ struct CollectedValues {
   std::map<std::string, std::string> seeds;  ///< by commitment
   std::vector<std::string> proofs;
   std::size_t proof_bytes = 0;
-  std::vector<std::string> incomplete;  ///< the certificates with a value that the reader should open, but cannot
+  std::set<std::string> numbers;     ///< the certificates with a value in the export
+  std::set<std::string> incomplete;  ///< the certificates with a value that the reader should open, but cannot
 };
 
 Result<std::int32_t> day_option(const std::string& option, const std::string& text, std::int32_t otherwise) {
@@ -66,7 +72,7 @@ Result<std::int32_t> day_option(const std::string& option, const std::string& te
   return *day;
 }
 
-/// Returns the ids of the certificates that pass the filters and have a value that is meant for the reader.
+/// Returns the ids of the certificates that pass the filters and may have a value that is meant for the reader.
 Result<std::set<std::string>> filtered_certificates(const Context& context, const ClientConfig& config,
                                                     const ValueExportArguments& arguments, ValueReader& reader) {
   TRY_ASSIGN(const auto first, day_option("--from", arguments.from, std::numeric_limits<std::int32_t>::min()));
@@ -78,8 +84,7 @@ Result<std::set<std::string>> filtered_certificates(const Context& context, cons
   std::set<std::string> ids;
   const auto passes_filters = [&](const std::string& bytes, v1::CertificateRecord& record) {
     return record.ParseFromString(bytes) && record.issue_day() >= first && record.issue_day() <= last &&
-           (arguments.partner.empty() || record.exporter() == arguments.partner ||
-            record.importer() == arguments.partner);
+           (arguments.is_with_partner(record) || std::ranges::count(record.former_importers(), arguments.partner) > 0);
   };
   const auto preview = [&](const std::string& bytes) {
     if (v1::CertificateRecord record; passes_filters(bytes, record)) reader.prefetch_seeds(record);
@@ -89,6 +94,7 @@ Result<std::set<std::string>> filtered_certificates(const Context& context, cons
     if (!passes_filters(bytes, record)) return true;
     for (const v1::ConfidentialValue* value : values_of(record))
       if (reader.access_to(record, *value) != ValueAccess::kConfidential) ids.insert(record.number());
+    if (!record.former_importers().empty()) ids.insert(record.number());
     return ids.size() <= kValueExportEntriesMax;
   };
   TRY(for_each_record(config, context.timeout_ms(), ledger::key_of<v1::CertificateRecord>(), visit, preview));
@@ -120,16 +126,14 @@ std::unexpected<Error> export_too_large() {
                            " values. Export shorter periods with --from and --to."));
 }
 
-/// Adds a certificate's proof and the seeds of its values, unless none of them opens. Fails if the reader has no right
-/// to them.
-Result<void> collect_certificate(const std::string& id, ProvenRecord proven, ValueReader& reader,
-                                 CollectedValues& collected) {
-  v1::CertificateRecord record;
-  if (!proven.value || !record.ParseFromString(*proven.value))
-    return fail(Reason::UNAVAILABLE, id, "the node cannot prove this certificate yet. Run the command again.");
+/// Adds the proof of a certificate or a correction, and the seeds of `values`, unless none of them opens. `id` is that
+/// of the certificate.
+template <typename Record>
+Result<void> collect_record(const std::string& id, const Record& record,
+                            const std::vector<const v1::ConfidentialValue*>& values, std::string proof,
+                            ValueReader& reader, CollectedValues& collected) {
   bool opens_any = false;
-  bool lacks_any = false;
-  for (const v1::ConfidentialValue* value : values_of(record)) {
+  for (const v1::ConfidentialValue* value : values) {
     const ValueAccess access = reader.access_to(record, *value);
     if (access == ValueAccess::kNodeUnavailable)
       return fail(Reason::UNAVAILABLE, id,
@@ -138,18 +142,36 @@ Result<void> collect_certificate(const std::string& id, ProvenRecord proven, Val
     const auto opened = access == ValueAccess::kOpens ? reader.opener()(*value) : std::nullopt;
     if (opened) collected.seeds.emplace(value->commitment(), opened->seed);
     opens_any = opens_any || opened.has_value();
-    lacks_any = lacks_any || access == ValueAccess::kDoesNotOpen;
+    if (access == ValueAccess::kDoesNotOpen) collected.incomplete.insert(id);
   }
-  if (!opens_any && !lacks_any)
-    return fail(Reason::BAD_REQUEST, id,
-                "the values of this certificate are confidential, and are not encrypted to you. Ask its exporter or "
-                "its importer for an export.");
-  if (lacks_any) collected.incomplete.push_back(id);
   if (!opens_any) return {};
-  collected.proof_bytes += proven.proof.size();
-  collected.proofs.push_back(std::move(proven.proof));
+  collected.numbers.insert(id);
+  collected.proof_bytes += proof.size();
+  collected.proofs.push_back(std::move(proof));
   if (collected.proof_bytes > kValueExportBytesMax || collected.seeds.size() > kValueExportEntriesMax)
     return export_too_large();
+  return {};
+}
+
+/// Adds the values that a certificate's corrections replaced, from the latest correction `id` back to the first.
+Result<void> collect_corrections(const Context& context, const ClientConfig& config, const GenesisDocument& genesis,
+                                 const ValueExportArguments& arguments, std::string id, ValueReader& reader,
+                                 CollectedValues& collected) {
+  for (std::size_t count = 0; !id.empty(); ++count) {
+    if (count == kValueExportEntriesMax) return export_too_large();
+    auto proven = fetch_proven_record(config, genesis, context.timeout_ms(), ledger::key_of<v1::CorrectionRecord>(id));
+    // A trader cannot read the corrections from before the certificate named it.
+    if (!proven && proven.error().reason == Reason::NOT_A_PARTICIPANT) break;
+    TRY(proven);
+    v1::CorrectionRecord correction;
+    if (!proven->value || !correction.ParseFromString(*proven->value) ||
+        correction.state() != v1::CORRECTION_STATE_APPLIED)
+      return fail(Reason::UNAVAILABLE, id, "the node cannot prove this correction yet. Run the command again.");
+    if (arguments.is_with_partner(correction.before().certificate()))
+      TRY(collect_record(correction.about(), correction, replaced_values(correction), std::move(proven->proof), reader,
+                         collected));
+    id = correction.previous();
+  }
   return {};
 }
 
@@ -167,20 +189,34 @@ Result<CollectedValues> collect_values(const Context& context, const ValueExport
   TRY_ASSIGN(auto reader, ValueReader::create(context.options, config, &genesis));
   TRY_ASSIGN(const auto ids, arguments.has_filter() ? filtered_certificates(context, config, arguments, reader)
                                                     : named_certificates(context, config, arguments.numbers));
-  if (ids.empty())
-    return fail(Reason::NOT_FOUND, "values export",
-                "no certificate whose values you can read matches the options. Check them, and --read-as.");
   CollectedValues collected;
   const std::string prefix = ledger::key_of<v1::CertificateRecord>();
   std::vector<std::string> keys;
   for (const std::string& id : ids) keys.push_back(ledger::key_of<v1::CertificateRecord>(id));
   Result<void> added;
-  TRY(fetch_proven_records(
-      config, genesis, context.timeout_ms(), keys, [&](const std::string& key, ProvenRecord proven) {
-        added = collect_certificate(key.substr(prefix.size()), std::move(proven), reader, collected);
-        return added.has_value();
-      }));
+  std::vector<std::string> last_corrections;
+  const auto collect = [&](const std::string& key, ProvenRecord proven) {
+    const std::string id = key.substr(prefix.size());
+    v1::CertificateRecord record;
+    if (!proven.value || !record.ParseFromString(*proven.value))
+      added = fail(Reason::UNAVAILABLE, id, "the node cannot prove this certificate yet. Run the command again.");
+    else if (arguments.is_with_partner(record))
+      added = collect_record(id, record, values_of(record), std::move(proven.proof), reader, collected);
+    if (!record.last_correction().empty()) last_corrections.push_back(record.last_correction());
+    return added.has_value();
+  };
+  if (!keys.empty()) TRY(fetch_proven_records(config, genesis, context.timeout_ms(), keys, collect));
   TRY(added);
+  for (const std::string& id : last_corrections)
+    TRY(collect_corrections(context, config, genesis, arguments, id, reader, collected));
+  for (const std::string& id : ids)
+    if (!arguments.has_filter() && !collected.numbers.contains(id) && !collected.incomplete.contains(id))
+      return fail(Reason::BAD_REQUEST, id,
+                  "the values of this certificate are confidential, and are not encrypted to you. Ask its exporter or "
+                  "its importer for an export.");
+  if (collected.numbers.empty() && collected.incomplete.empty())
+    return fail(Reason::NOT_FOUND, "values export",
+                "no certificate whose values you can read matches the options. Check them, and --read-as.");
   if (collected.proofs.empty())
     return fail(Reason::BAD_REQUEST, "values export",
                 "none of your viewing keys opens these values. Restore the missing keys from a backup, or ask your "
@@ -212,15 +248,15 @@ ExitCode export_values(const Context& context, const ValueExportArguments& argum
   if (!collected) return context.report(collected.error());
   if (const auto written = write_value_export(arguments.out, *collected); !written)
     return context.report(written.error());
-  const std::vector<std::string>& incomplete = collected->incomplete;
+  const std::set<std::string>& incomplete = collected->incomplete;
   if (context.options.json)
     context.out << json::object{{"file", arguments.out},
-                                {"certificates", collected->proofs.size()},
+                                {"certificates", collected->numbers.size()},
                                 {"values", collected->seeds.size()},
                                 {"incomplete", json::array(incomplete.begin(), incomplete.end())}}
                 << '\n';
   else
-    context.out << "Wrote " << counted_values(collected->seeds.size(), collected->proofs.size()) << " to "
+    context.out << "Wrote " << counted_values(collected->seeds.size(), collected->numbers.size()) << " to "
                 << arguments.out
                 << " (mode 0600).\nThe file is not encrypted, so send it over a secure channel. Its recipient runs "
                    "`kimberlite values check`.\n";

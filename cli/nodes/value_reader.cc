@@ -240,8 +240,8 @@ void ValueReader::fetch_seeds(const v1::CorrectionRecord& correction) {
     std::erase_if(wanted, [&](const v1::ConfidentialValue* value) { return open_locally(*value).has_value(); });
     seek_as_sides(copy->certificate(), correction.id(), wanted);
   }
-  // The correction of a dry run is not on the ledger, and a trader can open only the certificate itself.
-  fetch_seeds(correction.before().certificate());
+  // The correction of a dry run is not on the ledger, but the values before it are still the certificate's.
+  if (!reads_as_trader(options_)) fetch_seeds(correction.before().certificate());
 }
 
 void ValueReader::prefetch_seeds(const v1::CertificateRecord& certificate) {

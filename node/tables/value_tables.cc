@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
@@ -37,13 +38,17 @@ std::string_view value_tables_schema() {
          "CREATE TABLE held_viewing_keys (participant TEXT, serial INTEGER, PRIMARY KEY (participant, serial)) "
          "WITHOUT ROWID;"
          "CREATE TABLE viewing_key_serials (participant TEXT PRIMARY KEY, serial INTEGER) WITHOUT ROWID;"
-         "CREATE TABLE certificate_sides (number TEXT PRIMARY KEY, exporter TEXT, importer TEXT) WITHOUT ROWID;"
+         "CREATE TABLE certificate_sides (number TEXT, exporter TEXT, importer TEXT, PRIMARY KEY (number, importer)) "
+         "WITHOUT ROWID;"
          "CREATE TABLE late_bookings (key TEXT, participant TEXT, flow TEXT, booked TEXT, reversed TEXT, "
-         "is_supplement INTEGER, goods TEXT, PRIMARY KEY (key, flow, booked, reversed, is_supplement)) WITHOUT ROWID;"
+         "is_supplement INTEGER, goods TEXT, correction TEXT, is_corrected INTEGER, "
+         "PRIMARY KEY (key, correction, flow, booked, reversed, is_supplement)) WITHOUT ROWID;"
          "CREATE INDEX late_bookings_by_goods ON late_bookings (participant, flow, goods);"
          "CREATE TABLE unchecked_values (key TEXT, entry INTEGER, participant TEXT, flow TEXT, quarter TEXT, "
          "PRIMARY KEY (key, entry)) WITHOUT ROWID;"
-         "CREATE INDEX unchecked_values_by_total ON unchecked_values (participant, flow, quarter);";
+         "CREATE INDEX unchecked_values_by_total ON unchecked_values (participant, flow, quarter);"
+         "CREATE TABLE corrected_supplements (key TEXT, envelope_id TEXT, serial INTEGER, correction TEXT, "
+         "ends INTEGER, PRIMARY KEY (key, envelope_id, serial)) WITHOUT ROWID;";
 }
 
 Result<bool> has_confidential_values(Database& database) {
@@ -69,16 +74,18 @@ Result<void> ValueTables::prepare(Database& database) {
   TRY_ASSIGN(auto find_sides, database.prepare("SELECT exporter, importer FROM certificate_sides WHERE number = ?"));
   TRY_ASSIGN(auto remove_values, database.prepare("DELETE FROM certificates_values WHERE key = ?"));
   TRY_ASSIGN(auto add_value, database.prepare("INSERT INTO certificates_values VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"));
-  TRY_ASSIGN(auto remove_late, database.prepare("DELETE FROM late_bookings WHERE key = ?"));
+  TRY_ASSIGN(auto remove_late, database.prepare("DELETE FROM late_bookings WHERE key = ? AND correction = ?"));
   // The supplements of one quarter share a row.
   TRY_ASSIGN(auto add_late,
-             database.prepare("INSERT OR IGNORE INTO late_bookings VALUES (?, ?, ?, ?, ?, ?, nullif(?, ''))"));
+             database.prepare("INSERT OR IGNORE INTO late_bookings VALUES (?, ?, ?, ?, ?, ?, nullif(?, ''), ?, ?)"));
   TRY_ASSIGN(auto remove_unchecked, database.prepare("DELETE FROM unchecked_values WHERE key = ?"));
   TRY_ASSIGN(auto add_unchecked, database.prepare("INSERT INTO unchecked_values VALUES (?, ?, ?, ?, ?)"));
+  TRY_ASSIGN(auto add_supplement,
+             database.prepare("INSERT OR IGNORE INTO corrected_supplements VALUES (?, ?, ?, ?, ?)"));
   statements_ =
-      Statements{std::move(next_serial),      std::move(add_held_key), std::move(add_sides),   std::move(find_sides),
-                 std::move(remove_values),    std::move(add_value),    std::move(remove_late), std::move(add_late),
-                 std::move(remove_unchecked), std::move(add_unchecked)};
+      Statements{std::move(next_serial),      std::move(add_held_key),  std::move(add_sides),     std::move(find_sides),
+                 std::move(remove_values),    std::move(add_value),     std::move(remove_late),   std::move(add_late),
+                 std::move(remove_unchecked), std::move(add_unchecked), std::move(add_supplement)};
 
   TRY_ASSIGN(auto rows, database.prepare("SELECT participant, serial FROM held_viewing_keys "
                                          "UNION ALL SELECT code, NULL FROM event_participant_merge"));
@@ -125,12 +132,13 @@ bool ValueTables::may_hold_key_of(const std::string& participant) const {
   return candidates_.contains(participant);
 }
 
-// A recorded certificate has no row in `certificate_sides`. Only its importer has a box, and that is the signer.
+// `certificate_sides` has a row for each importer that an event has named. A recorded certificate needs none. Only its
+// importer has a box, and that is the signer.
 Result<bool> ValueTables::may_hold_key_for(const std::string& signer, const std::string& number) {
   if (may_hold_key_of(signer)) return true;
   Statement& sides = statements_->find_sides;
   Result<bool> found = sides.bind(0, number).step();
-  if (found && *found) found = may_hold_key_of(sides.text(0)) || may_hold_key_of(sides.text(1));
+  while (found && *found && !may_hold_key_of(sides.text(0)) && !may_hold_key_of(sides.text(1))) found = sides.step();
   sides.reset();
   return found;
 }
@@ -146,6 +154,7 @@ Result<std::unique_ptr<google::protobuf::Message>> ValueTables::add_event(const 
   if (const auto* merge = message_as<v1::ParticipantMerge>(event)) candidates_.insert(merge->code());
   if (const auto* issue = message_as<v1::CertificateIssue>(event)) TRY(add_sides(*issue));
   if (const auto* replace = message_as<v1::CertificateReplace>(event)) TRY(add_sides(*replace));
+  if (const auto* amendment = message_as<v1::CorrectCertificate>(event)) TRY(add_sides(*amendment));
 
   const v1::ConfidentialValue* value = encrypted_value_of(kind, event);
   if (value == nullptr) return nullptr;
@@ -165,20 +174,24 @@ std::string_view ValueTables::side_with_held_key(const v1::CertificateRecord& ce
   return {};
 }
 
-Result<void> ValueTables::add_bookings(std::string_view key, const v1::CertificateRecord& certificate) {
-  TRY(statements_->remove_late.bind(0, key).run());
+Result<void> ValueTables::add_bookings(std::string_view number, std::string_view correction,
+                                       const std::vector<ledger::BookedValue>& values) {
+  const std::string_view key = correction.empty() ? number : correction;
+  TRY(statements_->remove_late.bind(0, number).bind(1, correction).run());
   TRY(statements_->remove_unchecked.bind(0, key).run());
   std::int64_t entry = 0;
-  for (const ledger::BookedValue& value : ledger::booked_values(certificate)) {
+  for (const ledger::BookedValue& value : values) {
     const std::string_view flow = value.flow == v1::TRADE_FLOW_EXPORT ? "export" : "import";
     if (value.is_late())
-      TRY(statements_->add_late.bind(0, key)
+      TRY(statements_->add_late.bind(0, number)
               .bind(1, value.participant)
               .bind(2, flow)
               .bind(3, value.quarter)
               .bind(4, value.reversed_quarter)
               .bind(5, std::int64_t{value.is_supplement ? 1 : 0})
               .bind(6, value.goods_quarter)
+              .bind(7, correction)
+              .bind(8, std::int64_t{value.is_corrected ? 1 : 0})
               .run());
     for (const std::string* quarter : {&value.quarter, &value.reversed_quarter})
       if (value.is_unchecked && !quarter->empty())
@@ -221,7 +234,33 @@ Result<void> ValueTables::add_certificate(std::string_view key, v1::CertificateR
   for (const v1::ConfidentialValue& value : certificate.received_values()) TRY(add_row("received", value));
   for (const v1::ConfidentialValue& value : certificate.earlier_values()) TRY(add_row("earlier", value));
   reveal_prices(certificate, content_of);
-  return add_bookings(key, certificate);
+  return add_bookings(key, "", ledger::booked_values(certificate));
+}
+
+// SQL cannot find the corrections that end a supplement, because it cannot compare values that it does not have.
+Result<void> ValueTables::add_supplements(const v1::CorrectionRecord& correction) {
+  const v1::CertificateRecord& before = correction.before().certificate();
+  const v1::CertificateRecord& after = correction.after().certificate();
+  const bool ends = before.received_centicarats() != after.received_centicarats() ||
+                    before.received_value_cents() != after.received_value_cents() ||
+                    !std::ranges::equal(before.received_values(), after.received_values(), is_same_value);
+  for (const v1::HistoryLine& line : before.history())
+    if (line.event() == "receipt.supplement" && before.received_ms() != 0 && line.at_ms() >= before.received_ms())
+      TRY(statements_->add_supplement.bind(0, correction.about())
+              .bind(1, to_hex(line.envelope_id()))
+              .bind(2, std::int64_t{after.corrections()})
+              .bind(3, correction.id())
+              .bind(4, std::int64_t{ends ? 1 : 0})
+              .run());
+  return {};
+}
+
+Result<void> ValueTables::add_correction(std::string_view key, v1::CorrectionRecord& correction) {
+  if (!statements_) return {};
+  if (correction.state() == v1::CORRECTION_STATE_APPLIED) TRY(add_supplements(correction));
+  if (!is_confidential_) return {};
+  if (keyring_) reveal_prices(correction, keyring_->opener());
+  return add_bookings(correction.about(), key, ledger::booked_values(correction));
 }
 
 }  // namespace kimberlite::tables

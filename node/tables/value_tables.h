@@ -10,6 +10,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "node/tables/sqlite.h"
 #include "proto/base/error.h"
@@ -25,7 +26,11 @@ class Keyring;
 namespace v1 {
 class CertificateRecord;
 class ConfidentialValue;
+class CorrectionRecord;
 }  // namespace v1
+namespace ledger {
+struct BookedValue;
+}
 }  // namespace kimberlite
 
 namespace kimberlite::tables {
@@ -33,8 +38,9 @@ namespace kimberlite::tables {
 /// The table that has a row if the network has confidential values. Every file has it, whichever others it holds.
 inline constexpr std::string_view kConfidentialityTable = "confidentiality";
 /// The tables that ValueTables fills from the whole log. They cannot be refilled separately.
-inline constexpr std::string_view kValueTables[] = {"certificates_values", "held_viewing_keys", "viewing_key_serials",
-                                                    "certificate_sides",   "late_bookings",     "unchecked_values"};
+inline constexpr std::string_view kValueTables[] = {"certificates_values",  "held_viewing_keys", "viewing_key_serials",
+                                                    "certificate_sides",    "late_bookings",     "unchecked_values",
+                                                    "corrected_supplements"};
 
 /// Returns the SQL that creates all of those tables.
 std::string_view value_tables_schema();
@@ -63,6 +69,9 @@ class ValueTables {
   /// Writes the certificate's rows in the tables of values and bookings, and fills in the prices that open.
   /// REQUIRES: the events that produced the record have been added.
   Result<void> add_certificate(std::string_view key, v1::CertificateRecord& certificate);
+  /// Does the same for the bookings that have moved into a correction, and for its copies of the certificate. On every
+  /// network, it also lists the supplements that the receipt had when the correction was applied.
+  Result<void> add_correction(std::string_view key, v1::CorrectionRecord& correction);
 
  private:
   struct Statements {
@@ -76,10 +85,14 @@ class ValueTables {
     Statement add_late;
     Statement remove_unchecked;
     Statement add_unchecked;
+    Statement add_supplement;
   };
 
   Result<void> add_viewing_key(const std::string& participant, const std::string& public_key);
-  Result<void> add_bookings(std::string_view key, const v1::CertificateRecord& certificate);
+  /// `correction` is the record that holds the bookings, or "" for the certificate itself.
+  Result<void> add_bookings(std::string_view number, std::string_view correction,
+                            const std::vector<ledger::BookedValue>& values);
+  Result<void> add_supplements(const v1::CorrectionRecord& correction);
   [[nodiscard]] bool may_hold_key_of(const std::string& participant) const;
   Result<bool> may_hold_key_for(const std::string& signer, const std::string& number);
   [[nodiscard]] std::string_view side_with_held_key(const v1::CertificateRecord& certificate,

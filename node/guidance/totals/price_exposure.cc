@@ -9,8 +9,12 @@ namespace kimberlite::guidance {
 /// Searches the links from one figure. A figure is identified by its first quarter.
 class ShipmentLinks::Search {
  public:
-  Search(const ShipmentLinks& shipments, const PublishedQuarters& published, const TotalQuarter& total)
-      : shipments_(shipments), published_(published), start_(figure_of(total).value()) {}
+  Search(const ShipmentLinks& shipments, const PublishedQuarters& published, const TotalQuarter& total,
+         bool follows_only_pairs)
+      : shipments_(shipments),
+        published_(published),
+        start_(figure_of(total).value()),
+        follows_only_pairs_(follows_only_pairs) {}
 
   /// Returns the number of a certificate whose price `reader` can calculate.
   std::optional<std::string> exposed_to(const std::string& reader) {
@@ -54,6 +58,12 @@ class ShipmentLinks::Search {
     return coefficients;
   }
 
+  /// Returns true if a shipment links only two figures, or one figure and the rest.
+  static bool is_pair(const std::map<TotalQuarter, int>& coefficients) {
+    return coefficients.size() == 1 ||
+           (coefficients.size() == 2 && coefficients.begin()->second == -coefficients.rbegin()->second);
+  }
+
   /// Returns the links with a term in `figure` whose price `reader` does not know.
   std::vector<const Link*> unknown_links(const TotalQuarter& figure, const std::string& reader) {
     std::vector<const Link*> all;
@@ -75,7 +85,8 @@ class ShipmentLinks::Search {
       for (const Link* link : unknown_links(figure, reader)) {
         result.touched.insert(link);
         const std::map<TotalQuarter, int> coefficients = coefficients_of(link->first);
-        if (link == avoided || !coefficients.contains(figure)) continue;
+        if (link == avoided || !coefficients.contains(figure) || (follows_only_pairs_ && !is_pair(coefficients)))
+          continue;
         int balance = 0;
         for (const auto& [other, coefficient] : coefficients) {
           balance += coefficient;
@@ -110,19 +121,18 @@ class ShipmentLinks::Search {
   const PublishedQuarters& published_;
   std::map<TotalQuarter, std::vector<std::string>> quarters_;  ///< The results of `published_`.
   const TotalQuarter start_;
+  const bool follows_only_pairs_;
 };
 
-void ShipmentLinks::add(const std::string& number, const std::vector<ledger::BookedValue>& values) {
-  Shipment shipment;
-  for (const ledger::BookedValue& booked : values) {
-    shipment.parties.insert({booked.participant, booked.partner});
-    const int sign = booked.flow == v1::TRADE_FLOW_EXPORT ? 1 : -1;
+void ShipmentLinks::add(const std::string& number, const BookedShipment& booked) {
+  Shipment shipment{booked.parties, {}};
+  for (const ledger::BookedValue& one : booked.values) {
+    const int sign = one.flow == v1::TRADE_FLOW_EXPORT ? 1 : -1;
     const auto value = static_cast<std::size_t>(
-        std::ranges::find(values, booked.commitment, &ledger::BookedValue::commitment) - values.begin());
-    shipment.terms.push_back({{booked.participant, booked.flow, booked.quarter}, sign, value, booked.is_supplement});
-    if (!booked.reversed_quarter.empty())
-      shipment.terms.push_back(
-          {{booked.participant, booked.flow, booked.reversed_quarter}, -sign, value, booked.is_supplement});
+        std::ranges::find(booked.values, one.commitment, &ledger::BookedValue::commitment) - booked.values.begin());
+    shipment.terms.push_back({{one.participant, one.flow, one.quarter}, sign, value, one.is_supplement});
+    if (!one.reversed_quarter.empty())
+      shipment.terms.push_back({{one.participant, one.flow, one.reversed_quarter}, -sign, value, one.is_supplement});
   }
   const auto [link, is_new] = shipments_.try_emplace(std::move(shipment), Alike{number, 0});
   ++link->second.count;
@@ -133,9 +143,11 @@ void ShipmentLinks::add(const std::string& number, const std::vector<ledger::Boo
 
 std::optional<ExposedPrice> ShipmentLinks::exposed_price(const TotalQuarter& total,
                                                          const PublishedQuarters& published) const {
-  Search search(*this, published, total);
-  for (const std::string& reader : readers_)
-    if (auto number = search.exposed_to(reader)) return ExposedPrice{*std::move(number), reader};
+  for (const bool follows_only_pairs : {false, true}) {
+    Search search(*this, published, total, follows_only_pairs);
+    for (const std::string& reader : readers_)
+      if (auto number = search.exposed_to(reader)) return ExposedPrice{*std::move(number), reader};
+  }
   return std::nullopt;
 }
 

@@ -6,6 +6,9 @@
 // because a correction or a receipt differs too little from the declared value to hide another price. If some figures
 // have no link to the rest, their difference is the sum of such changes, and reveals the change if there is only one.
 //
+// A shipment that was undone after a quarter closed can be in more than two figures. Its terms can then cancel in
+// pairs, so it need not link them all. The search therefore runs both with and without such shipments.
+//
 // The readers are an observer, and each government alone, which knows the prices of its own trade. Coalitions and
 // traders are not considered. Not thread-safe.
 #pragma once
@@ -21,7 +24,7 @@
 #include <vector>
 
 #include "kimberlite/v1/confidential.pb.h"
-#include "node/ledger/values/booked_values.h"
+#include "node/guidance/totals/booked_shipment.h"
 
 namespace kimberlite::guidance {
 
@@ -46,8 +49,7 @@ struct ExposedPrice {
 /// the number of certificates.
 class ShipmentLinks {
  public:
-  /// Adds a certificate with its ledger::booked_values().
-  void add(const std::string& number, const std::vector<ledger::BookedValue>& values);
+  void add(const std::string& number, const BookedShipment& booked);
 
   /// Returns a price that the figure which contains `total` would reveal, together with the other published figures.
   /// REQUIRES: `published` treats that figure as published.

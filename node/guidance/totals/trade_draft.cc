@@ -8,7 +8,9 @@
 #include <set>
 #include <utility>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "node/guidance/rules_view.h"
+#include "node/guidance/totals/booked_shipment.h"
 #include "node/guidance/totals/price_exposure.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/reports/period.h"
@@ -23,57 +25,78 @@
 namespace kimberlite::guidance {
 namespace {
 
-/// One value that was added to a quarter's total, or subtracted from it.
-struct TotalEntry {
-  std::string quarter;
-  bool is_reversal{};
-  std::string commitment;
+/// One shipment's part in a participant's exports or imports.
+struct TotalShare {
   std::string number;
-  std::string partner;
-  std::optional<OpenedValue> opened;
+  std::string printed_number;      ///< Empty unless the certificate is recorded.
+  std::set<std::string> partners;  ///< The other governments that know the price.
+  std::vector<ledger::BookedValue> values;
+  std::map<std::string, OpenedValue> opened;  ///< By commitment.
 };
 
 /// The opening of the totals of a span of quarters.
 struct SpanSum {
   std::int64_t cents{};
   std::string blind = std::string(kBlindBytes, '\0');
-  std::string unopened_number;  ///< A certificate whose value is missing from the sum, or "".
-  std::size_t certificates{};
-  std::size_t other_certificates{};  ///< Without those of the partner that has the most.
+  std::string unopened_number;       ///< A certificate whose value is missing from the sum, or "".
+  std::size_t new_certificates{};    ///< Those that were first booked in the span.
+  std::size_t other_certificates{};  ///< The new ones, without those of the partner that knows the most.
+  bool has_changes{};  ///< True if the span changes the dollars of a certificate that was first booked before it.
 };
 
-SpanSum sum_from(const std::vector<TotalEntry>& entries, const std::string& first_quarter) {
+/// Adds a shipment's values in the quarters from `first` to `last` to the sum. Returns its cents, or nullopt if it adds
+/// no value.
+std::optional<std::int64_t> add_share(const TotalShare& share, const std::string& first, const std::string& last,
+                                      SpanSum& sum) {
   // A value that was added and subtracted within the span cancels out, even if it does not open.
-  std::map<std::pair<std::string, std::string>, std::pair<int, const TotalEntry*>> balances;
-  for (const TotalEntry& entry : entries) {
-    if (entry.quarter < first_quarter) continue;
-    auto& [times, first] = balances[{entry.number, entry.commitment}];
-    times += entry.is_reversal ? -1 : 1;
-    first = &entry;
+  std::map<std::string, int> balances;
+  for (const ledger::BookedValue& value : share.values) {
+    if (value.quarter >= first && value.quarter <= last) ++balances[value.commitment];
+    if (value.reversed_quarter >= first && value.reversed_quarter <= last) --balances[value.commitment];
   }
-  SpanSum sum;
-  std::map<std::string, std::set<std::string>> numbers_by_partner;
-  for (const auto& [key, balance] : balances) {
-    const auto& [times, entry] = balance;
-    if (times != 0) numbers_by_partner[entry->partner].insert(entry->number);
+  std::optional<std::int64_t> own_cents;
+  for (const auto& [commitment, times] : balances)
     for (int count = 0; count < std::abs(times); ++count) {
-      const auto cents = entry->opened
-                             ? checked_add(sum.cents, times < 0 ? -entry->opened->cents : entry->opened->cents)
-                             : std::nullopt;
+      const auto opened = share.opened.find(commitment);
+      const int sign = times < 0 ? -1 : 1;
+      const auto cents =
+          opened == share.opened.end() ? std::nullopt : checked_add(sum.cents, sign * opened->second.cents);
       if (!cents) {
-        sum.unopened_number = entry->number;
-        break;
+        sum.unopened_number = share.number;
+        return std::nullopt;
       }
+      own_cents = own_cents.value_or(0) + sign * opened->second.cents;
       sum.cents = *cents;
-      sum.blind = (times < 0 ? subtract_blinds : add_blinds)(sum.blind, entry->opened->blind);
+      sum.blind = (times < 0 ? subtract_blinds : add_blinds)(sum.blind, opened->second.blind);
     }
+  return own_cents;
+}
+
+SpanSum sum_of_span(const std::vector<TotalShare>& shares, const std::vector<std::string>& quarters) {
+  SpanSum sum;
+  std::vector<std::pair<const TotalShare*, std::int64_t>> added;
+  std::multiset<std::int64_t> removed_cents;
+  std::set<std::string> changed_papers;
+  for (const TotalShare& share : shares) {
+    const std::optional<std::int64_t> cents = add_share(share, quarters.front(), quarters.back(), sum);
+    if (!cents) continue;
+    if (std::ranges::all_of(share.values, [&](const auto& value) { return value.quarter >= quarters.front(); })) {
+      added.emplace_back(&share, *cents);
+      continue;
+    }
+    sum.has_changes = true;
+    removed_cents.insert(-*cents);
+    if (!share.printed_number.empty()) changed_papers.insert(share.printed_number);
   }
+  std::map<std::string, std::size_t> known_by_partner;
   std::size_t largest = 0;
-  for (const auto& [partner, numbers] : numbers_by_partner) {
-    sum.certificates += numbers.size();
-    largest = std::max(largest, numbers.size());
+  for (const auto& [share, cents] : added) {
+    // A shipment that is cancelled, and entered again under another id, hides nothing either.
+    if (!removed_cents.extract(cents).empty() || changed_papers.contains(share->printed_number)) continue;
+    ++sum.new_certificates;
+    for (const std::string& partner : share->partners) largest = std::max(largest, ++known_by_partner[partner]);
   }
-  sum.other_certificates = sum.certificates - largest;
+  sum.other_certificates = sum.new_certificates - largest;
   return sum;
 }
 
@@ -157,19 +180,34 @@ class FlowDrafter {
     }
   }
 
-  void add(const v1::CertificateRecord& certificate, const ledger::BookedValue& value) {
-    if (value.flow != flow_ || value.participant != request_.participant) return;
-    const std::string& period = request_.period;
-    if (value.is_late() &&
-        (value.quarter == period || value.reversed_quarter == period || value.goods_quarter == period))
-      late_numbers_.insert(certificate.number());
-    for (const bool is_reversal : {false, true}) {
-      const std::string& quarter = is_reversal ? value.reversed_quarter : value.quarter;
-      if (value.is_unchecked && !quarter.empty()) ++unchecked_by_quarter_[quarter];
-      if (!quarters_.empty() && quarter >= quarters_.front() && quarter <= quarters_.back())
-        entries_.push_back({quarter, is_reversal, value.commitment, certificate.number(), value.partner,
-                            open(certificate, value.commitment)});
+  /// Adds an applied correction of the shipment that add_shipment() gets next.
+  void add_correction(const v1::CorrectionRecord& correction) {
+    for (const ledger::BookedValue& value : ledger::booked_values(correction)) {
+      if (!is_in_span(value)) continue;
+      if (request_.fetch_seeds) request_.fetch_seeds(correction);
+      open(correction.before().certificate(), value.commitment);
     }
+    if (standing_in_period(correction.before().certificate()) != standing_in_period(correction.after().certificate()))
+      is_period_corrected_ = true;
+  }
+
+  void add_shipment(const v1::CertificateRecord& certificate, const BookedShipment& shipment) {
+    const std::string& period = request_.period;
+    std::vector<ledger::BookedValue> values;
+    for (const ledger::BookedValue& value : shipment.values) {
+      if (!is_own(value)) continue;
+      values.push_back(value);
+      if (value.is_late() &&
+          (value.quarter == period || value.reversed_quarter == period || value.goods_quarter == period))
+        late_numbers_.insert(certificate.number());
+      for (const std::string* quarter : {&value.quarter, &value.reversed_quarter})
+        if (value.is_unchecked && !quarter->empty()) ++unchecked_by_quarter_[*quarter];
+      if (is_in_span(value)) open(certificate, value.commitment);
+    }
+    if (std::ranges::none_of(values, [&](const auto& value) { return is_in_span(value); })) return;
+    shares_.push_back({certificate.number(), certificate.printed_number(), shipment.parties, std::move(values),
+                       std::exchange(opened_, {})});
+    shares_.back().partners.erase(request_.participant);
   }
 
   /// Adds the proof to `proofs` if there is one, and sets the dollars of `figures` if they belong to its goods.
@@ -188,12 +226,27 @@ class FlowDrafter {
     return published_.reported_cents(own(quarter)) != 0;
   }
 
-  [[nodiscard]] std::optional<OpenedValue> open(const v1::CertificateRecord& certificate,
-                                                const std::string& commitment) const {
+  [[nodiscard]] bool is_own(const ledger::BookedValue& value) const {
+    return value.flow == flow_ && value.participant == request_.participant;
+  }
+  [[nodiscard]] bool is_in_span(const ledger::BookedValue& value) const {
+    return is_own(value) && (std::ranges::binary_search(quarters_, value.quarter) ||
+                             std::ranges::binary_search(quarters_, value.reversed_quarter));
+  }
+
+  /// Returns the commitments of the certificate that are booked in the requested quarter, and not reversed.
+  [[nodiscard]] std::multiset<std::string> standing_in_period(const v1::CertificateRecord& certificate) const {
+    std::multiset<std::string> commitments;
+    for (const ledger::BookedValue& value : ledger::booked_values(certificate))
+      if (is_own(value) && value.quarter == request_.period && value.reversed_quarter.empty())
+        commitments.insert(value.commitment);
+    return commitments;
+  }
+
+  void open(const v1::CertificateRecord& certificate, const std::string& commitment) {
     for (const v1::ConfidentialValue* value : values_of(certificate))
-      if (value->commitment() == commitment)
-        if (auto opened = request_.open(certificate, *value)) return opened;
-    return std::nullopt;
+      if (value->commitment() == commitment && !opened_.contains(commitment))
+        if (auto opened = request_.open(certificate, *value)) opened_.emplace(commitment, *std::move(opened));
   }
 
   [[nodiscard]] FlowDraft already_proven() const {
@@ -206,13 +259,13 @@ class FlowDrafter {
 
   FlowDraft prove(const ShipmentLinks& shipments, std::vector<v1::Event>& proofs) {
     FlowDraft draft{flow_, is_reported(request_.period) ? FigureStatus::kReported : FigureStatus::kHeldBack};
-    SpanSum sum = sum_from(entries_, quarters_.front());
+    SpanSum sum = sum_of_span(shares_, quarters_);
     while (!sum.unopened_number.empty() && quarters_.size() > 1) {
       draft.reason =
           absl::StrCat("The span leaves out ", quarters_.front(), " and earlier quarters, because the value of ",
                        sum.unopened_number, " cannot be decrypted.");
       quarters_.erase(quarters_.begin());
-      sum = sum_from(entries_, quarters_.front());
+      sum = sum_of_span(shares_, quarters_);
     }
     draft.from_period = quarters_.front();
     draft.period = request_.period;
@@ -233,12 +286,24 @@ class FlowDrafter {
   /// Returns false if the span is held back. Notes in `draft` how it could reveal a price.
   bool may_publish(const ShipmentLinks& shipments, const SpanSum& sum, FlowDraft& draft) const {
     const char* outcome = draft.status == FigureStatus::kReported ? "not proven." : "carried into the next quarter.";
-    if (sum.certificates != 0 && sum.other_certificates < ledger::kTotalCertificatesMin &&
-        !request_.discloses_thin_totals) {
+    const bool is_thin = (sum.new_certificates != 0 || sum.has_changes) &&
+                         sum.other_certificates < ledger::kTotalCertificatesMin && !request_.discloses_thin_totals;
+    if (is_thin) {
       add_draft_note(draft, "A total needs ", ledger::kTotalCertificatesMin,
                      " certificates besides those with the largest partner, but this one has ", sum.other_certificates,
+                     sum.has_changes ? ", because changes to earlier certificates do not count" : "",
                      ". Publishing it could reveal a single price, so it is ", outcome);
       return false;
+    }
+    if (draft.status == FigureStatus::kReported && (is_period_corrected_ || !late_numbers_.empty()) &&
+        published_.reported_cents(own(request_.period)) != sum.cents) {
+      add_draft_note(
+          draft,
+          "The report states other dollars, and the difference could be the price of a late or corrected entry.");
+      if (!request_.discloses_thin_totals) {
+        add_draft_note(draft, "The total is therefore ", outcome);
+        return false;
+      }
     }
     PublishedTotals with_span = published_;
     with_span.add_drafted(request_.participant, draft);
@@ -295,7 +360,9 @@ class FlowDrafter {
   PublishedTotals& published_;
   const v1::TradeFlow flow_;
   std::vector<std::string> quarters_;  ///< The quarters that a new proof could cover; empty if the period is proven.
-  std::vector<TotalEntry> entries_;
+  std::vector<TotalShare> shares_;
+  std::map<std::string, OpenedValue> opened_;  ///< The values of the shipment that is being added, by commitment.
+  bool is_period_corrected_{};  ///< True if a correction has added or removed a value of the requested quarter.
   std::map<std::string, std::size_t> unchecked_by_quarter_;
   std::set<std::string> late_numbers_;  ///< The certificates that separate the period's dollars from its carats.
 };
@@ -354,14 +421,22 @@ Result<TradeDraft> draft_trade_report(const TradeDraftRequest& request) {
   FlowDrafter exports(request, rules, published, v1::TRADE_FLOW_EXPORT);
   FlowDrafter imports(request, rules, published, v1::TRADE_FLOW_IMPORT);
   ShipmentLinks shipments;
+  Result<void> complete;
   TRY(request.for_each_certificate([&](const v1::CertificateRecord& certificate) {
-    const std::vector<ledger::BookedValue> values = ledger::booked_values(certificate);
-    shipments.add(certificate.number(), values);
-    for (const ledger::BookedValue& value : values) {
-      exports.add(certificate, value);
-      imports.add(certificate, value);
+    if (!complete || !certificate.replaced_by().empty()) return;
+    const auto shipment = read_booked_shipment(request.state, certificate, [&](const v1::CorrectionRecord& correction) {
+      exports.add_correction(correction);
+      imports.add_correction(correction);
+    });
+    if (!shipment) {
+      complete = std::unexpected(shipment.error());
+      return;
     }
+    shipments.add(certificate.number(), *shipment);
+    exports.add_shipment(certificate, *shipment);
+    imports.add_shipment(certificate, *shipment);
   }));
+  TRY(complete);
 
   v1::StatsTrade report;
   report.set_period(request.period);

@@ -6,6 +6,9 @@
 // It is then carried into the next quarter, and proven for the whole span. Dollars are never drafted for a part of a
 // span, or by partner or HS code. A report states dollars only if they belong to exactly the goods that it counts.
 //
+// Only the certificates that were first booked in a span count, because a correction may change nothing. Corrected
+// dollars are in the span of the correction's quarter, and never in a restated report.
+//
 // Thread-safe if the state reader and the callbacks are.
 #pragma once
 
@@ -25,6 +28,10 @@
 #include "proto/base/types.h"
 #include "proto/confidential/value.h"
 #include "proto/state/state_reader.h"
+
+namespace kimberlite::v1 {
+class CorrectionRecord;
+}
 
 namespace kimberlite::guidance {
 
@@ -57,16 +64,19 @@ struct TradeDraftRequest {
   v1::TradeFigures exports = {};
   v1::TradeFigures imports = {};
   bool discloses_thin_totals{};  ///< If true, no total is held back because it could reveal a price.
-  /// Opens one of a certificate's values.
+  /// Opens one of the values of a certificate, or of its copy in a correction.
   std::function<std::optional<OpenedValue>(const v1::CertificateRecord&, const v1::ConfidentialValue&)> open = {};
   /// Calls its argument with every certificate on the ledger.
   std::function<Result<void>(const std::function<void(const v1::CertificateRecord&)>&)> for_each_certificate = {};
   /// The flows whose filed figures the view `reported` marks as outdated. The draft restates them without dollars.
   std::set<v1::TradeFlow> outdated_flows = {};
+  /// If set, it is called before `open` gets a value of the correction, so that a client can request the seeds.
+  std::function<void(const v1::CorrectionRecord&)> fetch_seeds = {};
 };
 
 /// Returns the draft. Fails with NOT_CONFIDENTIAL, BAD_DATES (not a quarter, or before the participant joined),
-/// PERIOD_NOT_ENDED (the quarter is still open), or the error of `for_each_certificate`.
+/// PERIOD_NOT_ENDED (the quarter is still open), UNAVAILABLE (a correction is missing), or the error of
+/// `for_each_certificate`.
 Result<TradeDraft> draft_trade_report(const TradeDraftRequest& request);
 
 /// Returns the draft as `/v1/trade-draft` responds with it.

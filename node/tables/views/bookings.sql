@@ -1,6 +1,7 @@
 -- Relates confidential dollars to the goods that they belong to. The rules book the dollars of a late entry or correction
 -- in the quarter in which it is made, but statistics count certificates and carats by the date of the goods. The tables
--- `late_bookings` and `unchecked_values` list what node/ledger/values/booked_values.h finds in each certificate.
+-- `late_bookings` and `unchecked_values` list what node/ledger/values/booked_values.h finds in each certificate and
+-- correction. A correction that keeps the value books nothing, so its carats belong to the dollars that are booked.
 
 -- Each quarter's encrypted total, with the day on which the quarter closes.
 CREATE VIEW closing_totals AS
@@ -9,10 +10,14 @@ SELECT *, date(substr(period, 1, 4) || '-01-01', (3 * substr(period, 6)) || ' mo
             AS closes
 FROM encrypted_totals;
 
--- The events that state the weight of a shipment or a receipt. An acknowledgement counts only if no office confirmed.
+-- The events that state the weight of a shipment or a receipt. An acknowledgement counts only if no office confirmed,
+-- or if the confirmation was undone before it.
 CREATE VIEW stated_weights AS
 SELECT e.number, iif(action GLOB 'cert.*', 'export', 'import') AS flow, at, log_index, position,
-       action = 'receipt.acknowledge' AS is_acknowledgement, coalesce(r.receipt_date, at) AS day,
+       action = 'receipt.acknowledge' AND NOT EXISTS (
+         SELECT 1 FROM corrections u WHERE u.about = e.number AND u.state = 'applied' AND u.ended <= e.at
+           AND u.before_received IS NOT NULL AND u.after_received IS NULL) AS is_acknowledgement,
+       coalesce(r.receipt_date, at) AS day,
        coalesce(i.weight_centicarats, k.weight_centicarats, r.weight_centicarats, a.weight_centicarats) AS centicarats
 FROM events e
 LEFT JOIN event_cert_issue i USING (log_index, position)
@@ -21,15 +26,31 @@ LEFT JOIN event_receipt_confirm r USING (log_index, position)
 LEFT JOIN event_receipt_acknowledge a USING (log_index, position)
 WHERE action IN ('cert.issue', 'cert.correct', 'receipt.confirm', 'receipt.acknowledge');
 
--- The goods behind each late booking. A certificate's record no longer has the figures of a booking that was reversed,
--- so they are those that had been stated when its quarter closed. A replacement takes over the bookings of the lost
--- certificate, so it needs that one's events too. Weights are capped as in the view `counted`.
+-- The supplements that counted apart from their receipt just before each applied correction. `ends` is true if that
+-- correction undid the receipt, or restated its weight or value. Amounts are capped as in the view `counted`.
+CREATE VIEW earlier_supplements AS
+SELECT x.key AS number, correction, ends, at, substr(at, 1, 4) || 'Q' || ((substr(at, 6, 2) + 2) / 3) AS quarter,
+       min(weight_centicarats, 1000000000000) AS centicarats, min(value_cents, 1000000000000) AS cents
+FROM corrected_supplements x CROSS JOIN events e ON e.number = x.key AND e.envelope_id = x.envelope_id
+CROSS JOIN event_receipt_supplement USING (log_index, position)
+WHERE NOT EXISTS (SELECT 1 FROM corrected_supplements y
+                  WHERE y.key = x.key AND y.envelope_id = x.envelope_id AND y.serial < x.serial AND y.ends);
+
+-- The goods behind each late booking. A correction has the figures of the bookings that it reversed. For other reversed
+-- bookings, they are those that had been stated when the quarter closed. A replacement takes over the bookings of the
+-- lost certificate, so it needs that one's events too. The carats of a supplement that is not reversed stay where the
+-- view `flows` counts them. Weights are capped as in the view `counted`.
 CREATE VIEW late_goods AS
 SELECT l.participant, l.flow, booked, reversed, NOT is_supplement AS certificates,
        coalesce(goods, (SELECT substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) FROM stated_weights s
                         WHERE s.number = l.key AND s.flow = 'import' AND l.flow = 'import' AND at < closes
                         ORDER BY is_acknowledgement, log_index DESC, position DESC LIMIT 1), booked) AS goods,
-       min(CASE WHEN is_supplement THEN
+       min(CASE WHEN is_corrected AND l.flow = 'export' THEN k.before_weight_centicarats
+                WHEN is_corrected THEN iif(is_supplement, 0, k.before_received_centicarats) + iif(is_supplement, 1, -1) *
+                  (SELECT coalesce(sum(s.centicarats), 0) FROM earlier_supplements s
+                   WHERE s.number = l.key AND s.correction = l.correction AND (s.quarter = booked OR NOT is_supplement))
+                WHEN is_supplement AND reversed = '' THEN 0
+                WHEN is_supplement THEN
                   (SELECT sum(min(weight_centicarats, 1000000000000))
                    FROM events e JOIN event_receipt_supplement USING (log_index, position)
                    WHERE e.number = l.key AND substr(at, 1, 4) || 'Q' || ((substr(at, 6, 2) + 2) / 3) = booked)
@@ -42,7 +63,8 @@ SELECT l.participant, l.flow, booked, reversed, NOT is_supplement AS certificate
                 ELSE received_centicarats - (SELECT coalesce(sum(s.weight_centicarats), 0) FROM supplements s
                                              WHERE s.number = l.key) END, 1000000000000) AS centicarats
 FROM late_bookings l CROSS JOIN certificates c USING (key)
-CROSS JOIN closing_totals t ON t.key = l.participant || '-' || l.flow || '-' || booked;
+CROSS JOIN closing_totals t ON t.key = l.participant || '-' || l.flow || '-' || booked
+LEFT JOIN corrections k ON k.key = l.correction;
 
 -- The proven totals, each with the number of its values that no second government could open.
 CREATE VIEW checked_totals AS
@@ -79,30 +101,3 @@ FROM proven_totals p JOIN encrypted_totals t ON t.key = p.key
 WHERE t.entries = p.entries AND p.omitted_entries = 0
   AND p.key NOT IN (SELECT participant || '-' || flow || '-' || reversed FROM late_bookings
                     UNION ALL SELECT participant || '-' || flow || '-' || booked FROM late_goods WHERE goods <> booked);
-
--- The exports and imports whose reported certificates or carats differ from the ledger's, after a late entry or
--- correction that followed the report. The column `changed` is the time of the latest event of such a certificate. A
--- receipt that was undone has no date any more, so it can concern any quarter up to the one in which it was booked.
-CREATE VIEW outdated_reports AS
-SELECT * FROM (
-  SELECT s.key, s.participant, s.period, flow, s.reported,
-         iif(flow = 'export', exported_certificates, imported_certificates) AS certificates,
-         iif(flow = 'export', exported_centicarats, imported_centicarats) AS centicarats,
-         (SELECT max(at) FROM certificates_history WHERE key IN (
-            SELECT key FROM late_bookings l WHERE l.participant = s.participant AND l.flow = f.flow AND goods = s.period
-            UNION ALL
-            SELECT key FROM late_bookings l
-            WHERE l.participant = s.participant AND l.flow = f.flow AND goods IS NULL AND booked >= s.period)) AS changed
-  FROM (SELECT DISTINCT participant, flow FROM late_bookings) f JOIN first_days USING (participant)
-  JOIN statistics s ON s.key BETWEEN f.participant || '-' || first_quarter AND f.participant || '-~'
-  WHERE s.version > 0 AND s.period LIKE '%Q%'
-) r
-WHERE CASE WHEN changed >= reported THEN
-  (certificates, centicarats - (SELECT coalesce(sum(centicarats), 0) FROM supplement_shifts m
-                                WHERE r.flow = 'import' AND m.participant = r.participant AND m.period = r.period)) <>
-  (SELECT coalesce(sum(certificates), 0), coalesce(sum(centicarats), 0) FROM sums m
-   WHERE what = r.flow AND m.participant = r.participant AND m.period = r.period) END;
-
-CREATE VIEW duty_restate_report(participant, duty_id, about, due, partner, record, remarks) AS
-SELECT participant, 'report_to_restate', key, NULL, NULL, 'statistics-report', group_concat(flow || 's', ' and ')
-FROM outdated_reports WHERE participant IN connected_participants GROUP BY participant, key;

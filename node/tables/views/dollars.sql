@@ -1,3 +1,45 @@
+-- What must be added to the view `flows`, so that each quarter has the plaintext dollars that it had one quarter after its
+-- end, when it was `final`. Each applied correction ends a version of its shipment. A shipment counts only once for a
+-- participant: in the first version that was in force when its own quarter became final. A replacement continues the
+-- versions of the lost certificate. Amounts are capped as in the view `counted`.
+CREATE VIEW corrected_dollars AS
+WITH RECURSIVE successors(about, number, replaced_by) AS (
+  SELECT key, key, replaced_by FROM certificates
+  WHERE key IN (SELECT about FROM corrections WHERE state = 'applied' AND before_state IS NOT NULL)
+  UNION ALL
+  SELECT about, c.key, c.replaced_by FROM successors s JOIN certificates c ON c.key = s.replaced_by
+), versions(number, until, place, exporter, importer, shipped, ship_date, cents, received, receipt_date, received_cents) AS (
+  SELECT s.number, ended, CAST(substr(k.key, length(k.about) + 3) AS INTEGER), before_exporter, before_importer, before_shipped, before_ship_date,
+         before_value_cents, before_received, before_receipt_date, min(before_received_value_cents, 1000000000000) -
+           (SELECT coalesce(sum(cents), 0) FROM earlier_supplements x WHERE x.number = k.about AND x.correction = k.key)
+  FROM successors s CROSS JOIN corrections k USING (about)
+  WHERE replaced_by IS NULL AND state = 'applied' AND before_state IS NOT NULL
+  UNION ALL
+  SELECT key, '~', NULL, exporter, importer, shipped, ship_date, value_cents, received, receipt_date,
+         min(received_value_cents, 1000000000000) -
+           (SELECT coalesce(sum(x.value_cents), 0) FROM supplements x WHERE x.number = c.key)
+  FROM certificates c WHERE key IN (SELECT number FROM successors WHERE replaced_by IS NULL)
+), sides AS (
+  SELECT *, date(day, 'start of year', ((substr(day, 6, 2) + 2) / 3 * 3 + 3) || ' months') AS final
+  FROM (SELECT number, flow, until, iif(flow = 'export', exporter, importer) AS participant,
+               iif(flow = 'export', importer, exporter) AS partner, iif(flow = 'export', shipped, received) AS entered,
+               iif(flow = 'export', coalesce(ship_date, shipped), coalesce(receipt_date, received)) AS day,
+               iif(flow = 'export', min(cents, 1000000000000), received_cents) AS cents,
+               lag(until, 1, '') OVER (PARTITION BY number, flow ORDER BY until, place) AS since
+        FROM versions, (SELECT 'export' AS flow UNION ALL SELECT 'import'))
+  WHERE entered IS NOT NULL
+), weighted AS (  -- The view `flows` already has the current version.
+  SELECT *, was_final AND sum(was_final) OVER (PARTITION BY number, flow, participant ORDER BY until) = 1 AS counts
+  FROM (SELECT *, max(since, entered) < final AND final <= until AS was_final FROM sides)
+)
+SELECT participant, flow, partner, substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) AS quarter,
+       counts - (until = '~') AS certificates, (counts - (until = '~')) * cents AS cents
+FROM weighted
+UNION ALL
+SELECT before_importer, 'import', before_exporter, quarter, 0, cents
+FROM earlier_supplements s CROSS JOIN corrections k ON k.key = s.correction
+WHERE ends AND ended >= date(at, 'start of year', (3 * substr(quarter, 6) + 3) || ' months');
+
 -- Each participant's exports and imports in dollars. These are the only ledger totals in dollars that observers see,
 -- and the only ones that the view `published` may repeat. A row covers a span of quarters in one year, from
 -- `first_quarter` to `quarter`. It appears one quarter after the span ended.
@@ -6,8 +48,8 @@
 -- certificates besides those of the largest trading partner, which could subtract its own. The next span starts after
 -- it, so spans do not overlap. On a public log, a span is one quarter with at least three certificates. Later
 -- corrections never change a row, because a reader who queries twice would see the difference. For the same reason, a
--- shipment or receipt is omitted if it was entered more than a quarter after its own quarter ended. A
--- receipt still counts if its record was amended or voided that late. Partial quarters have no row.
+-- shipment or receipt is omitted if it was entered more than a quarter after its own quarter ended. It
+-- still counts if it was undone or amended that late. Partial quarters have no row.
 --
 -- On a network with confidential values, the rows are instead the proven totals that lack no value, each with the
 -- certificates that its dollars belong to.
@@ -25,10 +67,12 @@ WITH RECURSIVE backdated AS (
                (SELECT coalesce(sum(s.value_cents), 0) FROM supplements s WHERE s.number = b.key)
         FROM backdated b)
   WHERE entered >= date(day, 'start of year', ((substr(day, 6, 2) + 2) / 3 * 3 + 3) || ' months')
-), corrections AS (
-  SELECT c.exporter AS participant,
-         substr(coalesce(c.ship_date, c.shipped), 1, 4) || 'Q' ||
-           ((CAST(substr(coalesce(c.ship_date, c.shipped), 6, 2) AS INTEGER) + 2) / 3) AS quarter, e.at,
+    AND NOT EXISTS (
+      WITH RECURSIVE chain(link) AS (SELECT number UNION SELECT o.replaces FROM chain JOIN certificates o ON o.key = link)
+      SELECT 1 FROM chain CROSS JOIN corrections k ON k.about = link AND k.state = 'applied' AND before_state IS NOT NULL)
+), revalued AS (  -- Before rules version 5, `cert.correct` left no record. Its goods are dated as before any correction.
+  SELECT c.exporter AS participant, e.at, iif(k.key IS NULL, c.shipped, before_shipped) AS entered,
+         iif(k.key IS NULL, coalesce(c.ship_date, c.shipped), coalesce(before_ship_date, before_shipped)) AS day,
          n.value_cents - (
            SELECT coalesce(i.value_cents, r.value_cents, b.value_cents) FROM events s
            LEFT JOIN event_cert_issue i USING (log_index, position)
@@ -38,12 +82,14 @@ WITH RECURSIVE backdated AS (
              AND (s.log_index, s.position) < (n.log_index, n.position)
            ORDER BY s.log_index DESC, s.position DESC LIMIT 1) AS cents
   FROM event_cert_correct n JOIN events e USING (log_index, position) JOIN certificates c ON c.key = n.number
-  WHERE c.shipped IS NOT NULL AND c.key NOT IN (SELECT number FROM omitted WHERE flow = 'export')
+  LEFT JOIN corrections k ON k.about = c.key AND k.state = 'applied' AND k.previous IS NULL
+  WHERE NOT EXISTS (SELECT 1 FROM corrections p WHERE p.about = c.key AND p.envelope_id = e.envelope_id)
 ), later AS (
-  SELECT participant, quarter, CAST(total(cents) AS INTEGER) AS cents FROM corrections
-  WHERE at >= date(substr(quarter, 1, 4) || '-01-01', '+' || (3 * substr(quarter, 6) + 3) || ' months')
+  SELECT participant, substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) AS quarter,
+         CAST(total(cents) AS INTEGER) AS cents
+  FROM revalued WHERE date(day, 'start of year', ((substr(day, 6, 2) + 2) / 3 * 3 + 3) || ' months') BETWEEN entered AND at
   GROUP BY participant, quarter
-), undone AS (  -- The confirmations and supplements that were counted, and whose record was changed too late.
+), undone AS (  -- The confirmations and supplements that were counted, and whose record was changed too late under version 4.
   SELECT * FROM (
     SELECT c.importer AS participant, c.exporter AS partner, e.action = 'receipt.confirm' AS certificates,
            coalesce(r.receipt_date, e.at) AS day, e.at AS entered,
@@ -51,6 +97,7 @@ WITH RECURSIVE backdated AS (
            (SELECT iif(u.action = 'receipt.withdraw', NULL, u.at) FROM events u
             WHERE u.number = e.number AND u.action IN ('cert.amend_record', 'cert.void_record', 'receipt.withdraw')
               AND (u.log_index, u.position) > (e.log_index, e.position)
+              AND NOT EXISTS (SELECT 1 FROM corrections p WHERE p.about = u.number AND p.envelope_id = u.envelope_id)
             ORDER BY u.log_index, u.position LIMIT 1) AS changed
     FROM (SELECT number FROM event_cert_amend_record UNION SELECT number FROM event_cert_void_record) n
     CROSS JOIN certificates c ON c.key = n.number
@@ -65,6 +112,8 @@ WITH RECURSIVE backdated AS (
   FROM (SELECT participant, flow, year, quarter, partner, certificates, cents FROM flows
         UNION ALL
         SELECT participant, flow, substr(quarter, 1, 4), quarter, partner, -1, -cents FROM omitted
+        UNION ALL
+        SELECT participant, flow, substr(quarter, 1, 4), quarter, partner, certificates, cents FROM corrected_dollars
         UNION ALL
         SELECT participant, 'import', substr(day, 1, 4), substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3), partner,
                certificates, cents

@@ -1,0 +1,18 @@
+// Warns about corrections that would publish a price, or approve one that the signer cannot read. Thread-safe if the
+// state reader is.
+#pragma once
+
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "node/guidance/warnings/warnings.h"
+#include "proto/state/state_reader.h"
+
+namespace kimberlite::guidance {
+
+/// Adds `price_in_text` if the reason of a correction seems to contain a price that some readers of the reason may not
+/// see. Adds `value_unopened` if a side signs a correction with a new value that `state` does not reveal.
+void add_price_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
+                        std::vector<EventWarning>& warnings);
+
+}  // namespace kimberlite::guidance
