@@ -19,6 +19,7 @@ import {showCertificate} from './pages/certificate';
 import {showCertificateList} from './pages/certificates';
 import {showCompany} from './pages/company';
 import {showContacts} from './pages/contacts';
+import {showCorrect} from './pages/correct';
 import {showCustody} from './pages/custody';
 import {showDocument} from './pages/document';
 import {showEnrolment} from './pages/enrol';
@@ -95,6 +96,7 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   audit: {show: showAudit, title: 'nav_audit'},
   verify: {show: showVerify, under: 'audit'},
   certificate: {show: showCertificate, under: 'certificates', live: true},
+  correct: {show: showCorrect, title: 'correct_title', under: 'certificates', needsKey: true},
   participant: {show: showParticipant, under: 'participants'},
   paper: {show: showPaper},
   receipt: {show: showReceipt, title: 'receipt_verify', under: ''},
@@ -169,7 +171,7 @@ async function start(): Promise<void> {
   clearEarlierSignatures();
   showGaps([]);
   onPageRetry(redrawWithoutLoss);
-  const page = await beginPage('public', 'concerns', 'evidence', 'console', 'schema');
+  const page = await beginPage('public', 'checks', 'concerns', 'evidence', 'console', 'schema');
   const {here, subject} = pageOf(location.pathname);
   const chosen = pages[here];
   const title = h('h1', {}, chosen?.title ? translate(chosen.title) : subject);

@@ -37,7 +37,7 @@ const lots = Array.from(
         `[[lots]]\nlot = "${lot(index)}"\nholder = "IN"\norigin = "${origins[index % 4]}"\ncarats = "1000.00"\n`);
 const network = await startNetwork({
   validators: ['BW', 'IN'],
-  change: (template) => [template.replace('rules = 4', '$&\nparameters.confidential_values = true'), ...lots].join('\n')
+  change: (template) => [template.replace('rules = 5', '$&\nparameters.confidential_values = true'), ...lots].join('\n')
 });
 
 before(async () => {

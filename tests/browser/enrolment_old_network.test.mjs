@@ -19,7 +19,7 @@ const sendmail = join(tmpdir(), 'discard-mail');
 writeFileSync(sendmail, '#!/bin/sh\ncat >/dev/null\n[ "$5" != typo@example.org ] || exit 67\n', {mode: 0o755});
 const network = await startNetwork({
   validators: ['AE'],
-  change: (template) => template.replace('rules = 4', 'rules = 1'),
+  change: (template) => template.replace('rules = 5', 'rules = 1'),
   settings: `\n[mail]\nsendmail = "${sendmail}"\nfrom = "kp@example.org"\n`
 });
 

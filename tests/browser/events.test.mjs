@@ -1,11 +1,15 @@
-// Tests actions that only some keys or some states of a record offer.
+// Tests actions that only some keys or some states of a record offer. The network has rules version 4, which has no
+// corrections.
+import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {startNetwork} from './support/network.mjs';
-import {issue, keyFile, send} from './support/office.mjs';
+import {issue, keyFile, rowsAt, send} from './support/office.mjs';
 
-const {nodes} = await startNetwork({validators: ['EC']});
+const angola = '\n[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n';
+const {nodes} =
+    await startNetwork({validators: ['EC'], change: (template) => template.replace('rules = 5', 'rules = 4') + angola});
 let browser;
 
 before(async () => {
@@ -41,4 +45,42 @@ test('a mistyped receipt can be withdrawn', async () => {
   await browser.press('Continue');
   await browser.click('.review button.primary');
   await browser.see('weigh the goods and confirm receipt');
+});
+
+test('a record can be amended, and is replaced in one envelope or not at all', async () => {
+  const [number, today] = ['AO-0000063', new Date().toISOString().slice(0, 10)];
+  const amounts = {carats: '800.00', usd: '9000.00'};
+  send('EC', {
+    action: 'cert.record',
+    number,
+    issue_date: today,
+    origins: ['RU'],
+    parcels: 1,
+    ...amounts,
+    hs: [{hs: '710231', ...amounts}]
+  });
+  await browser.visit(`http://${nodes.EC}/certificate/${number}-EC`);
+  assert.doesNotMatch(await browser.text(), /Correct a mistake/);
+  await browser.press('Correct the record');
+  await browser.type('[name=weight_centicarats]', '801');
+  await browser.type('[name=cause]', 'misread');
+  await browser.press('Continue');
+  await browser.see('non-industrial · 801.00 ct');
+  await browser.visit(`http://${nodes.EC}/certificate/${number}-EC`);
+  await browser.press('Replace the record');
+  await browser.type('[name=origins]', 'Angola');
+  await browser.type('[name=cause]', 'the wrong origin');
+  await browser.choose('issue_day', '2007-01-01');
+  await browser.press('Continue');
+  await browser.find('[type=date][aria-invalid]');
+  await browser.choose('issue_day', today);
+  await browser.press('Continue');
+  await browser.click('.final input');
+  assert.doesNotMatch(await browser.text(), /already been presented/);
+  await browser.press('Sign and record again');
+  await browser.find('[name=receipt_day]');
+  const records = await rowsAt(nodes.EC, `certificates?printed_number=${number}&order=number`);
+  assert.deepEqual(records.map(({state, origin}) => [state, origin]), [['voided', 'RU'], ['arrived', 'AO']]);
+  const [voiding] = await rowsAt(nodes.EC, 'events?action=cert.void_record');
+  assert.equal((await rowsAt(nodes.EC, `events?log_index=${voiding.log_index}`)).length, 2);
 });

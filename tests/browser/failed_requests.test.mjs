@@ -16,7 +16,7 @@ let browser, proxy;
 let certificates = 0;
 
 const network =
-    await startNetwork({validators: ['IN'], change: (template) => template.replace('rules = 4', 'rules = 2')});
+    await startNetwork({validators: ['IN'], change: (template) => template.replace('rules = 5', 'rules = 2')});
 
 before(async () => {
   browser = await Browser.open();

@@ -74,13 +74,18 @@ test('valid input is normalised before it is signed', async () => {
   assert.deepEqual([importer, origin, carats, usd, hs[0].carats], ['EC', 'IN', '1250.50', '85272.31', '1250.50']);
 });
 
-async function assertVoidingIsGuarded(node) {
+async function reviewVoiding(node) {
   await browser.visit(`http://${node}/certificate/IN-0000501`);
   await browser.act('cert.void');
   await browser.press('Continue');
   assert.equal(await errorAt('cause'), 'Fill in “Reason”.');
   await browser.type('[name=cause]', 'a typing error');
   await browser.press('Continue');
+  await browser.find('.review');
+}
+
+async function assertVoidingIsGuarded(node) {
+  await reviewVoiding(node);
   await browser.see('I understand that this cannot be undone');
   const isDisabled = () => browser.run('return document.querySelector(".review button.primary").disabled');
   assert.equal(await isDisabled(), true);
@@ -88,12 +93,15 @@ async function assertVoidingIsGuarded(node) {
   assert.equal(await isDisabled(), false);
 }
 
-test('an irreversible event needs a reason and an extra confirmation', () => assertVoidingIsGuarded(nodes.IN));
+test('voiding needs a reason, but is not called irreversible where a correction can undo it', async () => {
+  await reviewVoiding(nodes.IN);
+  assert.doesNotMatch(await browser.text(), /cannot be undone/);
+});
 
 test('an event is irreversible also at a node of release 0.4.0, whose schema does not say so', async (context) => {
   const proxy = await FaultProxy.open(nodes.IN);
   context.after(() => proxy.stop());
-  const unmarked = (name, value) => name === 'irreversible' ? undefined : value;
+  const unmarked = (name, value) => ['irreversible', 'reversible_since'].includes(name) ? undefined : value;
   proxy.change = (path, content) => path === '/v1/schema' ? JSON.stringify(JSON.parse(content, unmarked)) : undefined;
   const node = new URL(proxy.address).host;
   await browser.signIn(node, keyFile('IN', 'body-IN-AUTHORITY'));

@@ -126,16 +126,17 @@ test('a second record of the number is held, and its receipt needs a cause', asy
   assert.match(await textOf('.verdict.red'), /PRESENTED TWICE/);
   assert.match(await textOf('#records'), new RegExp(`${ours}[^]*${theirs}`));
   await browser.press(theirs);
-  await browser.press('Correct the record');
-  await fill({weight_centicarats: '301', cause: 'misread'});
-  assert.match(await preview(), /non-industrial · 301\.00 ct/);
-  await open(`certificate/${theirs}`);
-  await browser.press('Void the record');
+  await browser.press('Correct a mistake');
+  await browser.choose('kind', 'details');
+  await browser.press('Continue');
+  await fill({'hs_lines[0].weight_centicarats': '301', cause: 'misread'});
+  assert.match(await preview(), /Weight\s+300\.00 ct\s+301\.00 ct/);
+  await open(`correct?record=certificate/${theirs}&kind=cancel`);
   await fill({cause: 'a typing error'});
   await preview();
-  await browser.click('.final input');
   await sign();
-  await browser.see('Record voided');
+  await browser.see('In effect');
+  assert.equal((await certificate(theirs)).state, 'voided');
 });
 
 test('a register records and confirms, but never confirms goods on hold', async () => {

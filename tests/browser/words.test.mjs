@@ -142,8 +142,8 @@ function checkNames(words) {
 function checkTerms(language, pairs) {
   const plain = (text) => text.toLowerCase().replace(/[\u064B-\u0652]/g, '');  // ignores Arabic vowel marks
   for (const [notion, forms] of Object.entries(glossary)) {
-    // Do not match a term inside a code or file name, such as certificate:NUMBER or register.key.
-    const said = new RegExp(`(?<![\\w.:-])(?:${forms.en.join('|')})(?![\\w-]|[.:]\\w)`, 'i');
+    // Do not match a term inside a placeholder, code or file name, such as certificate:NUMBER or register.key.
+    const said = new RegExp(`(?<![\\w.:{-])(?:${forms.en.join('|')})(?![\\w-]|[.:]\\w)`, 'i');
     for (const [english, text] of pairs.filter(([english]) => said.test(english)))
       assert.ok(
           forms[language].some((form) => plain(text).includes(plain(form))),

@@ -143,8 +143,10 @@ export async function foreignParties(ledger: Ledger, numbers: string[]): Promise
 }
 
 /// Stores the foreign party of a certificate that is on the ledger. Empty texts remove it. Only for officers.
-export async function saveForeignParty(ledger: Ledger, number: string, party: ForeignParty): Promise<void> {
-  await post(ledger, 'foreign-parties', {number, ...party});
+/// With the id of a `correction`, the change takes effect when that correction does.
+export async function saveForeignParty(
+    ledger: Ledger, number: string, party: ForeignParty, correction?: string): Promise<void> {
+  await post(ledger, 'foreign-parties', {number, ...party, correction});
 }
 
 /// What became of one name of a register. If it `differs`, the office's records still have `kept`.

@@ -6,6 +6,7 @@ import {isUnset} from '../proof/prices';
 import {Fields, hundredths, Json} from '../proof/wire';
 import {papersLink} from '../records/certificate_link';
 import {fieldLabel} from '../records/labels';
+import {uncorrectableNote} from '../signing/correction_review';
 import {startEvent} from '../signing/event_workflow';
 import {hasNewConcerns} from '../signing/reassessment';
 import {OmittedRow, Review, Signing} from '../signing/review_step';
@@ -159,7 +160,7 @@ function signingOf({ledger, kind}: Batch, all: Checked[], ready: Checked[], exit
   return {
     label: translateCount(`batch_sign_${kind.noun}`, ready.length),
     meaning: [
-      translate(`batch_meaning_${kind.noun}`),
+      translate(`batch_meaning_${kind.noun}`), uncorrectableNote(ledger, kind.event),
       omitted ? [h('br'), h('b', {}, translate('batch_not_included', {numbers: omitted}))] : null
     ],
     send,

@@ -1,12 +1,13 @@
 // The actions on a certificate's page: the events that the user may sign, and printing, copying and the proof.
 import {fetchBytes, Ledger, Row} from '../api/ledger';
-import {actionButtons, Actions} from '../signing/actions';
+import {actionButtons, Actions, correctionLink} from '../signing/actions';
 import {Child, h, link} from '../ui/dom';
 import {saveFile} from '../ui/save_file';
 import {translate} from '../words/words';
 
 import {holdOffer} from './concerns_card';
 import {Contents} from './contents';
+import {recordAgain} from './record_again';
 
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
 /// A re-export's proof has no related records, because they would give its suppliers and their prices to the receiver.
@@ -42,21 +43,25 @@ function withCorrectionLabel({next, actions}: Actions, certificate: Row): Action
 }
 
 /// Calls `done` once an event is on the ledger.
-export function certificateActions(
+export async function certificateActions(
     ledger: Ledger, contents: Contents, hasProof: boolean, done: () => void): Promise<Child> {
   const {certificate} = contents;
   const {number} = certificate;
   // Beside a stop, the page's primary button holds the goods, and the usual next step moves into the menu.
   const actions = holdOffer(contents) ? {...contents.actions, next: []} : contents.actions;
   const download = () => void saveProof(ledger, certificate);
-  return actionButtons(ledger, withCorrectionLabel(actions, certificate), done, {
+  const canRecordAgain = actions.actions.some(({event}) => event === 'cert.void_record');
+  const again = () => void recordAgain(ledger, contents);
+  const buttons = await actionButtons(ledger, withCorrectionLabel(actions, certificate), done, {
     addresses: {
       'receipt.acknowledge': `/my/${number}${certificate['acknowledgement_at'] ? '?form=correct' : ''}`,
       'receipt.dispute': `/my/${number}?form=dispute`
     },
     others: [
+      canRecordAgain ? h('button', {type: 'button', click: again}, translate('do_record_again')) : null,
       ...printLinks(certificate), ...issuingLinks(ledger, certificate),
       hasProof ? h('button', {type: 'button', click: download}, translate('download_proof')) : null
     ]
   });
+  return [correctionLink(`certificate/${number}`, actions), buttons];
 }

@@ -63,7 +63,11 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
     loadConcernsOf(ledger, number),
   ]);
   if (!stored) throw new Refusal('NOT_FOUND', 'number', translate('certificate_not_found'));
-  const ownKeys = steps.filter(({by}) => by === ledger.key?.party).map((step) => String(step['public_key']));
+  const proposers =
+      possible.corrections?.applied.map(({participant: by, signatures: [first]}) => ({by, ...first})) ?? [];
+  const ownKeys = [...steps, ...proposers]
+                      .filter(({by, public_key: key}) => key && by === ledger.key?.party)
+                      .map(({public_key: key}) => String(key));
   const incidentRows = (table: string) =>
       stored['second_papers'] ? optional(ledger.query(table, {key: number}), []) : [];
   const [shares, [checked], revealed, officers, earlier, duties, companies, sentRemarks, reports, answers] =

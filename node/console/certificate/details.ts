@@ -59,6 +59,7 @@ export function detailsCard(contents: Contents): HTMLElement {
             null
       ],
       [translate('details_valid_until'), day(certificate['expiry_date'])],
+      [translate('correct_revision_label'), Number(certificate['revision']) > 1 ? certificate['revision'] : null],
       [translate('details_issued_by'), certificate['issuing_body']],
       [translate('details_recorded_by'), certificate['recording_body']],
       [translate('details_printed_number'), certificate['printed_number']],

@@ -1,8 +1,11 @@
-// The card with a certificate's events, newest first.
+// The card with a certificate's events, corrections and undone steps, newest first.
+import {Correction} from '../api/corrections';
 import {Row} from '../api/ledger';
+import {appliedDetails, appliedLabel, olderCorrections} from '../records/correction_status';
 import {territoryName} from '../records/origins';
 import {Child, h, link} from '../ui/dom';
 import {card} from '../ui/layout';
+import {tag} from '../ui/status';
 import {capitalized, carats, historyLabel, moment, translate} from '../words/words';
 
 import {Contents} from './contents';
@@ -19,11 +22,30 @@ function signer({participants, officers, companies, certificate}: Contents, step
   ];
 }
 
-function entry(contents: Contents, step: Row, label: string): HTMLElement {
+interface Entry {
+  step: Row;
+  label: string;
+  details?: Child;
+  isUndone?: boolean;
+}
+
+/// Returns the entries of a correction and of the steps that it undid.
+function correctionEntries(contents: Contents, correction: Correction): Entry[] {
+  const {participant: by, signatures: [proposer], cause, ended: at, undone} = correction;
+  return [
+    ...undone.filter((step) => !step.correction)
+        .map((step) => ({step, label: historyLabel(step.event), isUndone: true})),
+    {step: {...proposer, by, cause, at}, label: appliedLabel(correction), details: appliedDetails(correction, contents)}
+  ];
+}
+
+function entry(contents: Contents, {step, label, details, isUndone}: Entry): HTMLElement {
   const {centicarats, cause, on_behalf_of: other, holder = ''} = step;
   return h(
-      'li', {}, h('b', {}, capitalized(label)), centicarats ? h('p', {}, carats(centicarats)) : null,
-      cause ? h('p', {}, h('q', {dir: 'auto'}, cause)) : null, h('small', {}, signer(contents, step)),
+      'li', {class: isUndone && 'undone'}, h('b', {}, capitalized(label)),
+      isUndone ? [' ', tag('waiting', translate('correct_undone'), 'back')] : null,
+      centicarats ? h('p', {}, carats(centicarats)) : null, cause ? h('p', {}, h('q', {dir: 'auto'}, cause)) : null,
+      details, h('small', {}, signer(contents, step)),
       other ? h('small', {},
                 translate(
                     'history_on_behalf', {who: territoryName(String(other), contents.participants), office: holder})) :
@@ -32,10 +54,13 @@ function entry(contents: Contents, step: Row, label: string): HTMLElement {
 }
 
 export function historyCard(contents: Contents): HTMLElement {
-  const {steps, duplicateReports, duplicateAnswers} = contents;
+  const {steps, duplicateReports, duplicateAnswers, actions: {corrections}} = contents;
+  const applied = [...corrections?.applied ?? []].reverse();
+  const isListed = ({correction, event}: Row) => applied.some(({id, action}) => id === correction && action === event);
   // The reports of a duplicate and their answers are in the number's incident record, and not in the certificate's.
-  const all = [
-    ...steps.map((step) => ({step, label: historyLabel(String(step['event']))})),
+  const all: Entry[] = [
+    ...steps.filter((step) => !isListed(step)).map((step) => ({step, label: historyLabel(String(step['event']))})),
+    ...applied.flatMap((one) => correctionEntries(contents, one)),
     ...duplicateReports.map(
         ({reporter, goods, at}) => ({step: {by: reporter, cause: goods, at}, label: translate('history_duplicate')})),
     ...duplicateAnswers.map(
@@ -44,5 +69,6 @@ export function historyCard(contents: Contents): HTMLElement {
   const timeOf = ({step}: {step: Row}) => Date.parse(String(step['at']));
   all.sort((one, other) => timeOf(one) - timeOf(other)).reverse();
   return card(
-      translate('history'), h('ol', {class: 'pad log'}, all.map(({step, label}) => entry(contents, step, label))));
+      translate('history'),
+      [h('ol', {class: 'pad log'}, all.map((one) => entry(contents, one))), olderCorrections(corrections)]);
 }

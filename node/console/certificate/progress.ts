@@ -33,9 +33,10 @@ function stagesOf({certificate, steps}: Contents): Stage[] {
   ];
   const stages = course.map(([label, date, isDone]): Stage => ({label, date, status: isDone ? 'done' : 'ahead'}));
   if (usualStates.includes(state)) return stages;
+  const last = steps.filter(({event}) => event === 'correct.cancel' || !String(event).startsWith('correct.')).pop();
   return [
     ...stages.filter(({status}) => status === 'done'),
-    {label: capitalized(translateName(state)), date: steps[steps.length - 1]?.['at'], status: 'stopped'},
+    {label: capitalized(translateName(state)), date: last?.['at'], status: 'stopped'},
     ...stages.filter(({status}) => status === 'ahead' && pausedStates.includes(state))
   ];
 }

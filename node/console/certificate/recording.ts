@@ -1,7 +1,8 @@
 // Adapts the actions on a certificate's page to trade with a participant that does not use this ledger.
-import {Row} from '../api/ledger';
+import {Ledger, Row} from '../api/ledger';
 import {Fields} from '../proof/wire';
 import {Action, Actions} from '../signing/actions';
+import {navigate} from '../ui/router';
 import {TextKey, translate} from '../words/words';
 
 /// For each side of a shipment, the labels of its events when the other side signs them on its behalf.
@@ -21,14 +22,15 @@ const labelsOnBehalf: Record<'exporter'|'importer', Partial<Record<string, TextK
 };
 
 /// Leaves only the code in a single HS line, so that the form copies the corrected totals into that line.
-function withoutLineAmounts(values: Fields): Fields {
+export function withoutLineAmounts(values: Fields): Fields {
   const [line, ...others] = (values['hs'] ?? []) as Fields[];
   return line && others.length === 0 ? {...values, hs: [{hs: line['hs'] ?? ''}]} : values;
 }
 
 /// Adapts the actions on a certificate to recording. `unconnected` maps the code of each participant that is not
 /// connected to its name.
-export function withRecording({next, actions}: Actions, certificate: Row, unconnected: Map<string, string>): Actions {
+export function withRecording(
+    {actions, ...rest}: Actions, certificate: Row, unconnected: Map<string, string>): Actions {
   const adapted = (action: Action): Action => {
     const {event, values} = action;
     for (const side of ['exporter', 'importer'] as const) {
@@ -44,5 +46,12 @@ export function withRecording({next, actions}: Actions, certificate: Row, unconn
       return {...action, values: {...values, revision: certificate['revision'] ?? 0}, hidden: ['revision']};
     return action;
   };
-  return {next, actions: actions.map(adapted)};
+  return {...rest, actions: actions.map(adapted)};
+}
+
+/// Opens the participant's newest record of a printed number, with the form that confirms its receipt.
+export async function openRecord(ledger: Ledger, number: string): Promise<void> {
+  const entries = ((await ledger.record(`recordings/${number}`))?.['entries'] ?? []) as Fields[];
+  const own = entries.filter(({importer}) => importer === ledger.key?.party).pop();
+  navigate(`/certificate/${own?.['id'] ?? number}?confirm`);
 }

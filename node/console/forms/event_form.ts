@@ -1,14 +1,14 @@
 // Generates an event's form from the schema. The labels and hints come from words/en/fields.ts.
 import {SavedInput, Subject} from '../account/saved_input';
 import {isAccepted, isConfidential} from '../api/confidentiality';
-import {isIrreversible} from '../api/irreversible';
-import {Ledger} from '../api/ledger';
+import {isDrastic} from '../api/irreversible';
+import {Ledger, Refusal} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {Attachment, AttachmentSource, distinctAttachments} from '../documents/attachments';
-import {carriesValue, valueField} from '../proof/prices';
+import {carriesValue, kindOf, valueField} from '../proof/prices';
 import {EventKind, Field, Fields, Json, Schema} from '../proof/wire';
 import {Child, h} from '../ui/dom';
-import {FieldError, formCard} from '../ui/fields';
+import {FieldError, formCard, messageOf} from '../ui/fields';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
@@ -22,6 +22,7 @@ export interface Presets {
   values: Fields;
   hidden?: string[];      ///< JSON names of fields that are preset and not shown
   required?: string[];    ///< JSON names of optional fields that the user must fill in this time
+  moreFields?: Field[];   ///< fields of another event in the same envelope, which the form also asks for
   label?: string;         ///< replaces the event's usual title
   notice?: string;        ///< an explanation to show above the fields
   info?: string;          ///< like `notice`, for a text that is not a warning
@@ -105,7 +106,7 @@ const alwaysAsked = ['review.answer consents', 'stats.production carats'];
 function isRequired(kind: EventKind, field: Field, presets: Presets): boolean {
   const isFilledList = field.kind === 'message' && field.list && !field.optional && !field.default;
   return isMandatory(field) || isFilledList || presets.required?.includes(field.json) ||
-      alwaysAsked.includes(`${kind.name} ${field.json}`) || (field.json === 'cause' && isIrreversible(kind));
+      alwaysAsked.includes(`${kind.name} ${field.json}`) || (field.json === 'cause' && isDrastic(kind));
 }
 
 function contextOf(ledger: Ledger, event: string, current: () => Fields, hidden: Fields = {}): FormContext {
@@ -121,6 +122,33 @@ export function fieldInputs(ledger: Ledger, schema: Schema, kind: EventKind, nam
       valueInput(context, {field, scope: kind.name, name: field.name, preset: undefined, isRequired: false});
   const fields = formFields(ledger, schema, kind).filter(({json}) => names.includes(json));
   return new Map(fields.map((field) => [field.json, input(field)]));
+}
+
+/// Creates the input that changes one field of `event`. An emptied input yields an empty value, and never a default. A
+/// flag whose value is null becomes a yes-or-no question. A file chooser adds itself to `attachments`.
+export function prefilledInput(
+    ledger: Ledger, schema: Schema, event: Fields, json: string, attachments: FormContext['attachments']): Input|
+    undefined {
+  const kind = kindOf(schema, event);
+  const found = kind && formFields(ledger, schema, kind).find((one) => one.json === json);
+  if (!found) return undefined;
+  const {default: _, ...field} = found;
+  const isRequired = field.kind === 'flag' ? event[json] === null : !field.optional;
+  const context = {ledger, event: kind.name, participants: [], current: () => ({}), hidden: event, attachments};
+  const slot = {field, scope: kind.name, name: field.name, preset: event[json], isRequired};
+  const input = inputFor(context, slot, ({message}) => typedFields(ledger, schema, kind, message));
+  return {...input, read: (errors) => input.read(errors) ?? (field.kind === 'flag' ? false : '')};
+}
+
+/// This field turns an entry into a correction that needs a second key, so it is hidden until a refusal names it.
+const lateField = 'correction_cause';
+
+function offerLateEntry(error: unknown, control: HTMLElement|undefined): FieldError|undefined {
+  const isNamed = error instanceof Refusal && `${error.field} ${error.message}`.includes(lateField);
+  if (!isNamed || !(control instanceof HTMLInputElement) || control.value.trim() !== '') return undefined;
+  control.closest('.field')?.removeAttribute('hidden');
+  const detail = messageOf(error).split('\n').pop()?.replace(` (${lateField})`, '') ?? '';
+  return {control, message: translate('correct_late_record'), detail};
 }
 
 /// Only re-exports have source certificates, so shows the field "sources" only while the basis "reexport" is selected.
@@ -163,11 +191,14 @@ export function eventForm(
   const partsOf = ({message = ''}: Field) => typedFields(ledger, schema, kind, message);
   // The node fills in the office of the user's key.
   const isShown = ({json}: Field) => !presets.hidden?.includes(json) && !(json === 'body' && ledger.key?.holder);
-  const inputsWith = (values: Fields) =>
-      formFields(ledger, schema, kind).filter(isShown).map((field): [Field, Input] => {
-        const slot = {field, scope: kind.name, name: field.name, preset: values[field.json]};
-        return [field, inputFor(context, {...slot, isRequired: isRequired(kind, field, presets)}, partsOf)];
-      });
+  const inputsWith =
+      (values: Fields) => [...formFields(ledger, schema, kind), ...presets.moreFields ?? []].filter(isShown).map(
+          (field): [Field, Input] => {
+            const slot = {field, scope: kind.name, name: field.name, preset: values[field.json]};
+            const input = inputFor(context, {...slot, isRequired: isRequired(kind, field, presets)}, partsOf);
+            input.element.hidden = field.json === lateField && !slot.preset;
+            return [field, input];
+          });
   let inputs = inputsWith(presets.values);
   const all = () => inputs.map(([field, input]): [string, Json] => [field.json, input.typed()]);
   const first = new Map(all().map(([name, value]) => [name, JSON.stringify(value)]));
@@ -185,7 +216,8 @@ export function eventForm(
     presets.documents?.check?.(errors);
     if (errors.length > 0) return errors;
     const controls = Object.fromEntries(inputs.flatMap(([{json}, input]) => input.controls(json)));
-    return done(form).then(() => [], (error: unknown) => [fieldErrorOf(error, controls)]);
+    return done(form).then(
+        () => [], (error: unknown) => [offerLateEntry(error, controls[lateField]) ?? fieldErrorOf(error, controls)]);
   };
   const content: Child = [
     presets.notice ? alertBox('attention', presets.notice) : null, presets.info ? h('p', {}, presets.info) : null,

@@ -1,8 +1,11 @@
 // Places the ledger's refusal of an event at the form field that caused it.
-import {Refusal} from '../api/ledger';
-import {EventKind, Schema} from '../proof/wire';
+import {choicePage, OfferKind} from '../api/corrections';
+import {Ledger, Refusal} from '../api/ledger';
+import {isCertificateId} from '../formats/codes';
+import {EventKind, Fields, Schema} from '../proof/wire';
+import {Child, h} from '../ui/dom';
 import {FieldError, messageOf} from '../ui/fields';
-import {optionalText} from '../words/words';
+import {optionalText, translate} from '../words/words';
 
 /// Converts a refusal's field to a path of JSON names. The node uses the path in the envelope, so that
 /// "events[0].certificate_issue.hs_lines[0].weight_centicarats" becomes "hs[0].carats".
@@ -14,6 +17,53 @@ export function jsonPath(schema: Schema, kind: EventKind, path: string): string 
     return field?.json ?? part;
   };
   return path.replace(/^events\[\d+\]\.\w+\.?/, '').replace(/[a-z_]\w*/g, rename);
+}
+
+/// A refusal in which the rules name a correction. `address` is the page of that correction.
+class CorrectableRefusal extends Refusal {
+  constructor({reason, message}: Refusal, field: string, readonly address: string) {
+    super(reason, field, message);
+  }
+}
+
+/// Matches the form in which the rules name a correction. The command line replaces it with a command.
+const namedCorrection = / \(event correct\.(\w+)[^)]*\)/g;
+const formsByVerb: Partial<Record<string, OfferKind>> = {
+  certificate: 'details',
+  note: 'details',
+  undo: 'undo',
+  cancel: 'cancel',
+  receipt: 'receipt',
+  trader: 'trader'
+};
+
+export const withoutEventNames = (message: string) => message.replace(namedCorrection, '');
+
+/// Returns the state key of the record that stands in an event's way, if the event names it.
+function obstacleOf({reason}: Refusal, field: string, kind: EventKind, event: Fields): string|undefined {
+  if (reason !== 'SOURCE_OVERDRAWN')
+    return kind.on?.startsWith('certificate/') ? `certificate/${event['number']}` : undefined;
+  const sources = (event['sources'] ?? []) as Fields[];
+  const {number, note} = sources[sources.length === 1 ? 0 : Number(/\d+/.exec(field))] ?? {};
+  if (note) return `trade-note/${note}`;
+  return isCertificateId(String(number)) ? `certificate/${number}` : undefined;
+}
+
+/// Returns the ledger's refusal of an event in the form that fieldErrorOf() and remedyLink() take.
+export function refusalOfEvent(
+    {key}: Ledger, schema: Schema, kind: EventKind, event: Fields, refusal: Refusal): Refusal {
+  const field = jsonPath(schema, kind, refusal.field);
+  const [verb, ...others] = [...refusal.message.matchAll(namedCorrection)].map(([, name]) => name);
+  const record = verb && key?.kind === 'body' && obstacleOf(refusal, field, kind, event);
+  if (!record) return new Refusal(refusal.reason, field, refusal.message);
+  return new CorrectableRefusal(
+      refusal, field, choicePage(record, others.length === 0 ? formsByVerb[verb] : undefined));
+}
+
+/// Renders the link to the correction that a refusal names, or null if it names none.
+export function remedyLink(error: unknown): Child {
+  return error instanceof CorrectableRefusal ? h('p', {}, h('a', {href: error.address}, translate('correct_title'))) :
+                                               null;
 }
 
 /// Converts an error from reviewEvent() to an error of a form. `controls` has the form's controls by the JSON name of
@@ -29,6 +79,7 @@ export function fieldErrorOf(error: unknown, controls: Record<string, HTMLElemen
   return {
     control,
     message: (isOutOfRange && optionalText(`malformed_${subject}`)) || message,
-    detail: detail.join(' ')
+    detail: withoutEventNames(detail.join(' ')),
+    remedy: remedyLink(error)
   };
 }

@@ -37,7 +37,10 @@ const tones: [Tone, string[]][] = [
   ],
   [
     'blocked',
-    ['embargo_origin', 'suspension', 'self_suspension', 'removal', 'blocked', 'revoked', 'credible', 'declined', 'not']
+    [
+      'embargo_origin', 'suspension', 'self_suspension', 'removal', 'blocked', 'revoked', 'cancelled', 'credible',
+      'declined', 'not'
+    ]
   ],
 ];
 
@@ -89,7 +92,8 @@ export function recordColumn(
   return column(
       name, label,
       (value, context, row) =>
-          link(`/record/${record}/${row['key'] ?? row['id']}`, h('bdi', {}, show(value, context))));
+          [link(`/record/${record}/${row['key'] ?? row['id']}`, h('bdi', {}, show(value, context))),
+           row['cancelled'] ? [' ', statusTag('cancelled')] : null]);
 }
 
 export const textColumn = (name: string, label = name) => column(name, label, (value) => h('bdi', {}, value));

@@ -1,6 +1,6 @@
 // Opens the forms of the events that create a record, the choice of a motion's subject, and a colleague's draft file.
 import {isConfidential} from '../api/confidentiality';
-import {isIrreversible} from '../api/irreversible';
+import {isDrastic} from '../api/irreversible';
 import {startTradeReport} from '../confidential/trade_report';
 import {readTextFile} from '../formats/text_file';
 import {Presets} from '../forms/event_form';
@@ -49,7 +49,7 @@ export async function openFormAbout(context: Context, kind: EventKind, subject: 
 function eventButton(context: Context, kind: EventKind, subject: string): HTMLElement {
   const click = () => void openFormAbout(context, kind, subject);
   return h(
-      'button', {type: 'button', 'data-event': kind.name, click}, isIrreversible(kind) ? icon('stop') : null,
+      'button', {type: 'button', 'data-event': kind.name, click}, isDrastic(kind) ? icon('stop') : null,
       actionLabel(kind.name));
 }
 
@@ -57,8 +57,8 @@ function eventButton(context: Context, kind: EventKind, subject: string): HTMLEl
 /// the first field of each form.
 export function eventButtons(context: Context, events: string[], subject = ''): Child {
   const offered = context.signer.offered(events);
-  const buttons = (irreversible: boolean) => offered.filter((kind) => isIrreversible(kind) === irreversible)
-                                                 .map((kind) => eventButton(context, kind, subject));
+  const buttons = (drastic: boolean) =>
+      offered.filter((kind) => isDrastic(kind) === drastic).map((kind) => eventButton(context, kind, subject));
   const [first, ...others] = buttons(false);
   const apart = {heading: translate('destructive_actions'), items: buttons(true)};
   return [first, menu(translate(first ? 'more_actions' : 'actions'), others, apart)];
@@ -83,7 +83,9 @@ function chooseSubject(context: Context, motion: EventKind): void {
   const carried = ({name}: EventKind) => item(name, actionLabel(name), () => propose(ledger, openStep(), name, done));
   const inWords = item(motion.name, translate('subjects_in_words'), () => openForm(context, motion));
   const group = ([title]: [TextKey, string[]]) => {
-    const items = signer.proposable().filter((kind) => groupOf(kind) === title).map(carried);
+    // Only a correction's own page knows the proposal that the motion must name.
+    const items =
+        signer.proposable().filter((kind) => kind.name !== 'correct.sign' && groupOf(kind) === title).map(carried);
     return card(translate(title), h('ul', {class: 'list'}, items, title === 'subjects_other' ? inWords : null));
   };
   const head = pageHead(actionLabel(motion.name), {lead: translate('subjects_lead')});

@@ -12,8 +12,8 @@ import {labelOf, partyLink, statusTag, subjectText} from './cells';
 import {Context} from './context';
 import {keyKindName, roleName} from './participant_lists';
 
-/// The salt only keeps a record from being guessed. The page's heading already shows the ID and the state.
-const hiddenFields = ['salt', 'id', 'state'];
+/// The salt only keeps a record from being guessed. The page shows the other fields in its own way.
+const hiddenFields = ['salt', 'id', 'state', 'cancelled', 'corrections', 'last_correction', 'proposals'];
 /// The fields that hold the code of a participant, an observer or another country.
 const partyFields = new Set([
   'about',         'addressee',

@@ -7,9 +7,11 @@ import {verifiedMark} from '../checking/verification';
 import {documentRows, linkedDigest} from '../documents/records';
 import {notesSection} from '../forms/notes_section';
 import {EventKind, Fields, Json, Schema, toHex} from '../proof/wire';
+import {loadNames} from '../records/correction_changes';
+import {appliedCard, openCorrections} from '../records/correction_status';
 import {eventTable} from '../records/event_table';
 import {withOriginNames} from '../records/origins';
-import {actionButtons, actionsOn} from '../signing/actions';
+import {actionButtons, Actions, actionsOn, correctionLink} from '../signing/actions';
 import {propose} from '../signing/event_workflow';
 import {unpublishedFindings} from '../signing/unpublished_texts';
 import {standingIn, statusText} from '../tables/table_cells';
@@ -57,10 +59,9 @@ function proposals({ledger, signer, done}: Context, kind: string, id: string): C
   return signer.proposable().filter(({on}) => on === `${kind}/{id}`).map(item);
 }
 
-async function actionsOf(context: Context, kind: string, id: string, key: string): Promise<Child> {
+async function actionsOf(context: Context, kind: string, id: string, {next, actions}: Actions): Promise<Child> {
   const {ledger, done} = context;
   if (!ledger.key) return null;
-  const {next, actions} = await actionsOn(ledger, key);
   const rank = ({event, decided}: {event: string, decided: boolean}) => decided ? -1 : likelyNextEvents.indexOf(event);
   const likely = likelyNextEvents.map((event) => ({event, participant: '', duty: ''}));
   const sorted = [...actions].sort((one, other) => rank(one) - rank(other));
@@ -129,7 +130,8 @@ async function uncheckedNotice(ledger: Ledger, {participant, flow, period}: Fiel
   return alertBox('attention', `${capitalized(statusText(standing))}. ${translate('total_unchecked_text')}`);
 }
 
-function stateOf(ledger: Ledger, kind: string, {state, to, revoked}: Fields): string|undefined {
+function stateOf(ledger: Ledger, kind: string, {state, to, revoked, cancelled}: Fields): string|undefined {
+  if (cancelled) return 'cancelled';
   if (kind === 'measure' || kind === 'ban') return ledger.hasPassed(to) ? 'lifted' : 'in force';
   return revoked ? 'revoked' : state?.toString();
 }
@@ -190,8 +192,11 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   if (!record) return showAbsence(context, page, kind, id, translate('no_such_record'), notes);
   const message = schema.records.find(({prefix}) => prefix === key || prefix === `${kind}/`)?.message ?? '';
   const state = stateOf(ledger, kind, record);
-  const [actions, ofTotal, sections, ofMotion] = await Promise.all([
-    actionsOf(context, kind, id, key), kind === 'proven-total' ? uncheckedNotice(ledger, record) : null,
+  const possible: Actions = ledger.key || record['proposals'] ? await actionsOn(ledger, key) : {next: [], actions: []};
+  const {corrections} = possible;
+  const [names, buttons, ofTotal, sections, ofMotion] = await Promise.all([
+    corrections && loadNames(ledger), actionsOf(context, kind, id, possible),
+    kind === 'proven-total' ? uncheckedNotice(ledger, record) : null,
     kind === 'annual-report' ? sectionsCard(ledger, key, record) : null,
     kind === 'motion' ? motionParts(ledger, schema, id).catch((error: unknown) => {
       if (!isForbidden(error)) throw error;
@@ -199,11 +204,12 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
     }) :
                         null
   ]);
+  const actions = buttons && [correctionLink(key, possible), buttons];
   const head = {lead: leadOf(context, kind, record), status: state && statusTag(state), actions};
   replace(
       page, backTo(context, kind, record), pageHead(titleOf(context, kind, id, record), head),
-      notice(ledger, kind, record), ofTotal, ofMotion,
+      notice(ledger, kind, record), names && openCorrections(corrections, names), ofTotal, ofMotion,
       kind === 'review' ? unpublishedFindings(ledger, schema, record) : null,
-      new RecordFields(context, schema, key).cards(message, record), sections, notes,
-      h('div', {class: 'verification'}, verifiedMark(proven, toHex(chainId))));
+      new RecordFields(context, schema, key).cards(message, record), sections, names && appliedCard(corrections, names),
+      notes, h('div', {class: 'verification'}, verifiedMark(proven, toHex(chainId))));
 }

@@ -47,11 +47,13 @@ function withNames(context: FormContext, values: Fields): Fields {
 }
 
 /// Returns the form's visible controls by the JSON path of their field. Computed fields map to what they come from.
-function controlsByPath({schema}: FormContext, form: HTMLElement): Record<string, HTMLElement|undefined> {
-  const kind = kindOf(schema, {action: 'cert.issue'});
-  const visible = [...form.querySelectorAll<HTMLElement>('[name]')].filter((control) => !control.closest('[hidden]'));
-  const named: Record<string, HTMLElement> =
-      Object.fromEntries(visible.map((one) => [kind && jsonPath(schema, kind, one.getAttribute('name') ?? ''), one]));
+export function controlsByPath(
+    {schema}: FormContext, action: string, form: HTMLElement): Record<string, HTMLElement|undefined> {
+  const kind = kindOf(schema, {action});
+  const visible =
+      [...form.querySelectorAll<HTMLElement>('[name],[data-field]')].filter((control) => !control.closest('[hidden]'));
+  const named: Record<string, HTMLElement> = Object.fromEntries(visible.map(
+      (one) => [kind && jsonPath(schema, kind, one.getAttribute('name') ?? one.dataset['field'] ?? ''), one]));
   const origin = named['origin'] ?? named['sources'];
   return {
     carats: named['hs[0].carats'],
@@ -98,7 +100,7 @@ export function certificateForm(context: FormContext, options: FormOptions): HTM
     const text = (name: string) => textOf(typed()[name]).trim();
     const consignee = {name: text('consignee_name'), address: text('consignee_address')};
     return options.submit({event, consignee, remark: text('remark')}, saved)
-        .catch((error: unknown) => revealed([fieldErrorOf(error, controlsByPath(context, form))]));
+        .catch((error: unknown) => revealed([fieldErrorOf(error, controlsByPath(context, 'cert.issue', form))]));
   };
   const form: HTMLFormElement =
       formCard(saved, sections.map(({element}) => element), translate('go_on'), submit, options.footnote);

@@ -31,7 +31,7 @@ function initialLines(values: Fields): Fields[] {
   return [{...first, carats: first['carats'] || values['carats'] || '', usd: first['usd'] || values['usd'] || ''}];
 }
 
-function readLines(answers: Answers, lines: GoodsLine[]): Fields[] {
+function readLines(answers: Answers, lines: GoodsLine[], hasPrices: boolean): Fields[] {
   const used = new Set<string>();
   const unusedCode = (code: string) => {
     if (used.has(code)) throw new Error(translate('goods_hs_code_repeated'));
@@ -39,11 +39,12 @@ function readLines(answers: Answers, lines: GoodsLine[]): Fields[] {
     return code;
   };
   const parseValue = (text: string) => plainAmount(text, 'value_cents');
-  return lines.map(({controls}) => ({
-                     hs: answers.required(controls.code, 'goods_hs_code_missing', unusedCode) ?? '',
-                     carats: answers.required(controls.weight_centicarats, 'goods_weight_missing', parseWeight) ?? '',
-                     usd: answers.required(controls.value_cents, 'goods_value_missing', parseValue) ?? '',
-                   }));
+  return lines.map(
+      ({controls}) => ({
+        hs: answers.required(controls.code, 'goods_hs_code_missing', unusedCode) ?? '',
+        carats: answers.required(controls.weight_centicarats, 'goods_weight_missing', parseWeight) ?? '',
+        ...hasPrices ? {usd: answers.required(controls.value_cents, 'goods_value_missing', parseValue) ?? ''} : {},
+      }));
 }
 
 function parseParcels(text: string): string {
@@ -52,8 +53,9 @@ function parseParcels(text: string): string {
   return parcels;
 }
 
-/// `weight` returns the total of the weights typed so far, in hundredths of a carat.
-export function goodsSection(values: Fields): Section&{
+/// `weight` returns the total of the weights typed so far, in hundredths of a carat. With `mayOmitPrices`, the user can
+/// leave all values empty, to keep a confidential value that the page cannot show.
+export function goodsSection(values: Fields, mayOmitPrices = false): Section&{
   weight: () => bigint
 }
 {
@@ -83,16 +85,18 @@ export function goodsSection(values: Fields): Section&{
   for (const line of initialLines(values)) lines.add(goodsLine(line));
   update();
   const element = sectionOf(
-      'section_goods', lines.element, h('div', {class: 'row'}, add, total), field(translate('goods_parcels'), parcels));
+      'section_goods', mayOmitPrices ? h('small', {}, translate('correct_price_unknown')) : null, lines.element,
+      h('div', {class: 'row'}, add, total), field(translate('goods_parcels'), parcels));
   element.addEventListener('input', update);
 
   const read = (answers: Answers) => {
     lines.dropEmpty(1);
     update();
+    const hasPrices = !mayOmitPrices || lines.all.some(({controls}) => controls.value_cents.value.trim() !== '');
     return {
-      hs: readLines(answers, lines.all),
+      hs: readLines(answers, lines.all, hasPrices),
       carats: decimalText(weight()),
-      usd: decimalText(value()),
+      ...hasPrices ? {usd: decimalText(value())} : {},
       parcels: answers.required(parcels, 'goods_parcels_missing', parseParcels),
     };
   };

@@ -46,8 +46,11 @@ export class Sources {
                                           }));
   private readonly picker: ReturnType<typeof stockPicker>;
 
-  /// `goodsWeight` returns the weight that the sources must add up to, in hundredths of a carat.
-  constructor(private readonly context: FormContext, values: Fields, private readonly goodsWeight: () => bigint) {
+  /// `goodsWeight` returns the weight that the sources must add up to, in hundredths of a carat. `held` has what a
+  /// certificate that is being corrected already draws from each source, in the same unit.
+  constructor(
+      private readonly context: FormContext, values: Fields, private readonly goodsWeight: () => bigint,
+      private readonly held = new Map<string, number>()) {
     for (const entry of entriesOf(values['sources'])) this.addLine(entry);
     this.picker = stockPicker(context, () => this.numbers(), (lot) => this.addLot(lot));
     const addTyped = () => this.addLine({}).controls.number.focus();
@@ -80,19 +83,26 @@ export class Sources {
       replace(this.loadProblem);
   }
 
+  /// Like update(), and gives a single source the weight of the goods.
+  followWeight(): void {
+    const [line, ...others] = this.lines.all;
+    if (line && others.length === 0) line.controls.weight_centicarats.value = decimalText(this.goodsWeight());
+    this.update();
+  }
+
   /// Shows what is left of each lot, and how much weight is still missing.
   private showBalances(): void {
     for (const line of this.lines.all) {
-      const lot = this.lotOf(line);
+      const left = this.availableFrom(line);
       const more = this.topUpOf(line);
-      replace(line.left, lot ? translate('source_left', {weight: carats(lot.leftCenticarats)}) : null);
+      replace(line.left, left === undefined ? null : translate('source_left', {weight: carats(left)}));
       line.topUp.hidden = more <= 0n;
       line.topUp.textContent = translate('source_top_up', {weight: carats(Number(more))});
     }
     const missing = Number(this.missing());
     const text = translate(missing > 0 ? 'sources_short' : 'sources_over', {weight: carats(Math.abs(missing))});
     // A weight that is drawn from no lot in stock must not look like a success.
-    const isInStock = this.lines.all.every((line) => !sourceOf(line) || this.lotOf(line)?.isFrozen === false);
+    const isInStock = this.lines.all.every((line) => !sourceOf(line) || this.availableFrom(line));
     const match = isInStock ? tag('done', translate('sources_match')) : null;
     const status = missing === 0 ? match : tag('attention', text);
     replace(this.balance, this.goodsWeight() > 0n ? status : null);
@@ -115,18 +125,18 @@ export class Sources {
   }
 
   private readLine(answers: Answers, line: SourceLine): Fields {
-    const lot = this.lotOf(line);
+    const left = this.availableFrom(line);
     const usable = (text: string) => {
       const source = parseSource(text);
       if (this.lines.all.find((other) => sourceOf(other) === source) !== line)
         throw new Error(translate('source_repeated', {number: source}));
-      if (lot?.isFrozen) throw new Error(translate('source_frozen', {number: source}));
+      if (left === 0) throw new Error(translate('source_frozen', {number: source}));
       return source;
     };
     const available = (text: string) => {
       const weight = parseWeight(text);
-      if (lot && hundredths(weight) > lot.leftCenticarats)
-        throw new Error(translate('source_overdrawn', {number: lot.source, weight: carats(lot.leftCenticarats)}));
+      if (left && hundredths(weight) > left)
+        throw new Error(translate('source_overdrawn', {number: sourceOf(line), weight: carats(left)}));
       return weight;
     };
     return {
@@ -155,14 +165,16 @@ export class Sources {
 
   /// Returns how much of the missing weight this line's lot can still supply.
   private topUpOf(line: SourceLine): bigint {
-    const lot = this.lotOf(line);
-    if (!lot || lot.isFrozen) return 0n;
+    const left = this.availableFrom(line);
+    if (!left) return 0n;
     const drawn = amountIn(line.controls.weight_centicarats.value) ?? 0n;
-    return smaller(this.missing(), BigInt(lot.leftCenticarats) - drawn);
+    return smaller(this.missing(), BigInt(left) - drawn);
   }
 
-  private lotOf(line: SourceLine): Lot|undefined {
-    return this.context.stock.lot(sourceOf(line));
+  /// Returns the most that a line can draw, in hundredths of a carat, or undefined if its source is not in stock.
+  private availableFrom(line: SourceLine): number|undefined {
+    const [lot, held] = [this.context.stock.lot(sourceOf(line)), this.held.get(sourceOf(line))];
+    return lot ? lot.leftCenticarats - lot.frozenCenticarats + (held ?? 0) : held;
   }
 
   private drawn(): bigint {

@@ -12,7 +12,7 @@ import {originNames, Origins, originsIn, territoryName} from '../records/origins
 import {isOneSided} from '../records/vouching';
 import {Child, h} from '../ui/dom';
 import {tag} from '../ui/status';
-import {amount, translate} from '../words/words';
+import {amount, carats, translate} from '../words/words';
 
 export interface Lot {
   source: string;  ///< the import's certificate, or the name of a lot of opening stock
@@ -23,8 +23,9 @@ export interface Lot {
   originNames: string[];
   since: string;
   leftCenticarats: number;
+  frozenCenticarats: number;  ///< the part of what is left that cannot be drawn until the exporter attests it
   vouchedBy: string;
-  isFrozen: boolean;  ///< true while the exporter contests the certificate, so that nothing can be drawn
+  isFrozen: boolean;  ///< true if nothing can be drawn
 }
 
 function lotOf(row: Row, countries: Map<string, string>, companies: CompanyNames): Lot {
@@ -38,6 +39,8 @@ function lotOf(row: Row, countries: Map<string, string>, companies: CompanyNames
     originNames: originNames(origins, (code) => territoryName(code, countries)),
     since: String(row['since'] ?? ''),
     leftCenticarats: Number(row['left_centicarats']),
+    // The local console may relay to an older node, which freezes only whole lots.
+    frozenCenticarats: Number(row[row['frozen'] ? 'left_centicarats' : 'frozen_centicarats'] ?? 0),
     vouchedBy: String(row['vouched_by'] ?? ''),
     isFrozen: Boolean(row['frozen']),
   };
@@ -230,11 +233,12 @@ export class Stock {
 }
 
 /// Renders a lot's name and where it came from.
-export function lotName({source, partnerName, vouchedBy}: Lot, isLink: boolean): Child {
+export function lotName({source, partnerName, vouchedBy, frozenCenticarats: frozen}: Lot, isLink: boolean): Child {
   return [
     partnerName && isLink ? certificateLink(source) : h('b', {class: 'whole'}, source),
     h('small', {}, partnerName ? translate('stock_imported_from', {who: partnerName}) : translate('stock_opening')),
-    isOneSided(vouchedBy) ? h('small', {class: 'warn'}, translate('stock_recorded_by_importer')) : null
+    isOneSided(vouchedBy) ? h('small', {class: 'warn'}, translate('stock_recorded_by_importer')) : null,
+    frozen > 0 ? h('small', {class: 'warn'}, translate('stock_part_frozen', {weight: carats(frozen)})) : null
   ];
 }
 

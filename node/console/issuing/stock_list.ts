@@ -57,6 +57,7 @@ export function keptInput({key}: Ledger): StockInput {
 
 export const isFiltered = (filter: StockFilter) => Object.values(filter).some(Boolean);
 
+const frozenOf = (lots: Lot[]) => lots.reduce((sum, {frozenCenticarats}) => sum + frozenCenticarats, 0);
 const totalOf = (lots: Lot[]) => lots.reduce((sum, {leftCenticarats}) => sum + leftCenticarats, 0);
 
 /// Loads the first page of a filter's lots, or the page that follows `before`. Throws Refusal.
@@ -92,6 +93,7 @@ async function download({ledger, stock, showsOwner, nowMs}: StockView, filter: S
   const assessments = await loadConcerns(ledger, lots.map(({source}) => source));
   const blocked = (lot: Lot) => {
     if (isBlocked(lot, assessments)) return translate('yes');
+    if (lot.frozenCenticarats > 0) return carats(lot.frozenCenticarats);
     return assessments(lot.source).failed ? concernSummary(assessments(lot.source)) : '';
   };
   const columns: [string, (lot: Lot) => string][] = [
@@ -191,8 +193,9 @@ function lotColumns({showsOwner, nowMs}: StockView, {assessments, totals}: Listi
 export function stockTotals(
     {nowMs}: StockView, summary: StockSummary, {lots, more, assessments}: Listing): HTMLElement {
   const isAssessed = !more && lots.every(({source}) => !assessments(source).failed);
-  const frozen = more ? summary.frozenCenticarats : totalOf(lots.filter(({isFrozen}) => isFrozen));
-  const stopped = frozen + totalOf(lots.filter((lot) => !lot.isFrozen && isStopped(lot, assessments)));
+  const frozen = more ? summary.frozenCenticarats : frozenOf(lots);
+  const withStop = lots.filter((lot) => isStopped(lot, assessments));
+  const stopped = frozen + totalOf(withStop) - frozenOf(withStop);
   const knownStops =
       stopped > 0 ? translate('stock_stopped_least', {weight: carats(stopped)}) : translate('stock_stopped_unknown');
   const oldest = lots.reduce((days, lot) => Math.max(days, ageInDays(lot, nowMs)), 0);

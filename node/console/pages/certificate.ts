@@ -18,6 +18,7 @@ import {showVerification} from '../checking/verification';
 import {notesSection} from '../forms/notes_section';
 import {navigationOf} from '../frame/navigation';
 import {stateTag} from '../records/certificate_link';
+import {openCorrections} from '../records/correction_status';
 import {loadCertificate, territoryName} from '../records/origins';
 import {Child, h, replace} from '../ui/dom';
 import {backLink, pageHead} from '../ui/layout';
@@ -84,7 +85,8 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     // Keep the page as it is if the user opened a form while the data was loading.
     if (inUse() && inUse() !== inUseBefore) return;
     replace(
-        page, heading(ledger, contents, verification), concernsCard(ledger, contents, done), values.advice(ledger),
+        page, heading(ledger, contents, verification), concernsCard(ledger, contents, done),
+        openCorrections(contents.actions.corrections, contents), values.advice(ledger),
         hasProof ? null : alertBox('progress', translate('observer_no_proof')), closedDispute(stored),
         progressCard(ledger, contents, buttons), columns(ledger, contents, documents, done));
     openConfirmation(page, stored);

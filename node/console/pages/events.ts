@@ -1,5 +1,6 @@
 // Opens an event's form above the list to which the event belongs: /events/EVENT, or /events/EVENT/SUBJECT with the
 // value of the form's first field, as in /events/stats.trade/2007Q1.
+import {choicePage, correctionPage} from '../api/corrections';
 import {Ledger} from '../api/ledger';
 import {contextOf} from '../governance/context';
 import {openFormAbout} from '../governance/event_forms';
@@ -34,6 +35,11 @@ export async function showEvents(ledger: Ledger, page: HTMLElement, path: string
   const kind = (await ledger.schema()).events.find((one) => one.name === name);
   const ownPage = kind ? eventPages[name] : startPages[ledger.key?.kind ?? ''];
   if (!kind || ownPage) return forwardTo(ownPage ?? '/scheme');
+  if (name.startsWith('correct.')) {
+    const record = kind.on?.split('/')[0];
+    if (!subject) return forwardTo('/correct');
+    return forwardTo(record === 'correction' ? correctionPage(subject) : choicePage(`${record}/${subject}`));
+  }
   const place = placeOfEvent(name, kind.on, ledger.key?.party ?? '');
   const context = await contextOf(ledger, () => navigate(place.address));
   await place.show(context, page);

@@ -1,9 +1,10 @@
 // The page that imports a spreadsheet of certificates, receipts or statistics. An importing office also records here a
 // printed certificate from a participant that does not use this ledger: /import?record opens that form, and
 // /import/AO-0000123 also fills in the number and its exporter.
+import {correctionPage} from '../api/corrections';
 import {Ledger} from '../api/ledger';
 import {registerUpload} from '../bulk/register';
-import {Fields} from '../proof/wire';
+import {openRecord} from '../certificate/recording';
 import {complete} from '../signing/completion';
 import {startEvent} from '../signing/event_workflow';
 import {h, replace} from '../ui/dom';
@@ -13,20 +14,14 @@ import {alertBox} from '../ui/status';
 import {openStep} from '../ui/step';
 import {TextKey, translate} from '../words/words';
 
-/// Opens the participant's newest record of a printed number, with the form that confirms its receipt.
-async function openRecord(ledger: Ledger, number: string): Promise<void> {
-  const entries = ((await ledger.record(`recordings/${number}`))?.['entries'] ?? []) as Fields[];
-  const own = entries.filter(({importer}) => importer === ledger.key?.party).pop();
-  navigate(`/certificate/${own?.['id'] ?? number}?confirm`);
-}
-
 async function openRecordForm(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
   const [completed] = number ? await complete(ledger, [{action: 'cert.record', number}]) : [];
   if (!page.isConnected) return;
   const values = {number, exporter: completed?.event['exporter'] ?? ''};
   await startEvent(
       ledger, openStep(), 'cert.record', {values, hidden: ['body'], about: number, notice: translate('import_text')},
-      (event) => void openRecord(ledger, String(event['number'])));
+      (event, correction) =>
+          correction ? navigate(correctionPage(correction.id)) : void openRecord(ledger, String(event['number'])));
 }
 
 /// Returns why the user cannot record a printed certificate, or undefined if the user can.

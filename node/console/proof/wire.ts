@@ -32,7 +32,8 @@ export interface EventKind {
   name: string;
   since: number;
   confidential_only?: boolean;
-  irreversible?: boolean;  ///< true if no later event can undo this one
+  irreversible?: boolean;     ///< true if no later event can undo this one
+  reversible_since?: number;  ///< the rules version from which a correction can undo it after all
   signed_by: string;
   also_signed_by?: string[];
   later_signed_by?: {signer: string, since: number}[];  ///< kinds of key that may sign from a later rules version on

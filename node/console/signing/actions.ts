@@ -1,5 +1,6 @@
 // Fetches and renders the actions that the signed-in key may take on a record now (/v1/actions).
-import {isIrreversible} from '../api/irreversible';
+import {choicePage, Correction, Corrections} from '../api/corrections';
+import {isDrastic} from '../api/irreversible';
 import {Ledger} from '../api/ledger';
 import {Presets} from '../forms/event_form';
 import {Fields} from '../proof/wire';
@@ -21,6 +22,8 @@ export interface Action extends Partial<Pick<Presets, 'hidden'|'required'|'label
 export interface Actions {
   next: {event: string, participant: string, duty: string}[];
   actions: Action[];
+  corrections?: Corrections;  ///< set for a record that the network's rules can correct
+  correction?: Correction;    ///< set if the record is a correction
 }
 
 export async function actionsOn(ledger: Ledger, record: string): Promise<Actions> {
@@ -33,6 +36,12 @@ export async function actionsOn(ledger: Ledger, record: string): Promise<Actions
 function presets(on: string, action: Action): Presets {
   const named = [...on.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => name);
   return {...action, hidden: [...named, 'body', 'exporter', ...action.hidden ?? []]};
+}
+
+/// Renders the link "Correct a mistake", or null if the signed-in key has no say in the record.
+export function correctionLink(record: string, {corrections}: Actions): Child {
+  if (!corrections || corrections.offers.length + corrections.blocked.length === 0) return null;
+  return h('a', {href: choicePage(record), class: 'btn'}, translate('correct_title'));
 }
 
 /// Further links and buttons for a record's menu, and replacements for its generated forms.
@@ -49,7 +58,7 @@ export async function actionButtons(
   const events = actions.length === 0 ? [] : (await ledger.schema()).events;
   // A seizure can be lifted, but the menu must not show it among routine steps.
   const isDestructive = (event: string) =>
-      event === 'cert.seize' || events.some((kind) => kind.name === event && isIrreversible(kind));
+      event === 'cert.seize' || events.some((kind) => kind.name === event && isDrastic(kind));
   const control = (action: Action, style?: string): HTMLElement => {
     const {event, values, decided} = action;
     const kind = events.find(({name}) => name === event);

@@ -2,6 +2,7 @@
 import {localConsoleHeaders} from '../account/local_console';
 import {nowMs} from '../api/clock';
 import {isConfidential} from '../api/confidentiality';
+import {Correction} from '../api/corrections';
 import {Ledger, Refusal, RefusalJson} from '../api/ledger';
 import {Assessment, assessmentIn} from '../concerns/concern';
 import {maySendPrices} from '../forms/price_warning';
@@ -70,6 +71,7 @@ export interface Completed {
   /// instead. It is also set without a dry run if the event's price cannot be encrypted.
   refusal?: RefusalJson|undefined;
   onLedger: boolean;
+  correction?: Correction|undefined;  ///< set by a dry run: the event's correction as it would be afterwards
   encrypted?: {value: Fields, seed: string}|undefined;  ///< not checked yet; see encryption.ts
   plan?: RowPlan|undefined;                             ///< set for a row of a register
   record?: Completed|undefined;  ///< the event that must record the row's printed certificate first
@@ -85,6 +87,7 @@ interface CompletedJson extends Partial<Assessment> {
   stops?: string[];
   refusal?: RefusalJson;
   on_ledger?: boolean;
+  correction?: Correction;
   plan?: RowPlan;
   record?: CompletedJson;
 }
@@ -139,6 +142,7 @@ function completedFrom(typed: Fields, response: CompletedJson, row?: RowDetails)
     refusal,
     onLedger: response.on_ledger ?? false,
     encrypted: value && seed ? {value, seed} : undefined,
+    correction: response.correction,
     plan: response.plan,
     record: response.record && completedFrom(row?.record ?? {}, response.record),
   };

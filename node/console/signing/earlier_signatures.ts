@@ -1,6 +1,7 @@
 // Tells the user, above the page, what became of signatures whose response did not arrive. Every page calls
 // reportEarlierSignatures() before it offers a form, and every review does so before it signs.
 import {withholdSavedInput} from '../account/input_storage';
+import {correctionPage} from '../api/corrections';
 import {Outcome} from '../api/envelopes';
 import {Ledger, refusalMessage} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
@@ -142,9 +143,9 @@ function draw(ledger: Ledger, unanswered: Settlement[]): void {
           unanswered.map(({signature}) => unansweredBox(ledger, signature)))));
 }
 
-/// Replaces the form of a recorded signature with its certificate, or else with the current state of the form's page.
-function leaveForm(ledger: Ledger, {entries: [entry]}: Signature): void {
-  const page = entry && certificatePage(ledger, entry);
+/// Replaces the form of a recorded signature with its correction or certificate, or else draws its page again.
+function leaveForm(ledger: Ledger, {entries: [entry], followUp: {correction}}: Signature): void {
+  const page = correction ? correctionPage(correction) : entry && certificatePage(ledger, entry);
   if (page)
     redirect(page);
   else

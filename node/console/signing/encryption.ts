@@ -34,15 +34,17 @@ export class EncryptionCheck {
     const schema = await this.ledger.schema();
     const bare = withoutPrices(schema, event);
     if (!carriesValue(schema, kindOf(schema, event))) return bare;
+    // A correction without a value keeps the one that is on the ledger, and its review shows no change of the price.
+    if (!encrypted && String(event['action']).startsWith('correct.')) return bare;
     const opened = encrypted && openValue(encrypted.value, this.ledger.status.chain_id, encrypted.seed);
     if (!opened || !hasAmounts(event, opened, false) || !hasAmounts(typed, opened, true))
       throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('encryption_differs'));
-    await this.checkSerials(schema, event, encrypted.value);
+    await this.checkSerials(schema, event, typed, encrypted.value);
     return {...bare, [valueField]: encrypted.value};
   }
 
   /// Throws Refusal unless the value names the current viewing keys of the certificate's two sides.
-  private async checkSerials(schema: Schema, event: Fields, value: Fields): Promise<void> {
+  private async checkSerials(schema: Schema, event: Fields, typed: Fields, value: Fields): Promise<void> {
     const certificate = await this.certificateOf(event);
     // An earlier event of the same batch creates the certificate. The rules check its serials.
     if (!certificate) return;
@@ -51,7 +53,7 @@ export class EncryptionCheck {
     if (bytesOf(value) === bytesOf(certificate['declared_value'])) return;
     const [exporter, importer] = await Promise.all([
       certificate['printed_number'] ? 0 : this.serialOf(String(certificate['exporter'])),
-      this.serialOf(String(certificate['importer']))
+      this.serialOf(String(typed['importer'] ?? certificate['importer']))
     ]);
     if (Number(value['exporter_serial'] ?? 0) !== exporter || Number(value['importer_serial'] ?? 0) !== importer)
       throw new Refusal('VIEWING_KEY', '', translate('encryption_other_keys'));

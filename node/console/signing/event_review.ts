@@ -2,14 +2,15 @@
 import {discardSavedInput} from '../account/input_storage';
 import {loadCompanyNames} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
+import {Change, Correction} from '../api/corrections';
 import {dryRunEnvelope} from '../api/envelopes';
-import {isIrreversible} from '../api/irreversible';
-import {Ledger, Refusal} from '../api/ledger';
+import {isDrastic, isIrreversible} from '../api/irreversible';
+import {Ledger, Refusal, refusalFrom} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {withCompanies} from '../concerns/concern';
 import {concernPanel} from '../concerns/panel';
 import {additionOf, Attachment, attachmentCard, audienceWarning, uploadAll, uploadedLines} from '../documents/attachments';
-import {jsonPath} from '../forms/refusals';
+import {refusalOfEvent} from '../forms/refusals';
 import {kindOf, valueField, withoutPrices} from '../proof/prices';
 import {EventKind, Fields, Json, Schema} from '../proof/wire';
 import {stateTag} from '../records/certificate_link';
@@ -23,6 +24,7 @@ import {closeStep, extendNotice, openStep, showNotice} from '../ui/step';
 import {actionLabel, optionalText, translate} from '../words/words';
 
 import {complete, warningId} from './completion';
+import {correctionCards, mayCorrect, uncorrectableNote} from './correction_review';
 import {shareDraft} from './drafts';
 import {EncryptionCheck} from './encryption';
 import {FollowUp} from './follow_up';
@@ -36,7 +38,7 @@ export interface ReviewOptions {
   followUp?: FollowUp|undefined;
   /// Called if this page sees the events reach the ledger, with the first event as the node completed it. The review
   /// has closed and a notice is shown by then; the callback may show its own.
-  done: (event: Fields) => void;
+  done: (event: Fields, correction?: Correction) => void;
   saved?: {ids: string[]}|undefined;  ///< the form's saved input, which is deleted once the events are on the ledger
   title?: string;
   action?: string|undefined;  ///< replaces the event's usual name
@@ -51,6 +53,10 @@ export interface ReviewOptions {
   draftFields?: Fields;        ///< further keys to store with a draft
   hasConsigneeName?: boolean;  ///< true if the office's records will name the certificate's consignee
   isWide?: boolean;
+  /// Renders the button that leads from a correction's change back to its field.
+  editButton?: (change: Pick<Change, 'field'>) => Child;
+  /// Gets an error that followed the click on Sign. If it returns true, the review does not show the error.
+  recover?: (error: unknown, review: HTMLElement) => Promise<boolean>;
   attachments?: Attachment[];  ///< documents to upload, and to add in the same envelope after the events
 }
 
@@ -62,7 +68,7 @@ interface Prepared {
   shown?: Fields;  ///< the fields to show, if they differ from `event`
   card?: Child;    ///< replaces the table of the event's fields
   warnings: Child[];
-  reviewed?: Reviewed|undefined;  ///< absent if the event names no certificate
+  reviewed?: Reviewed|undefined;  ///< absent if the event names no certificate and corrects nothing
   hasStop?: boolean;              ///< true if the event releases goods that have a stop
   text?: PrivateText|undefined;   ///< a text that is saved as a file when the user signs
 }
@@ -73,10 +79,10 @@ function eventKind(schema: Schema, event: Fields): EventKind {
   return kind;
 }
 
-/// Throws Refusal if an irreversible event has a field for a reason, and that field is empty.
+/// Throws Refusal if a drastic event has a field for a reason, and that field is empty.
 function checkReason(schema: Schema, event: Fields): void {
   const kind = eventKind(schema, event);
-  if (isIrreversible(kind) && !event['cause'] && schema.messages[kind.message]?.some(({json}) => json === 'cause'))
+  if (isDrastic(kind) && !event['cause'] && schema.messages[kind.message]?.some(({json}) => json === 'cause'))
     throw new Refusal('MISSING_FIELD', 'cause', translate('reason_required'));
 }
 
@@ -86,10 +92,18 @@ async function prepare(
   if (typed.length === 0) return [];
   for (const event of typed) checkReason(schema, event);
   const sent = await Promise.all(typed.map((event) => withoutPrivateText(ledger, event)));
-  const all = await complete(ledger, sent.map(({event}) => event), {hasConsigneeName});
+  const all =
+      await complete(ledger, sent.map(({event}) => event), {hasConsigneeName, isDryRun: typed.some(mayCorrect)});
   if (all.length !== typed.length) throw new Refusal('UNAVAILABLE', '', translate('no_answer'));
   const check = new EncryptionCheck(ledger);
   return Promise.all(all.map(async(completed, at): Promise<Prepared> => {
+    const {correction, onLedger, refusal} = completed;
+    // The refusal of a completed event names the field, but not the event.
+    if (refusal)
+      throw refusalFrom(
+          {...refusal, field: `events[${at}].event.${refusal.field.replace(/^events\[\d+\]\.\w+\.?/, '')}`});
+    if (correction && onLedger)
+      throw new Refusal('EXISTS_ALREADY', '', translate('correct_repeated', {id: correction.id}));
     const signed = await check.eventToSign(completed);
     const dropsPrices = isConfidential(ledger) && !(valueField in signed);
     const plain = dropsPrices ? withoutPrices(schema, completed.event) : completed.event;
@@ -102,8 +116,8 @@ async function prepare(
       signed,
       shown: {...plain, ...text?.fields},
       warnings: completed.warnings.map(({text}) => text),
-      reviewed: plain['number'] ?
-          {event: completed.typed, assessment: completed.assessment, warnings: completed.warnings} :
+      reviewed: plain['number'] || correction ?
+          {event: completed.typed, assessment: completed.assessment, warnings: completed.warnings, correction} :
           undefined,
       hasStop: completed.stops.length > 0,
       text
@@ -136,16 +150,18 @@ async function dryRun(ledger: Ledger, all: Prepared[]): Promise<{records: Record
 async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}: ReviewOptions): Promise<Child> {
   const [schema, known, companies, {records}] =
       await Promise.all([ledger.schema(), localizedNames(ledger), loadCompanyNames(ledger), dryRun(ledger, all)]);
-  return all.map(({kind, event, signed, shown = event, card: ownCard}) => {
+  return all.map(({kind, event, signed, shown = event, card: ownCard, reviewed}) => {
     if (ownCard) return ownCard;
     const state = stateAfter(event, records);
     const table =
         eventTable(schema, kind, shown, withOriginNames(known, shown), (trader) => companies.ofTrader(trader));
     const after =
         state ? [h('span', {class: 'soft'}, translate('status_after_signing')), stateTag(String(state))] : null;
+    const fields = reviewed?.correction ? h('details', {class: 'card signed-fields'},
+                                            h('summary', {class: 'pad'}, translate('correct_all_fields')), table) :
+                                          card(action ?? actionLabel(kind.name), table, after);
     return [
-      hidesFields ? null : card(action ?? actionLabel(kind.name), table, after),
-      valueField in signed ? alertBox('done', translate('encryption_checked')) : null
+      hidesFields ? null : fields, valueField in signed ? alertBox('done', translate('encryption_checked')) : null
     ];
   });
 }
@@ -160,6 +176,31 @@ async function concernPanels(ledger: Ledger, all: Prepared[]): Promise<Child> {
   return [...assessments.values()].map((assessment) => concernPanel(assessment, names));
 }
 
+function wordingOf(
+    {kind, reviewed}: Prepared, {title, action = actionLabel(kind.name), signLabel, meaning}: ReviewOptions) {
+  const correction = reviewed?.correction;
+  if (correction)
+    return {
+      title: translate('correct_check'),
+      lead: [h('b', {}, correction.about), h('br'), translate('nothing_recorded_yet')],
+      label: translate('do_correct_sign'),
+      meaning: [translate('correct_meaning'), ' ', correction.state === 'applied' ? translate('correct_at_once') : null]
+    };
+  const key = kind.name.replace('.', '_');
+  return {
+    title,
+    label: signLabel ?? optionalText(`sign_${key}`) ?? translate('sign_action', {action}),
+    meaning: meaning ?? optionalText(`meaning_${key}`)
+  };
+}
+
+/// Relates the ledger's refusal to the event that caused it. Returns any other error unchanged.
+function placedRefusal(ledger: Ledger, schema: Schema, events: Fields[], error: unknown): unknown {
+  if (!(error instanceof Refusal)) return error;
+  const event = events[Number(/^events\[(\d+)\]/.exec(error.field)?.[1] ?? 0)];
+  return event ? refusalOfEvent(ledger, schema, eventKind(schema, event), event, error) : error;
+}
+
 /// Dry-runs prepared events and shows their review in `place`, or else in a new step. The callback `prepareAgain` is
 /// used if a concern or a warning arises before the user signs. Throws Refusal.
 async function reviewPrepared(
@@ -169,9 +210,14 @@ async function reviewPrepared(
   if (!first) return;
   const reviewed = all.flatMap((one) => one.reviewed ?? []);
   const shownWarnings = reviewed.flatMap(({warnings}) => warnings.map(warningId));
-  const followUp = {...options.followUp, savedInput: [options.saved?.ids ?? []], shownWarnings};
+  const correction = first.reviewed?.correction;
+  const followUp =
+      {...options.followUp, savedInput: [options.saved?.ids ?? []], shownWarnings, correction: correction?.id};
   const submission = new Submission(ledger, all.map(({signed}) => signed), followUp);
-  const [cards, concerns] = await Promise.all([eventCards(ledger, all, options), concernPanels(ledger, all)]);
+  const [cards, concerns, changes] = await Promise.all([
+    eventCards(ledger, all, options), concernPanels(ledger, all),
+    correction && correctionCards(ledger, correction, options.editButton)
+  ]);
   const texts = all.flatMap(({text}) => text ?? []);
   const step = place ?? openStep();
   const leave = (notice: string) => {
@@ -180,8 +226,10 @@ async function reviewPrepared(
     showNotice(notice);
   };
   const {attachments = [], hasConsigneeName} = options;
+  const isDryRun = all.some(({event}) => mayCorrect(event));
   const send = async (progress: Progress) => {
-    if (prepareAgain && !submission.isUnanswered && await hasNewConcerns(ledger, reviewed, {hasConsigneeName})) {
+    if (prepareAgain && !submission.isUnanswered &&
+        await hasNewConcerns(ledger, reviewed, {hasConsigneeName, isDryRun})) {
       await reviewPrepared(ledger, await prepareAgain(), options, step, prepareAgain);
       return reportNewConcern(step);
     }
@@ -190,9 +238,13 @@ async function reviewPrepared(
     texts.forEach(savePrivateText);
     const problem = await submission.send();
     // The notice comes first. If the callback's redraw fails, the user still sees that the event is on the ledger.
-    leave(translate('sent'));
-    options.done(first.event);
+    leave(translate(correction?.state === 'pending' ? 'correct_sent_pending' : 'sent'));
+    options.done(first.event, correction);
     extendNotice([uploadedLines(ledger, attachments), problem ? h('p', {class: 'error'}, problem) : null]);
+  };
+  const fail = async (error: unknown) => {
+    const placed = placedRefusal(ledger, await ledger.schema(), all.map(({event}) => event), error);
+    if (!await options.recover?.(placed, step)) throw placed;
   };
   const saveDraft = async () => {
     if (!await shareDraft(ledger, {...first.event, ...options.draftFields})) return;
@@ -201,25 +253,25 @@ async function reviewPrepared(
   };
   // A draft cannot carry a file.
   const hasDraft = all.length === 1 && attachments.length === 0 && !options.hasNoDraft && ledger.key?.kind !== 'trader';
-  const key = first.kind.name.replace('.', '_');
-  const action = options.action ?? actionLabel(first.kind.name);
+  const {title, lead, label, meaning} = wordingOf(first, options);
   showReview(ledger, step, {
-    title: options.title,
+    title,
+    lead,
     concerns,
     warnings: [
       ...options.warnings ?? [], ...all.flatMap(({warnings}) => warnings),
       ...texts.map(({fileName}) => translate('review_file_saved', {name: fileName}))
     ],
-    content: [options.content, cards],
-    isNarrow: !options.isWide,
+    content: [changes, options.content, cards],
+    isNarrow: !options.isWide && !correction,
     signing: {
-      label: options.signLabel ?? optionalText(`sign_${key}`) ?? translate('sign_action', {action}),
-      meaning: options.meaning ?? optionalText(`meaning_${key}`),
-      isIrreversible: all.some(({kind}) => isIrreversible(kind)),
+      label,
+      meaning: meaning && [meaning, uncorrectableNote(ledger, first.kind.name)],
+      isIrreversible: all.some(({kind}) => isIrreversible(ledger, kind)),
       overridesStop: all.some(({hasStop}) => hasStop),
-      send,
+      send: (progress) => send(progress).catch(fail),
       mayBeRecorded: () => submission.isUnanswered,
-      saveDraft: hasDraft ? saveDraft : undefined,
+      saveDraft: hasDraft && !correction ? saveDraft : undefined,
     },
   });
 }
@@ -233,10 +285,7 @@ export async function reviewEvents(ledger: Ledger, typed: Fields[], options: Rev
     const prepareAll = async () => [...await prepare(ledger, schema, typed, options), ...additions];
     await reviewPrepared(ledger, await prepareAll(), options, undefined, prepareAll);
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
-    const event = typed[Number(/^events\[(\d+)\]/.exec(error.field)?.[1] ?? 0)];
-    throw event ? new Refusal(error.reason, jsonPath(schema, eventKind(schema, event), error.field), error.message) :
-                  error;
+    throw placedRefusal(ledger, schema, typed, error);
   }
 }
 

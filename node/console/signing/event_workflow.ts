@@ -13,7 +13,7 @@ import {closeStep, openStep} from '../ui/step';
 import {actionLabel, translate} from '../words/words';
 
 import {complete, warningsAbout} from './completion';
-import {reviewEvent, reviewExactEvents} from './event_review';
+import {reviewEvent, reviewExactEvents, ReviewOptions} from './event_review';
 import {FollowUp} from './follow_up';
 import {reviewPresets} from './unpublished_texts';
 
@@ -31,7 +31,7 @@ function closeForm(place: HTMLElement): void {
 
 /// Shows an event's form in `place`, followed by its review. Calls `done` once the event is on the ledger.
 export async function startEvent(
-    ledger: Ledger, place: HTMLElement, name: string, presets: Presets, done: (event: Fields) => void,
+    ledger: Ledger, place: HTMLElement, name: string, presets: Presets, done: ReviewOptions['done'],
     followUp?: FollowUp): Promise<void> {
   replace(place, h('p', {}, translate('loading')));
   const schema = await ledger.schema();
@@ -45,9 +45,9 @@ export async function startEvent(
     loadFigures(ledger, name, given.values['number']),
     name === 'review.publish' && subject ? publicationOffer(ledger, subject) : given.documents
   ]);
-  const signed = (event: Fields) => {
+  const signed: typeof done = (...result) => {
     closeForm(place);
-    done(event);
+    done(...result);
   };
   const review = async (filled: EventForm) => {
     const typed = given.finish ? given.finish(filled.read()) : filled.read();

@@ -13,7 +13,8 @@ export interface FollowUp {
   shownWarnings?: string[];         ///< the warningId() of each warning that the user signed with
   draftId?: number|undefined;       ///< the colleague's draft that the envelope signs
   names?: ListedNames[]|undefined;  ///< for each envelope, the names in its row of a register
-  /// What the office's records need to know about the certificate that the envelope issues.
+  correction?: string|undefined;    ///< the id of the correction that the envelope proposes or signs
+  /// What the office's records need to know about the certificate that the envelope issues or corrects.
   certificate?: {number: string, consignee: ForeignParty, application?: Pick<Application, 'id'|'revision'>};
 }
 
@@ -30,22 +31,26 @@ export async function reserveFor(ledger: Ledger, {certificate}: FollowUp): Promi
     await reserveNumber(ledger, certificate.application, certificate.number, certificate.consignee);
 }
 
-/// Keeps a consignee that the office already has, because an officer may have corrected it since the signature.
-async function saveConsignee(ledger: Ledger, number: string, consignee: ForeignParty): Promise<void> {
-  if (!(await foreignParties(ledger, [number]))[number]) await saveForeignParty(ledger, number, consignee);
+/// A new certificate keeps a consignee that the office already has, because an officer may have changed it since.
+async function saveConsignee(
+    ledger: Ledger, number: string, consignee: ForeignParty, correction?: string): Promise<void> {
+  if (correction) return saveForeignParty(ledger, number, consignee, correction);
+  if (consignee.name && !(await foreignParties(ledger, [number]))[number])
+    await saveForeignParty(ledger, number, consignee);
 }
 
 /// Updates the office's records for an envelope that is final. It can be repeated, and never throws.
 export async function completeFollowUp(
-    ledger: Ledger, {draftId, certificate, names}: FollowUp): Promise<FollowUpProblem|undefined> {
+    ledger: Ledger, {draftId, certificate, names, correction}: FollowUp): Promise<FollowUpProblem|undefined> {
   const problemOf = (text: 'consignee_not_saved'|'draft_not_deleted'|'register_names_not_saved') => (error: unknown) =>
       ({text: translate(text, {why: messageOf(error)}), canRetry: !(error instanceof Refusal) || error.isFailure});
   const isGone = (error: unknown) => error instanceof Refusal && error.reason === 'NOT_FOUND';
   const problemIn = (remarks: string[]) => remarks.length > 0 && {text: remarks.join('\n'), canRetry: false};
   const problems = await Promise.all([
     names && storeNames(ledger, names).then(problemIn, problemOf('register_names_not_saved')),
-    certificate?.consignee.name &&
-        saveConsignee(ledger, certificate.number, certificate.consignee).catch(problemOf('consignee_not_saved')),
+    certificate &&
+        saveConsignee(ledger, certificate.number, certificate.consignee, correction)
+            .catch(problemOf('consignee_not_saved')),
     draftId !== undefined &&
         dropDraft(ledger, draftId).catch((error) => isGone(error) ? undefined : problemOf('draft_not_deleted')(error))
   ]);

@@ -1,5 +1,6 @@
 // Assesses events again at the moment of signing, because a review can stay open while a concern or a warning arises.
 import {batches} from '../api/batches';
+import {Correction} from '../api/corrections';
 import {Ledger} from '../api/ledger';
 import {Assessment, Concern} from '../concerns/concern';
 import {Fields} from '../proof/wire';
@@ -15,19 +16,23 @@ export interface Reviewed {
   event: Fields;
   assessment: Assessment;
   warnings: Warning[];
+  correction?: Correction|undefined;
 }
 
 const identity = ({code, level, source, at}: Concern) => JSON.stringify([code, level, source, at]);
+const effectOf = (one?: Correction) => JSON.stringify(one && [one.id, one.state, one.missing, one.changes]);
 const bytesOf = ({event}: Reviewed) => new TextEncoder().encode(JSON.stringify(event)).length;
 
-/// Returns true if the node now finds a stop, a check or a warning that the review did not show. The caller must then
+/// Returns true if the node now finds a stop, a check or a warning that the review did not show, or another effect of a
+/// correction. The caller must then
 /// show a new review, and sign nothing. Do not call it before resending signed events, because they may have caused the
 /// concern themselves. `options` must be those of the review. Throws Refusal.
 export async function hasNewConcerns(
     ledger: Ledger, all: Reviewed[], options: CompletionOptions = {}): Promise<boolean> {
   for (const some of batches(all, bytesOf, requestBytesMax, requestEventsMax)) {
     const completed = await complete(ledger, some.map(({event}) => event), options);
-    const hasNew = ({assessment, warnings}: Reviewed, at: number) => {
+    const hasNew = ({assessment, warnings, correction}: Reviewed, at: number) => {
+      if (correction && effectOf(correction) !== effectOf(completed[at]?.correction)) return true;
       if (hasNewWarning(completed[at]?.warnings ?? [], warnings)) return true;
       const shown = assessment.concerns.map(identity);
       return completed[at]?.assessment.concerns.some((one) => one.level !== 'note' && !shown.includes(identity(one)));

@@ -3,6 +3,7 @@
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
+import {remedyLink, withoutEventNames} from '../forms/refusals';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';
@@ -86,7 +87,7 @@ function failure(ledger: Ledger, isUnknown: boolean, error: unknown): HTMLElemen
   if (error instanceof RepeatFound) return alertBox('attention', h('p', {class: 'reason'}, h('b', {}, error.message)));
   return alertBox(
       isUnknown ? 'attention' : 'blocked', h('h3', {}, translate(isUnknown ? 'maybe_recorded' : 'nothing_recorded')),
-      h('p', {class: 'reason'}, messageOf(error)),
+      h('p', {class: 'reason'}, withoutEventNames(messageOf(error))), remedyLink(error),
       isUnknown && hasUnstoredSignature(ledger) ? h('p', {}, translate('signature_not_stored')) : null);
 }
 

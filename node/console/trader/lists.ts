@@ -1,5 +1,6 @@
 // The lists on a trader's page "My shipments".
 import {CompanyNames, Side} from '../api/company_names';
+import {correctionPage} from '../api/corrections';
 import {Ledger, Row} from '../api/ledger';
 import {Application, Remark} from '../api/office';
 import {chipsIfAny} from '../concerns/chips';
@@ -88,14 +89,17 @@ function sealsColumn(): Column<Row> {
   return {label: translate('my_seals'), cell};
 }
 
-/// Renders a shipment's state, and the discrepancy that the trader has reported.
+/// Renders a shipment's state, a link to its latest correction, and the discrepancy that the trader has reported.
 export function statusTags({ledger, discrepancies}: Pick<ListContext, 'ledger'|'discrepancies'>, row: Row): Child {
   const state = currentState(ledger, row);
   const awaitsOffice = row['acknowledgement_at'] && (state === 'shipped' || state === 'arrived');
   const isReported = discrepancies.some(({number}) => number === row['number']);
   return h(
       'span', {class: 'shipment-tags'}, awaitsOffice ? tag('waiting', translate('my_awaits_office')) : stateTag(state),
-      isReported ? tag('attention', translate('my_discrepancy_reported')) : null);
+      isReported ? tag('attention', translate('my_discrepancy_reported')) : null,
+      row['last_correction'] ?
+          link(correctionPage(String(row['last_correction'])), tag('progress', translate('step_cert_correct'), 'pen')) :
+          null);
 }
 
 function statusColumn(context: ListContext): Column<Row> {

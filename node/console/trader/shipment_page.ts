@@ -9,6 +9,7 @@ import {localizedNames} from '../api/participant_names';
 import {loadConcernsOf} from '../concerns/load';
 import {concernPanel} from '../concerns/panel';
 import {comparison} from '../records/comparison';
+import {appliedCard, openCorrections} from '../records/correction_status';
 import {confidentialText} from '../records/vouching';
 import {actionsOn} from '../signing/actions';
 import {Child, h, link, replace} from '../ui/dom';
@@ -94,7 +95,7 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
   const draw = (...content: Child[]) =>
       replace(page, h('div', {class: 'narrow stack'}, backLink('/my', translate('nav_my')), content));
   if (!row) return draw(pageHead(number), h('div', {class: 'card'}, emptyState(translate('my_not_yours'))));
-  const [seals, {actions}, companies, countries, written, assessment] = await Promise.all([
+  const [seals, {actions, corrections}, companies, countries, written, assessment] = await Promise.all([
     ledger.query('certificates_seals', {key: number, order: 'entry'}), actionsOn(ledger, `certificate/${number}`),
     loadCompanyNames(ledger, [row]), localizedNames(ledger),
     isOwnTrader(ledger) ? optional(remarks(ledger, number), undefined) : undefined, loadConcernsOf(ledger, number)
@@ -108,14 +109,16 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
   const wanted = new URLSearchParams(location.search).get('form');
   const startsWithForm = awaitsConfirmation(certificate) && !written?.some(({kind}) => kind === 'discrepancy');
   const form = forms.find(({name}) => name === (wanted ?? (startsWithForm ? 'confirm' : '')));
-  const concerns = concernPanel(assessment, countries);
+  const names = {participants: countries, companies};
+  const concerns = [concernPanel(assessment, countries), openCorrections(corrections, names)];
   if (form)
     return draw(
         pageHead(translate(form.title), {lead: [h('b', {}, number), h('br'), sender]}), concerns,
         form.draw(shipment, new SavedInput(ledger, {form: `my.${form.name}`, about: number})),
-        form.draw === confirmationForm && shipment.takesRemarks ? discrepancyOffer(certificate) : null);
+        form.draw === confirmationForm && shipment.takesRemarks ? discrepancyOffer(certificate) : null,
+        appliedCard(corrections, names));
   draw(
       pageHead(number, {lead: sender, status: statusTags({ledger, discrepancies}, certificate)}), concerns,
       wanted ? alertBox('attention', translate('my_form_unavailable')) : null, overview(shipment, forms),
-      messagesCard(certificate, written ?? []));
+      messagesCard(certificate, written ?? []), appliedCard(corrections, names));
 }

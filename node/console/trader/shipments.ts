@@ -150,7 +150,7 @@ async function unsignedPurchases(ledger: Ledger): Promise<Row[]> {
   const own = {participant: ledger.key?.party ?? '', holder: ledger.key?.holder ?? '', kind: 'purchase'};
   const {rows: offset = 0} = await ledger.sums('trade_notes', {...own, 'signed.from': anyTime});
   const notes = await ledger.query('trade_notes', {...own, order: 'signed', offset, limit: responseRowsMax});
-  return notes.filter((note) => !note['signed']);
+  return notes.filter((note) => !note['signed'] && !note['cancelled']);
 }
 
 /// Loads all unfinished work, and the part of each list of finished shipments that `partOf` returns.

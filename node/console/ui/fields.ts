@@ -12,6 +12,7 @@ export interface FieldError {
   control?: HTMLElement|undefined;
   message: string;
   detail?: string;  ///< the node's own words, which only the summary shows
+  remedy?: Child;   ///< a link in the summary
 }
 
 let idsGiven = 0;
@@ -39,7 +40,7 @@ export function field(
 
 /// Renders radio buttons for `choices`, which are pairs of a value and a label. None is selected unless it is `value`.
 export function choiceField(
-    legend: string, name: string, choices: [string, string][], {hint, value}: {hint?: Child, value?: string} = {}):
+    legend: string, name: string, choices: [string, Child][], {hint, value}: {hint?: Child, value?: string} = {}):
     {element: HTMLFieldSetElement, value: () => string | undefined} {
   const radios = choices.map(([one]) => h('input', {type: 'radio', name, value: one, checked: one === value}));
   const element = h('fieldset', {class: 'field'}, h('legend', {}, legend));
@@ -49,16 +50,17 @@ export function choiceField(
   return {element, value: () => radios.find(({checked}) => checked)?.value};
 }
 
-function focusOn(control: HTMLElement): void {
+/// Scrolls to a control or a group of controls, and focuses it.
+export function focusOn(control: HTMLElement): void {
   (control.closest('.field') ?? control).scrollIntoView({block: 'center'});
   (control.querySelector<HTMLElement>('input,select,textarea,button') ?? control).focus({preventScroll: true});
 }
 
 function errorSummary(errors: FieldError[]): HTMLElement {
-  const item = ({control, message, detail}: FieldError) =>
+  const item = ({control, message, detail, remedy}: FieldError) =>
       h('li', {},
         control ? h('button', {type: 'button', class: 'link', click: () => focusOn(control)}, message) : message,
-        detail ? h('small', {}, h('bdi', {}, detail)) : null);
+        detail ? h('small', {}, h('bdi', {}, detail)) : null, remedy);
   const title =
       errors.every(({control}) => control) ? translateCount('errors_title', errors.length) : translate('errors_other');
   return h(

@@ -5,9 +5,11 @@ import {anomalyTexts} from './en/anomalies';
 import {auditTexts} from './en/audit';
 import {batchTexts} from './en/batches';
 import {certificateTexts} from './en/certificate';
+import {checkTexts} from './en/checks';
 import {concernTexts} from './en/concerns';
 import {confidentialityTexts} from './en/confidentiality';
 import {contactsTexts} from './en/contacts';
+import {correctionTexts} from './en/corrections';
 import {custodyTexts} from './en/custody';
 import {custodyPageTexts} from './en/custody_page';
 import {documentTexts} from './en/documents';
@@ -38,6 +40,7 @@ import {warningTexts} from './en/warnings';
 
 export const english = {
   ...publicEnglish,
+  ...checkTexts,
   ...nameTexts,
   ...actionTexts,
   ...dutyTexts,
@@ -62,6 +65,7 @@ export const english = {
   ...traderTexts,
   ...enrolmentTexts,
   ...certificateTexts,
+  ...correctionTexts,
   ...governanceTexts,
   ...governanceActionTexts,
   ...recordTexts,

@@ -17,7 +17,7 @@ export const ofAnybody = [
 export const ofOffices = [
   'today', 'new', 'import', 'events', 'scheme', `certificate/${shipped}`, `paper/${number}`, 'form',
   'several/cert.ship', 'certificates', 'table/certificates', 'table/yearbook', 'stock', 'traders', 'reports',
-  'indicators'
+  'indicators', `correct?record=certificate/${shipped}`
 ];
 export const ofTraders = ['my', `my/${shipped}`, 'company', 'apply', 'application/1'];
 export const reexported = 'IN-0000021';

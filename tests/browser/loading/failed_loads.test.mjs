@@ -83,7 +83,8 @@ const pages = {
     ...fullRunOnly(
         'certificates', 'several/receipt.confirm', 'traders', 'import', `paper/${sent}`, `custody/${inStock}`,
         'library', 'reports', 'scheme', 'measures', 'participants', 'participant/IN', 'reviews', 'figures',
-        'indicators', 'contacts', 'table/certificates', '')
+        'indicators', 'contacts', 'table/certificates', '', `correct?record=certificate/${arriving}`,
+        `correct?record=certificate/${sent}&kind=details`)
   ],
   'trader-IN-TRADER-01': ['my', ...fullRunOnly(`my/${arriving}`, 'stock', 'apply', 'company')],
 };

@@ -13,6 +13,7 @@ const saving = filesWith(/\bnew SavedInput\(/);
 /// The reason for each form that passes `unsaved` to formCard().
 const unsavedForms = {
   'account/local_console': ['a sign-in code'],
+  'corrections/choices': ['the choice of a form'],
   'enrolment/enrol': ['a passphrase'],
   'enrolment/own_key': ['a passphrase'],
   'enrolment/sign_in_form': ['a passphrase', 'a passphrase', 'no fields'],
@@ -26,7 +27,7 @@ const unsavedForms = {
 const others = {
   'parts of a form whose saved input another file creates': [
     'documents/audience', 'enrolment/company_form', 'forms/inputs', 'issuing/controls', 'issuing/goods_section',
-    'issuing/application_form', 'trader/report_forms', 'ui/fields'
+    'issuing/application_form', 'trader/report_forms', 'ui/fields', 'corrections/form_parts'
   ],
   'searches, filters and checks, which record nothing': [
     'bulk/register_overview', 'checking/public_check', 'enrolment/trader_list', 'evidence/result_view',

@@ -29,7 +29,7 @@ export const formsTexts = {
   sign_as: 'Sign as {office}',
   sign_for: 'Sign on behalf of: {who}',
   signature_is_permanent: 'What you sign stays on the ledger permanently.',
-  reason_required: 'Enter a reason, because this action cannot be undone.',
+  reason_required: 'Enter a reason for this action.',
   sign_with_space: 'You cannot sign by pressing Enter. Click the button or press the space bar instead.',
   sending: 'Signing and sending…',
   sending_progress: 'Sent {done} of {total}',

@@ -1,0 +1,98 @@
+// Corrections as /v1/actions and /v1/complete describe them, and the addresses of their pages.
+import {Fields} from '../proof/wire';
+
+import {RefusalJson} from './ledger';
+
+/// Of several entries with one role, any one suffices.
+export interface MissingSignature {
+  role: 'second_key'|'importer'|'exporter'|'expert';
+  party?: string;  ///< absent for a motion
+}
+
+/// Values are in the ledger's JSON notation, and an empty one means none.
+export interface Change {
+  field: string;
+  of?: string;  ///< the HS code, source or note that the figure belongs to
+  before: string;
+  after: string;
+}
+
+export type HistoryLine = {
+  event: string,
+  by: string,
+  holder?: string, at: string,
+  cause?: string,
+  correction?: string
+};
+
+export interface Correction {
+  id: string;
+  about: string;
+  record: string;  ///< the state key of the corrected record
+  action: string;
+  state: 'pending'|'applied'|'withdrawn'|'refused'|'lapsed';
+  participant: string;
+  cause: string;
+  envelope_id?: string;
+  proposed: string;
+  until?: string;
+  ended?: string;
+  step?: string;  ///< the kind of step that it undoes
+  rejected_by?: string;
+  rejection?: string;
+  /// The proposer's signature is the first.
+  signatures: {party?: string, holder?: string, public_key?: string, motion?: string, at: string}[];
+  missing: MissingSignature[];
+  changes: Change[];
+  undone: HistoryLine[];
+  revision_before?: number;
+  revision_after?: number;
+  outdates_print: boolean;
+  outdates_receipt: boolean;
+  can_sign?: boolean;
+  can_reject?: boolean;
+}
+
+export type OfferKind = 'undo'|'details'|'cancel'|'receipt'|'trader'|'revive';
+export type Step = HistoryLine&{step: string};
+
+/// A correction that the signed-in key can propose now.
+export interface Offer {
+  kind: OfferKind;
+  event: string;
+  values: Fields;             ///< the whole event, without a reason
+  fields: string[];           ///< the JSON names of the fields that the user may change
+  needs: MissingSignature[];  ///< the review can name further signatures
+  state?: string;             ///< the certificate's state afterwards
+  changes?: Change[];
+  step?: Step;
+}
+
+/// A correction that the signed-in key cannot propose now.
+export interface Blocked {
+  kind: OfferKind|'redirect';
+  undoes?: string;
+  why: 'later_step'|'other_party'|'refused';
+  participant?: string;
+  step?: Step;  ///< what `participant` must undo first
+  refusal?: RefusalJson;
+}
+
+/// The corrections of one record.
+export interface Corrections {
+  offers: Offer[];
+  blocked: Blocked[];
+  pending: Correction[];
+  applied: Correction[];   ///< newest first
+  more: boolean;           ///< true if `applied` lacks the oldest ones
+  unapplied?: Correction;  ///< the latest proposal, if it ended without effect
+}
+
+export const isOfCertificate = (record: string) => record.startsWith('certificate/');
+export const recordPage = (record: string) => isOfCertificate(record) ? `/${record}` : `/record/${record}`;
+export const correctionPage = (id: string) => `/correct?id=${id}`;
+
+/// Returns the address of the choice among a record's corrections, or of the form for one of them.
+export function choicePage(record: string, kind?: OfferKind): string {
+  return `/correct?record=${record}${kind ? `&kind=${kind}` : ''}`;
+}

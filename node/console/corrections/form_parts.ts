@@ -1,0 +1,149 @@
+// Builds the fields of a correction's form, from the sections of the certificate form and from the schema.
+import {isConfidential} from '../api/confidentiality';
+import {Offer} from '../api/corrections';
+import {Attachment} from '../documents/attachments';
+import {typedList} from '../formats/values';
+import {prefilledInput} from '../forms/event_form';
+import {amountIn, announceInput, Answers, entriesOf, Section, sectionOf, textInput, textOf, textsOf} from '../issuing/controls';
+import {countryText, FormContext, parseCountry, traderText} from '../issuing/form_context';
+import {goodsSection} from '../issuing/goods_section';
+import {destinationIn, partiesSection} from '../issuing/parties_section';
+import {Sources} from '../issuing/sources';
+import {isUnset, withoutPrices} from '../proof/prices';
+import {Fields} from '../proof/wire';
+import {Child, h} from '../ui/dom';
+import {field} from '../ui/fields';
+import {TextKey, translate} from '../words/words';
+
+import {Subject} from './subject';
+
+const hasUnknownPrice = ({ledger}: FormContext, {values}: Offer) => isConfidential(ledger) && isUnset(values['usd']);
+
+/// Returns the offer's values as the form shows them, with names for codes and pseudonyms.
+export function shownValues(context: FormContext, {names, id}: Subject, offer: Offer): Fields {
+  const values = hasUnknownPrice(context, offer) ?
+      withoutPrices(context.schema, {...offer.values, action: offer.event}) :
+      offer.values;
+  const consignee = names.companies.stored({number: id});
+  return {
+    ...values,
+    importer: countryText(context, 'importer', textOf(values['importer'])),
+    exporter_trader: traderText(context, textOf(values['exporter_trader'])),
+    origins: textsOf(values['origins']).map((code) => countryText(context, 'origin', code)),
+    consignee_name: consignee?.name ?? '',
+    consignee_address: consignee?.address ?? '',
+    with_receipt: null,
+  };
+}
+
+/// The fields for one offer, filled with `values`. The form reads only the parts that the officer has changed.
+export class FormParts {
+  readonly all: Section[] = [];
+  readonly content: Child;
+  readonly attachments: (() => Attachment | undefined)[] = [];
+
+  constructor(private readonly context: FormContext, private readonly offer: Offer, private readonly values: Fields) {
+    const fields = offer.fields.includes('hs') ? this.certificate() : this.offered(...offer.fields);
+    this.content = [fields, h('section', {}, this.generated('cause'))];
+  }
+
+  typed(): Fields {
+    return Object.assign({}, ...this.all.map((part) => part.typed()));
+  }
+
+  private add(part: Section): HTMLElement {
+    this.all.push(part);
+    return part.element;
+  }
+
+  private generated(json: string): Child {
+    const {ledger, schema} = this.context;
+    const input = prefilledInput(ledger, schema, {...this.values, action: this.offer.event}, json, this.attachments);
+    return input && this.add({
+      element: input.element,
+      read: ({errors}) => ({[json]: input.read(errors)}),
+      typed: () => ({[json]: input.typed()})
+    });
+  }
+
+  private offered(...names: string[]): Child[] {
+    return names.filter((name) => this.offer.fields.includes(name)).map((name) => this.generated(name));
+  }
+
+  private certificate(): Child {
+    const {context, offer, values} = this;
+    const has = (name: string) => offer.fields.includes(name);
+    const section = (title: TextKey, content: Child[]) => content.length > 0 ? sectionOf(title, content) : null;
+    const parties = has('exporter_trader') ? this.parties() : section('consignee', this.offered('importer_trader'));
+    const goods = goodsSection(values, hasUnknownPrice(context, offer));
+    this.add(goods).append(h('div', {}, this.offered('with_receipt')));
+    return [
+      parties, goods.element,
+      section(
+          'section_origin',
+          [has('sources') ? this.sources(goods) : null, this.origins(), this.offered('zone', 'notes')]),
+      section(
+          'correct_section_dates',
+          [
+            h('div', {class: 'field-row dates'}, this.offered('issue_date', 'expiry_date', 'ship_date')),
+            this.offered('seals', 'scan_digest')
+          ])
+    ];
+  }
+
+  private parties(): HTMLElement {
+    const {context, offer} = this;
+    const element = this.add(partiesSection(context, this.values, true));
+    const control = (name: string) => element.querySelector(`[name=${name}]`) as HTMLInputElement;
+    const [destination, trader] = [control('importer'), control('importer_trader')];
+    for (const fixed of [destination, trader].filter(({name}) => !offer.fields.includes(name))) {
+      fixed.readOnly = true;
+      fixed.closest('.field')?.append(h('small', {class: 'below'}, translate('correct_fixed')));
+    }
+    // A trader is registered with one participant, so it cannot follow the goods to another.
+    destination.addEventListener('change', () => {
+      const isRedirected = destinationIn(context, destination.value) !== offer.values['importer'];
+      if (!isRedirected || trader.value !== offer.values['importer_trader']) return;
+      trader.value = '';
+      announceInput(trader);
+    });
+    return element;
+  }
+
+  private sources(goods: ReturnType<typeof goodsSection>): HTMLElement {
+    const {kind, values} = this.offer;
+    // A voided certificate has returned its carats to the stock.
+    const drawn = kind === 'revive' ? [] : entriesOf(values['sources']);
+    const held = new Map(drawn.map(({number, carats}) => [textOf(number), Number(amountIn(carats) ?? 0)]));
+    const sources = new Sources(this.context, this.values, goods.weight, held);
+    goods.element.addEventListener('input', () => sources.followWeight());
+    sources.element.addEventListener('input', () => sources.update());
+    sources.update();
+    return this.add({
+      element: sources.element,
+      read: async (answers) => ({sources: await sources.read(answers)}),
+      typed: () => ({sources: sources.typed()})
+    });
+  }
+
+  private origins(): HTMLElement {
+    const {context, values, offer} = this;
+    const origins = textInput('origins', textsOf(values['origins']).join('; '));
+    const unknown = h('input', {type: 'checkbox', name: 'unknown_origin', checked: values['unknown_origin'] === true});
+    const parse =
+        (text: string) => [...new Set(typedList(text).map((one) => parseCountry(context, 'origin', one)))].sort();
+    const hint = [
+      translate('separate_with_semicolons'),
+      offer.fields.includes('sources') ? [' ', translate('correct_origins_hint')] : null
+    ];
+    return this.add({
+      element:
+          h('div', {class: 'stack'}, field(translate('field_origins'), origins, {hint}),
+            offer.fields.includes('unknown_origin') ?
+                h('label', {class: 'choice'}, unknown, translate('field_unknown_origin')) :
+                null),
+      read: (answers: Answers) => ({origins: answers.optional(origins, parse) ?? [], unknown_origin: unknown.checked}),
+      typed: () => ({origins: [origins.value], unknown_origin: unknown.checked})
+    });
+  }
+}

@@ -1,0 +1,62 @@
+// The record that an officer is correcting, and the frame of the pages that do so.
+import {Side} from '../api/company_names';
+import {Corrections, isOfCertificate} from '../api/corrections';
+import {Ledger, Row} from '../api/ledger';
+import {stateTag} from '../records/certificate_link';
+import {loadNames, Names} from '../records/correction_changes';
+import {partyName, signerText} from '../records/correction_status';
+import {actionsOn} from '../signing/actions';
+import {Child, h} from '../ui/dom';
+import {card, facts} from '../ui/layout';
+import {capitalized, carats, historyLabel, moment, translate, translateCount} from '../words/words';
+
+export interface Subject {
+  ledger: Ledger;
+  record: string;  ///< its state key
+  id: string;
+  corrections: Corrections;
+  names: Names;
+  certificate: Row|undefined;  ///< undefined for a licence or a note
+  lastEntry: Row|undefined;
+}
+
+/// Returns undefined if there is no such record, or if the network's rules have no corrections. Throws Refusal.
+export async function loadSubject(ledger: Ledger, record: string): Promise<Subject|undefined> {
+  const id = record.slice(record.indexOf('/') + 1);
+  const {corrections} = await actionsOn(ledger, record);
+  if (!corrections) return undefined;
+  const isCertificate = isOfCertificate(record);
+  const [names, [certificate], [lastEntry]] = await Promise.all([
+    loadNames(ledger, ...isCertificate ? [id] : []), isCertificate ? ledger.query('certificates', {number: id}) : [],
+    isCertificate ? ledger.query('history', {number: id, order: '-step', limit: 1}) : []
+  ]);
+  return {ledger, record, id, corrections, names, certificate, lastEntry};
+}
+
+/// Renders the certificate as it is now, or null for any other record.
+export function summaryCard({certificate, names, lastEntry}: Subject): Child {
+  if (!certificate) return null;
+  const party = (side: Side) => h(
+      'bdi', {},
+      [names.companies.of(certificate, side), partyName(names, String(certificate[side]))].filter(Boolean).join(', '));
+  const parcels = translateCount('my_parcels', Number(certificate['parcels']));
+  const {event, at, by, holder = ''} = lastEntry ?? {};
+  const last = event && [
+    capitalized(historyLabel(String(event))), h('small', {}, signerText(names, String(by), String(holder))),
+    h('small', {}, moment(at))
+  ];
+  return card(translate('correct_this_certificate'), facts([
+                [translate('changed_state'), stateTag(certificate['state'])],
+                [translate('details_goods'), `${carats(certificate['weight_centicarats'])} · ${parcels}`],
+                [translate('details_exporter'), party('exporter')],
+                [translate('details_importer'), party('importer')],
+                [translate('correct_last_entry'), last],
+              ]));
+}
+
+/// Renders `content` beside the summary of the record.
+export function besideSummary(subject: Subject, ...content: Child[]): HTMLElement {
+  return h(
+      'div', {class: 'cols side'}, h('div', {class: 'stack'}, content),
+      h('div', {id: 'summary'}, summaryCard(subject)));
+}

@@ -1,0 +1,31 @@
+// Corrections. /correct?record=KEY offers those of a certificate, licence or note, and `&kind=` opens the form of one.
+// /correct?id=ID shows a correction that was proposed.
+import {Ledger, Refusal} from '../api/ledger';
+import {showChoices} from '../corrections/choices';
+import {showCorrectionForm} from '../corrections/correction_form';
+import {showCorrection} from '../corrections/correction_page';
+import {loadSubject} from '../corrections/subject';
+import {actionsOn} from '../signing/actions';
+import {h, link, replace} from '../ui/dom';
+import {emptyState, pageHead} from '../ui/layout';
+import {alertBox} from '../ui/status';
+import {translate} from '../words/words';
+
+function unlessAbsent(error: unknown): undefined {
+  if (error instanceof Refusal && error.reason === 'NOT_FOUND') return undefined;
+  throw error;
+}
+
+export async function showCorrect(ledger: Ledger, page: HTMLElement): Promise<void> {
+  const {id, record, kind} = Object.fromEntries(new URLSearchParams(location.search));
+  const proposed = id ? await actionsOn(ledger, `correction/${id}`).catch(unlessAbsent) : undefined;
+  if (proposed?.correction) return showCorrection(ledger, page, proposed.correction, proposed.actions);
+  const subject = record ? await loadSubject(ledger, record).catch(unlessAbsent) : undefined;
+  if (!subject) {
+    const absence = emptyState(translate('correct_not_found'), link('/certificates', translate('nav_certificates')));
+    return replace(page, pageHead(translate('correct_title')), h('div', {class: 'card'}, absence));
+  }
+  const offer = subject.corrections.offers.find((one) => one.kind === kind);
+  if (offer) return showCorrectionForm(subject, offer, page);
+  await showChoices(subject, page, kind ? alertBox('attention', translate('correct_not_offered')) : null);
+}

@@ -1,0 +1,55 @@
+// The content of the review before a correction is proposed or countersigned.
+import {Change, Correction} from '../api/corrections';
+import {Ledger} from '../api/ledger';
+import {Fields} from '../proof/wire';
+import {changesCard, loadNames} from '../records/correction_changes';
+import {missingSignatures} from '../records/correction_status';
+import {Child, h} from '../ui/dom';
+import {card, padded} from '../ui/layout';
+import {alertBox} from '../ui/status';
+import {optionalText, translate} from '../words/words';
+
+import {audienceCard} from './correction_audience';
+
+/// The events of earlier rules versions that propose a correction since version 5. A draft may still have one.
+const aliases = ['cert.correct', 'cert.amend_record', 'cert.void_record', 'receipt.withdraw'];
+
+/// Returns true if the event may propose or countersign a correction, which the node describes only after a dry run.
+export function mayCorrect({action, correction_cause: cause}: Fields): boolean {
+  return /^correct\.(?!reject)/.test(String(action)) || aliases.includes(String(action)) || Boolean(cause);
+}
+
+/// Says what cannot be corrected after a routine event, if the network's rules have no corrections.
+export function uncorrectableNote(ledger: Ledger, event: string): Child {
+  const text = ledger.supports({since: 5}) ? undefined : optionalText(`uncorrectable_${event.replace('.', '_')}`);
+  return text && [' ', text];
+}
+
+function consequences(correction: Correction): Child {
+  const {revision_before: before = 1, revision_after: after = 1} = correction;
+  const notice = (title: string, text: string) => alertBox('attention', h('h2', {}, title), h('p', {}, text));
+  return [
+    correction.outdates_print ?
+        notice(translate('correct_print_title'), translate('correct_print_text', {before, after})) :
+        null,
+    correction.outdates_receipt ? notice(translate('correct_receipt_title'), translate('correct_receipt_text')) : null
+  ];
+}
+
+/// Renders the correction as it will be after the signature. `editButton` renders the button that leads back to a field
+/// of the form. Throws Refusal.
+export async function correctionCards(
+    ledger: Ledger, correction: Correction, editButton?: (field: Pick<Change, 'field'>) => Child): Promise<Child> {
+  const names = await loadNames(ledger);
+  const reason = padded(
+      h('p', {class: 'remark'}, h('q', {dir: 'auto'}, correction.cause)),
+      correction.signatures.length > 1 ? null : h('p', {class: 'soft'}, translate('hint_correct_cause')));
+  return [
+    correction.state === 'pending' ?
+        alertBox('progress', h('h2', {}, translate('correct_will_wait')), missingSignatures(correction, names)) :
+        null,
+    consequences(correction), changesCard(correction, names, editButton),
+    h('div', {class: 'cols'}, card(translate('field_cause'), reason, editButton?.({field: 'cause'})),
+      await audienceCard(ledger, correction, names, translate('told_title')))
+  ];
+}

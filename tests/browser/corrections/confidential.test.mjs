@@ -1,0 +1,60 @@
+// Tests corrections on a members-only network with confidential values, at a node and through the local console.
+import assert from 'node:assert/strict';
+import {after, test} from 'node:test';
+
+import {Browser} from '../support/browser.mjs';
+import {LocalConsole, selectKey} from '../support/local_console.mjs';
+import {startNetwork} from '../support/network.mjs';
+import {issue, send} from '../support/office.mjs';
+
+import {goods, Officer, value, weight} from './officer.mjs';
+
+const {nodes: {BW: node}} = await startNetwork({
+  validators: ['BW'],
+  change: (template) => template.replace('"public"', '"members"\nparameters.confidential_values = true')
+});
+const browser = await Browser.open();
+after(() => browser.close());
+const officer = new Officer(browser, node);
+const number = 'BW-0000001';
+
+test('the exporter redirects a shipment, and proposes another price that no observer sees', async () => {
+  issue(number, 'EC', goods('900.00'));
+  send('BW', {action: 'cert.ship', number});
+  await officer.signIn('BW');
+  await officer.openForm(number, 'details');
+  assert.doesNotMatch(await officer.review({importer: 'India', importer_trader: 'IN-TRADER-01'}), /Value/);
+  await officer.sign();
+  send('IN', {action: 'cert.arrive', number});
+  await officer.openForm(number, 'details');
+  assert.match(await officer.review({[value]: '9123'}), /US\$8,000\.00\s+US\$9,123\.00/);
+  await officer.sign('Waiting for signatures');
+  await officer.signIn('WDC', 'observer');
+  assert.match(await officer.open(`correct?id=${number}-C2`), /Value\s+Confidential\s+Confidential/);
+});
+
+test('an importer without a node signs and corrects through the local console', async (context) => {
+  const localConsole = await LocalConsole.start();
+  context.after(() => localConsole.end());
+  await localConsole.enter(browser);
+  await selectKey(browser, 'IN · IN-AUTHORITY');
+  const local = new Officer(browser, new URL(localConsole.origin).host);
+  assert.match(await local.countersign(`${number}-C2`), /US\$8,000\.00\s+US\$9,123\.00/);
+  send('IN', {action: 'receipt.confirm', number});
+  await local.openForm(number, 'receipt');
+  assert.match(await local.review({parcels: '1'}), /Number of parcels received\s+2\s+1/);
+  await local.sign();
+  await local.openForm(number, 'receipt');
+  await local.review({value_cents: '9200'});
+  assert.match(await local.sign(), /US\$9,123\.00\s+US\$9,200\.00/);
+});
+
+test('at a node that cannot read the price, a weight is corrected without it', async () => {
+  issue('IN-0000001', 'EC', goods('900.00'));
+  await officer.signIn('IN');
+  await officer.openForm('IN-0000001', 'details');
+  await browser.click('.price-warning button');
+  assert.deepEqual(await officer.valuesOf(value), ['']);
+  assert.match(await officer.review({[weight]: '890'}), /1 change/);
+  await officer.sign();
+});
