@@ -109,6 +109,7 @@ export const correctionTexts = {
 
   // The forms.
   correct_section_dates: 'Dates and seals',
+  correct_other_lot: 'Choose another lot from the stock',
   correct_fixed: 'You cannot change this now. The previous page shows who can.',
   correct_origins_hint: 'If you leave this unchanged, the origins follow the sources.',
   correct_price_unknown: 'The confidential value cannot be shown here. Leave all values empty to keep it.',
@@ -171,7 +172,7 @@ export const correctionTexts = {
   told_by_signing: 'Signs this correction',
   told_by_page: 'A note in “My shipments”',
   told_by_mail: 'An e-mail to {address}',
-  told_by_you: 'Tell them yourself. No automatic notice is certain to arrive.',
+  told_by_you: 'Tell them yourself',
   told_former: 'Trader that was named before',
 
   // A correction that was proposed.
