@@ -1,0 +1,35 @@
+// The kinds of wrong entry that an office or a trader can make. Thread-safe.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "tests/unit/repairability/parcels.h"
+
+namespace kimberlite::repairability {
+
+enum class Slip : std::uint8_t {
+  kWrongField,
+  kWrongRecord,  ///< The step is entered on another certificate or licence.
+  kWrongEvent,   ///< A step that did not happen is entered, instead of a true one or after it.
+  kDuplicate,    ///< The record is entered a second time, with another id.
+  kOmission,
+};
+
+struct Mistake {
+  std::string name;
+  Slip slip{};
+  Act act{};  ///< What the wrong entry states.
+  /// For a wrong field, falsifies the fact, and may use details of another item. Returns false if they do not suit.
+  std::function<bool(Fact&, const Fact& other)> falsify{};
+  bool needs_version_4{};
+};
+
+const std::vector<Mistake>& all_mistakes();
+
+/// Returns the id with one digit mistyped, which no true record has.
+std::string mistyped(std::string id);
+
+}  // namespace kimberlite::repairability

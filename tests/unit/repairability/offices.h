@@ -1,0 +1,68 @@
+// The offices of all participants, and the ledger into which they enter facts. A copy is independent of its original,
+// so it serves as a dry run. Not thread-safe.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "proto/rules_features.h"
+#include "tests/unit/repairability/parcels.h"
+#include "tests/world/ledger.h"
+
+namespace kimberlite::repairability {
+
+struct Setting {
+  std::uint32_t rules{};  ///< The rules version under which the mistake is made.
+  bool is_confidential{};
+  bool upgrades{};  ///< If true, the network moves to the newest version before the repair.
+
+  /// Returns true if that version knows no unconnected participants, lists of origins or dates of steps.
+  [[nodiscard]] bool is_simple() const { return !has_feature(rules, RulesFeature::kOriginSets); }
+};
+
+v1::Genesis genesis_of(const Setting& setting);
+
+struct AcceptedEnvelope {
+  TimeMs at;
+  EnvelopePtr envelope;
+  std::shared_ptr<const StateChanges> changes;
+};
+
+class Offices {
+ public:
+  explicit Offices(const Setting& setting);
+
+  /// Advances the ledger's clock to this date, unless it is there already.
+  void begin_day(int day);
+  void upgrade();
+  /// Enters a fact with its ordinary event, and returns true if that is accepted.
+  bool enter(const Fact& fact);
+  /// Submits an event. If it is a correction, everybody whose signature it needs signs. Returns true if it took effect.
+  bool submit(const test::Signer& signer, const test::AnyEvent& event);
+  /// Lets the buyer sign a purchase note.
+  void sign_purchase(const Fact& purchase);
+  /// Returns the carats of a certificate that has ended to its notes, if it has any.
+  void release_notes(const std::string& number);
+
+  [[nodiscard]] bool is_connected(const std::string& party) const;
+  [[nodiscard]] bool can_correct() const { return has_feature(setting_.rules, RulesFeature::kCorrections); }
+  [[nodiscard]] const test::World& world() const { return world_; }
+  [[nodiscard]] const std::vector<AcceptedEnvelope>& accepted() const { return accepted_; }
+  /// Returns one line for each submitted event, with its verdict.
+  [[nodiscard]] const std::string& log() const { return log_; }
+
+ private:
+  [[nodiscard]] test::Signer signer_of(const Fact& fact) const;
+  test::World& recording_world();
+  bool send(const test::Signer& signer, const v1::Event& event);
+  bool collect_signatures(const std::string& key);
+
+  Setting setting_;
+  test::World world_;
+  std::vector<AcceptedEnvelope> accepted_;
+  std::string log_;
+};
+
+}  // namespace kimberlite::repairability

@@ -1,0 +1,231 @@
+// Checks on seeded histories that cooperating parties can repair every kind of wrong entry with true statements alone,
+// so that the ledger agrees with a model of the physical parcels. exclusions.h lists the exceptions.
+#include <absl/strings/str_cat.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <memory>
+#include <set>
+#include <stdexcept>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "kimberlite/v1/corrections.pb.h"
+#include "node/ledger/genesis_state.h"
+#include "node/tables/ledger_tables.h"
+#include "tests/unit/hostile_actor/balances.h"
+#include "tests/unit/hostile_actor/event_tools.h"
+#include "tests/unit/repairability/comparison.h"
+#include "tests/unit/repairability/exclusions.h"
+#include "tests/unit/repairability/repair.h"
+#include "tests/unit/repairability/story.h"
+#include "tests/world/confidential.h"
+#include "tests/world/full_run.h"
+#include "tests/world/genesis.h"
+#include "tests/world/must.h"
+#include "tests/world/temporary_folder.h"
+
+namespace kimberlite::repairability {
+namespace {
+
+/// The most seeds that are tried to find one story.
+constexpr int kSeedsPerStoryMax = 200;
+constexpr int kExcludedInARowMax = 5;
+
+/// The stories in which one mistake was made and has left a trace.
+class Stories {
+ public:
+  Stories(const Setting& setting, const Mistake& mistake) : setting_(setting), mistake_(mistake) {
+    for (const char letter : absl::StrCat(setting.rules, setting.is_confidential ? "c" : "p", mistake.name))
+      seed_ = seed_ * 31 + static_cast<unsigned char>(letter);
+  }
+
+  /// Throws if no seed leads to the mistake.
+  Story next() {
+    for (int count = 0; count < kSeedsPerStoryMax; ++count)
+      if (auto story = play_story(setting_, mistake_, ++seed_)) return *std::move(story);
+    throw std::runtime_error("no story has the mistake " + mistake_.name);
+  }
+
+  /// Returns the next story that no exclusion covers, after its repair, which it expects to succeed.
+  Story next_repaired() {
+    for (int count = 0; count < kExcludedInARowMax; ++count) {
+      Story story = next();
+      test::RandomSource random(seed_);
+      const auto failures = repair(story.offices, story.truth, random);
+      std::string attempts;
+      for (const auto& [id, log] : failures)
+        if (!is_excluded(story, id, log)) absl::StrAppend(&attempts, "## ", id, " ", log);
+      if (!failures.empty() && attempts.empty()) continue;
+      expect_true_ledger(story, attempts);
+      return story;
+    }
+    throw std::runtime_error("the exclusions cover too many stories of the mistake " + mistake_.name);
+  }
+
+ private:
+  void expect_true_ledger(const Story& story, const std::string& attempts) const {
+    const std::string wrong = differences(story.offices.world(), story.truth);
+    EXPECT_TRUE(wrong.empty()) << mistake_.name << " on " << story.wrong_id << ", seed " << seed_ << "\n"
+                               << wrong << "The history:\n"
+                               << story.offices.log() << attempts;
+    test::Books books;
+    books.apply(story.offices.world().state().records());
+    EXPECT_EQ(test::check_balances(books), test::Breaches()) << mistake_.name << ", seed " << seed_;
+  }
+
+  Setting setting_;
+  const Mistake& mistake_;
+  std::uint64_t seed_{};
+};
+
+const Mistake& mistake_named(const std::string& name) {
+  const auto found = std::ranges::find(all_mistakes(), name, &Mistake::name);
+  if (found == all_mistakes().end()) throw std::runtime_error("no such mistake: " + name);
+  return *found;
+}
+
+/// Repairs every kind of mistake `rounds` times. Returns what happened after the mistakes, and the remedies used.
+std::set<std::string> expect_all_repaired(const Setting& setting, int rounds = 1) {
+  std::set<std::string> seen;
+  for (const Mistake& mistake : all_mistakes()) {
+    if (mistake.needs_version_4 && setting.is_simple()) continue;
+    Stories stories(setting, mistake);
+    for (int round = 0; round < (test::is_full_run() ? 20 : rounds); ++round) {
+      Story story = stories.next_repaired();
+      seen.merge(story.aftermath);
+      for (const auto& correction : test::all_records<v1::CorrectionRecord>(story.offices.world()))
+        seen.insert({correction.action(), v1::StepKind_Name(correction.step())});
+    }
+  }
+  for (const char* aftermath : {"re-export", "blocked re-export", "blocked step", "closed quarter"})
+    EXPECT_TRUE(seen.contains(aftermath)) << aftermath;
+  EXPECT_EQ(seen.contains("connection"), !setting.is_simple());
+  return seen;
+}
+
+TEST(Repairability, EveryMistakeWithPlaintextValues) {
+  const std::set<std::string> seen = expect_all_repaired({.rules = kNewestRulesVersion}, 3);
+  for (const char* name : {"correct.undo", "correct.cancel", "correct.certificate", "correct.receipt", "correct.trader",
+                           "correct.licence", "correct.note", "cert.record", "mistaken expiry", "contest"})
+    EXPECT_TRUE(seen.contains(name)) << name;
+  for (int step = v1::STEP_KIND_SHIPMENT; step <= v1::StepKind_MAX; ++step)
+    EXPECT_TRUE(seen.contains(v1::StepKind_Name(step))) << v1::StepKind_Name(step);
+}
+
+TEST(Repairability, EveryMistakeWithConfidentialValues) {
+  expect_all_repaired({.rules = kNewestRulesVersion, .is_confidential = true});
+}
+
+TEST(Repairability, EveryMistakeOfVersion4AfterUpgrade) {
+  expect_all_repaired({.rules = 4, .upgrades = true});
+}
+
+TEST(Repairability, EveryMistakeOfVersion4WithConfidentialValuesAfterUpgrade) {
+  expect_all_repaired({.rules = 4, .is_confidential = true, .upgrades = true});
+}
+
+TEST(Repairability, EveryMistakeOfVersion3AfterUpgrade) {
+  expect_all_repaired({.rules = 3, .upgrades = true});
+}
+
+TEST(Repairability, EveryMistakeOfVersion2AfterUpgrade) {
+  expect_all_repaired({.rules = 2, .upgrades = true});
+}
+
+TEST(Repairability, ModelAgreesWithLedgerWithoutMistake) {
+  for (const Setting& setting : {Setting{.rules = 2}, Setting{.rules = 4}, Setting{.rules = kNewestRulesVersion}})
+    for (const Mistake& mistake : all_mistakes()) {
+      if (mistake.slip != Slip::kWrongEvent || mistake.needs_version_4) continue;
+      const Story story = Stories(setting, mistake).next();
+      EXPECT_EQ(differences(play_without_mistake(setting, story).world(), story.truth), "") << mistake.name;
+    }
+}
+
+/// Returns the rows of the statistics and the stock, as the SQL tables of a node with all viewing keys have them.
+std::string statistics_of(const Setting& setting, const Offices& offices) {
+  const test::TemporaryFolder folder;
+  const auto file = folder.path() / "tables.sqlite";
+  auto written = test::must(tables::LedgerTables::open(file, test::world_chain_id()));
+  written->use_keyring(std::make_shared<const Keyring>(
+      test::keyring_of({"BW", "GH", "EC", "IN", "AE", kJoiner}, test::world_chain_id())));
+  test::must(written->add_genesis(ledger::genesis_state(test::document_of(genesis_of(setting))), test::kGenesisTime));
+  std::vector<tables::TableBlock> blocks;
+  for (const auto& [at, envelope, changes] : offices.accepted())
+    blocks.push_back({Height{blocks.size() + 1}, at, LogIndex{2 * blocks.size()}, {envelope}, changes});
+  test::must(written->add(blocks));
+  auto database = test::must(tables::Database::open(file, tables::Database::Mode::kRead));
+  std::string rows;
+  for (const char* query :
+       {"SELECT participant, flow, quarter, partner, certificates, centicarats, cents FROM flows",
+        "SELECT participant, year, hs, partner, certificates, centicarats, cents FROM goods",
+        "SELECT number, importer, quarter, weight_centicarats, value_cents, state, origins FROM exports",
+        "SELECT number, importer, quarter, sum(weight_centicarats), sum(value_cents) FROM imports GROUP BY 1, 2, 3",
+        "SELECT participant, source, left_centicarats, origins, frozen, owner FROM stock",
+        "SELECT participant, origin, owner, lots, left_centicarats, frozen_centicarats FROM stock_totals"}) {
+    auto statement = test::must(database->prepare(absl::StrCat(query, " ORDER BY 1, 2, 3, 4")));
+    while (*test::must(statement->step())) {
+      for (int column = 0; column < statement->columns(); ++column)
+        absl::StrAppend(&rows, statement->text(column), ",");
+      rows += '\n';
+    }
+  }
+  return rows;
+}
+
+TEST(Repairability, TablesEqualThoseOfHistoryWithoutMistake) {
+  const std::set<std::string> regular{"certificate: importer", "certificate: duplicate", "record: tenfold weight",
+                                      "record: origin",        "receipt: wrong record",  "supplement: value"};
+  const std::vector<Setting> settings{{.rules = kNewestRulesVersion},
+                                      {.rules = kNewestRulesVersion, .is_confidential = true},
+                                      {.rules = 4, .upgrades = true}};
+  std::size_t compared = 0;
+  for (const Mistake& mistake : all_mistakes()) {
+    if (!test::is_full_run() && !regular.contains(mistake.name)) continue;
+    const Setting& setting = settings[compared++ % settings.size()];
+    Stories stories(setting, mistake);
+    Story story = stories.next_repaired();
+    for (int count = 0; count < kSeedsPerStoryMax && has_supplement_in_doubtful_quarter(story); ++count)
+      story = stories.next_repaired();
+    EXPECT_EQ(statistics_of(setting, story.offices), statistics_of(setting, play_without_mistake(setting, story)))
+        << mistake.name << " on " << story.wrong_id << "\n"
+        << story.offices.log();
+  }
+  EXPECT_GE(compared, regular.size());
+}
+
+/// Returns true if, in some story, the remedies of version 4 have this result and those of the newest version succeed.
+bool has_story_under_version_4(const std::string& mistake, bool is_repaired) {
+  Stories stories({.rules = 4}, mistake_named(mistake));
+  test::RandomSource random(1);
+  for (int count = 0; count < kSeedsPerStoryMax; ++count) {
+    Story story = stories.next();
+    // Version 4 can also void a certificate that is not shipped or a record that is not drawn, and enter it again.
+    const Item stated = read_item(story.offices.world(), story.wrong_id);
+    if (stated.is_certificate() && stated.step(Act::kShipment) == nullptr) continue;
+    if (!is_repaired && stated.first.act == Act::kRecord && stated.taken == 0) continue;
+    if (repair(story.offices, story.truth, random).empty() != is_repaired) continue;
+    story.offices.upgrade();
+    repair(story.offices, story.truth, random);
+    if (differences(story.offices.world(), story.truth).empty()) return true;
+  }
+  return false;
+}
+
+TEST(RepairabilityUnderVersion4, FailsForCommonMistakes) {
+  for (const char* mistake : {"certificate: importer", "certificate: importing trader", "re-export: value",
+                              "refusal: wrong record", "receipt: wrong record", "receipt: value",
+                              "record: tenfold weight", "record: omitted origin", "production note: tenfold weight"})
+    EXPECT_TRUE(has_story_under_version_4(mistake, false)) << mistake;
+}
+
+// This shows that the offices do use the remedies that version 4 has.
+TEST(RepairabilityUnderVersion4, SucceedsForSomeMistakesThatAreNoticedEarly) {
+  for (const char* mistake : {"production: higher weight", "receipt: value", "record: value", "record: duplicate"})
+    EXPECT_TRUE(has_story_under_version_4(mistake, true)) << mistake;
+}
+
+}  // namespace
+}  // namespace kimberlite::repairability
