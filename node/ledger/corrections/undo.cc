@@ -1,5 +1,6 @@
 // The inverse of each step, and the state that follows from the remaining steps.
 #include <algorithm>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -153,11 +154,13 @@ Result<void> CertificateChange::undo(v1::StepKind kind) {
   const CertificateStep& step = steps.back();
   const Side side = is_exporters_step(context_, after_, step) ? Side::kExporter : Side::kImporter;
   const std::string entry = concat({"the ", step_label(kind)});
+  // A trader that restates its acknowledgement does not make the step young again.
+  const std::int64_t entered_ms = (step.lines.empty() ? step.entry : after_.history(step.lines.front())).at_ms();
   if (is_member(context_, actor(side))) {
-    TRY(correct_as(side, step.entry.at_ms(), entry));
+    TRY(correct_as(side, entered_ms, entry));
   } else {
     // A side that has left cannot propose anything, so the other side does, and a motion signs for it.
-    TRY(correct_as(side == Side::kExporter ? Side::kImporter : Side::kExporter, step.entry.at_ms(), entry));
+    TRY(correct_as(side == Side::kExporter ? Side::kImporter : Side::kExporter, entered_ms, entry));
     side_ = side;
     change_.needed.push_back(
         {side == Side::kExporter ? v1::SIGNER_ROLE_EXPORTER : v1::SIGNER_ROLE_IMPORTER, {actor(side)}});
