@@ -108,6 +108,7 @@ export const dutyTexts = {
   duty_contest_to_answer: 'contested certificates awaiting your response',
   duty_correction_to_sign: 'corrections to sign',
   duty_correction_needs_motion: 'corrections that need a motion',
+  duty_correction_applied: 'corrections that have taken effect',
   duty_correction_refused: 'refused corrections',
   duty_correction_lapsed: 'lapsed corrections',
   duty_shipment_corrected: 'incoming shipments changed by the exporting country',
