@@ -329,7 +329,7 @@ void print_chain_concerns(const Context& context, const TableOptions& options) {
 }
 
 /// Prints the text output of `trace`. The first page of each table comes after the concerns. That of the steps is
-/// followed by the shares and the records of mining.
+/// followed by the shares, the corrections and the records of mining.
 Result<void> print_trace(const Context& context, const TableOptions& options, const QueryResult& result) {
   const auto print_mining = [&](const QueryResult& rows) {
     print(context, tables::kMiningTrace, readable_mining_trace(rows), "No export note links these goods to a mine.");
@@ -344,6 +344,11 @@ Result<void> print_trace(const Context& context, const TableOptions& options, co
   TRY_ASSIGN(const QueryResult shares, query_tables(context, query, options.file));
   context.out << '\n';
   print_shares(context.out, shares);
+  query.table = tables::kCustodyCorrections;
+  const Result<QueryResult> corrections = query_tables(context, query, options.file);
+  // A node of release 0.4.0 has neither this table nor corrections.
+  if (!corrections && corrections.error().reason != Reason::NOT_FOUND) return std::unexpected(corrections.error());
+  if (corrections) print_chain_corrections(context.out, *corrections);
   query.table = tables::kMiningTrace;
   TRY_ASSIGN(const QueryResult mining, query_tables(context, query, options.file));
   if (mining.rows.empty()) return {};

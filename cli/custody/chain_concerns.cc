@@ -26,6 +26,7 @@ namespace {
 using guidance::ConcernLevel;
 
 constexpr std::string_view kLicenceKeyPrefix = "licence/";
+constexpr std::string_view kNoteKeyPrefix = "trade-note/";
 /// One line names at most this many of the records that share a concern.
 constexpr std::size_t kNamedRecordsMax = 12;
 
@@ -54,6 +55,8 @@ ChainIds assessed_ids_in(const tables::QueryResult& links) {
     if (!is_goods && cell("licence").empty()) continue;
     const std::string id = is_goods ? cell("record") : std::string(kLicenceKeyPrefix) + cell("licence");
     if (ids.all.insert(id).second) ids.ordered.push_back(id);
+    if (const std::string note = std::string(kNoteKeyPrefix) + cell("record"); !is_goods && ids.all.insert(note).second)
+      ids.ordered.push_back(note);
     if (cell("side") == "reexport") ids.reexports.insert(id);
   }
   return ids;
@@ -92,7 +95,8 @@ ChainConcerns ChainConcerns::of_evidence(const custody::VerifiedEvidence& eviden
   ChainConcerns chain;
   for (std::size_t index = 0; index < keys.size(); ++index) {
     const std::string& key = keys[index];
-    boost::json::object record{{"number", key.starts_with(kLicenceKeyPrefix) ? key : key.substr(key.find('/') + 1)}};
+    const bool is_mine_record = key.starts_with(kLicenceKeyPrefix) || key.starts_with(kNoteKeyPrefix);
+    boost::json::object record{{"number", is_mine_record ? key : key.substr(key.find('/') + 1)}};
     guidance::add_to_json(assessed[index], record);
     chain.add(record);
   }

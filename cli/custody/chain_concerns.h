@@ -1,5 +1,5 @@
-// Collects and prints the concerns of all certificates, lots and licences in a chain of custody. They come from a node
-// or from an evidence file. Thread-safe, except for the object that is changed.
+// Collects and prints the concerns of all certificates, lots, licences and notes in a chain of custody. They come from
+// a node or from an evidence file. Thread-safe, except for the object that is changed.
 #pragma once
 
 #include <boost/json/array.hpp>
@@ -35,7 +35,7 @@ class ChainConcerns {
  private:
   struct Listed {
     guidance::ConcernLevel level;
-    std::string record;  ///< The id of a certificate or lot, or the state key of a licence.
+    std::string record;  ///< The id of a certificate or lot, or the state key of a licence or note.
     std::string source;  ///< The record from which it is inherited, or empty.
     std::string text;
     boost::json::object json;

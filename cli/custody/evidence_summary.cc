@@ -178,6 +178,7 @@ void print_evidence_summary(std::ostream& out, const custody::VerifiedEvidence& 
   print_shares(out, as_query_result(custody::share_rows(evidence.ancestry)));
   print_sources(out, evidence.ancestry);
   print_reexports(out, evidence);
+  print_chain_corrections(out, as_query_result(custody::correction_rows(evidence.corrections)));
   out << "\nThe file shows what the authorities recorded, and nothing that happened after its block.\n";
 }
 
@@ -203,6 +204,7 @@ boost::json::object evidence_to_json(const custody::VerifiedEvidence& evidence, 
                               {"omits_reexports", evidence.omits_reexports},
                               {"shares", chain_rows_to_json(custody::share_rows(evidence.ancestry))},
                               {"links", chain_rows_to_json(custody::link_rows(evidence.ancestry, evidence.reexports))}};
+  summary["corrections"] = chain_rows_to_json(custody::correction_rows(evidence.corrections));
   concerns.add_to_json(summary);
   return summary;
 }

@@ -68,6 +68,30 @@ std::string step_remarks(const QueryResult& steps, std::size_t row) {
   return absl::StrJoin(remarks, "; ");
 }
 
+std::string changes_in_row(const QueryResult& corrections, std::size_t row) {
+  constexpr std::pair<const char*, const char*> kFacts[] = {{"state", "state"},
+                                                            {"importer", "importer"},
+                                                            {"weight_centicarats", "carats"},
+                                                            {"received_centicarats", "received carats"},
+                                                            {"zone", "zone"},
+                                                            {"licence", "licence"}};
+  const auto cell = [&](std::string_view name) { return trace_cell(corrections, row, name); };
+  const auto shown = [&](const std::string& name) {
+    const std::string text = name.ends_with("centicarats") ? trace_amount(corrections, row, name) : cell(name);
+    return text.empty() ? "none" : text;
+  };
+  std::vector<std::string> changes;
+  if (!cell("step").empty()) changes.push_back(tables::readable_name(cell("step")) + " undone");
+  for (const auto& [column, label] : kFacts) {
+    const std::string before = shown(absl::StrCat("before_", column));
+    const std::string after = shown(absl::StrCat("after_", column));
+    if (before != after) changes.push_back(absl::StrCat(label, " ", before, " to ", after));
+  }
+  if (!cell("removed_origins").empty()) changes.push_back("origins removed: " + cell("removed_origins"));
+  if (!changes.empty()) return absl::StrJoin(changes, ", ");
+  return cell("widens") == "1" ? "sources" : "other details";
+}
+
 }  // namespace
 
 bool has_vouchers(const QueryResult& steps) {
@@ -129,6 +153,20 @@ void print_shares(std::ostream& out, const QueryResult& shares) {
   if (is_incomplete)
     out << "\nSome sources are not traced, because you may not read them or because the certificate has too many "
            "ancestors.\nThey are counted under all origins of the certificate that drew on them.\n";
+}
+
+void print_chain_corrections(std::ostream& out, const QueryResult& corrections) {
+  if (corrections.rows.empty()) return;
+  out << "\nCorrections in this chain (for all changes, run `kimberlite show correction/ID`):\n\n";
+  Table table({"correction", "applied", "signed by", "main changes", "reason"});
+  for (std::size_t row = 0; row < corrections.rows.size(); ++row) {
+    const auto cell = [&](std::string_view name) { return trace_cell(corrections, row, name); };
+    const std::string applied = cell("applied");
+    table.add({cell("correction"), applied.substr(0, applied.find('T')), cell("signed_by"),
+               changes_in_row(corrections, row), cell("cause")});
+  }
+  table.print(out);
+  if (corrections.more) out << "The list is incomplete. Query the table custody_corrections for the rest.\n";
 }
 
 }  // namespace kimberlite::cli

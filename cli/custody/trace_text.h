@@ -20,4 +20,7 @@ tables::QueryResult readable_mining_trace(tables::QueryResult rows);
 /// Prints the table `shares`, with one section for each kind. Omits the mining zones if none is known.
 void print_shares(std::ostream& out, const tables::QueryResult& shares);
 
+/// Prints the table `custody_corrections` under a heading, or nothing if it has no rows.
+void print_chain_corrections(std::ostream& out, const tables::QueryResult& corrections);
+
 }  // namespace kimberlite::cli

@@ -78,16 +78,16 @@ class AncestryReader {
 
   // The export note of a replacement is stored under the number of the first certificate.
   Result<NamedDraws> read_export_note(const Goods& certificate) {
-    TRY_ASSIGN(NamedDraws draws, source_.read_export_note(certificate.name));
+    TRY_ASSIGN(std::optional<NamedDraws> draws, source_.read_export_note(certificate.name));
     std::string lost = certificate.replaces;
-    for (int step = 0; draws.empty() && !lost.empty() && step < kReplacementsMax; ++step) {
+    for (int step = 0; !draws && !lost.empty() && step < kReplacementsMax; ++step) {
       // A certificate is replaced only once. Forged records could otherwise have one large record read many times.
       if (!replaced_.insert(lost).second) return impossible_chain(lost);
       TRY_ASSIGN(draws, source_.read_export_note(lost));
-      if (!draws.empty()) break;
+      if (draws) break;
       TRY_ASSIGN(lost, source_.read_replaced(lost));
     }
-    return draws;
+    return std::move(draws).value_or(NamedDraws());
   }
 
   Result<void> read_export_notes() {

@@ -121,4 +121,23 @@ ChainRows link_rows(const Ancestry& ancestry, const Reexports& reexports) {
   return table;
 }
 
+ChainRows correction_rows(const std::vector<Correction>& corrections) {
+  // clang-format off
+  ChainRows table{{"kind", "record", "correction", "action", "step", "applied", "signed_by", "cause", "widens",
+                   "removed_origins", "before_state", "before_importer", "before_weight_centicarats",
+                   "before_received_centicarats", "before_zone", "before_licence", "after_state", "after_importer",
+                   "after_weight_centicarats", "after_received_centicarats", "after_zone", "after_licence"}};
+  // clang-format on
+  const auto weight = [](std::int64_t centicarats) { return centicarats == 0 ? value() : value(centicarats); };
+  for (const Correction& one : corrections) {
+    boost::json::array row{one.record.kind, one.record.name, one.id,    one.action,         one.step,
+                           one.applied,     one.signed_by,   one.cause, one.widens ? 1 : 0, one.removed_origins};
+    for (const CorrectedFacts* facts : {&one.before, &one.after})
+      row.insert(row.end(), {facts->state, facts->importer, weight(facts->weight_centicarats),
+                             weight(facts->received_centicarats), facts->zone, facts->licence});
+    table.rows.push_back(std::move(row));
+  }
+  return table;
+}
+
 }  // namespace kimberlite::custody

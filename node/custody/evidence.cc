@@ -10,6 +10,7 @@
 
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/custody/corrections.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
@@ -21,10 +22,20 @@ namespace kimberlite::custody {
 namespace {
 
 constexpr std::string_view kEvidenceFormat = "kimberlite/custody-evidence/1";
+/// The format of a chain with corrections, which a verifier of the first format would not show.
+constexpr std::string_view kCorrectedEvidenceFormat = "kimberlite/custody-evidence/2";
 /// The field `format` comes first, after its tag and its length.
 constexpr std::size_t kFormatOffset = 2;
 /// A file never has a source that is not traced. The limit on its records bounds the traversal instead.
 constexpr ChainLimits kWholeChain{std::numeric_limits<std::size_t>::max(), std::numeric_limits<std::size_t>::max()};
+
+std::string_view evidence_format_for(const std::vector<Correction>& corrections) {
+  return corrections.empty() ? kEvidenceFormat : kCorrectedEvidenceFormat;
+}
+
+bool is_known_evidence_format(std::string_view format) {
+  return format == kEvidenceFormat || format == kCorrectedEvidenceFormat;
+}
 
 /// Returns the index of a step whose re-exports are not all listed, or nullopt if there is none.
 std::optional<std::size_t> first_incomplete(const Reexports& reexports) {
@@ -65,9 +76,10 @@ std::unexpected<Error> invalid_record(const std::string& key, std::string_view p
 
 Result<void> parse_evidence(std::string_view file, v1::CustodyEvidence& evidence) {
   const std::string_view format = file.substr(std::min(file.size(), kFormatOffset), kEvidenceFormat.size());
-  if (format.starts_with(kEvidenceFormatFamily) && format.size() == kEvidenceFormat.size() && format != kEvidenceFormat)
+  if (format.starts_with(kEvidenceFormatFamily) && format.size() == kEvidenceFormat.size() &&
+      !is_known_evidence_format(format))
     return fail(Reason::FIELD_OUT_OF_RANGE, "format",
-                "this release supports only format 1 of evidence files. Use a release that supports this file's "
+                "this release supports only formats 1 and 2 of evidence files. Use a release that supports this file's "
                 "format, or fetch the evidence again.");
   const StrictLimits limits{.text_bytes_max = kNoteBytesMax,
                             .repeated_max = std::max<std::size_t>(kEvidenceRecordsMax, kEpochLinksMax)};
@@ -76,7 +88,7 @@ Result<void> parse_evidence(std::string_view file, v1::CustodyEvidence& evidence
     return fail(parsed.error().reason, parsed.error().field,
                 damage.empty() ? "the evidence file is damaged or incomplete: " + parsed.error().message : damage);
   }
-  if (evidence.format() != kEvidenceFormat)
+  if (!is_known_evidence_format(evidence.format()))
     return fail(Reason::MALFORMED, "format", "this is not an evidence file for a chain of custody");
   if (std::cmp_greater(evidence.records_size(), kEvidenceRecordsMax))
     return fail(Reason::FIELD_OUT_OF_RANGE, "records",
@@ -148,6 +160,8 @@ Result<void> recompute_chain(const std::string& id, VerifiedEvidence& verified) 
     return fail(Reason::FIELD_OUT_OF_RANGE, "records",
                 absl::StrCat("an evidence file may have at most ", kEvidenceLinksMax, " links between its records"));
   TRY(check_reexports(verified));
+  TRY_ASSIGN(verified.corrections,
+             read_chain_corrections(records, verified.ancestry, verified.reexports.steps, kWholeChain));
   for (const auto& [key, value] : values)
     if (!used.contains(key)) return invalid_record(key, "this record is not part of the chain of custody");
   return {};
@@ -181,20 +195,24 @@ Result<v1::CustodyEvidence> select_evidence(const StateReader& state, const Find
   StateRecords records(read_value, restricted_to(state, find, records_max));
   TRY_ASSIGN(const Ancestry ancestry, read_ancestry(records, id, kWholeChain));
   if (count_links(ancestry) > kEvidenceLinksMax) return too_many_sources(id, kEvidenceLinksMax, "links");
+  TRY_ASSIGN(const auto source_corrections, read_chain_corrections(records, ancestry, {}, kWholeChain));
   ProvenValues sources = values;
   const Result<Reexports> reexports = read_reexports(records, ancestry, kWholeChain);
+  const Result<std::vector<Correction>> corrections =
+      reexports ? read_chain_corrections(records, ancestry, reexports->steps, kWholeChain)
+                : std::unexpected(reexports.error());
   v1::CustodyEvidence evidence;
-  evidence.set_format(std::string(kEvidenceFormat));
   evidence.set_omits_reexports(
       is_over_limit() || (reexports && count_links(ancestry) + count_links(reexports->steps) > kEvidenceLinksMax));
   if (evidence.omits_reexports()) {
     values = std::move(sources);
   } else {
-    TRY(reexports);
+    TRY(corrections);
     if (first_incomplete(*reexports))
       return fail(Reason::UNAVAILABLE, "number",
                   "a re-export changed while the node collected the evidence. Try again.");
   }
+  evidence.set_format(std::string(evidence_format_for(evidence.omits_reexports() ? source_corrections : *corrections)));
   values.erase(ledger::key_of<v1::CertificateRecord>(id));
   for (auto& [key, value] : values) {
     v1::ProvenRecord& record = *evidence.add_records();
@@ -218,6 +236,10 @@ std::vector<std::string> VerifiedEvidence::assessed_keys() const {
                                                    : ledger::key_of<v1::CertificateRecord>(step.goods.name);
       if (listed.insert(key).second) keys.push_back(std::move(key));
     }
+  for (const Correction& correction : corrections)
+    if (std::string key = ledger::key_of<v1::TradeNoteRecord>(correction.record.name);
+        correction.record.kind == "note" && listed.insert(key).second)
+      keys.push_back(std::move(key));
   return keys;
 }
 
@@ -245,6 +267,9 @@ Result<VerifiedEvidence> verify_evidence(std::string_view file) {
                             .records = std::move(values),
                             .omits_reexports = evidence.omits_reexports()};
   TRY(recompute_chain(id, verified));
+  if (const std::string_view format = evidence_format_for(verified.corrections); evidence.format() != format)
+    return fail(Reason::PROOF_INVALID, "format",
+                "the file's format was altered, because its records need " + std::string(format));
   return verified;
 }
 

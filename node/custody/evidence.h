@@ -38,12 +38,14 @@ struct VerifiedEvidence {
   ProvenValues records;  ///< Those of the chain, including the certificate and the proofs of absence.
   Ancestry ancestry = {};
   Reexports reexports = {};
+  std::vector<Correction> corrections = {};
   bool omits_reexports{};
 
   [[nodiscard]] std::size_t record_count() const { return records.size() + certificate.related.size(); }
   /// Returns true if any certificate or incident report in the file has a plaintext value in dollars.
   [[nodiscard]] bool has_prices() const;
-  /// Returns the state keys of the chain's certificates, lots and licences, with the traced certificate first.
+  /// Returns the state keys of the chain's certificates, lots, licences and corrected notes, with the traced
+  /// certificate first.
   [[nodiscard]] std::vector<std::string> assessed_keys() const;
 };
 

@@ -2,6 +2,7 @@
 // tables use, and are empty if a field is unset.
 #pragma once
 
+#include <compare>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -55,6 +56,39 @@ struct Note {
   NamedDraws sources = {};
 };
 
+/// Names a record that can be corrected.
+struct RecordName {
+  std::string kind;  ///< "certificate", "licence" or "note".
+  std::string name;
+
+  auto operator<=>(const RecordName&) const = default;
+};
+
+/// The facts of a record before or after a correction. Those that its kind lacks are unset.
+struct CorrectedFacts {
+  std::string state;
+  std::string importer;
+  std::int64_t weight_centicarats{};
+  std::int64_t received_centicarats{};
+  std::string zone;     ///< A certificate's zone, or a licence's area.
+  std::string licence;  ///< The licence of a note.
+};
+
+/// A correction that has taken effect.
+struct Correction {
+  RecordName record;
+  std::string id;
+  std::string action;
+  std::string step;       ///< The step that it undid.
+  std::string applied;    ///< The time at which it took effect.
+  std::string signed_by;  ///< Each signature's office, or else its party or motion, as in "BW-AUTHORITY; IN".
+  std::string cause;
+  bool widens{};
+  std::string removed_origins;
+  CorrectedFacts before;
+  CorrectedFacts after;
+};
+
 /// Reads records for one traversal. A source skips the records that its reader may not see. Not thread-safe.
 class RecordSource {
  public:
@@ -68,11 +102,16 @@ class RecordSource {
   /// their names and without duplicates. Returns at most `count_max` names.
   virtual Result<std::vector<std::string>> find_reexports(const std::vector<std::string>& names,
                                                           std::size_t count_max) = 0;
-  /// Returns the sources of a certificate's export note, or nothing if it has no export note.
-  virtual Result<NamedDraws> read_export_note(const std::string& number) = 0;
+  /// Returns the sources of a certificate's export note, or nullopt if it has none. A released note has no sources,
+  /// because other exports may have drawn the same carats since.
+  virtual Result<std::optional<NamedDraws>> read_export_note(const std::string& number) = 0;
   /// Returns the lost certificate that `number` replaces, or "" if it replaces none.
   virtual Result<std::string> read_replaced(const std::string& number) = 0;
   virtual Result<std::optional<Note>> read_note(const std::string& id) = 0;
+  /// Returns the applied corrections of the records, in their order and each record's oldest first. It may end the list
+  /// after `count_max` entries.
+  virtual Result<std::vector<Correction>> read_corrections(const std::vector<RecordName>& records,
+                                                           std::size_t count_max) = 0;
 };
 
 }  // namespace kimberlite::custody

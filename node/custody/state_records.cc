@@ -2,11 +2,13 @@
 
 #include <absl/strings/str_join.h>
 
+#include <algorithm>
 #include <initializer_list>
 #include <string_view>
 #include <utility>
 
 #include "kimberlite/v1/controls.pb.h"
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/custody/shares.h"
 #include "node/custody/step.h"
@@ -101,11 +103,51 @@ NamedDraws draws_on_notes(const google::protobuf::RepeatedPtrField<v1::NoteDraw>
   return draws;
 }
 
-Result<void> check_text_size(const std::string& name, std::initializer_list<std::string_view> texts) {
+Result<void> check_text_size(const std::string& name, std::initializer_list<std::string_view> texts,
+                             std::size_t bytes_max = kRecordTextBytesMax) {
   std::size_t bytes = name.size();
   for (const std::string_view text : texts) bytes += text.size();
-  if (bytes > kRecordTextBytesMax) return impossible_chain(quoted_excerpt(name));
+  if (bytes > bytes_max) return impossible_chain(quoted_excerpt(name));
   return {};
+}
+
+template <typename Record>
+Result<std::string> last_correction_in(const ReadValue& read_value, const std::string& id) {
+  TRY_ASSIGN(const auto record, load_record<Record>(read_value, id));
+  return record.last_correction();
+}
+
+Result<std::string> last_correction_of(const ReadValue& read_value, const RecordName& record) {
+  if (record.kind == "licence") return last_correction_in<v1::LicenceRecord>(read_value, record.name);
+  if (record.kind == "note") return last_correction_in<v1::TradeNoteRecord>(read_value, record.name);
+  return last_correction_in<v1::CertificateRecord>(read_value, record.name);
+}
+
+CorrectedFacts corrected_facts_of(const v1::CorrectedRecord& copy) {
+  const v1::CertificateRecord& certificate = copy.certificate();
+  return {.state = copy.has_certificate() ? enum_text(certificate.state()) : "",
+          .importer = certificate.importer(),
+          .weight_centicarats = copy.has_note() ? copy.note().weight_centicarats() : certificate.weight_centicarats(),
+          .received_centicarats = certificate.received_centicarats(),
+          .zone = copy.has_licence() ? copy.licence().area() : certificate.zone(),
+          .licence = copy.note().licence()};
+}
+
+Correction chain_correction_of(const RecordName& about, const v1::CorrectionRecord& record) {
+  const auto append_signer = [](std::string* text, const v1::CorrectionSignature& signature) {
+    *text += signature.holder().empty() ? signature.party() + signature.motion() : signature.holder();
+  };
+  return {.record = about,
+          .id = record.id(),
+          .action = record.action(),
+          .step = record.step() == v1::STEP_KIND_UNSPECIFIED ? "" : enum_text(record.step()),
+          .applied = time_text(record.ended_ms()),
+          .signed_by = absl::StrJoin(record.signatures(), "; ", append_signer),
+          .cause = record.cause(),
+          .widens = record.widens(),
+          .removed_origins = absl::StrJoin(record.removed_origins(), "; "),
+          .before = corrected_facts_of(record.before()),
+          .after = corrected_facts_of(record.after())};
 }
 
 }  // namespace
@@ -141,9 +183,21 @@ Result<std::vector<std::string>> StateRecords::find_reexports(const std::vector<
   return find_(names, count_max);
 }
 
-Result<NamedDraws> StateRecords::read_export_note(const std::string& number) {
+Result<void> StateRecords::read_released_notes(NamedDraws draws) {
+  for (std::size_t next = 0; next < draws.size(); ++next) {
+    if (!released_notes_.insert(draws[next].first).second) continue;
+    TRY_ASSIGN(const auto note, read_note(draws[next].first));
+    if (note) draws.insert(draws.end(), note->sources.begin(), note->sources.end());
+  }
+  return {};
+}
+
+Result<std::optional<NamedDraws>> StateRecords::read_export_note(const std::string& number) {
   TRY_ASSIGN(const auto note, find_record<v1::ExportNoteRecord>(read_value_, number));
-  return note ? draws_on_notes(note->sources()) : NamedDraws();
+  if (!note) return std::nullopt;
+  if (note->released_ms() == 0) return draws_on_notes(note->sources());
+  TRY(read_released_notes(draws_on_notes(note->sources())));
+  return NamedDraws();
 }
 
 Result<std::string> StateRecords::read_replaced(const std::string& number) {
@@ -173,6 +227,28 @@ Result<std::optional<Note>> StateRecords::read_note(const std::string& id) {
   note.sources = draws_on_notes(record.sources());
   TRY(check_text_size(id, {note.kind, note.participant, note.licence, note.licence_kind, note.holder, note.area}));
   return note;
+}
+
+Result<std::vector<Correction>> StateRecords::read_corrections(const std::vector<RecordName>& records,
+                                                               std::size_t count_max) {
+  std::vector<Correction> corrections;
+  std::set<std::string> seen;
+  for (const RecordName& record : records) {
+    const auto first = std::ssize(corrections);
+    TRY_ASSIGN(std::string id, last_correction_of(read_value_, record));
+    while (!id.empty() && corrections.size() < count_max) {
+      if (!seen.insert(id).second) return impossible_chain(record.name);
+      TRY_ASSIGN(const auto stored, load_record<v1::CorrectionRecord>(read_value_, id));
+      const Correction& one = corrections.emplace_back(chain_correction_of(record, stored));
+      TRY(check_text_size(one.id,
+                          {one.action, one.signed_by, one.cause, one.removed_origins, one.before.importer,
+                           one.before.zone, one.before.licence, one.after.importer, one.after.zone, one.after.licence},
+                          kCorrectionTextBytesMax));
+      id = stored.previous();
+    }
+    std::reverse(corrections.begin() + first, corrections.end());
+  }
+  return corrections;
 }
 
 }  // namespace kimberlite::custody

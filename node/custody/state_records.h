@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,8 @@ namespace kimberlite::custody {
 
 /// The most text that one record adds to a chain, which repeats it for each link. The rules write much less.
 inline constexpr std::size_t kRecordTextBytesMax = 2'048;
+/// The same for a correction, which appears once, and can remove every territory from a list of origins.
+inline constexpr std::size_t kCorrectionTextBytesMax = 4'096;
 
 /// Returns the value of a state key, or nullopt if it is absent. Its errors end the traversal.
 using ReadValue = std::function<Result<std::optional<std::string>>(const std::string& key)>;
@@ -38,17 +41,22 @@ class StateRecords final : public RecordSource {
                           const std::function<bool(Goods)>& visit) override;
   Result<std::vector<std::string>> find_reexports(const std::vector<std::string>& names,
                                                   std::size_t count_max) override;
-  Result<NamedDraws> read_export_note(const std::string& number) override;
+  Result<std::optional<NamedDraws>> read_export_note(const std::string& number) override;
   Result<std::string> read_replaced(const std::string& number) override;
   Result<std::optional<Note>> read_note(const std::string& id) override;
+  Result<std::vector<Correction>> read_corrections(const std::vector<RecordName>& records,
+                                                   std::size_t count_max) override;
 
  private:
   /// Returns a note that has only the fields of the licence `id`.
   Result<Note> read_licence(const std::string& id);
+  /// Reads the notes behind a released export note, only because the format of evidence files includes them.
+  Result<void> read_released_notes(NamedDraws draws);
 
   ReadValue read_value_;
   FindReexports find_;
   std::map<std::string, Note> licences_;  ///< Many notes share a licence, which is parsed only once.
+  std::set<std::string> released_notes_;
 };
 
 }  // namespace kimberlite::custody

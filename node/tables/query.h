@@ -67,6 +67,9 @@ inline constexpr std::string_view kShares = "shares";
 /// and one for each link, back to the mine and forward to every re-export.
 inline constexpr std::string_view kCustodyLinks = "custody_links";
 
+/// A virtual table with the applied corrections of all certificates, notes and licences in that chain.
+inline constexpr std::string_view kCustodyCorrections = "custody_corrections";
+
 /// A virtual table that follows the production in the certificate `number` back through export notes and purchase notes
 /// to production notes and their licences. Each row's share is rounded on its own, to the nearest centicarat.
 inline constexpr std::string_view kMiningTrace = "mining_trace";

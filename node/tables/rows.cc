@@ -107,7 +107,11 @@ struct VirtualTable {
   Result<Statement> (*rows)(Database& database, const std::string& number);
 };
 constexpr VirtualTable kVirtualTables[] = {
-    {kTrace, trace_rows}, {kShares, share_rows}, {kMiningTrace, mining_rows}, {kCustodyLinks, custody_link_rows},
+    {kTrace, trace_rows},
+    {kShares, share_rows},
+    {kMiningTrace, mining_rows},
+    {kCustodyLinks, custody_link_rows},
+    {kCustodyCorrections, custody_correction_rows},
     {kCheck, check},
 };
 

@@ -64,7 +64,7 @@ function assertShown({code, level, also = [], number}, {concerns, text}, shownLe
 
 const notCertificates = {
   lot: 'A lot of opening stock is not a certificate.',
-  chain: 'Only the chain of custody reads licences.',
+  chain: 'Only the chain of custody reads licences and notes.',
 };
 const notArriving = {
   ...notCertificates,
@@ -266,7 +266,7 @@ test('the decision on an application to re-export', async () => {
     ]));
     await open(`/application/${id}`, 'main .card');
     const page = await shownIn('main');
-    assertShown(one, page, ['contested', 'stock_embargoed'].includes(one.code) ? 'stop' : 'check');
+    assertShown({...one, also: []}, page, ['contested', 'stock_embargoed'].includes(one.code) ? 'stop' : 'check');
     assert.equal(await count('main > .alert.done'), one.code ? 0 : 1, `${one.number}: ${page.text}`);
   }
 });
@@ -315,7 +315,7 @@ test('the importing trader’s lists and pages', async () => {
   const some = casesExcept({
                  ...notCertificates,
                  trader_message: 'Only the office’s own officers see messages as concerns.'
-               }).filter(({source}) => !source);  // that trader exports the re-export, and does not import it
+               }).filter((one) => exporterOf(one) !== 'EC');  // that trader exports the re-exports
   await open('/my?all=received', '#received');
   for (const one of some) assertShown(one, await shownIn('main tbody tr', one.number));
   const {text: stops} = await shownIn('#stopped');
@@ -332,11 +332,11 @@ test('a visitor and a bank see the concerns that the node makes public', async (
   await browser.signOut();
   const publicConcerns = async (number) => (await (await fetch(`http://${node}/v1/check?number=${number}`)).json())
                                                .concerns.map(({level, code}) => `${level} ${code}`);
-  for (const {number, level} of casesExcept({...notInStock, lot: notCertificates.lot})) {
+  for (const {number} of casesExcept({...notInStock, lot: notCertificates.lot})) {
     await open(`/receipt/#${number}`, '#receipt-result .verdict');
     const {concerns, text} = await shownIn('#receipt-result');
     assert.deepEqual(concerns, await publicConcerns(number), number);
-    assert.equal(text.includes('open concerns'), concerns.length > 0 && level !== 'note', number);
+    assert.equal(text.includes('open concerns'), concerns.some((one) => !one.startsWith('note')), number);
   }
   // This loads the public page's own small script, which must request the texts.
   await browser.go(`http://${node}/#${numberWith('duplicate_reported')}`);

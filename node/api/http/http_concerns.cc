@@ -12,6 +12,7 @@
 
 #include "node/api/http/company_names.h"
 #include "node/api/http/http_office.h"
+#include "node/guidance/concerns/related_records.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -25,7 +26,10 @@
 namespace kimberlite::api {
 namespace {
 
-constexpr std::string_view kLicenceIdPrefix = "licence/";
+/// Licences and notes are named by their state keys, because their ids can equal that of a lot.
+bool is_key_of_mine_record(std::string_view id) {
+  return id.starts_with(ledger::key_of<v1::LicenceRecord>()) || id.starts_with(ledger::key_of<v1::TradeNoteRecord>());
+}
 
 Result<std::vector<office::Remark>> load_open_discrepancies(const HttpBackend& backend) {
   TRY_ASSIGN(auto store, open_office_unless_locked(backend));
@@ -46,7 +50,7 @@ Result<std::vector<std::string>> parse_assessed_ids(const std::string& target) {
                 "expected 1 to " + std::to_string(kAssessedRecordsMax) +
                     " ids. Separate them with commas, as in /v1/concerns?number=BW-0000001,BW-0000002.");
   for (const std::string& id : ids)
-    if (id.starts_with(kLicenceIdPrefix) ? !is_record_id(id.substr(kLicenceIdPrefix.size())) : !is_holder_code(id))
+    if (is_key_of_mine_record(id) ? !is_record_id(id.substr(id.find('/') + 1)) : !is_holder_code(id))
       return fail(Reason::BAD_REQUEST, "number",
                   quoted_excerpt(id) + " is not the id of a certificate or a lot. Use an id such as BW-0000001.");
   return ids;
@@ -54,7 +58,7 @@ Result<std::vector<std::string>> parse_assessed_ids(const std::string& target) {
 
 /// Returns the state key of the record with this id, or the key that a certificate with this number would have.
 std::string key_of_assessed(const StateReader& state, const std::string& id) {
-  if (id.starts_with(kLicenceIdPrefix)) return id;
+  if (is_key_of_mine_record(id)) return id;
   return is_certificate_id(id) && !state.get(ledger::key_of<v1::LotRecord>(id))
              ? ledger::key_of<v1::CertificateRecord>(id)
              : ledger::key_of<v1::LotRecord>(id);
@@ -66,7 +70,7 @@ guidance::Audience audience_of(const HttpBackend& backend, const StateReader& st
   guidance::Audience audience;
   if (reader.scope != access::AccessScope::kEverything)
     audience.may_read = [&](const std::string& key) {
-      return access::redacted_record(reader, key, state.get(key)).has_value();
+      return access::redacted_record(reader, key, state.get(key), &state).has_value();
     };
   if (!backend.office || !office_user(backend, reader).is_officer()) return audience;
   const auto remarks = std::make_shared<std::optional<Result<std::vector<office::Remark>>>>();
@@ -100,10 +104,10 @@ ApiResponse handle_concerns(const HttpBackend& backend, const ApiRequest& reques
   guidance::Assessor assessor(*snapshot, now, audience_of(backend, *snapshot, *reader));
   boost::json::array records;
   for (const std::string& id : *ids) {
-    const auto licence =
-        id.starts_with(kLicenceIdPrefix) ? ledger::Transaction(*snapshot).load<v1::LicenceRecord>(id) : std::nullopt;
+    const bool is_mine_record = is_key_of_mine_record(id) && snapshot->get(id);
     boost::json::object record{{"number", id}};
-    guidance::add_to_json(licence ? assessor.of(*licence) : assessor.of_id(id), record);
+    guidance::add_to_json(is_mine_record ? guidance::assess_in_chain(assessor, *snapshot, id) : assessor.of_id(id),
+                          record);
     records.emplace_back(std::move(record));
   }
   ApiResponse response = json_response(

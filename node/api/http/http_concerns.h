@@ -1,5 +1,5 @@
 // The HTTP handler for GET /v1/concerns?number=ID,ID: the open concerns of certificates and lots, and of licences,
-// whose ids are written as licence/ID. Thread-safe if the backend is.
+// whose ids are written as licence/ID, and of notes (trade-note/ID). Thread-safe if the backend is.
 #pragma once
 
 #include <cstddef>

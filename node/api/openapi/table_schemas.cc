@@ -25,10 +25,11 @@ struct ExtraCondition {
   std::string_view name;
   bool is_the_only_one{};
 };
-constexpr std::array<ExtraCondition, 13> kExtraConditions{{{tables::kTrace, "number", true},
+constexpr std::array<ExtraCondition, 14> kExtraConditions{{{tables::kTrace, "number", true},
                                                            {tables::kShares, "number", true},
                                                            {tables::kMiningTrace, "number", true},
                                                            {tables::kCustodyLinks, "number", true},
+                                                           {tables::kCustodyCorrections, "number", true},
                                                            {tables::kSearch, "text", true},
                                                            {"parcels", "text"},
                                                            {"parcels", "party"},

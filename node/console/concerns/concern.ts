@@ -60,13 +60,14 @@ export function concernTitle({code, title, source}: Concern): string {
 }
 
 /// The values that users typed, which must appear unchanged.
-const typedValues = ['cause', 'found', 'message', 'instrument', 'zone', 'licence', 'measure'];
+const typedValues = ['cause', 'found', 'message', 'instrument', 'zone', 'licence', 'measure', 'record'];
 
 function formatted(name: string, value: string|number, names: Names): string {
   if (typeof value === 'number') return count(value);
   if (typedValues.includes(name)) return value;
   if (name === 'expiry_date') return day(value);
-  return /^\d+\.\d\d$/.test(value) ? amount(value.replace('.', '')) : names.get(value) ?? value;
+  return /^\d+\.\d\d$/.test(value) ? amount(value.replace('.', '')) :
+                                     optionalText(`concern_${name}_${value}`) ?? names.get(value) ?? value;
 }
 
 /// Returns the concern's sentences in the user's language.

@@ -15,8 +15,10 @@ export function assessedId({kind, name, licence}: Step): string {
   return licence ? `licence/${licence}` : '';
 }
 
-export function assessedIds({steps}: Chain): string[] {
-  return [...new Set(steps.map(assessedId))].filter(Boolean);
+export function assessedIds({steps, corrections}: Chain): string[] {
+  // Only a correction gives a note a concern of its own.
+  const notes = corrections.filter(({kind}) => kind === 'note').map(({record}) => `trade-note/${record}`);
+  return [...new Set([...steps.map(assessedId), ...notes])].filter(Boolean);
 }
 
 /// Collects the node's assessments. A concern that a record inherits stays only if it comes from a source of the

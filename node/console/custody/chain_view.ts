@@ -5,6 +5,7 @@ import {card} from '../ui/layout';
 import {translate} from '../words/words';
 
 import {concernCards} from './concern_card';
+import {correctionsCard} from './corrections_card';
 import {flowDiagram} from './flow_diagram';
 import {legendCard} from './legend';
 import {chainTable, csvButton} from './link_table';
@@ -38,6 +39,7 @@ export function chainSections(chain: Chain, options: ChainOptions): Child {
     concernCards(options),
     options.hidesNotes ? h('p', {class: 'soft'}, translate('reach_hidden')) : reachFigures(shares),
     flowCard(indexed, options),
+    correctionsCard(chain.corrections, options),
     h('div', {id: 'shares', class: 'cols'},
       h('div', {class: 'stack'}, sharesBy('origin'), hasZones ? sharesBy('zone') : null),
       h('div', {class: 'stack'}, legend, sharesBy('voucher'))),

@@ -12,7 +12,8 @@ const namedRecordsMax = 12;
 
 function recordsLine(concern: Concern): HTMLElement {
   const {ids} = concern as ChainAssessment['concerns'][number];
-  const nameOf = (id: string) => id.replace(/^licence\/(.*)/, (_, licence) => translate('chain_licence', {licence}));
+  const nameOf = (id: string) =>
+      id.replace('trade-note/', '').replace(/^licence\/(.*)/, (_, licence) => translate('chain_licence', {licence}));
   const more = ids.length - namedRecordsMax;
   return h(
       'p', {class: 'chain-concern-records'}, translate('chain_concern_records'), ' ',

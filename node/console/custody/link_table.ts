@@ -95,9 +95,8 @@ export function csvButton(indexed: IndexedChain): HTMLElement {
   return h('button', {type: 'button', class: 'link', click: save}, icon('download'), translate('chain_csv'));
 }
 
-/// Renders the table. A table with more than `rowsPerPage` rows has buttons that turn its pages.
-export function chainTable(indexed: IndexedChain, options: ChainOptions): HTMLElement {
-  const [rows, columns] = [rowsOf(indexed), columnsOf(indexed, options)];
+/// Renders a table. With more than `rowsPerPage` rows, it has buttons that turn its pages.
+export function pagedTable<Row>(columns: Column<Row>[], rows: Row[]): HTMLElement[] {
   const [place, range] = [h('div'), h('p', {role: 'status'})];
   let first = 0;
   const show = (wanted: number) => {
@@ -114,5 +113,9 @@ export function chainTable(indexed: IndexedChain, options: ChainOptions): HTMLEl
   const next = h('button', {type: 'button', click: () => show(first + rowsPerPage)}, translate('chain_next'));
   show(0);
   const pager = h('div', {class: 'pad row pager'}, range, h('div', {class: 'row end noprint'}, previous, next));
-  return h('div', {class: 'chain-table'}, rows.length > rowsPerPage ? pager : null, place);
+  return rows.length > rowsPerPage ? [pager, place] : [place];
+}
+
+export function chainTable(indexed: IndexedChain, options: ChainOptions): HTMLElement {
+  return h('div', {class: 'chain-table'}, pagedTable(columnsOf(indexed, options), rowsOf(indexed)));
 }

@@ -1,6 +1,7 @@
-// Loads a chain of custody from the node's tables `custody_links` and `shares`. Nothing here is verified.
+// Loads a chain of custody from the node's tables. Nothing here is verified.
 import {Ledger, Row} from '../api/ledger';
-import {Chain, Link, Share, Step} from '../proof/chain';
+import {optional} from '../api/optional_data';
+import {Chain, CorrectedFacts, Correction, Link, Share, Step} from '../proof/chain';
 
 const textIn = (row: Row, column: string) => row[column]?.toString() || undefined;
 const numberIn = (row: Row, column: string) => textIn(row, column) === undefined ? undefined : Number(row[column]);
@@ -44,6 +45,32 @@ function linkIn(row: Row): Link {
   };
 }
 
+function correctionIn(row: Row): Correction {
+  const text = (column: string) => textIn(row, column) ?? '';
+  const list = (column: string) => textIn(row, column)?.split('; ') ?? [];
+  const facts = (when: string): CorrectedFacts => ({
+    state: text(`${when}_state`),
+    importer: text(`${when}_importer`),
+    weightCenticarats: Number(text(`${when}_weight_centicarats`)),
+    receivedCenticarats: Number(text(`${when}_received_centicarats`)),
+    zone: text(`${when}_zone`),
+    licence: text(`${when}_licence`),
+  });
+  return {
+    id: text('correction'),
+    kind: row['kind'] as Correction['kind'],
+    record: text('record'),
+    step: text('step'),
+    appliedMs: Date.parse(text('applied')),
+    signedBy: list('signed_by'),
+    cause: text('cause'),
+    widens: Boolean(row['widens']),
+    removedOrigins: list('removed_origins'),
+    before: facts('before'),
+    after: facts('after'),
+  };
+}
+
 /// Loads the shares of the certificate with this id or printed number. Throws Refusal.
 export async function loadShares(ledger: Ledger, number: string): Promise<Share[]> {
   return (await ledger.query('shares', {number})).map((row) => ({
@@ -58,7 +85,10 @@ export async function loadShares(ledger: Ledger, number: string): Promise<Share[
 /// certificate or more than one has the number.
 export async function loadChain(ledger: Ledger, number: string): Promise<Chain> {
   const [rows, shares] = await Promise.all([ledger.query('custody_links', {number}), loadShares(ledger, number)]);
+  // A node of release 0.4.0 has neither this table nor corrections.
+  const corrections = (await optional(ledger.query('custody_corrections', {number}), [])).map(correctionIn);
   // Each link's row repeats the facts of its step, and the subject's row comes first.
   const steps = new Map(rows.map(stepIn).map((step) => [step.id, step]));
-  return {steps: [...steps.values()], links: rows.filter(({side}) => side !== 'subject').map(linkIn), shares};
+  const links = rows.filter(({side}) => side !== 'subject').map(linkIn);
+  return {steps: [...steps.values()], links, shares, corrections};
 }

@@ -140,10 +140,12 @@ export function marksOf(step: Step, indexed: IndexedChain): Mark[] {
     voucherMark(voucherOf(step)),
     ...mark(step.isSignedByBuyer, 'chain_buyer_signed', 'check', 'ok'),
     ...mark(step.receiptVouchedBy === 'exporter_only', 'chain_receipt_one_sided', 'pen', 'warn'),
+    ...mark(indexed.isCorrected(step), 'chain_corrected', 'pen', 'soft'),
     ...mark(indexed.lacksMineRecord(step), 'chain_no_mine', 'info', 'soft'),
     ...mark(excess, 'chain_excess', 'warn', 'warn', excess),
     ...mark(step.unlistedCenticarats, 'chain_unlisted', 'lock', 'soft', step.unlistedCenticarats),
-    ...indexed.warningsOf(step).map(concernMark),
+    // Concerns of one kind, such as those about several origins, share a mark.
+    ...new Map(indexed.warningsOf(step).map(concernMark).map((one) => [one.text, one])).values(),
   ];
 }
 

@@ -27,6 +27,8 @@ export class IndexedChain {
   readonly connections: Connection[];
   /// The carats that each step drew from its sources, by its id. It is Infinity for a replaced certificate.
   private readonly covered = new Map<string, number>();
+  /// The kinds and names of the corrected records, such as "note/BW-P-1".
+  private readonly corrected: Set<string>;
 
   /// `hidesNotes` means that the chain may lack notes that exist. Throws if the chain has no steps.
   constructor(
@@ -35,6 +37,7 @@ export class IndexedChain {
     const [subject] = chain.steps;
     if (!subject) throw new Error('A chain of custody must start with its certificate.');
     this.subject = subject;
+    this.corrected = new Set(chain.corrections.map(({kind, record}) => `${kind}/${record}`));
     const steps = new Map(chain.steps.map((step) => [step.id, step]));
     this.connections = chain.links.flatMap((link) => {
       const [from, to] = [steps.get(link.from), steps.get(link.to)];
@@ -43,6 +46,11 @@ export class IndexedChain {
     });
     for (const {to, drawnCenticarats = Infinity} of chain.links)
       this.covered.set(to, (this.covered.get(to) ?? 0) + drawnCenticarats);
+  }
+
+  /// Returns true if a certificate, or a note or its licence, was corrected.
+  isCorrected({id, name, licence}: Step): boolean {
+    return (licence ? [`note/${name}`, `licence/${licence}`] : [id]).some((key) => this.corrected.has(key));
   }
 
   /// Returns a step's stops and checks, worst first.

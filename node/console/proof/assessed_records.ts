@@ -1,7 +1,7 @@
 // Decodes the proven state records in which concerns.ts and restrictions.ts look for concerns. The field numbers are
 // those of the schema, which never change.
 import {Message, readRecordValue, Shape} from './reader';
-import {certificateFields, integer, licenceFields, lotFields, states} from './record_shapes';
+import {certificateFields, correctionFields, integer, licenceFields, lotFields, noteFields, states, stepKinds} from './record_shapes';
 
 /// A concern as the node reports it (node/guidance/concerns/concern.h), without its English texts.
 export interface ProvenConcern {
@@ -18,6 +18,12 @@ export function concern(
     values: ProvenConcern['values'] = {}): ProvenConcern {
   const at = new Date(atMs).toJSON()?.replace('.000Z', 'Z');
   return {code, level, values, ...party ? {party} : {}, ...atMs !== 0 && at ? {at} : {}};
+}
+
+/// Returns a concern that the event of a history line caused.
+export function concernOfEvent(code: string, level: ProvenConcern['level'], line: Message = {}): ProvenConcern {
+  const {by = '', holder, atMs, cause = ''} = line;
+  return concern(code, level, by, atMs, {office: holder || by, cause});
 }
 
 /// Thrown for a record that the file lacks, or that the rules cannot have written. There is only one such object,
@@ -42,6 +48,7 @@ const historyLine: Shape = {
   3: ['holder', 'text'],
   4: ['atMs', integer],
   5: ['cause', 'text'],
+  8: ['correction', 'text'],
 };
 const certificate: Shape = {
   ...certificateFields,
@@ -62,6 +69,12 @@ const certificate: Shape = {
   45: ['earlierAcknowledgements', [acknowledgement]],
   46: ['dispute', {1: ['cause', 'text'], 2: ['atMs', integer], 5: ['closedMs', integer]}],
   57: ['contest', {1: ['cause', 'text'], 2: ['atMs', integer]}],
+  64: ['proposals', {2: ['pending', [{1: ['id', 'text'], 2: ['participant', 'text'], 3: ['untilMs', integer]}]]}],
+  65: ['revisionEnvelopeId', 'bytes'],
+  66: ['receiptCorrections', integer],
+  67: ['removedOrigins', ['text']],
+  68: ['formerImporters', ['text']],
+  69: ['unattestedCenticarats', integer],
 };
 const incidentReport: Shape = {
   1: ['reporter', 'text'],
@@ -80,7 +93,12 @@ const shapes = {
     1: ['id', 'text'],
     2: ['participant', 'text'],
     8: ['cause', 'text'],
+    13: ['cancelled', integer],
   } as Shape,
+  'trade-note': noteFields,
+  'correction': correctionFields,
+  'key': {8: ['toMs', integer], 9: ['revokedMs', integer]} as Shape,
+  'added-origins': {1: ['origins', ['text']], 2: ['unknownOrigin', integer]} as Shape,
   'incident': {
     2: ['reports', [incidentReport]],
     3: ['answers', [{1: ['by', 'text'], 4: ['atMs', integer]}]],
@@ -117,6 +135,7 @@ const shapes = {
     5: ['toMs', integer],
     6: ['hsCodes', ['text']],
     7: ['coversExports', integer],
+    8: ['coversUnknown', integer],
   } as Shape,
   'unknown-origin-bans': {1: ['origins', ['text']]} as Shape,
   'closed-areas': {
@@ -129,14 +148,15 @@ type RecordKind = keyof typeof shapes;
 function withNumbers(value: unknown): unknown {
   if (typeof value === 'bigint') return Number(BigInt.asIntN(64, value));
   if (Array.isArray(value)) return value.map(withNumbers);
-  if (typeof value !== 'object' || value === null) return value;
+  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
   return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, withNumbers(field)]));
 }
 
-/// Returns undefined if the record is damaged, or has a state of a newer release. A state is given by its name.
+/// Returns undefined if the record is damaged, or has a state or step of a newer release. A state is given by its name.
 function decode(kind: RecordKind, value: Uint8Array): Message|undefined {
   try {
     const record = withNumbers(readRecordValue(value, shapes[kind])) as Message;
+    if (kind === 'correction' && record['step'] !== 0 && !stepKinds[record['step'] - 1]) return undefined;
     if (kind !== 'certificate') return record;
     const state = states[record['state'] - 1];
     return state ? {...record, state} : undefined;
@@ -176,6 +196,11 @@ export class AssessedRecords {
     return record;
   }
 
+  /// Returns the certificate or lot that a re-export names as a source.
+  source(name: string): Message|undefined {
+    return isCertificateId(name) && this.find('certificate', name) || this.find('lot', name);
+  }
+
   rulesVersion(): number {
     return this.require('network')['rules']?.number || 1;
   }
@@ -192,6 +217,10 @@ export function originsOf({origin, origins, unknownOrigin}: Message): Origins {
   return {known, hasUnknown: unknownOrigin !== 0 || known.length === 0};
 }
 
+/// Returns the codes of the origins, and "unknown" last.
+export const originNames = ({known, hasUnknown}: Origins) => hasUnknown ? [...known, 'unknown'] : known;
+
+export const isCertificateId = (name: string) => /^[A-Z]{2}-\d{7,}(-[A-Z]{2}[2-9]?)?$/.test(name);
 export const isInUse = ({state}: Message) => state !== 'voided' && state !== 'expired';
 export const isUnshipped = ({state}: Message) => state === 'pending_coapproval' || state === 'issued';
 export const isUnderWay = ({state}: Message) => state === 'shipped' || state === 'arrived' || state === 'held';

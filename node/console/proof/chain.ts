@@ -1,5 +1,5 @@
 // The types of a certificate's chain of custody (node/custody/README.md). A chain comes from a verified evidence file,
-// or from the node's tables `custody_links` and `shares`.
+// or from the node's tables `custody_links`, `shares` and `custody_corrections`.
 
 /// One record in a chain. Codes and names are those of the tables. An unset field is undefined.
 export interface Step {
@@ -53,8 +53,34 @@ export interface Share {
   basisPoints: number;
 }
 
+/// The facts of a record before or after a correction. Those that its kind lacks are '' or 0.
+export interface CorrectedFacts {
+  state: string;
+  importer: string;
+  weightCenticarats: number;
+  receivedCenticarats: number;
+  zone: string;  ///< a certificate's zone, or a licence's area
+  licence: string;
+}
+
+/// A correction that has taken effect.
+export interface Correction {
+  id: string;
+  kind: 'certificate'|'licence'|'note';
+  record: string;
+  step: string;  ///< the step that it undid, or ''
+  appliedMs: number;
+  signedBy: string[];  ///< each signature's office, or else its party or motion
+  cause: string;
+  widens: boolean;
+  removedOrigins: string[];
+  before: CorrectedFacts;
+  after: CorrectedFacts;
+}
+
 export interface Chain {
   steps: Step[];  ///< the subject, which is the certificate whose chain this is, comes first
   links: Link[];
-  shares: Share[];  ///< in each kind, the largest comes first
+  shares: Share[];            ///< in each kind, the largest comes first
+  corrections: Correction[];  ///< by the kind and name of their record, and then oldest first
 }

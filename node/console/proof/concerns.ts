@@ -1,6 +1,7 @@
 // Finds the concerns of a chain's certificates, lots and licences in the proven records of a file. It shares no code
 // with node/guidance/concerns/, and a test compares the results of both for every kind of concern.
-import {AssessedRecords, concern, isChecked, isConfirmed, isInUse, isUnderWay, isUnshipped, originsOf, ProvenConcern, unavailable} from './assessed_records';
+import {AssessedRecords, concern, concernOfEvent, isChecked, isConfirmed, isInUse, isUnderWay, isUnshipped, originsOf, ProvenConcern, unavailable} from './assessed_records';
+import {Corrections, correctionsVersion} from './corrections';
 import {amountOf} from './decode';
 import {Message} from './reader';
 import {Restrictions} from './restrictions';
@@ -40,11 +41,8 @@ const stateConcerns: Partial<Record<string, StateConcern>> = {
 const caratsText = (centicarats: number) => amountOf(BigInt(centicarats));
 const dayOf = (timeMs: number) => Math.floor(timeMs / dayMs);
 const newestFirst = (lines: Message[]) => [...lines].reverse();
-
-function concernOfEvent(code: string, level: ProvenConcern['level'], line: Message = {}): ProvenConcern {
-  const {by = '', holder, atMs, cause = ''} = line;
-  return concern(code, level, by, atMs, {office: holder || by, cause});
-}
+/// Returns the history without the line of a correction, unless that recorded the certificate.
+const eventsIn = (history: Message[]) => history.filter(({correction}, at) => !correction || at === 0);
 
 function findInState(certificate: Message, found: ProvenConcern[]): void {
   const {state, history, importer, receivedMs} = certificate;
@@ -58,7 +56,7 @@ function findInState(certificate: Message, found: ProvenConcern[]): void {
   const kind = stateConcerns[state];
   if (!kind) return;
   const {code, level, entering, within = []} = kind;
-  const lines = newestFirst(history).filter(({event}) => entering.includes(event) || within.includes(event));
+  const lines = newestFirst(eventsIn(history)).filter(({event}) => entering.includes(event) || within.includes(event));
   const cause = lines.find(({event, atMs}) => entering.includes(event) || (receivedMs !== 0 && atMs === receivedMs));
   found.push(concernOfEvent(code, level, cause ?? lines[0]));
 }
@@ -69,7 +67,7 @@ function findInDates(certificate: Message, nowMs: number, found: ProvenConcern[]
       code, level, '', (expiryDay + 1) * dayMs,
       {expiry_date: new Date(expiryDay * dayMs).toJSON()?.slice(0, 10) ?? ''}));
   if (isUnshipped(certificate) && dayOf(nowMs) > expiryDay) add('expired', 'stop');
-  const arrival = (history as Message[]).find(({event}) => event === 'cert.arrive' || event.startsWith('receipt.'));
+  const arrival = eventsIn(history).find(({event}) => event === 'cert.arrive' || event.startsWith('receipt.'));
   if (isUnderWay(certificate) && !printedNumber && dayOf(arrival?.['atMs'] ?? nowMs) > expiryDay)
     add('expired_in_transit', 'check');
   if (lateCause)
@@ -77,16 +75,16 @@ function findInDates(certificate: Message, nowMs: number, found: ProvenConcern[]
 }
 
 function findInRecord(certificate: Message, nowMs: number, found: ProvenConcern[]): void {
-  const {exporter, importer, contest, dispute, presentedTwice, history} = certificate;
+  const {exporter, importer, contest, dispute, presentedTwice} = certificate;
   if (contest) found.push(concern('contested', 'stop', exporter, contest.atMs, {exporter, cause: contest.cause}));
   if (!isInUse(certificate)) return;
   if (presentedTwice) found.push(concern('presented_twice', 'stop'));
   findInState(certificate, found);
   findInDates(certificate, nowMs, found);
   if (dispute?.closedMs === 0) found.push(concern('disputed', 'check', importer, dispute.atMs, {cause: dispute.cause}));
-  const correction = newestFirst(history).find(({event}) => event === 'cert.correct' || event === 'cert.amend_record');
-  if (correction) found.push(concernOfEvent('corrected', 'note', correction));
 }
+
+type AssessedKind = 'certificate'|'lot'|'licence'|'trade-note';
 
 /// The search for the concerns of one record.
 class Search {
@@ -95,8 +93,9 @@ class Search {
 
   constructor(private readonly records: AssessedRecords, private readonly nowMs: number) {}
 
-  assess(kind: 'certificate'|'lot'|'licence', id: string): ProvenAssessment {
-    const isRead = this.attempt('sources', () => this[kind](this.records.require(kind, id)));
+  assess(kind: AssessedKind, id: string): ProvenAssessment {
+    const isRead = this.attempt(
+        'sources', () => this[kind === 'trade-note' ? 'mineRecord' : kind](this.records.require(kind, id)));
     if (!isRead) ['incidents', 'restrictions', 'trader_reports'].forEach((facts) => this.unchecked.add(facts));
     return {
       concerns: this.found.sort((one, other) => levels.indexOf(one.level) - levels.indexOf(other.level)),
@@ -120,12 +119,23 @@ class Search {
     return new Restrictions(this.records, this.nowMs, this.found);
   }
 
+  private corrections(): Corrections {
+    return new Corrections(this.records, this.nowMs, this.found);
+  }
+
+  private mineRecord(record: Message): void {
+    this.attempt('corrections', () => this.corrections().ofMineRecord(record));
+  }
+
   private lot(lot: Message): void {
     this.attempt(
         'restrictions', () => this.restrictions().ofOrigins(lot, lot['centicarats'] > lot['drawnCenticarats']));
   }
 
-  private licence({id, participant, area, revokedMs, cause}: Message): void {
+  private licence(licence: Message): void {
+    const {id, participant, area, revokedMs, cause, cancelled} = licence;
+    this.mineRecord(licence);
+    if (cancelled) this.found.push(concern('licence_cancelled', 'check', participant, 0, {participant, licence: id}));
     if (revokedMs !== 0)
       this.found.push(concern('licence_revoked', 'check', participant, revokedMs, {participant, licence: id, cause}));
     this.attempt('restrictions', () => this.restrictions().ofArea(participant, area));
@@ -135,14 +145,27 @@ class Search {
     findInRecord(certificate, this.nowMs, this.found);
     if (certificate['secondPapers'] > 0 && !this.attempt('incidents', () => this.duplicateReports(certificate)))
       this.found.push(concern('duplicate_unverified', 'check'));
+    this.attempt('corrections', () => this.corrections().pending(certificate));
     if (!isInUse(certificate)) return;
+    this.attempt('corrections', () => this.corrections().applied(certificate));
     this.attempt('incidents', () => this.numberReports(certificate['printedNumber'] || certificate['number']));
     const isRestricted = isUnshipped(certificate) || isUnderWay(certificate) || isConfirmed(certificate);
     if (isRestricted) this.attempt('restrictions', () => this.restrictions().ofCertificate(certificate));
     if (certificate['acknowledgement'] && certificate['state'] !== 'replaced')
       this.attempt('trader_reports', () => this.acknowledgement(certificate));
-    if (isRestricted && originsOf(certificate).hasUnknown && certificate['sources'].length > 0)
-      this.attempt('sources', () => this.restrictions().ofUnlistedOrigins(certificate));
+    if (isRestricted && certificate['sources'].length > 0) this.unlistedOrigins(certificate);
+  }
+
+  private unlistedOrigins(certificate: Message): void {
+    // If the version is unknown, the restrictions are already listed as not checked.
+    const hasCorrections = ifAvailable(() => this.records.rulesVersion() >= correctionsVersion);
+    if (hasCorrections) this.attempt('sources', () => this.corrections().missingOrigins(certificate));
+    this.attempt('sources', () => {
+      const added = hasCorrections ? this.corrections().possiblyAddedOrigins(certificate) : [];
+      const followsAll = added.some((origin) => this.restrictions().onUnlistedOrigin(certificate, origin));
+      if (followsAll || originsOf(certificate).hasUnknown)
+        this.restrictions().ofUnlistedOrigins(certificate, followsAll);
+    });
   }
 
   private openIncident(number: string): Message|undefined {
@@ -246,13 +269,14 @@ function recordsAndTime(
   ];
 }
 
-/// Assesses the certificates, lots and licences with these state keys. The first is the file's own certificate. The
-/// result has them by the ids that /v1/concerns takes: a certificate's or lot's name, and a licence's key.
+/// Assesses the records with these state keys. The first is the file's own certificate. The
+/// result has them by the ids that /v1/concerns takes: a certificate's or lot's name, and any other record's key.
 export function assessChain(ledger: ProvenLedger, keys: string[]): Map<string, ProvenAssessment> {
   const idOf = (key = '') => key.slice(key.indexOf('/') + 1);
   const [records, nowMs] = recordsAndTime(ledger, idOf(keys[0]));
   return new Map(keys.map((key) => {
-    const kind = key.slice(0, key.indexOf('/')) as 'certificate' | 'lot' | 'licence';
-    return [kind === 'licence' ? key : idOf(key), new Search(records, nowMs).assess(kind, idOf(key))];
+    const kind = key.slice(0, key.indexOf('/')) as AssessedKind;
+    const isGoods = kind === 'certificate' || kind === 'lot';
+    return [isGoods ? idOf(key) : key, new Search(records, nowMs).assess(kind, idOf(key))];
   }));
 }

@@ -1,7 +1,7 @@
 // Recomputes a certificate's chain of custody from proven state records, as node/custody/README.md specifies it. It
 // shares no code with the node's implementation. A chain can be thousands of records deep, so nothing here recurses.
-import {Chain, Link, Share, Step} from './chain';
-import {Draw, Facts, Goods, Licence, readCertificate, readExportNote, readLicence, readLot, readTradeNote} from './custody_records';
+import {Chain, Correction, Link, Share, Step} from './chain';
+import {Draw, Facts, Goods, Licence, readCertificate, readCorrection, readExportNote, readLastCorrection, readLicence, readLot, readTradeNote} from './custody_records';
 import {fineWeight, FineWeight, fractionOf, nearestCenticarats, roundToTotal} from './fine_weight';
 import {Rejection} from './rejection';
 
@@ -19,6 +19,7 @@ class Records {
   readonly certificates = new Map<string, Goods>();
   /// The replaced certificates that the searches for export notes have passed.
   readonly replaced = new Set<string>();
+  private readonly releasedNotes = new Set<string>();
   private readonly licences = new Map<string, Licence>();
 
   constructor(private readonly values: Map<string, Uint8Array>) {
@@ -49,6 +50,20 @@ class Records {
   licence(id: string): Licence {
     if (!this.licences.has(id)) this.licences.set(id, readLicence(this.required(`licence/${id}`)));
     return this.licences.get(id) as Licence;
+  }
+
+  note(id: string): {facts: Facts, sources: Draw[]} {
+    return readTradeNote(this.required(`trade-note/${id}`), (licence) => this.licence(licence));
+  }
+
+  /// Reads the notes behind a released export note. They are in the file, but not in the chain.
+  readReleasedNotes(draws: Draw[]): void {
+    const names = new Set(draws.map(({name}) => name));
+    for (const name of names) {
+      if (this.releasedNotes.has(name)) continue;
+      this.releasedNotes.add(name);
+      for (const source of this.note(name).sources) names.add(source.name);
+    }
   }
 
   goods(name: string): Goods {
@@ -82,7 +97,10 @@ function exportNoteDraws(records: Records, entry: Goods): Draw[] {
     note = records.optional(`export-note/${replaces}`);
     if (!note) replaces = records.certificate(replaces).replaces;
   }
-  return note ? readExportNote(note) : [];
+  if (!note) return [];
+  const {sources, isReleased} = readExportNote(note);
+  if (isReleased) records.readReleasedNotes(sources);
+  return isReleased ? [] : sources;
 }
 
 /// Returns the subject and all its sources, with the subject first.
@@ -94,10 +112,7 @@ function findSources(records: Records, subject: Goods): Vertex[] {
     return found.get(name) as Vertex;
   };
   const noteNamed = (name: string) => {
-    if (!notes.has(name)) {
-      const note = readTradeNote(records.required(`trade-note/${name}`), (id) => records.licence(id));
-      notes.set(name, {...note, edges: [], share: 0n});
-    }
+    if (!notes.has(name)) notes.set(name, {...records.note(name), edges: [], share: 0n});
     return notes.get(name) as Vertex;
   };
   const edgesOf = (draws: Draw[], named: (name: string) => Vertex) =>
@@ -248,6 +263,35 @@ function lastReplacement([subject]: Vertex[]): Goods {
   return [...line].pop()?.goods as Goods;
 }
 
+/// Returns the applied corrections of the chain's certificates, licences and notes. Throws if the file omits one.
+function findCorrections(records: Records, vertices: Vertex[]): Correction[] {
+  const seen = new Set<string>();
+  const ofRecord = (kind: Correction['kind'], record: string) => {
+    const newestFirst = [];
+    let id = readLastCorrection(kind, records.required(`${kind === 'note' ? 'trade-note' : kind}/${record}`));
+    while (id) {
+      if (seen.has(id)) throw new Rejection('damaged', `the correction ${id} is listed twice`);
+      seen.add(id);
+      const [correction, previous] = readCorrection(records.required(`correction/${id}`), {kind, record});
+      newestFirst.push(correction);
+      id = previous;
+    }
+    return newestFirst.reverse();
+  };
+  const ofAll =
+      (kind: Correction['kind'],
+       names: string[]) => [...new Set(names)]
+                               .flatMap((name) => ofRecord(kind, name))
+                               .sort((one, other) => compareAsBytes(one.record, other.record));
+  const all = vertices.map(({facts}) => facts);
+  const notes = all.filter(({licence}) => licence !== undefined);
+  return [
+    ...ofAll('certificate', all.filter(({kind}) => kind === 'certificate').map(({name}) => name)),
+    ...ofAll('licence', notes.map(({licence = ''}) => licence)),
+    ...ofAll('note', notes.map(({name}) => name)),
+  ];
+}
+
 /// Computes the chain of the certificate `number`. `values` has the proven records by key, with an empty value for a
 /// proven absence. Throws Rejection unless these are exactly the records that the chain needs.
 export function computeChain(number: string, values: Map<string, Uint8Array>, omitsReexports: boolean): Chain {
@@ -265,6 +309,7 @@ export function computeChain(number: string, values: Map<string, Uint8Array>, om
   checkLinkCount([...sources, ...reexports]);
   spread(reexports, baseOf(start), ({goods}) => baseOf(goods as Goods));
 
+  const corrections = findCorrections(records, [...sources, ...reexports]);
   const [surplus] = records.unread;
   if (surplus !== undefined) throw new Rejection('surplus', `${surplus} is not part of the chain`, surplus);
 
@@ -274,5 +319,5 @@ export function computeChain(number: string, values: Map<string, Uint8Array>, om
   ];
   if (omitsReexports) (steps[0] as Step).unlistedCenticarats = Number(start.drawnCenticarats);
   const links = [...linksOf(sources, 'source'), ...linksOf(reexports, 'reexport')];
-  return {steps, links, shares: sharesOf(subject, sources, heldBy)};
+  return {steps, links, shares: sharesOf(subject, sources, heldBy), corrections};
 }

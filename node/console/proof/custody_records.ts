@@ -1,8 +1,8 @@
 // Decodes the state records of a chain of custody. The field numbers are those of state.proto and controls.proto, which
 // never change, so no schema from a node is needed.
-import {Step} from './chain';
+import {CorrectedFacts, Correction, Step} from './chain';
 import {Message, readRecordValue, Shape} from './reader';
-import {certificateFields, integer, licenceFields, lotFields, states} from './record_shapes';
+import {certificateFields, correctionFields, integer, licenceFields, lotFields, noteFields, states, stepKinds} from './record_shapes';
 import {Rejection} from './rejection';
 
 /// The carats that a record drew from the record `name`.
@@ -34,6 +34,8 @@ export interface Licence {
 
 /// The most text that one record adds to a chain, which repeats it for each link. The rules write much less.
 const recordTextBytesMax = 2048;
+/// The same for a correction, which appears once, and can remove every territory from a list of origins.
+const correctionTextBytesMax = 4096;
 const utf8 = new TextEncoder();
 
 const dayMs = 86_400_000;
@@ -59,11 +61,10 @@ const lot: Shape = {
   2: ['holder', 'text'],
 };
 const tradeNote: Shape = {
+  ...noteFields,
   1: ['id', 'text'],
   2: ['participant', 'text'],
   3: ['kind', 'text'],
-  4: ['licence', 'text'],
-  5: ['centicarats', integer],
   7: ['minedDay', integer],
   8: ['sources', [draw]],
   11: ['holder', 'text'],
@@ -82,12 +83,16 @@ function nameOf(names: string[], value: bigint): string|undefined {
   return value === 0n ? undefined : names[Number(value) - 1] ?? String(value);
 }
 
+function checkTextSize(bytesMax: number, ...parts: Message[]): void {
+  const texts = parts.flatMap((part) => Object.values(part).flat()).filter((field) => typeof field === 'string');
+  if (utf8.encode(texts.join(' ')).length > bytesMax)
+    throw new Rejection('damaged', `the texts of a record have more than ${bytesMax} bytes`);
+}
+
 /// Decodes a record like readRecordValue(), but throws if its texts are too long. Its sources do not count.
 function readRecord(value: Uint8Array, shape: Shape): Message {
   const record = readRecordValue(value, shape);
-  const texts = Object.values(record).flat().filter((field) => typeof field === 'string');
-  if (utf8.encode(texts.join(' ')).length > recordTextBytesMax)
-    throw new Rejection('damaged', `the texts of a record have more than ${recordTextBytesMax} bytes`);
+  checkTextSize(recordTextBytesMax, record);
   return record;
 }
 
@@ -157,9 +162,48 @@ export function hasPrice(key: string, value: Uint8Array): boolean {
   return (reports as Message[]).some(({cents}) => cents !== 0n);
 }
 
-/// Returns the production and purchase notes that an export note draws on.
-export function readExportNote(value: Uint8Array): Draw[] {
-  return readRecordValue(value, {2: ['sources', [draw]]})['sources'];
+/// Returns the production and purchase notes that an export note names, and whether it has given their carats back.
+export function readExportNote(value: Uint8Array): {sources: Draw[], isReleased: boolean} {
+  const {sources, releasedMs} = readRecordValue(value, {2: ['sources', [draw]], 4: ['releasedMs', integer]});
+  return {sources, isReleased: releasedMs !== 0n};
+}
+
+/// Returns the id of a record's latest applied correction, or ''.
+export function readLastCorrection(kind: Correction['kind'], value: Uint8Array): string {
+  const shapes = {certificate: certificateFields, licence: licenceFields, note: noteFields};
+  return readRecordValue(value, shapes[kind])['lastCorrection'];
+}
+
+function correctedFactsOf({certificate, licence, note}: Message = {}): CorrectedFacts {
+  return {
+    state: nameOf(states, certificate?.state ?? 0n) ?? '',
+    importer: certificate?.importer ?? '',
+    weightCenticarats: Number((note ?? certificate)?.centicarats ?? 0),
+    receivedCenticarats: Number(certificate?.receivedCenticarats ?? 0),
+    zone: licence?.area ?? certificate?.zone ?? '',
+    licence: note?.licence ?? '',
+  };
+}
+
+/// Decodes a correction of the record `about`. Also returns the id of that record's previous one, or ''.
+export function readCorrection(value: Uint8Array, about: Pick<Correction, 'kind'|'record'>): [Correction, string] {
+  const {id, step, endedMs, signatures, cause, widens, removedOrigins, before, after, previous} =
+      readRecordValue(value, correctionFields);
+  const correction = {
+    ...about,
+    id,
+    step: nameOf(stepKinds, step) ?? '',
+    // This throws for a time that no page could display.
+    appliedMs: Date.parse(new Date(Number(endedMs)).toISOString()),
+    signedBy: (signatures as Message[]).map(({holder, party, motion}) => holder || party + motion),
+    cause,
+    widens: widens !== 0n,
+    removedOrigins,
+    before: correctedFactsOf(before),
+    after: correctedFactsOf(after),
+  };
+  checkTextSize(correctionTextBytesMax, correction, correction.before, correction.after);
+  return [correction, previous];
 }
 
 export function readLicence(value: Uint8Array): Licence {

@@ -11,7 +11,7 @@ import {toHex} from './wire';
 
 export interface VerifiedEvidence {
   chain: Chain;
-  /// The concerns of the chain's certificates and lots by name, and those of its licences by state key.
+  /// The concerns of the chain's certificates and lots by name, and those of its licences and notes by state key.
   concerns: Map<string, ProvenAssessment>;
   fingerprint: string;  ///< the network's chain id, as 64 hexadecimal digits
   networkName: string;
@@ -28,7 +28,8 @@ export interface VerifiedEvidence {
 }
 
 const formatFamily = 'kimberlite/custody-evidence/';
-const format = `${formatFamily}1`;
+/// The formats of a chain without and with corrections.
+const formats = [`${formatFamily}1`, `${formatFamily}2`];
 const recordsMax = 20_000;
 /// The longest time that the verifier works before it lets the browser draw and handle input.
 const sliceMs = 40;
@@ -73,11 +74,11 @@ function parse(file: Uint8Array): Message {
   const named = new TextDecoder().decode(file.subarray(2, 2 + (file[1] ?? 0)));
   if (!named.startsWith(formatFamily))
     throw new Rejection(
-        isSingleProof(file) ? 'single_proof' : 'not_evidence', `the file does not start with ${format}`);
-  if (named !== format && /^\d+$/.test(named.slice(formatFamily.length)))
+        isSingleProof(file) ? 'single_proof' : 'not_evidence', `the file does not start with ${formatFamily}`);
+  if (!formats.includes(named) && /^\d+$/.test(named.slice(formatFamily.length)))
     throw new Rejection('newer_format', `the file's format is ${named}`);
   const message = read(file, evidence);
-  if (message['format'] !== format) throw new Error(`the file's format is not ${format}`);
+  if (!formats.includes(message['format'])) throw new Error(`the file's format is not ${formats.join(' or ')}`);
   if (message['certificate']?.['map'] === undefined) throw new Error('the file has no proof of a certificate');
   if (Math.max(message['records'].length, message['certificate']['related'].length) > recordsMax)
     throw new Error(`the file has more than ${recordsMax} records`);
@@ -119,9 +120,10 @@ async function checkRecords(
   return values;
 }
 
-/// Returns the state keys of the chain's certificates, lots and licences, the subject first.
-function assessedKeys({steps}: Chain): string[] {
-  return [...new Set(steps.map(({id, licence}) => licence === undefined ? id : `licence/${licence}`))];
+/// Returns the state keys of the chain's certificates, lots, licences and corrected notes, the subject first.
+function assessedKeys({steps, corrections}: Chain): string[] {
+  const notes = corrections.filter(({kind}) => kind === 'note').map(({record}) => `trade-note/${record}`);
+  return [...new Set([...steps.map(({id, licence}) => licence === undefined ? id : `licence/${licence}`), ...notes])];
 }
 
 /// Verifies a file and recomputes its chain. Throws Rejection. For a large file, it pauses regularly and calls
@@ -143,6 +145,8 @@ export async function verifyEvidence(
       await checkRecords(relatedRecords, proven.stateRoot, values, (done) => onProgress(records.length + done, total));
   const omitsReexports = message['omitsReexports'] === 1n;
   const chain = rejectingAs('damaged', () => computeChain(number, values, omitsReexports));
+  const format = formats[chain.corrections.length === 0 ? 0 : 1];
+  if (message['format'] !== format) throw new Rejection('damaged', `the file's records need the format ${format}`);
   const ledger = {chain: values, related, blockTimeMs: proven.time, isReplay: genesis.isReplay};
   return {
     chain,

@@ -1,5 +1,5 @@
 // The fields of state records that both the chain of custody (custody_records.ts) and the assessment of concerns
-// (assessed_records.ts) read. The field numbers are those of state.proto and controls.proto, which never change.
+// (assessed_records.ts) read. The field numbers are those of the schema, which never change.
 import {Shape} from './reader';
 
 /// The type of every integer and enum field.
@@ -20,6 +20,7 @@ export const certificateFields: Shape = {
   48: ['unknownOrigin', integer],
   52: ['presentedTwice', integer],
   53: ['printedNumber', 'text'],
+  63: ['lastCorrection', 'text'],
 };
 
 export const lotFields: Shape = {
@@ -33,7 +34,51 @@ export const lotFields: Shape = {
 export const licenceFields: Shape = {
   5: ['area', 'text'],
   7: ['revokedMs', integer],
+  11: ['lastCorrection', 'text'],
 };
+
+export const noteFields: Shape = {
+  4: ['licence', 'text'],
+  5: ['centicarats', integer],
+  14: ['lastCorrection', 'text'],
+};
+
+const correctedCertificate: Shape = {
+  2: ['state', integer],
+  4: ['importer', 'text'],
+  8: ['centicarats', integer],
+  25: ['receivedCenticarats', integer],
+  30: ['acknowledgement', {}],
+  37: ['zone', 'text'],
+  56: ['revision', integer],
+  66: ['receiptCorrections', integer],
+};
+const correctedRecord: Shape = {
+  1: ['certificate', correctedCertificate],
+  3: ['licence', licenceFields],
+  4: ['note', noteFields],
+};
+export const correctionFields: Shape = {
+  1: ['id', 'text'],
+  2: ['about', 'text'],
+  5: ['participant', 'text'],
+  6: ['cause', 'text'],
+  10: ['proposedMs', integer],
+  12: ['endedMs', integer],
+  13: ['signatures', [{1: ['party', 'text'], 2: ['holder', 'text'], 3: ['publicKey', 'bytes'], 4: ['motion', 'text']}]],
+  17: ['step', integer],
+  19: ['widens', integer],
+  20: ['removedOrigins', ['text']],
+  21: ['before', correctedRecord],
+  22: ['after', correctedRecord],
+  23: ['previous', 'text'],
+};
+
+/// The names of the enum StepKind, from the value 1 on.
+export const stepKinds = [
+  'shipment', 'arrival', 'acknowledgement', 'hold', 'receipt', 'refusal', 'seizure', 'release', 'forfeiture', 'loss',
+  'return', 'return_receipt', 'closing', 'voiding', 'expiry'
+];
 
 /// The names of the enum CertificateState, from the value 1 on.
 export const states = [

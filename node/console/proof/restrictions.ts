@@ -1,7 +1,7 @@
 // Finds the concerns that measures, import bans and closed areas cause, in the proven records of a file. Every function
 // may throw `unavailable`. It reads the same records in the same order as node/guidance/concerns/, because a file has
 // no others.
-import {AssessedRecords, concern, isChecked, isConfirmed, isUnshipped, Origins, originsOf, ProvenConcern, unavailable} from './assessed_records';
+import {AssessedRecords, concern, isChecked, isConfirmed, isUnshipped, originNames, Origins, originsOf, ProvenConcern, unavailable} from './assessed_records';
 import {Message} from './reader';
 
 /// The values of the enum MeasureKind.
@@ -32,6 +32,9 @@ export class Restrictions {
       const {importer, origin, instrument, fromMs} = ban;
       this.found.push(concern('banned', 'stop', importer, fromMs, {importer, origin, instrument}));
     }
+    for (const one of this.found)
+      if (one.code === 'origin_removed' && this.onUnlistedOrigin(certificate, String(one.values['origin'])))
+        one.level = 'check';
     if (isUnshipped(certificate)) {
       const reason = this.whyBarred(certificate);
       if (reason) this.found.push(concern('trade_barred', 'stop', '', 0, {reason}));
@@ -56,34 +59,37 @@ export class Restrictions {
       this.found.push(concern('area_closed', 'check', participant, fromMs, {participant, zone, cause}));
   }
 
-  /// Follows the sources of unknown origin, and tests the origins that the certificate does not list.
-  ofUnlistedOrigins(certificate: Message): void {
+  /// Follows the sources of unknown origin, or all, and tests the origins that the certificate does not list.
+  ofUnlistedOrigins(certificate: Message, followsAll: boolean): void {
     const sourcesOf = ({sources = []}: Message) => (sources as Message[]).map(({name}) => name as string);
     const names = new Set(sourcesOf(certificate));
-    const tested = new Set(originsOf(certificate).known);
+    const tested = new Set(originNames(originsOf(certificate)));
     let visited = 0;
     // A Set's iterator also visits the entries that are added during the loop.
     for (const name of names) {
       if (visited++ === mixedSourcesMax) throw unavailable;
-      const isCertificateId = /^[A-Z]{2}-\d{7,}(-[A-Z]{2}[2-9]?)?$/.test(name);
-      const source = isCertificateId && this.records.find('certificate', name) || this.records.find('lot', name);
+      const source = this.records.source(name);
       if (!source) continue;
-      const {known, hasUnknown} = originsOf(source);
-      if (hasUnknown) sourcesOf(source).forEach((next) => names.add(next));
-      for (const origin of known.filter((one) => !tested.has(one))) {
+      const origins = originsOf(source);
+      if (followsAll || origins.hasUnknown) sourcesOf(source).forEach((next) => names.add(next));
+      for (const origin of originNames(origins).filter((one) => !tested.has(one))) {
         tested.add(origin);
-        this.ofUnlistedOrigin(certificate, origin);
+        const restriction = this.onUnlistedOrigin(certificate, origin);
+        if (restriction) this.found.push(restriction);
       }
     }
   }
 
-  private ofUnlistedOrigin(certificate: Message, origin: string): void {
-    const add = (party: string, atMs: number, restriction: string) =>
-        void this.found.push(concern('hidden_origin', 'check', party, atMs, {origin, restriction}));
-    const embargo = this.measureOn(origin, embargoKinds);
-    if (embargo) return add(embargo['imposedBy'], embargo['fromMs'], embargo['id']);
-    const ban = this.ban(certificate, {known: [origin], hasUnknown: false});
-    if (ban?.['origin'] === origin) add(ban['importer'], ban['fromMs'], ban['instrument']);
+  /// Returns a concern if an embargo or a ban would cover the certificate, had it listed `origin`. Appends nothing.
+  onUnlistedOrigin(certificate: Message, origin: string): ProvenConcern|undefined {
+    const hidden = (party: string, atMs: number, restriction: string) =>
+        concern('hidden_origin', 'check', party, atMs, {origin, restriction});
+    const hasUnknown = origin === 'unknown';
+    const embargo = !hasUnknown && this.measureOn(origin, embargoKinds);
+    if (embargo) return hidden(embargo['imposedBy'], embargo['fromMs'], embargo['id']);
+    const ban = this.ban(certificate, {known: hasUnknown ? [] : [origin], hasUnknown});
+    const applies = ban && (hasUnknown ? ban['coversUnknown'] : ban['origin'] === origin);
+    return applies ? hidden(ban['importer'], ban['fromMs'], ban['instrument']) : undefined;
   }
 
   private lists(measure: string): boolean {

@@ -37,8 +37,12 @@ v1::CertificateRecord draft_of(const AdviceContext& context, const v1::Certifica
   *draft.mutable_hs_lines() = issue.hs_lines();
   *draft.mutable_sources() = issue.sources();
   // Before rules version 4, mixed goods list no origins.
-  if (issue.origin().empty() && is_in_force(context.state, RulesFeature::kOriginSets))
-    ledger::set_origins(draft, origins_of_sources(context.state, issue).value_or(ledger::listed_origins(issue)));
+  if (issue.origin().empty() && is_in_force(context.state, RulesFeature::kOriginSets)) {
+    // A re-export can declare further origins.
+    ledger::OriginSet origins = ledger::listed_origins(issue);
+    origins.add(origins_of_sources(context.state, issue).value_or(ledger::OriginSet()));
+    ledger::set_origins(draft, origins);
+  }
   return draft;
 }
 

@@ -6,8 +6,11 @@
 #include <optional>
 #include <set>
 #include <tuple>
+#include <type_traits>
 #include <utility>
+#include <vector>
 
+#include "node/guidance/concerns/correction_concerns.h"
 #include "node/guidance/concerns/incident_concerns.h"
 #include "node/guidance/concerns/record_concerns.h"
 #include "node/guidance/concerns/restriction_concerns.h"
@@ -25,9 +28,15 @@ namespace {
 /// The most sources whose origins one assessor remembers. It forgets all of them at this limit.
 constexpr std::size_t kRememberedSourcesMax = 20'000;
 
-/// Returns true for the concerns that follow from the goods' origins, which a re-export has itself.
-bool follows_from_origins(const Concern& concern) {
-  return concern.code() == "measure" || concern.code() == "stock_embargoed";
+/// Returns true for the concerns of a source that an existing re-export does not inherit. It has those about its
+/// origins itself, and cannot have drawn frozen carats.
+bool concerns_only_new_draws(const Concern& concern) {
+  return concern.code() == "measure" || concern.code() == "stock_embargoed" || concern.code() == "carats_frozen";
+}
+
+std::set<std::string> origin_names(ledger::OriginSet origins) {
+  if (origins.has_unknown) origins.known.emplace(kUnknownOriginName);
+  return std::move(origins.known);
 }
 
 /// Returns true if a concern's stop makes the rules refuse every draw from confirmed goods.
@@ -59,9 +68,10 @@ class Assessor::Search {
     if (!may_read(key_of(certificate))) {
       // The same for every certificate, because a shorter list would tell the reader something about this one.
       result.hidden = {Facts::kIncidents, Facts::kRestrictions, Facts::kTraderReports, Facts::kSources};
+      result.missing.erase(Facts::kCorrections);
     } else if (ledger::is_in_use(certificate) && certificate.state() != v1::CERTIFICATE_STATE_REPLACED) {
       if (inherits) add_sources(certificate, false, result);
-      check_mixed_sources(certificate, result);
+      check_unlisted_origins(certificate, result);
     }
     return sorted(std::move(result));
   }
@@ -72,15 +82,18 @@ class Assessor::Search {
     attempt(Facts::kRestrictions, result, [&] { find_ban(rules(), draft, findings); });
     admit(findings, true, result);
     add_sources(draft, true, result);
-    check_mixed_sources(draft, result);
+    check_unlisted_origins(draft, result);
     return sorted(std::move(result));
   }
 
-  /// Assesses a lot or a licence. `findings` are those of the record alone.
+  /// Assesses a lot, a licence or a note. `findings` are those of the record alone.
   template <typename Record>
-  Concerns of_restricted(const Record& record, const std::string& id, Findings findings = {}) {
+  Concerns of_other(const Record& record, const std::string& id, Findings findings = {}) {
     Concerns result;
-    attempt(Facts::kRestrictions, result, [&] { find_restrictions(rules(), record, findings); });
+    if constexpr (!std::is_same_v<Record, v1::LotRecord>)
+      attempt(Facts::kCorrections, result, [&] { find_mine_correction(state_, record.last_correction(), findings); });
+    if constexpr (!std::is_same_v<Record, v1::TradeNoteRecord>)
+      attempt(Facts::kRestrictions, result, [&] { find_restrictions(rules(), record, findings); });
     const bool is_readable = may_read(ledger::key_of<Record>(id));
     if (!is_readable) result.hidden.insert(Facts::kRestrictions);
     admit(findings, is_readable, result);
@@ -94,7 +107,7 @@ class Assessor::Search {
       if (const auto certificate = records.find<v1::CertificateRecord>(id))
         result = of_certificate(*certificate);
       else if (const auto lot = records.find<v1::LotRecord>(id))
-        result = of_restricted(*lot, id);
+        result = of_other(*lot, id);
       else
         result = of_number(id);
     });
@@ -153,6 +166,9 @@ class Assessor::Search {
     Concerns result;
     Findings findings;
     find_in_record(certificate, now_, findings);
+    attempt(Facts::kCorrections, result, [&] { find_applied_corrections(state_, certificate, findings); });
+    attempt(Facts::kCorrections, result, [&] { find_pending_corrections(state_, now_, certificate, findings); });
+    attempt(Facts::kSources, result, [&] { find_missing_origins(certificate, findings, result); });
     if (!attempt(Facts::kIncidents, result, [&] { find_duplicate_reports(state_, certificate, findings); }))
       findings.push_back({make_concern("duplicate_unverified", ConcernLevel::kCheck, "", 0)});
     // Reports of a duplicate share the incident record of an issued certificate's number.
@@ -186,10 +202,39 @@ class Assessor::Search {
         attempt(Facts::kSources, result, [&] { inherit(source.number(), is_draft, result); });
   }
 
-  void check_mixed_sources(const v1::CertificateRecord& certificate, Concerns& result) {
-    if (ledger::origins_of(certificate).has_unknown && is_subject_to_restrictions(certificate) &&
-        !result.hidden.contains(Facts::kSources))
-      attempt(Facts::kSources, result, [&] { add_hidden_origins(certificate, result); });
+  /// Returns the origins that a re-export does not list, but that a correction may have added to its goods.
+  std::set<std::string> possibly_added_origins(const v1::CertificateRecord& certificate, Concerns& result) {
+    if (certificate.sources().empty() || !is_subject_to_restrictions(certificate)) return {};
+    bool has_corrections = false;
+    attempt(Facts::kRestrictions, result, [&] { has_corrections = rules().has(RulesFeature::kCorrections); });
+    if (!has_corrections) return {};
+    return origin_names(added_origins(state_).without(ledger::origins_of(certificate)));
+  }
+
+  void find_missing_origins(const v1::CertificateRecord& certificate, Findings& findings, Concerns& result) {
+    // Mixed goods from before rules version 4 never had a list.
+    if (certificate.origin().empty() && ledger::listed_origins(certificate).empty()) return;
+    std::set<std::string> sought = possibly_added_origins(certificate, result);
+    for (const v1::Source& source : certificate.sources()) {
+      if (sought.empty() || !is_certificate_id(source.number())) continue;
+      for (const std::string& origin : origin_names(origins_of_source(source.number()).origins))
+        if (sought.erase(origin) > 0)
+          findings.push_back(
+              {make_concern("origin_missing", ConcernLevel::kCheck, "", 0,
+                            {{"origin", origin}, {"record", source.number()}, {"exporter", certificate.exporter()}}),
+               ledger::key_of<v1::CertificateRecord>(source.number())});
+    }
+  }
+
+  void check_unlisted_origins(const v1::CertificateRecord& certificate, Concerns& result) {
+    if (!is_subject_to_restrictions(certificate)) return;
+    attempt(Facts::kSources, result, [&] {
+      const bool follows_all = std::ranges::any_of(
+          possibly_added_origins(certificate, result),
+          [&](const auto& origin) { return find_hidden_origin(rules(), certificate, origin).has_value(); });
+      if (follows_all || (ledger::origins_of(certificate).has_unknown && !result.hidden.contains(Facts::kSources)))
+        add_hidden_origins(certificate, follows_all, result);
+    });
   }
 
   void inherit(const std::string& id, bool is_draft, Concerns& result) {
@@ -197,11 +242,11 @@ class Assessor::Search {
     const auto import = is_certificate_id(id) ? records.find<v1::CertificateRecord>(id) : std::nullopt;
     const auto lot = import ? std::nullopt : records.find<v1::LotRecord>(id);
     if (!import && !lot) return;
-    Concerns source = import ? own_concerns(*import) : of_restricted(*lot, id);
+    Concerns source = import ? own_concerns(*import) : of_other(*lot, id);
     if (!source.missing.empty()) result.missing.insert(Facts::kSources);
     if (!source.hidden.empty() || (import && !may_read(key_of(*import)))) result.hidden.insert(Facts::kSources);
     for (Concern& concern : source.list) {
-      if (concern.level == ConcernLevel::kNote || (follows_from_origins(concern) && !is_draft)) continue;
+      if (concern.level == ConcernLevel::kNote || (concerns_only_new_draws(concern) && !is_draft)) continue;
       // One false report must not halt every later shipment.
       const bool is_refused = is_draft && (prevents_draws(concern) || (import && !ledger::is_confirmed(*import)));
       if (!is_refused) concern.level = ConcernLevel::kCheck;
@@ -217,8 +262,7 @@ class Assessor::Search {
     SourceOrigins found;
     if (const auto import = is_certificate_id(id) ? records.find<v1::CertificateRecord>(id) : std::nullopt) {
       found.origins = ledger::origins_of(*import);
-      if (found.origins.has_unknown)
-        for (const v1::Source& source : import->sources()) found.sources.push_back(source.number());
+      for (const v1::Source& source : import->sources()) found.sources.push_back(source.number());
     } else if (const auto lot = records.find<v1::LotRecord>(id)) {
       found.origins = ledger::origins_of(*lot);
     }
@@ -226,21 +270,22 @@ class Assessor::Search {
     return source_origins_.emplace(id, std::move(found)).first->second;
   }
 
-  /// Follows the sources of unknown origin, breadth first, and tests the origins that the certificate does not list.
-  void add_hidden_origins(const v1::CertificateRecord& certificate, Concerns& result) {
+  /// Follows the sources of unknown origin, or all, breadth first. Tests the origins that the certificate does not
+  /// list.
+  void add_hidden_origins(const v1::CertificateRecord& certificate, bool follows_all, Concerns& result) {
     std::deque<std::string> queue;  // Appending to a deque keeps references to its entries valid.
     std::set<std::string> seen;
     const auto enqueue = [&](const std::string& id) {
       if (is_holder_code(id) && seen.insert(id).second) queue.push_back(id);
     };
     for (const v1::Source& source : certificate.sources()) enqueue(source.number());
-    std::set<std::string> tested = ledger::origins_of(certificate).known;
+    std::set<std::string> tested = origin_names(ledger::origins_of(certificate));
     for (std::size_t next = 0; next < queue.size(); ++next) {
       if (next == kMixedSourcesMax) throw RecordUnavailable{};
       const std::string& id = queue[next];
       const SourceOrigins& source = origins_of_source(id);
-      std::ranges::for_each(source.sources, enqueue);
-      for (const std::string& origin : source.origins.known)
+      if (follows_all || source.origins.has_unknown) std::ranges::for_each(source.sources, enqueue);
+      for (const std::string& origin : origin_names(source.origins))
         if (tested.insert(origin).second)
           if (auto concern = find_hidden_origin(rules(), certificate, origin))
             admit({{*std::move(concern), ledger::key_of<v1::CertificateRecord>(id)}}, true, result);
@@ -268,7 +313,7 @@ Concerns Assessor::own(const v1::CertificateRecord& certificate) {
 }
 
 Concerns Assessor::of(const v1::LotRecord& lot) {
-  return search_->of_restricted(lot, lot.lot());
+  return search_->of_other(lot, lot.lot());
 }
 
 Concerns Assessor::of(const v1::LicenceRecord& licence) {
@@ -277,7 +322,14 @@ Concerns Assessor::of(const v1::LicenceRecord& licence) {
     findings.push_back({make_concern(
         "licence_revoked", ConcernLevel::kCheck, licence.participant(), licence.revoked_ms(),
         {{"participant", licence.participant()}, {"licence", licence.id()}, {"cause", licence.cause()}})});
-  return search_->of_restricted(licence, licence.id(), std::move(findings));
+  if (licence.cancelled())
+    findings.push_back({make_concern("licence_cancelled", ConcernLevel::kCheck, licence.participant(), 0,
+                                     {{"participant", licence.participant()}, {"licence", licence.id()}})});
+  return search_->of_other(licence, licence.id(), std::move(findings));
+}
+
+Concerns Assessor::of(const v1::TradeNoteRecord& note) {
+  return search_->of_other(note, note.id());
 }
 
 Concerns Assessor::of_id(const std::string& id) {

@@ -1,5 +1,5 @@
-// Finds the open concerns of certificates, lots and licences. Every check, page, list, review and proof shows the
-// result of this class, and judges nothing itself. Not thread-safe.
+// Finds the open concerns of certificates, lots, licences and notes. Every check, page, list, review and proof shows
+// the result of this class, and judges nothing itself. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -18,8 +18,9 @@
 
 namespace kimberlite::guidance {
 
-/// Mixed goods from before rules version 4 list no origins, so the assessment looks for them in the sources. It reads
-/// at most this many records for one certificate, and otherwise reports the sources as not checked.
+/// Mixed goods from before rules version 4 list no origins, and a correction can add one to goods that were already
+/// re-exported, so the assessment looks for restricted origins in the sources. It reads at most this many records for
+/// one certificate, and otherwise reports the sources as not checked.
 inline constexpr std::size_t kMixedSourcesMax = 512;
 
 /// A StateReader that has only part of the state, such as a proof, throws this for a record of which it knows nothing.
@@ -59,6 +60,7 @@ class Assessor {
   Concerns own(const v1::CertificateRecord& certificate);
   Concerns of(const v1::LotRecord& lot);
   Concerns of(const v1::LicenceRecord& licence);
+  Concerns of(const v1::TradeNoteRecord& note);
   /// Returns the concerns of the certificate or lot with this id or, if there is none, of that printed number.
   Concerns of_id(const std::string& id);
   /// Returns the concerns of a certificate that is about to be issued or recorded. A source's stop stays a stop if the

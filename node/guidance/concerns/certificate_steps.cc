@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "node/ledger/certificate/steps.h"
 #include "proto/messages/schema.h"
 
 namespace kimberlite::guidance {
@@ -25,6 +26,10 @@ bool is_under_way(const v1::CertificateRecord& certificate) {
 const v1::HistoryLine* step_into_state(const v1::CertificateRecord& certificate) {
   const v1::HistoryLine* within = nullptr;
   for (const v1::HistoryLine& line : std::views::reverse(certificate.history())) {
+    if (!line.correction().empty() && &line != &certificate.history(0)) {
+      if (ledger::step_entered_by(line.event()) == v1::STEP_KIND_VOIDING) return &line;
+      continue;
+    }
     const EventKind* kind = event_kind_named(line.event());
     if (kind == nullptr || !is_among(kind->option->to(), certificate.state())) continue;
     const bool is_receipt = certificate.received_ms() != 0 && line.at_ms() == certificate.received_ms();

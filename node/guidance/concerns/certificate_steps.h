@@ -15,7 +15,7 @@ bool is_under_way(const v1::CertificateRecord& certificate);
 
 /// Returns the history entry that moved the certificate into its current state, or null. Some events can also occur
 /// without changing that state. Such an entry is chosen only if it recorded the current receipt, or if no other entry
-/// leads to the state.
+/// leads to the state. A correction is chosen only if it recorded or cancelled the certificate.
 const v1::HistoryLine* step_into_state(const v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::guidance

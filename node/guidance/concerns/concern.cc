@@ -52,8 +52,22 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
      "The certificate does not list the origin {origin}, but its sources do. That origin is restricted by "
      "{restriction}, "
      "which the rules cannot apply to these goods."},
+    {"origin_missing", "Origin of a source is missing",
+     "The source {record} was corrected and now has the origin {origin}, which this certificate does not list. "
+     "{exporter} must add it (event correct.certificate)."},
+    {"origin_removed", "Origin removed", "A correction removed the origin {origin} from the certificate."},
+    {"correction_pending", "Correction pending",
+     "{participant} proposed the correction {correction}, which is not yet in effect. Have it signed or rejected "
+     "first, because it lapses at that certificate's next step."},
+    {"step_undone", "Step undone", "{office} undid a step of this certificate: {step}."},
+    {"redirected", "Destination changed",
+     "The destination was changed from {former} to {importer}. A printed copy with the earlier destination may still "
+     "exist."},
+    {"carats_frozen", "Carats await attestation",
+     "A correction added {frozen} ct, which cannot be re-exported until {exporter} attests this certificate."},
     {"area_closed", "Mining area closed", "{participant} has closed the mining area {zone}."},
     {"licence_revoked", "Licence revoked", "{participant} revoked the licence {licence}."},
+    {"licence_cancelled", "Licence cancelled", "{participant} cancelled the licence {licence} as entered by mistake."},
     {"expired_in_transit", "Expired before arrival",
      "The certificate was valid until {expiry_date}, and no arrival was recorded by then.", true},
     {"disputed", "Receipt disputed", "The importing trader disputes the receipt.", true},
@@ -73,6 +87,9 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
      "The measure {measure} applied to the exporter or the origin when the goods arrived."},
     {"corrected", "Figures corrected", "{office} corrected the certificate, so a printed copy may show other figures.",
      true},
+    {"receipt_corrected", "Receipt corrected",
+     "{office} corrected the receipt, so a printed receipt may show other figures."},
+    {"mine_record_corrected", "Licence or note corrected", "{office} corrected the record {record}."},
     {"report_corrected", "Trader corrected its report",
      "The importing trader corrected its report of {importer} ct and {parcels} as the number of parcels."},
     {"seals_corrected", "Seals first not confirmed",
@@ -89,7 +106,8 @@ constexpr auto kFactsNames = std::to_array<FactsName>({{"incidents", "incident r
                                                        {"restrictions", "measures, bans and closed areas"},
                                                        {"trader_reports", "the importing trader's report"},
                                                        {"sources", "the sources of the goods"},
-                                                       {"messages", "traders' messages to your office"}});
+                                                       {"messages", "traders' messages to your office"},
+                                                       {"corrections", "corrections"}});
 
 std::vector<std::string> unchecked_names(const Concerns& concerns, std::string_view FactsName::* form) {
   std::set<Facts> all = concerns.missing;

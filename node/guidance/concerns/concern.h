@@ -59,6 +59,7 @@ enum class Facts : std::uint8_t {
   kTraderReports,
   kSources,
   kMessages,
+  kCorrections,
 };
 
 /// Returns the group with this name in the JSON list "unchecked", or nullopt if there is none.
@@ -87,7 +88,7 @@ std::vector<std::string> concern_lines(const Concerns& concerns);
 /// Returns {"code", "level", "title", "text", "values"}, with "party", "at", "source" and "withheld" if they are set.
 boost::json::object to_json(const Concern& concern);
 /// Sets the keys "concerns" and "unchecked" of `object`. The latter lists the missing and hidden facts by name:
-/// "incidents", "restrictions", "trader_reports", "sources" and "messages".
+/// "incidents", "restrictions", "trader_reports", "sources", "messages" and "corrections".
 void add_to_json(const Concerns& concerns, boost::json::object& object);
 
 }  // namespace kimberlite::guidance

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "kimberlite/v1/state.pb.h"
 #include "node/guidance/concerns/concern.h"
 #include "proto/base/assert.h"
 
@@ -28,6 +29,13 @@ inline Concern make_concern(std::string_view code, ConcernLevel level, std::stri
   const ConcernKind* kind = concern_kind(code);
   KIMBERLITE_ASSERT(kind != nullptr, "every code that the assessment uses is listed");
   return {.kind = kind, .level = level, .party = std::move(party), .at = TimeMs{at_ms}, .values = std::move(values)};
+}
+
+/// Returns a concern that the event of a history entry caused.
+inline Concern concern_of_step(std::string_view code, ConcernLevel level, const v1::HistoryLine* step) {
+  const v1::HistoryLine& line = step != nullptr ? *step : v1::HistoryLine::default_instance();
+  return make_concern(code, level, line.by(), line.at_ms(),
+                      {{"office", line.holder().empty() ? line.by() : line.holder()}, {"cause", line.cause()}});
 }
 
 }  // namespace kimberlite::guidance

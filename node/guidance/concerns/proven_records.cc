@@ -5,6 +5,7 @@
 #include <map>
 #include <string_view>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "node/guidance/concerns/related_records.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -22,14 +23,21 @@ constexpr std::uint64_t kWorkBytesOfEmptyFile = 256 * kWorkBytesPerRecord;
 /// Returns true for the keys that the rules read only if they exist, and whose absence they assert against.
 bool is_never_absent(std::string_view key) {
   return key == ledger::key_of<v1::NetworkRecord>() || key == ledger::key_of<v1::ClockRecord>() ||
-         key.starts_with(ledger::key_of<v1::MeasureRecord>());
+         key.starts_with(ledger::key_of<v1::MeasureRecord>()) ||
+         key.starts_with(ledger::key_of<v1::CorrectionRecord>()) || key.starts_with(ledger::key_of<v1::KeyRecord>());
 }
 
 /// Returns false for the contents that the rules and the assessment assert against.
 bool can_be_assessed(const google::protobuf::Message& record) {
   if (const auto* certificate = dynamic_cast<const v1::CertificateRecord*>(&record))
     return v1::CertificateState_IsValid(certificate->state()) &&
-           certificate->state() != v1::CERTIFICATE_STATE_UNSPECIFIED;
+           certificate->state() != v1::CERTIFICATE_STATE_UNSPECIFIED &&
+           std::min({certificate->weight_centicarats(), certificate->received_centicarats(),
+                     certificate->drawn_centicarats(), certificate->unattested_centicarats()}) >= 0;
+  if (const auto* correction = dynamic_cast<const v1::CorrectionRecord*>(&record))
+    return v1::StepKind_IsValid(correction->step());
+  // The assessment reads only the key that proposed a correction.
+  if (const auto* key = dynamic_cast<const v1::KeyRecord*>(&record)) return key->kind() == v1::KEY_KIND_BODY;
   const auto* network = dynamic_cast<const v1::NetworkRecord*>(&record);
   v1::Parameters parameters;
   return network == nullptr || std::ranges::all_of(network->parameter_changes(), [&](const auto& change) {

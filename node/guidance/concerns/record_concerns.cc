@@ -6,7 +6,6 @@
 
 #include "node/guidance/concerns/certificate_steps.h"
 #include "node/guidance/parameters.h"
-#include "node/guidance/verdicts/weight_history.h"
 #include "node/guidance/warnings/warnings.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
@@ -17,13 +16,6 @@ namespace kimberlite::guidance {
 namespace {
 
 using enum ConcernLevel;
-
-/// Returns a concern that the event of a history entry caused.
-Concern concern_of_step(std::string_view code, ConcernLevel level, const v1::HistoryLine* step) {
-  const v1::HistoryLine& line = step != nullptr ? *step : v1::HistoryLine::default_instance();
-  return make_concern(code, level, line.by(), line.at_ms(),
-                      {{"office", line.holder().empty() ? line.by() : line.holder()}, {"cause", line.cause()}});
-}
 
 void find_in_state(const v1::CertificateRecord& certificate, Findings& findings) {
   const auto add_stop = [&](std::string_view code, std::string_view event) {
@@ -61,7 +53,7 @@ void find_in_state(const v1::CertificateRecord& certificate, Findings& findings)
 /// Returns when the importing side first reported the goods, or `now` if it has not.
 TimeMs first_seen_on_arrival(const v1::CertificateRecord& certificate, TimeMs now) {
   const auto first = std::ranges::find_if(certificate.history(), [](const v1::HistoryLine& line) {
-    return line.event() == "cert.arrive" || line.event().starts_with("receipt.");
+    return line.correction().empty() && (line.event() == "cert.arrive" || line.event().starts_with("receipt."));
   });
   return first == certificate.history().end() ? now : TimeMs{first->at_ms()};
 }
@@ -112,9 +104,6 @@ void find_in_record(const v1::CertificateRecord& certificate, TimeMs now, Findin
   if (certificate.has_dispute() && certificate.dispute().closed_ms() == 0)
     findings.push_back({make_concern("disputed", kCheck, certificate.importer(), certificate.dispute().at_ms(),
                                      {{"cause", certificate.dispute().cause()}})});
-  const auto newest_first = std::views::reverse(certificate.history());
-  if (const auto correction = std::ranges::find_if(newest_first, is_correction); correction != newest_first.end())
-    findings.push_back({concern_of_step("corrected", kNote, &*correction)});
 }
 
 void find_in_acknowledgement(const StateReader& state, const v1::CertificateRecord& certificate, Findings& findings) {

@@ -8,7 +8,7 @@
 
 namespace kimberlite::guidance {
 
-/// Appends the concerns about the certificate's state, dates, corrections and disputes at the ledger time `now`.
+/// Appends the concerns about the certificate's state, dates and disputes at the ledger time `now`.
 void find_in_record(const v1::CertificateRecord& certificate, TimeMs now, Findings& findings);
 
 /// Appends the concerns about the importing trader's acknowledgement. They are checks until an office has confirmed the

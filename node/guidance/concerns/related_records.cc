@@ -83,6 +83,7 @@ Concerns assess_in_chain(Assessor& assessor, const StateReader& state, const std
       return assessor.own(load_chain_record<v1::CertificateRecord>(state, key));
     if (is_key_of<v1::LotRecord>(key)) return assessor.of(load_chain_record<v1::LotRecord>(state, key));
     if (is_key_of<v1::LicenceRecord>(key)) return assessor.of(load_chain_record<v1::LicenceRecord>(state, key));
+    if (is_key_of<v1::TradeNoteRecord>(key)) return assessor.of(load_chain_record<v1::TradeNoteRecord>(state, key));
     return {};
   } catch (const RecordUnavailable&) {
     Concerns unread;

@@ -32,8 +32,8 @@ std::set<std::string> related_to_certificate(const StateReader& state, TimeMs bl
 std::set<std::string> related_to_chain(const StateReader& state, TimeMs block_time,
                                        const std::vector<std::string>& keys);
 
-/// Returns the concerns of the certificate, lot or licence with this state key, without those that it inherits. Any
-/// other record has none. REQUIRES: `assessor` reads `state`.
+/// Returns the concerns of the certificate, lot, licence or note with this state key, without those that it inherits.
+/// Any other record has none. REQUIRES: `assessor` reads `state`.
 Concerns assess_in_chain(Assessor& assessor, const StateReader& state, const std::string& key);
 
 }  // namespace kimberlite::guidance

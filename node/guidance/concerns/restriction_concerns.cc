@@ -77,6 +77,10 @@ bool is_subject_to_restrictions(const v1::CertificateRecord& certificate) {
 
 void find_restrictions(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings) {
   find_ban(context, certificate, findings);
+  for (auto& [concern, private_key] : findings)
+    if (concern.code() == "origin_removed" &&
+        find_hidden_origin(context, certificate, std::string(concern.values.at("origin").as_string())))
+      concern.level = ConcernLevel::kCheck;
   if (is_unshipped(certificate)) {
     find_trade_bar(context, certificate, findings);
     return;
@@ -116,12 +120,13 @@ std::optional<Concern> find_hidden_origin(const ledger::Context& context, const 
     return make_concern("hidden_origin", ConcernLevel::kCheck, party, at_ms,
                         {{"origin", origin}, {"restriction", restriction}});
   };
-  if (const auto embargo = ledger::origin_embargo(context, origin))
+  const bool is_unknown = origin == kUnknownOriginName;
+  if (const auto embargo = is_unknown ? std::nullopt : ledger::origin_embargo(context, origin))
     return concern(embargo->imposed_by(), embargo->from_ms(), embargo->id());
   v1::CertificateRecord listed = certificate;
-  ledger::set_origins(listed, {.known = {origin}});
+  ledger::set_origins(listed, is_unknown ? ledger::OriginSet{{}, true} : ledger::OriginSet{{origin}, false});
   const auto found = ban_before_receipt(context, listed);
-  if (!found || found->ban.origin() != origin) return std::nullopt;
+  if (!found || !(is_unknown ? found->ban.covers_unknown() : found->ban.origin() == origin)) return std::nullopt;
   return concern(found->ban.importer(), found->ban.from_ms(), found->ban.instrument());
 }
 

@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/state.pb.h"
@@ -12,10 +13,14 @@
 
 namespace kimberlite::guidance {
 
+/// Stands for goods of unknown origin in a concern, as in a list of removed origins.
+inline constexpr std::string_view kUnknownOriginName = "unknown";
+
 /// Returns true if goods can still leave, arrive or be re-exported under the certificate, or have been re-exported.
 bool is_subject_to_restrictions(const v1::CertificateRecord& certificate);
 
-/// Appends the restrictions on a certificate's goods. REQUIRES: is_subject_to_restrictions().
+/// Appends the restrictions on a certificate's goods, and makes a finding about a removed origin a check if that origin
+/// is restricted. REQUIRES: is_subject_to_restrictions().
 void find_restrictions(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings);
 void find_restrictions(const ledger::Context& context, const v1::LotRecord& lot, Findings& findings);
 void find_restrictions(const ledger::Context& context, const v1::LicenceRecord& licence, Findings& findings);
@@ -23,7 +28,8 @@ void find_restrictions(const ledger::Context& context, const v1::LicenceRecord& 
 /// Appends a concern if the importer bans the goods, and no office has confirmed their receipt.
 void find_ban(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings);
 
-/// Returns a concern if an embargo or a ban would cover the certificate, had it listed `origin`.
+/// Returns a concern if an embargo or a ban would cover the certificate, had it listed `origin`, which may be
+/// kUnknownOriginName.
 std::optional<Concern> find_hidden_origin(const ledger::Context& context, const v1::CertificateRecord& certificate,
                                           const std::string& origin);
 

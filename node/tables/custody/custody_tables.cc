@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "node/custody/chain_rows.h"
+#include "node/custody/corrections.h"
 #include "node/tables/custody/statements.h"
 #include "node/tables/custody/table_records.h"
 #include "proto/base/formats.h"
@@ -90,6 +91,14 @@ Result<Statement> custody_link_rows(Database& database, const std::string& numbe
   TRY_ASSIGN(const auto ancestry, custody::read_ancestry(records, id));
   TRY_ASSIGN(const auto reexports, custody::read_reexports(records, ancestry));
   return select_computed_rows(database, custody::link_rows(ancestry, reexports));
+}
+
+Result<Statement> custody_correction_rows(Database& database, const std::string& number) {
+  TRY_ASSIGN(const auto ancestry, ancestry_of_number(database, number));
+  TableRecords records(database);
+  TRY_ASSIGN(const auto reexports, custody::read_reexports(records, ancestry));
+  TRY_ASSIGN(const auto corrections, custody::read_chain_corrections(records, ancestry, reexports.steps));
+  return select_computed_rows(database, custody::correction_rows(corrections));
 }
 
 }  // namespace kimberlite::tables

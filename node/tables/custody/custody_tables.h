@@ -1,5 +1,5 @@
-// Computes the virtual tables `trace`, `shares`, `mining_trace` and `custody_links` (query.h) from the rows that the
-// connection's reader may see. Thread-safe, except for the database argument.
+// Computes the virtual tables `trace`, `shares`, `mining_trace`, `custody_links` and `custody_corrections` (query.h)
+// from the rows that the connection's reader may see. Thread-safe, except for the database argument.
 #pragma once
 
 #include <string>
@@ -19,5 +19,6 @@ Result<Statement> trace_rows(Database& database, const std::string& number);
 Result<Statement> share_rows(Database& database, const std::string& number);
 Result<Statement> mining_rows(Database& database, const std::string& number);
 Result<Statement> custody_link_rows(Database& database, const std::string& number);
+Result<Statement> custody_correction_rows(Database& database, const std::string& number);
 
 }  // namespace kimberlite::tables

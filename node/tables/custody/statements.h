@@ -17,6 +17,9 @@ inline constexpr std::string_view kCertificatesOfNumberSql =
     "SELECT key, state FROM certificates WHERE key >= ?1 AND key < ?1 || '.' ORDER BY key";
 /// Selects the number of the lost certificate that the certificate ?1 replaces.
 inline constexpr std::string_view kReplacedCertificateSql = "SELECT replaces FROM certificates WHERE key = ?1";
+/// Selects whether the export note ?1 is released.
+inline constexpr std::string_view kExportNoteReleasedSql =
+    "SELECT released IS NOT NULL FROM export_notes WHERE key = ?1";
 /// Select the notes that the export note or purchase note ?1 draws on, each with its centicarats.
 inline constexpr std::string_view kExportNoteSourcesSql =
     "SELECT note, weight_centicarats FROM export_notes_sources WHERE key = ?1";
@@ -30,6 +33,22 @@ inline constexpr std::string_view kTradeNoteSql =
 inline constexpr std::string_view kReexportsSql =
     "SELECT DISTINCT draws.number FROM json_each(?1) CROSS JOIN draws ON draws.source = json_each.value "
     "ORDER BY 1 LIMIT ?2";
+
+/// Selects the first ?2 applied corrections of the records in ?1, a JSON array of pairs of a kind and a name. The
+/// columns are in the order of the members of custody::Correction. Applying a correction ends all earlier proposals, so
+/// the serial numbers give their order.
+inline constexpr std::string_view kChainCorrectionsSql = R"(
+SELECT json_extract(r.value, '$[0]'), c.about, c.key, c.action, c.step, c.ended,
+  (SELECT group_concat(coalesce(s.holder, s.party, s.motion), '; ') FROM corrections_signatures s WHERE s.key = c.key),
+  c.cause, c.widens, (SELECT group_concat(o.value, '; ') FROM corrections_removed_origins o WHERE o.key = c.key),
+  before_state, before_importer, coalesce(nullif(before_weight_centicarats, 0), before_note_weight_centicarats),
+  before_received_centicarats, coalesce(before_zone, before_licence_area), before_note_licence,
+  after_state, after_importer, coalesce(nullif(after_weight_centicarats, 0), after_note_weight_centicarats),
+  after_received_centicarats, coalesce(after_zone, after_licence_area), after_note_licence
+FROM json_each(?1) r CROSS JOIN corrections c ON c.about = json_extract(r.value, '$[1]')
+WHERE +c.state = 'applied' AND json_extract(r.value, '$[0]') =
+  CASE c.action WHEN 'correct.licence' THEN 'licence' WHEN 'correct.note' THEN 'note' ELSE 'certificate' END
+ORDER BY r.key, c.previous IS NOT NULL, length(c.key), c.key LIMIT ?2)";
 
 /// Returns the statement of the table `trace` for the certificate ?1.
 std::string trace_sql(Database& database);

@@ -52,6 +52,32 @@ custody::Goods goods_in(const Statement& row) {
           .is_presented_twice = number() != 0};
 }
 
+/// Reads a row of kChainCorrectionsSql.
+custody::Correction chain_correction_in(const Statement& row) {
+  int column = 0;
+  const auto text = [&] { return row.text(column++); };
+  const auto number = [&] { return row.number(column++); };
+  const auto facts = [&]() -> custody::CorrectedFacts {
+    return {.state = text(),
+            .importer = text(),
+            .weight_centicarats = number(),
+            .received_centicarats = number(),
+            .zone = text(),
+            .licence = text()};
+  };
+  return {.record = {.kind = text(), .name = text()},
+          .id = text(),
+          .action = text(),
+          .step = text(),
+          .applied = text(),
+          .signed_by = text(),
+          .cause = text(),
+          .widens = number() != 0,
+          .removed_origins = text(),
+          .before = facts(),
+          .after = facts()};
+}
+
 }  // namespace
 
 Result<void> TableRecords::start(std::optional<Statement>& statement, std::string_view sql,
@@ -97,8 +123,13 @@ Result<custody::NamedDraws> TableRecords::read_draws(std::optional<Statement>& s
   return draws;
 }
 
-Result<custody::NamedDraws> TableRecords::read_export_note(const std::string& number) {
-  return read_draws(export_note_, kExportNoteSourcesSql, number);
+Result<std::optional<custody::NamedDraws>> TableRecords::read_export_note(const std::string& number) {
+  TRY_ASSIGN(custody::NamedDraws draws, read_draws(export_note_, kExportNoteSourcesSql, number));
+  if (draws.empty()) return std::nullopt;
+  TRY(start(released_, kExportNoteReleasedSql, number));
+  TRY_ASSIGN(const bool found, released_->step());
+  if (found && released_->number(0) != 0) draws.clear();
+  return draws;
 }
 
 Result<std::string> TableRecords::read_replaced(const std::string& number) {
@@ -126,6 +157,21 @@ Result<std::optional<custody::Note>> TableRecords::read_note(const std::string& 
   if (note.kind == "production") return note;
   TRY_ASSIGN(note.sources, read_draws(purchase_, kPurchaseSourcesSql, id));
   return note;
+}
+
+Result<std::vector<custody::Correction>> TableRecords::read_corrections(const std::vector<custody::RecordName>& records,
+                                                                        std::size_t count_max) {
+  std::vector<custody::Correction> corrections;
+  // A file that an older release wrote, such as an auditor's, has no such table.
+  if (!database_.prepare("SELECT 1 FROM corrections")) return corrections;
+  boost::json::array names;
+  for (const custody::RecordName& record : records) names.emplace_back(boost::json::array{record.kind, record.name});
+  TRY_ASSIGN(Statement rows, database_.prepare(kChainCorrectionsSql));
+  rows.bind(0, std::string_view(boost::json::serialize(names))).bind(1, static_cast<std::int64_t>(count_max));
+  auto more = rows.step();
+  for (; more && *more; more = rows.step()) corrections.push_back(chain_correction_in(rows));
+  TRY(more);
+  return corrections;
 }
 
 }  // namespace kimberlite::tables

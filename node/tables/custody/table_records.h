@@ -20,9 +20,11 @@ class TableRecords final : public custody::RecordSource {
                           const std::function<bool(custody::Goods)>& visit) override;
   Result<std::vector<std::string>> find_reexports(const std::vector<std::string>& names,
                                                   std::size_t count_max) override;
-  Result<custody::NamedDraws> read_export_note(const std::string& number) override;
+  Result<std::optional<custody::NamedDraws>> read_export_note(const std::string& number) override;
   Result<std::string> read_replaced(const std::string& number) override;
   Result<std::optional<custody::Note>> read_note(const std::string& id) override;
+  Result<std::vector<custody::Correction>> read_corrections(const std::vector<custody::RecordName>& records,
+                                                            std::size_t count_max) override;
 
  private:
   /// Prepares `sql` into `statement` on first use, and otherwise resets it. Then binds its first parameter.
@@ -31,7 +33,7 @@ class TableRecords final : public custody::RecordSource {
                                          const std::string& name);
 
   Database& database_;
-  std::optional<Statement> goods_, reexports_, export_note_, replaced_, note_, purchase_;
+  std::optional<Statement> goods_, reexports_, released_, export_note_, replaced_, note_, purchase_;
 };
 
 }  // namespace kimberlite::tables

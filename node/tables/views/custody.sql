@@ -19,18 +19,23 @@ WITH RECURSIVE chain(code, last, next) AS (
 )
 SELECT chain.code, key AS acting FROM chain JOIN participants ON key = last WHERE next IS NULL;
 
--- One row for each event in a certificate's history, with its weight, value and signer.
+-- One row for each event in a certificate's history, with its weight, value and signer. It has no undone steps, and
+-- only the latest correction. The figures of each event are those that it stated.
 CREATE VIEW history AS
 SELECT h.key AS number, h.entry AS step, h.at, h.event, h."by", h.holder,
        coalesce(i.weight_centicarats, p.weight_centicarats, o.weight_centicarats, a.weight_centicarats, r.weight_centicarats,
-                s.weight_centicarats, n.weight_centicarats, m.weight_centicarats, q.weight_centicarats) AS centicarats,
+                s.weight_centicarats, n.weight_centicarats, m.weight_centicarats, q.weight_centicarats,
+                v.weight_centicarats, w.weight_centicarats) AS centicarats,
        coalesce(i.value_cents, p.value_cents, o.value_cents, a.value_cents, r.value_cents, s.value_cents, n.value_cents,
-                m.value_cents, q.value_cents) AS cents,
-       h.cause, e.log_index, e.public_key, h.on_behalf_of
+                m.value_cents, q.value_cents, v.value_cents, w.value_cents) AS cents,
+       h.cause, e.log_index, e.public_key, h.on_behalf_of, h.correction
 FROM certificates_history h
 JOIN certificates c ON c.key = h.key
 LEFT JOIN events e ON e.number IN (iif(h.event = 'cert.record', c.printed_number, h.key), c.replaced_by)
-  AND e.envelope_id = h.envelope_id AND e.action = h.event
+  AND e.envelope_id = h.envelope_id
+  -- An amendment can also enter a shipment, or an office's receipt.
+  AND e.action IN (h.event, CASE h.event WHEN 'cert.ship' THEN 'correct.certificate'
+                                         WHEN 'receipt.confirm' THEN 'correct.receipt' END)
   AND (h.event <> 'cert.record' OR EXISTS (SELECT 1 FROM recording_events x WHERE x.number = h.key
                                            AND x.log_index = e.log_index AND x.position = e.position))
 LEFT JOIN event_cert_issue i USING (log_index, position)
@@ -42,6 +47,8 @@ LEFT JOIN event_receipt_supplement s USING (log_index, position)
 LEFT JOIN event_cert_record n USING (log_index, position)
 LEFT JOIN event_cert_amend_record m USING (log_index, position)
 LEFT JOIN event_receipt_record q USING (log_index, position)
+LEFT JOIN event_correct_receipt w USING (log_index, position)
+LEFT JOIN event_correct_certificate v ON v.log_index = e.log_index AND v.position = e.position AND h.event = e.action
 GROUP BY h.key, h.entry;
 
 -- The production and purchase notes that a certificate's goods come from, traced back step by step to the mine or the
@@ -49,7 +56,8 @@ GROUP BY h.key, h.entry;
 -- and their number grows exponentially.
 CREATE VIEW diggings AS
 WITH RECURSIVE steps(number, depth, drawn_by, entry, note, centicarats) AS (
-  SELECT key, 1, key, entry, note, weight_centicarats FROM export_notes_sources
+  SELECT key, 1, key, entry, note, weight_centicarats FROM export_notes_sources JOIN export_notes USING (key)
+  WHERE released IS NULL
   UNION
   SELECT number, depth + 1, s.key, s.entry, s.note, s.weight_centicarats
   FROM steps JOIN trade_notes_sources s ON s.key = steps.note

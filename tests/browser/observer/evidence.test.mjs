@@ -86,7 +86,9 @@ async function download(path) {
 }
 
 const network = await startNetwork({
-  change: (template) => template.replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z') +
+  // Only under older rules can a correction exceed its export note. evidence_corrections.test.mjs has the newer ones.
+  change: (template) => template.replace(/rules = \d/, 'rules = 4')
+                            .replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z') +
       '\n[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n'
 });
 
@@ -361,7 +363,7 @@ test('the page explains a rejected file, and shows no chain', async () => {
     [file.subarray(0, 1_000), 'Rejected: the file is damaged or cut off'],
     [withChangedByte(file, signature, 0), 'Rejected: the digital signatures are not valid'],
     [await download(`/v1/proof/certificate/${merged}`), 'This file proves a single record'],
-    [withChangedByte(file, file, file[1] + 1, 3), 'This page cannot read the file’s format'],
+    [withChangedByte(file, file, file[1] + 1, 4), 'This page cannot read the file’s format'],
     [await download('/genesis'), 'This is not an evidence file'],
     [Buffer.concat([Buffer.from('PK\x03\x04'), file]), 'unpack it first'],
     // A value export begins like a proof.

@@ -60,7 +60,7 @@ export function randomChain(seed, size) {
   }
   const directed = ({near, far, ...amounts}) =>
       far.side === 'reexport' ? {from: near.id, to: far.id, ...amounts} : {from: far.id, to: near.id, ...amounts};
-  return {steps, links: links.map(directed), shares: []};
+  return {steps, links: links.map(directed), shares: [], corrections: []};
 }
 
 /// Returns the rows that the table `custody_links` would have for a chain.

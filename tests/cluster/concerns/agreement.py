@@ -31,6 +31,7 @@ REEXPORT = {
 }
 # The rules refuse some of the events that the test tries, which must show their concerns all the same.
 DRY_RUN_EXITS, CHECK_EXITS = (0, 1), (0, 2, 6)
+BUNDLE_ENTRIES = 256
 open_url = urllib.request.build_opener(urllib.request.ProxyHandler({})).open
 
 
@@ -81,7 +82,10 @@ class Surfaces:
         require(case["stage"] == "stock", "there is no receipt")
         record = self._record(case["number"])
         receipt = next(line for line in record["history"] if line["event"].startswith("receipt."))
-        ids = bytes.fromhex(record["history"][0]["envelope_id"] + receipt["envelope_id"])
+        corrections = [line for line in record["history"] if "correction" in line]
+        ids = b"".join(
+            bytes.fromhex(line["envelope_id"]) for line in [record["history"][0], receipt, *corrections[-1:]]
+        )
         rest = f"{case['number']} {record['carats'].replace('.', '')}".encode()
         return hashlib.sha256(b"kimberlite/v1/receipt-token\n" + ids + rest).digest()[:16]
 
@@ -121,8 +125,10 @@ class Surfaces:
     def check_of_qr_code(self, case):
         record = self._record(self._certificate(case))
         require("printed_number" not in record, "a certificate from paper has no QR code")
-        index = json.loads(self._get(f"/v1/envelope/{record['history'][0]['envelope_id']}")).get("log_index", 0)
-        bundle = self._get(f"/tile/entries/000.p/{index + 1}")
+        envelope_id = record.get("revision_envelope_id", record["history"][0]["envelope_id"])
+        index = json.loads(self._get(f"/v1/envelope/{envelope_id}")).get("log_index", 0)
+        tile, index = divmod(index, BUNDLE_ENTRIES)
+        bundle = self._get(f"/tile/entries/{tile:03}" + (f".p/{index + 1}" if index + 1 < BUNDLE_ENTRIES else ""))
         for _ in range(index + 1):
             size = int.from_bytes(bundle[:2], "big")
             leaf, bundle = bundle[2 : 2 + size], bundle[2 + size :]
@@ -201,14 +207,14 @@ def has_warning(output):
 def ask(surfaces, name, case):
     """Returns the surface's output, or None if the cell is not applicable."""
     try:
-        require(case["stage"] != "chain" or name in CHAINS, "only a chain of custody shows licences")
+        require(case["stage"] != "chain" or name in CHAINS, "only a chain of custody shows licences and notes")
         return getattr(surfaces, name)(case)
     except NotApplicable:
         return None
 
 
 def concerns_at_node(network, case):
-    number = "licence/BW-L-1" if case["stage"] == "chain" else case["number"]
+    number = case.get("record", case["number"])
     return network.as_officer(f"/v1/concerns?number={number}")["records"][0]["concerns"]
 
 
@@ -219,7 +225,8 @@ def disagreements(network, cases, names=SURFACES):
         concerns = concerns_at_node(network, case)
         found = sorted((one["code"], one["level"], one.get("source")) for one in concerns)
         if case.get("has_ended"):
-            assert case["code"] not in [code for code, _, _ in found], f"{case['number']} still has {case['code']}"
+            left = [level for code, level, _ in found if code == case["code"]]
+            assert left == (["note"] if "leaves_note" in case else []), f"{case['number']} has {case['code']}: {left}"
         else:
             expected = [(case["code"], case["level"], case.get("source"))] if case["code"] else []
             assert found == sorted(expected + [(code, "note", None) for code in case.get("also", [])]), (case, found)
@@ -244,7 +251,10 @@ def check_visitor_learns_nothing_new(network):
         response = Surfaces(network).visitors_check({"number": case["number"], "stage": case["stage"], "code": None})
         assert all(one.get("withheld") and one["code"] in PUBLIC for one in response["concerns"]), response
         assert response["unchecked"] == ["incidents", "restrictions", "trader_reports", "sources"], response
-        if case["code"] not in PUBLIC and response["rows"][0]["state"] in ("issued", "shipped"):
+        if PUBLIC.isdisjoint([case["code"], *case.get("also", [])]) and response["rows"][0]["state"] in (
+            "issued",
+            "shipped",
+        ):
             assert response["rows"][0]["title"] == "GENUINE", response
 
 

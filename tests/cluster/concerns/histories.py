@@ -8,6 +8,7 @@ import json
 import subprocess
 import sys
 import tomllib
+from itertools import groupby
 from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[2]
@@ -56,8 +57,14 @@ class Network:
         corrections = [event for event in events if phase != "steps" and event["action"] == "receipt.acknowledge"]
         for event in corrections:
             self.run("acknowledge", event["number"], "--seals-intact", "--yes")
-        if others := [event for event in events if event not in corrections]:
-            self.run("import", self.write_events(phase, others), "--despite", "banned")
+        others = [event for event in events if event not in corrections]
+        for are_signatures, group in groupby(others, lambda event: event["action"] == "correct.sign"):
+            if not are_signatures:
+                self.run("import", self.write_events(phase, group), "--despite", "banned")
+                continue
+            # An import signs with the office's key, but a correction can need a second one.
+            for event in group:
+                self.run("correct", "sign", event["id"], "--as", event["actor"], "--yes")
 
     def cause_concerns(self):
         self.play("steps")

@@ -288,14 +288,17 @@ TEST_F(SharesTest, NoStatementScansAStoredTable) {
       statements.emplace_back(sql);
     // A trader sees no export notes, so its queries never reach the notes behind them.
     if (reader.scope != kOwnParcels)
-      for (const std::string_view sql : {kPurchaseSourcesSql, kTradeNoteSql}) statements.emplace_back(sql);
+      for (const std::string_view sql :
+           {kPurchaseSourcesSql, kTradeNoteSql, kExportNoteReleasedSql, kChainCorrectionsSql})
+        statements.emplace_back(sql);
     for (const std::string& sql : statements) {
       Statement plan = database.prepare("EXPLAIN QUERY PLAN " + sql).value();
       while (plan.step().value()) {
         const std::string line = plan.text(3);
         EXPECT_FALSE(line.contains("AUTOMATIC")) << line << " in " << sql;
         if (!line.starts_with("SCAN")) continue;
-        EXPECT_THAT(line, testing::MatchesRegex("SCAN (CONSTANT ROW|same|came|went|steps|reader|own|json_each .*)"))
+        EXPECT_THAT(
+            line, testing::MatchesRegex("SCAN (CONSTANT ROW|same|came|went|steps|reader|own|(json_each|r) VIRTUAL .*)"))
             << sql;
       }
     }

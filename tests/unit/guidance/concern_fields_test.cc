@@ -14,10 +14,12 @@
 
 #include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/controls.pb.h"
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/measures.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/concerns/assessor.h"
 #include "proto/text/record_json.h"
+#include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::guidance {
@@ -38,7 +40,8 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
      "number state exporter importer basis origin origins unknown_origin weight_centicarats parcels hs_lines sources "
      "expiry_day issued_ms shipped_ms received_ms received_centicarats received_parcels drawn_centicarats "
      "acknowledgement earlier_acknowledgements unchecked history zone late_cause measures second_papers dispute "
-     "presented_twice printed_number contest"},
+     "presented_twice printed_number contest last_correction proposals revision revision_envelope_id "
+     "receipt_corrections removed_origins former_importers unattested_centicarats"},
     {"CertificateRecord", "value_cents received_value_cents declared_value received_values earlier_values bookings",
      "Concerns reach readers who may not see prices. A warning before the receipt compares the values."},
     {"CertificateRecord", "issuing_body receiving_body recording_body exporter_trader importer_trader coapproved_by",
@@ -47,11 +50,25 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"CertificateRecord", "seals",
      "The ledger has no second report of the numbers. Officers compare them on the page."},
     {"CertificateRecord", "issue_day ship_day receipt_day", "The rules check these dates, which statistics use."},
-    {"CertificateRecord", "arrived_ms first_weight_centicarats revision supplements",
-     "The history has the same facts."},
+    {"CertificateRecord", "arrived_ms first_weight_centicarats supplements", "The history has the same facts."},
     {"CertificateRecord", "approvers technical replaces replaced_by closing", "The state has its own verdict."},
     {"CertificateRecord", "vouched_by receipt_vouched_by",
      "Every view states who vouches. Trade with participants that are not connected is ordinary."},
+    {"CertificateRecord", "corrections", "The corrections themselves are read."},
+    {"CorrectionQueue", "pending"},
+    {"CorrectionQueue", "count", "It only numbers the proposals."},
+    {"PendingCorrection", "id participant until_ms"},
+    {"CorrectionRecord",
+     "id about state participant cause proposed_ms until_ms ended_ms signatures step before after previous"},
+    {"CorrectionRecord", "action event removed_origins undone", "The step and the records have the same facts."},
+    {"CorrectionRecord", "entered_ms late widens missing", "The rules derive the signatures from these."},
+    {"CorrectionRecord", "rejected_by rejection", "A rejected correction changes nothing."},
+    {"CorrectionRecord", "envelope_id bookings salt", "They state nothing about the goods."},
+    {"CorrectionSignature", "party holder public_key"},
+    {"CorrectionSignature", "motion at_ms envelope_id", "A concern names only the proposer."},
+    {"CorrectedRecord", "certificate"},
+    {"CorrectedRecord", "notes licence note", "The chain of custody lists what changed."},
+    {"AddedOriginsRecord", "origins unknown_origin"},
     {"Source", "number"},
     {"Source", "weight_centicarats", "A re-export inherits a source's concerns, however little it draws."},
     {"HsLine", "code"},
@@ -63,7 +80,7 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"Dispute", "closed_by decision", "They exist only after the dispute has ended."},
     {"Contest", "cause at_ms"},
     {"Contest", "response responded_ms", "The importer's response does not end a contest."},
-    {"HistoryLine", "event by holder at_ms cause"},
+    {"HistoryLine", "event by holder at_ms cause correction"},
     {"HistoryLine", "envelope_id", "It only locates the event."},
     {"HistoryLine", "on_behalf_of", "A concern names the office that vouches for the event."},
     {"LotRecord", "lot origin origins unknown_origin weight_centicarats drawn_centicarats"},
@@ -79,26 +96,37 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"MeasureRecord", "id target kind imposed_by from_ms to_ms zones"},
     {"MeasureRecord", "approvers", "A monitored export waits in a state of its own."},
     {"MeasureRecord", "decision until_ms", "A measure is in force until it is lifted."},
-    {"BanRecord", "importer origin instrument from_ms to_ms hs_codes covers_exports"},
-    {"BanRecord", "covers_unknown", "UnknownOriginBans has the same fact."},
+    {"BanRecord", "importer origin instrument from_ms to_ms hs_codes covers_exports covers_unknown"},
     {"UnknownOriginBans", "origins"},
     {"ClosedAreasRecord", "closures"},
     {"ClosedAreasRecord", "participant salt", "The record's key names the participant."},
     {"AreaClosure", "zone cause from_ms to_ms"},
     {"AreaClosure", "opened_because", "It exists only after the closure has ended."},
-    {"LicenceRecord", "id participant area revoked_ms cause"},
-    {"LicenceRecord", "kind holder until_day salt", "The rules check a licence when a note cites it."},
+    {"LicenceRecord", "id participant area revoked_ms cause cancelled last_correction"},
+    {"LicenceRecord", "kind holder until_day granted_ms salt", "The rules check a licence when a note cites it."},
     {"LicenceRecord", "inspections", "An inspection that has consequences revokes the licence."},
+    {"LicenceRecord", "corrections proposals", "Only the latest applied correction is a concern."},
+    {"TradeNoteRecord", "id last_correction"},
+    {"TradeNoteRecord", "corrections proposals first_weight_centicarats",
+     "Only the latest applied correction is a concern."},
+    {"TradeNoteRecord", "cancelled", "No goods can draw on a cancelled note."},
+    {"TradeNoteRecord",
+     "participant kind licence weight_centicarats drawn_centicarats mined_day sources warranty_digest noted_ms holder "
+     "signed_ms salt",
+     "The rules check a note when it is entered or drawn on."},
+    {"RecordingsRecord", "proposals", "A pending recording has no certificate yet."},
     {"RecordingsRecord", "entries salt", "The rules derive each certificate's presented_twice from it."},
     {"NotesRecord", "number notes salt", "Any observer may add a note, and nothing can be derived from prose."},
-    {"TechnicalRecord", "technical number issued_by cause closed salt", "The certificate's state has the same facts."},
+    {"TechnicalRecord", "technical number issued_by cause closed cancelled salt",
+     "The certificate's state has the same facts."},
 };
 
 const std::vector<const Descriptor*> kAssessedRecords = {
-    v1::CertificateRecord::descriptor(), v1::LotRecord::descriptor(),     v1::IncidentRecord::descriptor(),
-    v1::MeasureIndex::descriptor(),      v1::MeasureRecord::descriptor(), v1::BanRecord::descriptor(),
-    v1::UnknownOriginBans::descriptor(), v1::LicenceRecord::descriptor(), v1::ClosedAreasRecord::descriptor(),
-    v1::RecordingsRecord::descriptor(),  v1::NotesRecord::descriptor(),   v1::TechnicalRecord::descriptor()};
+    v1::CertificateRecord::descriptor(), v1::LotRecord::descriptor(),          v1::IncidentRecord::descriptor(),
+    v1::MeasureIndex::descriptor(),      v1::MeasureRecord::descriptor(),      v1::BanRecord::descriptor(),
+    v1::UnknownOriginBans::descriptor(), v1::LicenceRecord::descriptor(),      v1::ClosedAreasRecord::descriptor(),
+    v1::RecordingsRecord::descriptor(),  v1::NotesRecord::descriptor(),        v1::TechnicalRecord::descriptor(),
+    v1::CorrectionRecord::descriptor(),  v1::AddedOriginsRecord::descriptor(), v1::TradeNoteRecord::descriptor()};
 
 /// Maps names such as "Dispute.cause" to whether the assessment reads the field.
 using FieldUses = std::map<std::string, bool>;
@@ -201,6 +229,20 @@ TEST(ConcernFields, TheAssessmentReadsNoFieldThatIsDeclaredAsUnread) {
               all);
     EXPECT_NE(concerns_without(world, [](const std::string& name) { return name == "IncidentEntry.goods"; }), all);
   }
+}
+
+TEST(ConcernFields, TheAssessmentReadsNoFieldOfACorrectionThatIsDeclaredAsUnread) {
+  const FieldUses uses = declared_uses();
+  test::World world = test::new_world(5);
+  const std::string number = test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  test::accept(world, test::office_key("BW"), test::amend_certificate(world, number, {{"parcels", 7}}));
+  test::accept(world, test::office_key("EC"), test::arrive(number), test::hold(number));
+  test::accept(world, test::office_key("EC"), test::undo_step(world, number, "hold"));
+  test::accept(world, test::office_key("BW"), test::amend_certificate(world, number, {{"parcels", 8}}));
+  const auto all = concerns_without(world, [](const std::string&) { return false; });
+  EXPECT_EQ(all.size(), 3U);
+  EXPECT_EQ(concerns_without(world, [&](const std::string& name) { return uses.contains(name) && !uses.at(name); }),
+            all);
 }
 
 }  // namespace
