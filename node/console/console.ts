@@ -96,7 +96,7 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   audit: {show: showAudit, title: 'nav_audit'},
   verify: {show: showVerify, under: 'audit'},
   certificate: {show: showCertificate, under: 'certificates', live: true},
-  correct: {show: showCorrect, title: 'correct_title', under: 'certificates', needsKey: true},
+  correct: {show: showCorrect, title: 'correct_title', under: 'certificates'},
   participant: {show: showParticipant, under: 'participants'},
   paper: {show: showPaper},
   receipt: {show: showReceipt, title: 'receipt_verify', under: ''},

@@ -177,7 +177,7 @@ test('a register neither repeats a voided record nor confirms a record that it c
   await open('import');
   await browser.chooseFile('#register', file);
   await browser.see('A certificate with the same details (NA-0000003-IN) was recorded earlier and then voided.');
-  await browser.see('This row differs from what was recorded for certificate NA-0000004-IN.');
+  await browser.see('This row differs from certificate NA-0000004-IN.');
   await browser.see('Country of origin: the file has “Namibia”, but the ledger has “Angola”.');
   assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
 
@@ -370,6 +370,15 @@ test('an exporter that has connected contests a record, and later attests it', a
   await preview();
   await sign();
   await browser.see('The exporting country has confirmed this certificate.');
+});
+
+test('carats that a correction adds after the exporter has connected cannot be re-exported', async () => {
+  office.send('IN', {action: 'correct.certificate', number: ours, carats: '400.00', cause: 'misread'});
+  await signIn('IN');
+  await open('stock');
+  await browser.see('100.00 ct cannot be re-exported until the exporting country confirms');
+  await open(`new?source=${ours}`);
+  await browser.see('225.00 ct in stock');
 });
 
 test('the console and the command line give every row of a register the same verdict', async () => {

@@ -43,7 +43,7 @@ function withCorrectionLabel({next, actions}: Actions, certificate: Row): Action
 }
 
 /// Calls `done` once an event is on the ledger.
-export async function certificateActions(
+export function certificateActions(
     ledger: Ledger, contents: Contents, hasProof: boolean, done: () => void): Promise<Child> {
   const {certificate} = contents;
   const {number} = certificate;
@@ -52,16 +52,16 @@ export async function certificateActions(
   const download = () => void saveProof(ledger, certificate);
   const canRecordAgain = actions.actions.some(({event}) => event === 'cert.void_record');
   const again = () => void recordAgain(ledger, contents);
-  const buttons = await actionButtons(ledger, withCorrectionLabel(actions, certificate), done, {
+  return actionButtons(ledger, withCorrectionLabel(actions, certificate), done, {
     addresses: {
       'receipt.acknowledge': `/my/${number}${certificate['acknowledgement_at'] ? '?form=correct' : ''}`,
       'receipt.dispute': `/my/${number}?form=dispute`
     },
+    beside: correctionLink(`certificate/${number}`, actions),
     others: [
       canRecordAgain ? h('button', {type: 'button', click: again}, translate('do_record_again')) : null,
       ...printLinks(certificate), ...issuingLinks(ledger, certificate),
       hasProof ? h('button', {type: 'button', click: download}, translate('download_proof')) : null
     ]
   });
-  return [correctionLink(`certificate/${number}`, actions), buttons];
 }

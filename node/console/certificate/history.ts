@@ -57,10 +57,14 @@ export function historyCard(contents: Contents): HTMLElement {
   const {steps, duplicateReports, duplicateAnswers, actions: {corrections}} = contents;
   const applied = [...corrections?.applied ?? []].reverse();
   const isListed = ({correction, event}: Row) => applied.some(({id, action}) => id === correction && action === event);
+  // Entries can have the same time, so the steps that follow the latest correction must stay behind it.
+  const afterLatest = steps.map(isListed).lastIndexOf(true) + 1;
+  const entriesOf = (some: Row[]) =>
+      some.filter((step) => !isListed(step)).map((step) => ({step, label: historyLabel(String(step['event']))}));
   // The reports of a duplicate and their answers are in the number's incident record, and not in the certificate's.
   const all: Entry[] = [
-    ...steps.filter((step) => !isListed(step)).map((step) => ({step, label: historyLabel(String(step['event']))})),
-    ...applied.flatMap((one) => correctionEntries(contents, one)),
+    ...entriesOf(steps.slice(0, afterLatest)), ...applied.flatMap((one) => correctionEntries(contents, one)),
+    ...entriesOf(steps.slice(afterLatest)),
     ...duplicateReports.map(
         ({reporter, goods, at}) => ({step: {by: reporter, cause: goods, at}, label: translate('history_duplicate')})),
     ...duplicateAnswers.map(

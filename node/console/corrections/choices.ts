@@ -85,9 +85,11 @@ function obstacles(subject: Subject, title: string, all: Blocked[], contacts?: R
   if (all.length === 0) return null;
   const item = (one: Blocked) =>
       h('li', {}, one.undoes ? translate('correct_undo_step', {step: stepName(one.undoes)}) : offerTitle(subject, one));
-  const group = (text: string) =>
-      [h('p', {class: 'remark'}, text),
-       h('ul', {class: 'bullets'}, all.filter((one) => obstacleText(subject, one) === text).map(item))];
+  const group = (text: string) => {
+    const same = all.filter((one) => obstacleText(subject, one) === text);
+    const list = h('ul', {class: 'bullets'}, same.map(item));
+    return same[0]?.refusal ? [list, h('small', {class: 'remark'}, text)] : [h('p', {}, text), list];
+  };
   const parties = all.filter((one) => one === all.find(({participant}) => participant === one.participant));
   return h(
       'section', {class: 'obstacles'}, h('h2', {}, title),

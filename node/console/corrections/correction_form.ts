@@ -24,6 +24,7 @@ import {moment, translate} from '../words/words';
 
 import {offerText, offerTitle} from './choices';
 import {FormParts, shownValues} from './form_parts';
+import {offerWithPrices} from './local_prices';
 import {isSame, withEdits} from './merge';
 import {besideSummary, loadSubject, Subject, summaryCard} from './subject';
 
@@ -94,7 +95,7 @@ class CorrectionForm {
         ({kind, step}) => kind === this.offer.kind && isSame(step, this.offer.step));
     if (!offer) return this.report(1, translate('correct_not_offered'));
     const input = this.input();
-    this.offer = offer;
+    this.offer = await offerWithPrices(ledger, offer);
     this.opened = this.draw({}).typed();
     this.restore(input);
   }

@@ -1,6 +1,7 @@
 // The page of one correction, on which the parties sign, refuse or withdraw it.
 import {choicePage, Correction, recordPage} from '../api/corrections';
 import {Ledger} from '../api/ledger';
+import {showSignInForm} from '../enrolment/sign_in_form';
 import {changesCard, loadNames, Names} from '../records/correction_changes';
 import {correctionAlert, correctionTag, signerText} from '../records/correction_status';
 import {Action, actionButtons} from '../signing/actions';
@@ -22,16 +23,17 @@ function signaturesCard({signatures}: Correction, names: Names): HTMLElement {
   return card(translate('record_signatures'), h('ol', {class: 'pad log'}, signatures.map(entry)));
 }
 
-function decisionButtons(ledger: Ledger, correction: Correction): Child {
+function decisionButtons(ledger: Ledger, page: HTMLElement, correction: Correction): Child {
   const {id, envelope_id: envelope = '', participant, missing} = correction;
   const signature = {id, envelope_id: envelope};
   const button = (text: TextKey, start: () => Promise<void>, style?: string) =>
       h('button', {type: 'button', class: style, click: () => void start()}, translate(text));
+  if (!ledger.key) return button('sign_in', () => showSignInForm(ledger, page, redraw), 'primary');
   const sign = () => reviewEvent(ledger, {action: 'correct.sign', ...signature}, {done: redraw});
-  const rejection = participant === ledger.key?.party ? 'correct_withdraw' : 'correct_refuse';
+  const rejection = participant === ledger.key.party ? 'correct_withdraw' : 'correct_refuse';
   const reject = () => startEvent(
       ledger, openStep(), 'correct.reject', {values: {id}, hidden: ['id'], label: translate(rejection)}, redraw);
-  const mayMove = missing.some(({party}) => !party) && ['root', 'delegate'].includes(ledger.key?.kind ?? '');
+  const mayMove = missing.some(({party}) => !party) && ['root', 'delegate'].includes(ledger.key.kind);
   return [
     correction.can_sign ? button('correct_review', sign, 'primary') : null,
     correction.can_reject ? button(rejection, reject) : null,
@@ -63,7 +65,7 @@ export async function showCorrection(
       pageHead(translate('correct_one', {id}), {
         lead: actionLabel(action),
         status: correctionTag(correction),
-        actions: state === 'pending' ? [decisionButtons(ledger, correction), decided] : ended
+        actions: state === 'pending' ? [decisionButtons(ledger, page, correction), decided] : ended
       }),
       correctionAlert(correction, names),
       h('div', {class: 'cols side'},

@@ -59,14 +59,16 @@ function proposals({ledger, signer, done}: Context, kind: string, id: string): C
   return signer.proposable().filter(({on}) => on === `${kind}/{id}`).map(item);
 }
 
-async function actionsOf(context: Context, kind: string, id: string, {next, actions}: Actions): Promise<Child> {
+async function actionsOf(context: Context, kind: string, id: string, possible: Actions): Promise<Child> {
   const {ledger, done} = context;
   if (!ledger.key) return null;
+  const {next, actions} = possible;
   const rank = ({event, decided}: {event: string, decided: boolean}) => decided ? -1 : likelyNextEvents.indexOf(event);
   const likely = likelyNextEvents.map((event) => ({event, participant: '', duty: ''}));
   const sorted = [...actions].sort((one, other) => rank(one) - rank(other));
   return actionButtons(
-      ledger, {next: [...next, ...likely], actions: sorted}, done, {others: proposals(context, kind, id)});
+      ledger, {next: [...next, ...likely], actions: sorted}, done,
+      {beside: correctionLink(`${kind}/${id}`, possible), others: proposals(context, kind, id)});
 }
 
 /// Renders an open motion's number of supporters, and the exact event that the motion authorises.
@@ -194,7 +196,7 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   const state = stateOf(ledger, kind, record);
   const possible: Actions = ledger.key || record['proposals'] ? await actionsOn(ledger, key) : {next: [], actions: []};
   const {corrections} = possible;
-  const [names, buttons, ofTotal, sections, ofMotion] = await Promise.all([
+  const [names, actions, ofTotal, sections, ofMotion] = await Promise.all([
     corrections && loadNames(ledger), actionsOf(context, kind, id, possible),
     kind === 'proven-total' ? uncheckedNotice(ledger, record) : null,
     kind === 'annual-report' ? sectionsCard(ledger, key, record) : null,
@@ -204,7 +206,6 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
     }) :
                         null
   ]);
-  const actions = buttons && [correctionLink(key, possible), buttons];
   const head = {lead: leadOf(context, kind, record), status: state && statusTag(state), actions};
   replace(
       page, backTo(context, kind, record), pageHead(titleOf(context, kind, id, record), head),

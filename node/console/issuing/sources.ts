@@ -54,9 +54,13 @@ export class Sources {
     for (const entry of entriesOf(values['sources'])) this.addLine(entry);
     this.picker = stockPicker(context, () => this.numbers(), (lot) => this.addLot(lot));
     const addTyped = () => this.addLine({}).controls.number.focus();
+    // Most corrections keep their sources.
+    const picker = held.size > 0 ?
+        h('details', {class: 'stack'}, h('summary', {}, translate('correct_other_lot')), this.picker.element) :
+        this.picker.element;
     this.element =
         h('fieldset', {class: 'field stack', name: 'sources'}, h('legend', {}, translate('sources_title')),
-          h('small', {}, translate('sources_hint')), h('p', {class: 'error'}), this.picker.element, this.lines.element,
+          h('small', {}, translate('sources_hint')), h('p', {class: 'error'}), picker, this.lines.element,
           this.loadProblem,
           h('div', {class: 'row'},
             h('button', {type: 'button', class: 'link', id: 'add-source', click: addTyped},

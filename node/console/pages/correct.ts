@@ -4,10 +4,13 @@ import {Ledger, Refusal} from '../api/ledger';
 import {showChoices} from '../corrections/choices';
 import {showCorrectionForm} from '../corrections/correction_form';
 import {showCorrection} from '../corrections/correction_page';
+import {correctionWithPrices, offerWithPrices} from '../corrections/local_prices';
 import {loadSubject} from '../corrections/subject';
+import {showSignInForm} from '../enrolment/sign_in_form';
 import {actionsOn} from '../signing/actions';
 import {h, link, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
+import {redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
@@ -18,14 +21,16 @@ function unlessAbsent(error: unknown): undefined {
 
 export async function showCorrect(ledger: Ledger, page: HTMLElement): Promise<void> {
   const {id, record, kind} = Object.fromEntries(new URLSearchParams(location.search));
+  if (!ledger.key && (!id || ledger.status.log_readers === 'members')) return showSignInForm(ledger, page, redraw);
   const proposed = id ? await actionsOn(ledger, `correction/${id}`).catch(unlessAbsent) : undefined;
-  if (proposed?.correction) return showCorrection(ledger, page, proposed.correction, proposed.actions);
+  if (proposed?.correction)
+    return showCorrection(ledger, page, await correctionWithPrices(ledger, proposed.correction), proposed.actions);
   const subject = record ? await loadSubject(ledger, record).catch(unlessAbsent) : undefined;
   if (!subject) {
     const absence = emptyState(translate('correct_not_found'), link('/certificates', translate('nav_certificates')));
     return replace(page, pageHead(translate('correct_title')), h('div', {class: 'card'}, absence));
   }
   const offer = subject.corrections.offers.find((one) => one.kind === kind);
-  if (offer) return showCorrectionForm(subject, offer, page);
+  if (offer) return showCorrectionForm(subject, await offerWithPrices(ledger, offer), page);
   await showChoices(subject, page, kind ? alertBox('attention', translate('correct_not_offered')) : null);
 }

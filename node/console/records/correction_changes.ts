@@ -2,7 +2,8 @@
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {Change, Correction} from '../api/corrections';
 import {Ledger} from '../api/ledger';
-import {localizedNames} from '../api/participant_names';
+import {optional} from '../api/optional_data';
+import {localizedNames, namesByCode} from '../api/participant_names';
 import {hundredths} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {card} from '../ui/layout';
@@ -20,9 +21,11 @@ export interface Names {
 
 /// Also loads the foreign parties of the certificates `numbers`. Throws Refusal.
 export async function loadNames(ledger: Ledger, ...numbers: string[]): Promise<Names> {
-  const [participants, companies] =
-      await Promise.all([localizedNames(ledger), loadCompanyNames(ledger, numbers.map((number) => ({number})))]);
-  return {participants, companies};
+  const [countries, observers, companies] = await Promise.all([
+    localizedNames(ledger), optional(ledger.query('observers'), []),
+    loadCompanyNames(ledger, numbers.map((number) => ({number})))
+  ]);
+  return {participants: new Map([...namesByCode(observers), ...countries]), companies};
 }
 
 /// Returns the name of a kind of step, such as "Shipment".

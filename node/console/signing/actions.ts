@@ -47,6 +47,7 @@ export function correctionLink(record: string, {corrections}: Actions): Child {
 /// Further links and buttons for a record's menu, and replacements for its generated forms.
 export interface ActionOptions {
   others?: Child[];
+  beside?: Child;                      ///< a button to show between the next step and the menu
   addresses?: Record<string, string>;  ///< by event, the page that has a hand-designed form for it
 }
 
@@ -54,7 +55,7 @@ export interface ActionOptions {
 /// step. Calls `done` once an event is on the ledger.
 export async function actionButtons(
     ledger: Ledger, {next, actions}: Actions, done: () => void,
-    {others = [], addresses = {}}: ActionOptions = {}): Promise<Child> {
+    {others = [], beside, addresses = {}}: ActionOptions = {}): Promise<Child> {
   const events = actions.length === 0 ? [] : (await ledger.schema()).events;
   // A seizure can be lifted, but the menu must not show it among routine steps.
   const isDestructive = (event: string) =>
@@ -77,7 +78,7 @@ export async function actionButtons(
   const inMenu = (destructive: boolean) =>
       rest.filter(({event}) => isDestructive(event) === destructive).map((action) => control(action));
   return [
-    primary ? control(primary, 'btn primary') : null, alsoNext.map((action) => control(action, 'btn')),
+    primary ? control(primary, 'btn primary') : null, alsoNext.map((action) => control(action, 'btn')), beside,
     menu(
         translate(primary ? 'more_actions' : 'actions'), [...inMenu(false), ...others],
         {heading: translate('destructive_actions'), items: inMenu(true)})

@@ -69,8 +69,8 @@ export async function audienceCard(
   const recipients = isOfCertificate(correction.record) ? await recipientsOf(ledger, correction, names) : [];
   const untold = () => h('span', {class: 'warn'}, icon('warn'), ' ', translate('told_by_you'));
   const columns = [
-    {label: translate('told_who'), cell: ({who}: Recipient) => who},
-    {label: translate('told_how'), cell: ({how}: Recipient) => how ?? untold()}
+    {label: translate('told_who'), cell: ({who}: Recipient) => who, isUnlabelled: true},
+    {label: translate('told_how'), cell: ({how}: Recipient) => how ?? untold(), isUnlabelled: true}
   ];
   return recipients.length > 0 ? card(title, dataTable(columns, recipients)) : null;
 }

@@ -1,11 +1,11 @@
 // Assembles all English texts of the web console from the files in en/.
+import checkTexts from './checks/en.json';
 import concernKindTexts from './concerns/en.json';
 import {actionTexts} from './en/actions';
 import {anomalyTexts} from './en/anomalies';
 import {auditTexts} from './en/audit';
 import {batchTexts} from './en/batches';
 import {certificateTexts} from './en/certificate';
-import {checkTexts} from './en/checks';
 import {concernTexts} from './en/concerns';
 import {confidentialityTexts} from './en/confidentiality';
 import {contactsTexts} from './en/contacts';

@@ -45,6 +45,7 @@ test('an importer without a node signs and corrects through the local console', 
   assert.match(await local.review({parcels: '1'}), /Number of parcels received\s+2\s+1/);
   await local.sign();
   await local.openForm(number, 'receipt');
+  assert.deepEqual(await local.valuesOf('value_cents'), ['9123.00']);
   await local.review({value_cents: '9200'});
   assert.match(await local.sign(), /US\$9,123\.00\s+US\$9,200\.00/);
 });

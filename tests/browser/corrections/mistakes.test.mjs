@@ -5,7 +5,7 @@ import {after, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
 import {startNetwork} from '../support/network.mjs';
-import {issue, kimberlite, rowsAt, send} from '../support/office.mjs';
+import {issue, keyFile, kimberlite, rowsAt, send} from '../support/office.mjs';
 
 import {goods, Officer, value, weight} from './officer.mjs';
 
@@ -178,8 +178,12 @@ test('a proposer withdraws a correction, and an expert signs another', async () 
   await officer.review();
   await officer.sign('Withdrawn');
   raise('61.00');
-  await officer.signIn('WDC', 'observer');
-  await officer.countersign(`${number}-C2`);
+  await browser.signOut();
+  assert.match(await officer.open(`correct?id=${number}-C2`), /Expert \(World Diamond Council\)/);
+  await browser.press('Sign in');
+  await browser.chooseFile('#key-file', keyFile('WDC', 'observer'));
+  await browser.press('Review and sign');
+  await officer.sign();
   assert.equal((await certificate(number)).weight_centicarats, 6100);
 });
 
