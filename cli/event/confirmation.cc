@@ -15,6 +15,7 @@
 #include "node/guidance/empty_field.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
+#include "proto/rules_features.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
@@ -74,7 +75,7 @@ std::string effect_for_signer(const std::string& party, const v1::Event& event, 
       {"cert.record", "Compare each field with the printed certificate. Only {party} will vouch for this record."},
       {"cert.amend_record",
        "The amendment undoes a confirmed receipt and the exporter's attestation, so both must be given again."},
-      {"cert.void_record", "Voiding also undoes a confirmed receipt. You can record the certificate again afterwards."},
+      {"cert.void_record", "Voiding also undoes a confirmed receipt."},
       {"cert.attest",
        "Compare the record with your own files. {party} will vouch for it as if it had been issued here."},
       {"cert.contest", "The importer cannot re-export the remaining goods until {party} attests the certificate."},
@@ -85,6 +86,14 @@ std::string effect_for_signer(const std::string& party, const v1::Event& event, 
   const auto effect =
       std::ranges::find(kEffects, event_name(event), &std::pair<std::string_view, std::string_view>::first);
   return effect == std::end(kEffects) ? "" : absl::StrReplaceAll(std::string(effect->second), {{"{party}", party}});
+}
+
+std::string finality_for_signer(const v1::Event& event, std::uint32_t rules_version) {
+  if (has_feature(rules_version, RulesFeature::kCorrections)) return "";
+  if (event.has_certificate_ship())
+    return "After shipment, this network cannot change the destination or the traders.\n";
+  if (!event.has_receipt_confirm() && event_name(event) != "receipt.record") return "";
+  return "This network can withdraw a receipt only for a short time, and only until its goods are re-exported.\n";
 }
 
 void print_advice(const Context& context, const guidance::Advice& advice) {

@@ -1,6 +1,7 @@
 // Shows an event to the signer before it is sent, and prompts for confirmation. Scripts are never prompted.
 #pragma once
 
+#include <cstdint>
 #include <set>
 #include <string>
 #include <vector>
@@ -42,6 +43,9 @@ bool prompt_yes_no(const Context& context, const std::string& prompt);
 /// Asks on the terminal whether to send. The question mentions it if `advice` has a stop that the event would override.
 /// Returns true only for an explicit yes.
 bool confirm_sending(const Context& context, const guidance::Advice& advice = {});
+
+/// Returns a line about what the rules version cannot take back after a routine event, or "".
+std::string finality_for_signer(const v1::Event& event, std::uint32_t rules_version);
 
 }  // namespace cli
 }  // namespace kimberlite

@@ -7,6 +7,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/parameters.h"
 #include "node/guidance/rules_view.h"
+#include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/transaction.h"
@@ -46,7 +47,11 @@ std::optional<Companies> companies_in(const StateReader& state, const v1::Event&
       return companies_of_export(*lost, signer);
   if (v1::CertificateRecordPrinted record; event.other().UnpackTo(&record)) return companies_of_record(record, signer);
   if (v1::CertificateAmendRecord amended; event.other().UnpackTo(&amended)) return companies_of_record(amended, signer);
-  return std::nullopt;
+  const auto draft = amendment_draft(state, event);
+  if (!draft || (!draft->changes_consignee() && draft->after.exporter_trader() == draft->before.exporter_trader()))
+    return std::nullopt;
+  return draft->before.importer() == signer.party ? companies_of_record(draft->after, signer)
+                                                  : companies_of_export(draft->after, signer);
 }
 
 void warn_of_unenrolled_importer(const StateReader& state, const std::string& importer, TimeMs now,

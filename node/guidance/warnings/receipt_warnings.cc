@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <ranges>
 #include <string>
 #include <string_view>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/parameters.h"
+#include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/decimal.h"
@@ -153,6 +156,36 @@ void check_supplement(const StateReader& state, TimeMs now, const v1::Certificat
   compare_parcels(certificate, total, warnings);
 }
 
+/// Compares the receipt with the amended declaration, unless the amendment changes both.
+void check_amended_declaration(const StateReader& state, TimeMs now, const v1::Event& event,
+                               std::vector<EventWarning>& warnings) {
+  v1::CorrectCertificate details;
+  if (!event.other().UnpackTo(&details) || details.with_receipt()) return;
+  const auto draft = amendment_draft(state, event);
+  if (!draft || draft->after.received_ms() == 0) return;
+  const v1::CertificateRecord& after = draft->after;
+  const Received received{after.received_centicarats(), after.received_value_cents(), after.received_parcels()};
+  if (draft->changes_amounts()) {
+    compare_weight(state, now, after, received, warnings);
+    compare_value(after, received, warnings);
+  }
+  if (after.parcels() != draft->before.parcels()) compare_parcels(after, received, warnings);
+}
+
+/// The rules versions without corrections keep no figures of a withdrawn receipt, so an import cannot recognize its
+/// row.
+void warn_of_withdrawal(const v1::CertificateRecord& certificate, std::vector<EventWarning>& warnings) {
+  if (certificate.received_ms() != 0) return;
+  for (const v1::HistoryLine& line : std::views::reverse(certificate.history())) {
+    if (line.event() != "receipt.withdraw" || !line.correction().empty()) continue;
+    warnings.push_back({"receipt_withdrawn",
+                        {{"cause", line.cause()}},
+                        concat({"An earlier receipt was withdrawn (", line.cause(),
+                                "). Check that this one does not repeat the mistake."})});
+    return;
+  }
+}
+
 }  // namespace
 
 void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event& event,
@@ -172,6 +205,7 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
   }
   if (event.has_receipt_confirm())
     if (const auto certificate = certificate_of(event.receipt_confirm())) {
+      warn_of_withdrawal(*certificate, warnings);
       compare_exporter(*certificate, event.receipt_confirm(), warnings);
       compare_with_report(state, *certificate, event.receipt_confirm(), warnings);
       compare_confirmation(state, now, *certificate, event.receipt_confirm(), warnings);
@@ -180,8 +214,14 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
     if (const auto certificate = certificate_of(event.receipt_supplement()))
       check_supplement(state, now, *certificate, event.receipt_supplement(), warnings);
   if (v1::ReceiptRecordPrinted receipt; event.other().UnpackTo(&receipt))
+    if (const auto certificate = certificate_of(receipt)) {
+      warn_of_withdrawal(*certificate, warnings);
+      compare_confirmation(state, now, *certificate, receipt, warnings);
+    }
+  if (v1::CorrectReceipt receipt; event.other().UnpackTo(&receipt))
     if (const auto certificate = certificate_of(receipt))
       compare_confirmation(state, now, *certificate, receipt, warnings);
+  check_amended_declaration(state, now, event, warnings);
 }
 
 }  // namespace kimberlite::guidance

@@ -14,7 +14,9 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/guidance/source_origins.h"
+#include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/origin_set.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
@@ -99,12 +101,14 @@ void add_territory_warnings(const StateReader& state, const v1::Event& event, co
   Territories found;
   collect_territories(*content->message, found);
 
-  // These origins need no second look: the exporter's own, a new participant's, and those that the sources impose.
+  // These origins need no second look: the exporter's own, a new participant's, those that the sources impose, and
+  // those that an amendment keeps.
   const v1::ParticipantAdmit& admission = stated.participant_admit();
   std::set<std::string> expected{party, admission.code()};
   expected.insert(admission.territories().begin(), admission.territories().end());
   if (v1::CertificateRecordPrinted record; stated.other().UnpackTo(&record)) expected.insert(record.exporter());
   if (auto inherited = origins_of_sources(state, stated.certificate_issue())) expected.merge(inherited->known);
+  if (const auto draft = amendment_draft(state, stated)) expected.merge(ledger::origins_of(draft->before).known);
   for (const std::string& code : expected) found.mined.erase(code);
   if (found.origins.contains("EC") && !expected.contains("EC")) {
     found.mined.erase("EC");

@@ -2,6 +2,7 @@
 
 #include <absl/strings/str_join.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <utility>
@@ -13,14 +14,17 @@
 #include "node/guidance/rules_view.h"
 #include "node/guidance/source_origins.h"
 #include "node/guidance/verdicts/certificate_ids.h"
+#include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/certificate/duplicates.h"
+#include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/lookups/origin_set.h"
-#include "node/ledger/lookups/recordings.h"
 #include "node/ledger/recording/events.h"
+#include "node/ledger/recording/printed_certificates.h"
 #include "node/ledger/values/totals.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
 #include "proto/messages/event.h"
 #include "proto/messages/forms.h"
 
@@ -54,6 +58,22 @@ void warn_of_hold(const ledger::Context& context, const v1::CertificateRecord& r
   warnings.push_back({"held", {{"cause", cause}}, concat({"The goods will be put on hold, because ", cause, "."})});
 }
 
+/// `accepted` are the origins that need no warning even if no source has them.
+void warn_of_further_origins(const StateReader& state, const v1::CertificateRecord& certificate,
+                             ledger::OriginSet accepted, std::vector<EventWarning>& warnings) {
+  v1::CertificateIssue issue;
+  *issue.mutable_sources() = certificate.sources();
+  const auto inherited = origins_of_sources(state, issue);
+  if (!inherited) return;
+  accepted.add(*inherited);
+  const ledger::OriginSet further = ledger::listed_origins(certificate).without(accepted);
+  if (further.empty()) return;
+  warnings.push_back({"further_origins",
+                      {{"origins", further.to_string()}},
+                      concat({"You declare origins that none of the sources has: ", further.to_string(),
+                              ". Check the origins and the sources, because every later re-export keeps them."})});
+}
+
 void warn_before_issue(const StateReader& state, const ledger::Context& context, const v1::CertificateIssue& issue,
                        std::vector<EventWarning>& warnings) {
   v1::CertificateRecord certificate;
@@ -61,6 +81,11 @@ void warn_before_issue(const StateReader& state, const ledger::Context& context,
   certificate.set_origin(issue.origin());
   if (context.has(RulesFeature::kOriginSets) && issue.origin().empty())
     ledger::set_origins(certificate, origins_of_sources(state, issue).value_or(ledger::listed_origins(issue)));
+  if (context.has(RulesFeature::kFurtherOrigins) && !ledger::listed_origins(issue).empty()) {
+    ledger::set_origins(certificate, ledger::listed_origins(issue));
+    *certificate.mutable_sources() = issue.sources();
+    warn_of_further_origins(state, certificate, {}, warnings);
+  }
   warn_of_unknown_origin(certificate, warnings);
   // Only an exporter that connected later can find one of its numbers recorded.
   const auto exporter = context.transaction.find<v1::ParticipantRecord>(certificate.exporter());
@@ -74,12 +99,12 @@ void warn_before_issue(const StateReader& state, const ledger::Context& context,
 void warn_before_record(ledger::Context& context, const v1::CertificateRecordPrinted& event,
                         std::vector<EventWarning>& warnings) {
   const auto others = ledger::certificates_in_use(context, event.number());
-  if (!ledger::apply(context, event)) return;
-  const v1::RecordingsRecord recordings = ledger::recordings_of(context.transaction, event.number());
-  const auto record = context.transaction.find<v1::CertificateRecord>(recordings.entries().rbegin()->id()).value();
+  const auto record = ledger::record_printed(
+      context, event, event.correction_cause().empty() ? ledger::Deadline::kEnforced : ledger::Deadline::kWaived);
+  if (!record) return;
   warn_of_duplicates(others, warnings);
-  warn_of_hold(context, record, warnings);
-  warn_of_unknown_origin(record, warnings);
+  warn_of_hold(context, *record, warnings);
+  warn_of_unknown_origin(*record, warnings);
 }
 
 void warn_of_removed_receipt(const v1::CertificateRecord& record, std::vector<EventWarning>& warnings) {
@@ -92,12 +117,36 @@ void warn_of_removed_receipt(const v1::CertificateRecord& record, std::vector<Ev
                               "receipt needs a later one, and the goods can count in two quarters."})});
 }
 
-void warn_before_amendment(ledger::Context& context, const v1::CertificateAmendRecord& event,
-                           std::vector<EventWarning>& warnings) {
+/// Warns only about what the correction changes, because the certificate's concerns report the rest.
+void warn_before_correction(const StateReader& state, const ledger::Context& context, const AmendmentDraft& draft,
+                            std::vector<EventWarning>& warnings) {
+  const ledger::OriginSet earlier = ledger::origins_of(draft.before);
+  if (!earlier.has_unknown) warn_of_unknown_origin(draft.after, warnings);
+  const bool keeps_sources =
+      std::ranges::equal(draft.before.sources(), draft.after.sources(), {}, &v1::Source::number, &v1::Source::number);
+  warn_of_further_origins(state, draft.after, keeps_sources ? earlier : ledger::OriginSet(), warnings);
+  if (!is_participant_code(draft.after.importer())) return;
+  for (const auto check : {&ledger::require_may_trade, &ledger::require_no_ban}) {
+    const Result<void> allowed = check(context, draft.after);
+    if (allowed || !check(context, draft.before)) continue;
+    std::string cause = allowed.error().message;
+    if (cause.ends_with('.')) cause.pop_back();
+    warnings.push_back({"restricted",
+                        {{"cause", cause}},
+                        concat({"After this correction, a restriction covers the goods: ", cause, "."})});
+  }
+}
+
+void warn_before_amendment(const StateReader& state, const ledger::Context& context,
+                           const v1::CertificateAmendRecord& event, std::vector<EventWarning>& warnings) {
   const auto before = context.transaction.find<v1::CertificateRecord>(event.number());
-  if (!before || !ledger::apply(context, event)) return;
+  if (!before || !ledger::require_recorded(*before) || before->importer() != context.signer.party()) return;
+  AmendmentDraft draft{*before, *before};
+  ledger::copy_printed_fields(event, draft.after);
+  // A receipt that re-exports draw from stays, and its goods cannot be put on hold.
+  if (before->drawn_centicarats() != 0) return warn_before_correction(state, context, draft, warnings);
   warn_of_removed_receipt(*before, warnings);
-  warn_of_hold(context, context.transaction.find<v1::CertificateRecord>(event.number()).value(), warnings);
+  warn_of_hold(context, draft.after, warnings);
 }
 
 /// Only a drafted report holds back a total that could reveal a price, and its dollars always equal a proven total.
@@ -145,6 +194,9 @@ void add_trade_warnings(const StateReader& state, const v1::Event& event, const 
 
   if (v1::StatsTrade report; event.other().UnpackTo(&report)) warn_before_report(state, report, signer.party, warnings);
 
+  if (const auto draft = amendment_draft(state, event))
+    warn_before_correction(state, RulesView(state, signer.ledger_time).context(), *draft, warnings);
+
   v1::CertificateRecordPrinted record;
   v1::CertificateAmendRecord amendment;
   const bool is_record = event.other().UnpackTo(&record);
@@ -163,7 +215,7 @@ void add_trade_warnings(const StateReader& state, const v1::Event& event, const 
   }
   // The handlers assume that the fields have their declared formats.
   if (is_record && check_forms(record)) warn_before_record(context, record, warnings);
-  if (is_amendment && check_forms(amendment)) warn_before_amendment(context, amendment, warnings);
+  if (is_amendment && check_forms(amendment)) warn_before_amendment(state, context, amendment, warnings);
 }
 
 }  // namespace kimberlite::guidance

@@ -6,6 +6,7 @@
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/traders.h"
 #include "node/ledger/transaction.h"
@@ -100,6 +101,13 @@ void add_trader_warnings(const StateReader& state, const v1::Event& event, const
     check.named("importer_trader", party, record.importer_trader());
   if (v1::CertificateAmendRecord amended; event.other().UnpackTo(&amended))
     check.named("importer_trader", party, amended.importer_trader());
+  if (const auto draft = amendment_draft(state, event)) {
+    const v1::CertificateRecord& after = draft->after;
+    if (after.exporter_trader() != draft->before.exporter_trader())
+      check.named("exporter_trader", after.exporter(), after.exporter_trader());
+    if (draft->changes_consignee())
+      check.named("importer_trader", after.importer(), after.importer_trader(), after.importer() != party);
+  }
   if (v1::ConvictionNotice notice; event.other().UnpackTo(&notice)) check.named("trader", party, notice.trader());
   if (event.key_register().kind() == v1::KEY_KIND_TRADER) check.registered(party, event.key_register().holder());
   for (const v1::NamedKey& key : event.participant_admit().traders())

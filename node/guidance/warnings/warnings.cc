@@ -6,8 +6,11 @@
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/encryption.h"
+#include "node/guidance/warnings/amendment_draft.h"
+#include "node/guidance/warnings/finality_warnings.h"
 #include "node/guidance/warnings/membership_warnings.h"
 #include "node/guidance/warnings/party_warnings.h"
+#include "node/guidance/warnings/price_warnings.h"
 #include "node/guidance/warnings/receipt_warnings.h"
 #include "node/guidance/warnings/territory_warnings.h"
 #include "node/guidance/warnings/trade_warnings.h"
@@ -112,13 +115,21 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
   if (v1::CertificateAmendRecord amendment; event.other().UnpackTo(&amendment))
     if (const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(amendment.number()))
       add_unusual(stated_figures(state, amendment), lookup_usual(record->exporter()), warnings);
+  if (const auto draft = amendment_draft(state, event); draft && draft->changes_amounts()) {
+    const v1::CertificateRecord& after = draft->after;
+    add_unusual(
+        {after.weight_centicarats(), after.value_cents() == 0 ? std::nullopt : std::optional(after.value_cents())},
+        lookup_usual(after.printed_number().empty() ? "" : after.exporter()), warnings);
+  }
   add_receipt_warnings(state, signer ? signer->ledger_time : TimeMs{}, event, warnings);
   if (!signer) return warnings;
   add_trade_warnings(state, event, *signer, warnings);
   add_territory_warnings(state, event, signer->party, warnings);
   TraderDirectory unknown;
   add_trader_warnings(state, event, signer->party, traders != nullptr ? *traders : unknown, warnings);
+  add_price_warnings(state, event, *signer, warnings);
   add_party_warnings(state, event, *signer, warnings);
+  add_finality_warnings(state, event, *signer, warnings);
   add_membership_warnings(state, event, *signer, warnings);
   return warnings;
 }

@@ -91,7 +91,7 @@ Result<void> amend_undrawn_record(Context& context, const v1::CertificateAmendRe
   if (before.revision() >= kRevisionsMax)
     return fail(Reason::RECORD_FULL, "number",
                 concat({"a record can have at most ", std::to_string(kRevisionsMax),
-                        " revisions. Void the record, and record the certificate again."}));
+                        " revisions. Replace the record in one transaction (`kimberlite record --replaces`)."}));
   v1::CertificateRecord record = before;
   copy_printed_fields(event, record);
   OriginSet united = origins_of(record);
@@ -99,7 +99,7 @@ Result<void> amend_undrawn_record(Context& context, const v1::CertificateAmendRe
   if (united != origins_of(record))
     return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
                 concat({"an amendment must keep all recorded origins (", origins_of(before).to_string(),
-                        "). To remove one, void the record, and record the certificate again."}));
+                        "). To remove one, replace the record in one transaction (`kimberlite record --replaces`)."}));
   if (record.late_cause().empty() && record.expiry_day() < day_of(TimeMs{record.issued_ms()}))
     record.set_late_cause(event.cause());
   TRY(check_printed_fields(context, record, Deadline::kEnforced));
