@@ -83,7 +83,49 @@ TEST_P(NewestRulesActivation, AnOpenMotionAndReviewAreFinishedAfterwards) {
   type("audit");
 }
 
-INSTANTIATE_TEST_SUITE_P(From, NewestRulesActivation, testing::Values(2U, 3U), testing::PrintToStringParamName());
+TEST_P(NewestRulesActivation, GoodsInTransitArriveAndEarlierMistakesAreCorrected) {
+  ReadyNetwork network({.clock = "replay", .begin = *parse_time("2007-01-01T00:00:00Z"), .rules = GetParam()});
+  const auto type = [&](const std::string& command) { return output_of_command(network, command); };
+  const std::string in_transit = "BW-0000001";
+  const std::string refused = "BW-0000002";
+  const std::string misdirected = "BW-0000003";
+  const std::string mistyped = "BW-0000004";
+  for (const std::string& number : {in_transit, refused, misdirected, mistyped}) {
+    std::vector<std::string> issue = issue_command();
+    issue.at(1) = number;
+    run_cli_checked(network, issue);
+    type("ship " + number);
+  }
+  const auto confirm = [&](const std::string& number) { type("confirm " + number + " --carats 10 --cause inspected"); };
+  const auto reexport = [&](const std::string& number, const std::string& carats) {
+    const std::string command =
+        absl::StrCat("issue ", number, " --importer AE --basis reexport --origin BW --source ", mistyped, ":", carats,
+                     " --carats ", carats, " --usd 9 --parcels 1 --hs 710231:", carats, ":9");
+    return network.run_cli(absl::StrSplit(command, ' '));
+  };
+  EXPECT_TRUE(type("refuse " + refused + " --cause slip").contains("cannot undo this step"));
+  confirm(mistyped);
+  ASSERT_EQ(reexport("IN-0000001", "1").exit_code, 0);
+  const std::string undo = "correct undo " + refused + " --step refusal --cause slip --as IN";
+  EXPECT_TRUE(network.run_cli(absl::StrSplit(undo, ' ')).output.contains("NOT_YET_IN_FORCE"));
+
+  ASSERT_TRUE(wait_rules_known(network, "BW", kNewestRulesVersion, kWaitTimeoutMs));
+  type("rules begin " + std::to_string(kNewestRulesVersion));
+  type("clock advance 2007-01-10T00:00:00Z");
+  type(undo);
+  type("correct certificate " + misdirected + " --importer AE --cause slip");
+  for (const std::string& number : {in_transit, refused, misdirected}) confirm(number);
+  type("correct certificate " + mistyped + " --carats 2 --with-receipt --cause slip");
+  type("correct sign " + mistyped + "-C1 --as IN");
+  EXPECT_TRUE(reexport("IN-0000002", "1.01").output.contains("SOURCE_OVERDRAWN"));
+  EXPECT_EQ(reexport("IN-0000002", "1").exit_code, 0);
+
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
+  EXPECT_TRUE(type("--json show " + misdirected).contains(R"("receiving_body":"AE-AUTHORITY")"));
+  type("audit");
+}
+
+INSTANTIATE_TEST_SUITE_P(From, NewestRulesActivation, testing::Values(2U, 3U, 4U), testing::PrintToStringParamName());
 
 TEST(NewestRules, PeersConnectToAValidatorsNewAddress) {
   ReadyNetwork network({.rules = kNewestRulesVersion});

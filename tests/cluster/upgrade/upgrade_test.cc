@@ -3,6 +3,7 @@
 // version that the release lacks can begin only after the last upgrade. This is a program of its own, because it needs
 // that release's daemon:
 //   KIMBERLITE_PREVIOUS=$(tests/cluster/previous-daemon) build/release/tests/cluster/upgrade_tests
+#include <absl/strings/str_split.h>
 #include <gtest/gtest.h>
 #include <signal.h>
 
@@ -12,6 +13,7 @@
 
 #include "cli/nodes/http_get.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "proto/base/civil_time.h"
 #include "proto/log/checkpoint.h"
 #include "proto/rules_features.h"
 #include "tests/cluster/harness/cluster_test.h"
@@ -28,6 +30,43 @@ std::string peer_faults(DaemonNetwork& network, const std::string& code) {
   if (!metrics) return metrics.error().to_string();
   const std::size_t name = metrics->find("\nkimberlite_peer_faults ");
   return name == std::string::npos ? "" : metrics->substr(name + 1, metrics->find('\n', name + 1) - name - 1);
+}
+
+/// Sends the four events that rules version 5 turns into proposals. Before that version, each takes effect at once.
+void correct_with_one_key(DaemonNetwork& network) {
+  const TimeMs now{test::must(network.client("BW").status())->ledger_time_ms()};
+  const std::string goods = " --carats 10 --usd 100 --parcels 1 --hs 710231:10:100";
+  const std::string record = "record AO-0000001 --as IN --issue-date " + format_date(day_of(now)) + goods;
+  const std::vector<std::string> commands{
+      "issue BW-9000001 --importer IN --basis production --origin BW" + goods,
+      "ship BW-9000001",
+      "hold BW-9000001 --cause heavier",
+      "correct BW-9000001 --carats 10.5 --usd 100 --hs 710231:10.5:100 --cause slip",
+      "confirm BW-9000001 --carats 10.5 --cause inspected",
+      "receipt withdraw BW-9000001 --cause slip",
+      record + " --origin AO,BW",
+      "confirm AO-0000001 --carats 10 --cause inspected",
+      "cert amend-record AO-0000001 --parcels 2 --cause slip",
+      record + " --origin AO --replaces AO-0000001",
+      "cert void-record AO-0000001 --cause slip"};
+  for (const std::string& command : commands) run_cli_checked(network, absl::StrSplit(command, ' '));
+}
+
+TEST(Upgrade, BothBuildsAgreeOnTheCorrectionsOfVersion4) {
+  const char* previous = std::getenv("KIMBERLITE_PREVIOUS");
+  ASSERT_NE(previous, nullptr) << "set KIMBERLITE_PREVIOUS to what tests/cluster/previous-daemon prints";
+  ReadyNetwork network({.rules = 4, .daemon = previous, .unconnected = {"AO"}});
+  // With two nodes of each build, every block needs a vote from both.
+  for (const std::string code : {"AE", "BW"}) {
+    ASSERT_EQ(network.signal(code, SIGTERM), 0) << code;
+    network.upgrade(code);
+    network.start(code);
+    ASSERT_TRUE(network.wait_ready(code, kWaitTimeoutMs)) << code << network.describe();
+  }
+  correct_with_one_key(network);
+  ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
+  for (const auto& code : network.codes()) EXPECT_EQ(peer_faults(network, code), "kimberlite_peer_faults 0") << code;
+  run_cli_checked(network, {"audit"});
 }
 
 TEST(Upgrade, BothBuildsAgreeWhileTheRulesVersionRises) {

@@ -63,7 +63,7 @@ TEST(HonestMistakes, ExtraParcelsAreAccepted) {
 }
 
 TEST(HonestMistakes, ConfirmingOfficeCanWithdrawReceiptWithinOneDay) {
-  World world = world_with_goods();
+  World world = world_with_goods(4);
   expect_refused(world, office_key("EC"), kWithdrawReceipt, Reason::WRONG_STATE);
   accept(world, office_key("EC"), confirm(kCertificate, "EC"));
   expect_refused(world, office_key("EC", "EC-IMPORT"), kWithdrawReceipt, Reason::SIGNER_NOT_AUTHORISED);

@@ -171,9 +171,9 @@ TEST(Scenario, ReviewsAndDecisionsGetTheirVerdicts) {
   for (const auto& [key, value] : runner.world().state().records())
     if (const RecordKind* kind = record_kind_of_key(key)) empty.erase(kind->option->list());
   // The year has no records of these kinds.
-  EXPECT_EQ(empty, (std::set<std::string>{"bans", "candidates", "contacts", "documents", "encrypted-totals", "mergers",
-                                          "notes", "prefix-requests", "proven-totals", "recognitions", "territories",
-                                          "viewing-keys"}));
+  EXPECT_EQ(empty, (std::set<std::string>{"bans", "candidates", "contacts", "corrections", "documents",
+                                          "encrypted-totals", "mergers", "notes", "prefix-requests", "proven-totals",
+                                          "recognitions", "territories", "viewing-keys"}));
 }
 
 // The work count is part of consensus: builds that count differently would disagree on some blocks. The expected total

@@ -16,6 +16,7 @@
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
+#include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::test {
@@ -206,6 +207,8 @@ TEST_P(StateTable, EveryStateHasTheExpectedTransitionOrRefusal) {
     const auto move = row.moves.find(from);
     if (move != row.moves.end()) {
       EXPECT_EQ(outcome.verdict(), "accepted") << (outcome.refusal ? outcome.refusal->message : "");
+      if (rules >= 5 && event.has_certificate_correct())
+        accept(world, office_key(before.importer()), sign_correction(latest_correction(world, number)));
       const v1::CertificateRecord after = world.state().certificate(number);
       EXPECT_EQ(state_name(after.state()), state_name(move->second));
       ASSERT_EQ(after.history_size(), before.history_size() + 1);

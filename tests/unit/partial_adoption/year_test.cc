@@ -12,7 +12,6 @@
 #include <map>
 #include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "node/ledger/lookups/origin_set.h"
@@ -129,12 +128,14 @@ TEST(PartialYear, GivesTheFoundersTheTradeAndOriginsOfTheFullYear) {
 }
 
 TEST(PartialYear, EndsInTheFrozenStatesOfVersion4) {
-  for (const auto& [name, option] :
-       {std::pair{"year of four governments", ""}, std::pair{"year with a fifth government", "--join"}}) {
-    const Scenario year = converted_scenario(absl::StrCat(full_year(4), " | ./for-partial ", option, " /dev/stdin"));
+  for (const bool joins : {false, true}) {
+    const Scenario year =
+        converted_scenario(absl::StrCat(full_year(4), " | ./for-partial", joins ? " --join" : "", " /dev/stdin"));
     ScenarioRunner runner(partial_genesis(year, 4));
     play_year(runner, year);
-    expect_frozen_year(name, runner);
+    // This root was frozen at the time at which write_year_tables() ends.
+    if (joins) accept(runner.world(), clock_signer(), advance_clock(*parse_time("2008-03-31T23:59:59Z")));
+    expect_frozen_year(joins ? "year with a fifth government" : "year of four governments", runner);
   }
 }
 
