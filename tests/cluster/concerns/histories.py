@@ -54,17 +54,18 @@ class Network:
     def play(self, phase):
         events = [event for case in self.cases for event in case.get(phase, [])]
         # An import does not correct an acknowledgement.
-        corrections = [event for event in events if phase != "steps" and event["action"] == "receipt.acknowledge"]
-        for event in corrections:
+        reports = [event for event in events if phase != "steps" and event["action"] == "receipt.acknowledge"]
+        for event in reports:
             self.run("acknowledge", event["number"], "--seals-intact", "--yes")
-        others = [event for event in events if event not in corrections]
-        for are_signatures, group in groupby(others, lambda event: event["action"] == "correct.sign"):
-            if not are_signatures:
+        others = [event for event in events if event not in reports]
+        for are_corrections, group in groupby(others, lambda event: event["action"].startswith("correct.")):
+            if not are_corrections:
                 self.run("import", self.write_events(phase, group), "--despite", "banned")
                 continue
-            # An import signs with the office's key, but a correction can need a second one.
+            # An import reports a pending correction as unfinished, and never signs with a second key.
             for event in group:
-                self.run("correct", "sign", event["id"], "--as", event["actor"], "--yes")
+                fields = {name: value for name, value in event.items() if name != "actor"}
+                self.run("send", json.dumps(fields), "--as", event["actor"])
 
     def cause_concerns(self):
         self.play("steps")
