@@ -6,6 +6,7 @@
 
 #include "cli/event/referenced_records.h"
 #include "cli/nodes/any_node.h"
+#include "kimberlite/v1/corrections.pb.h"
 #include "proto/text/record_json.h"
 
 namespace kimberlite::cli {
@@ -75,6 +76,7 @@ Result<ValueDisplay> ValueDisplay::create(const GlobalOptions& options, const Cl
 
 void ValueDisplay::reveal(google::protobuf::Message& record) {
   if (auto* certificate = dynamic_cast<v1::CertificateRecord*>(&record)) reader_.reveal(*certificate);
+  if (auto* correction = dynamic_cast<v1::CorrectionRecord*>(&record)) reader_.reveal(*correction);
 }
 
 std::string ValueDisplay::name_of(const std::string& code) {

@@ -173,11 +173,6 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
       context.list_records = record_lister(session.config, timeout_ms);
       if (user.is_trader)
         context.may_open = [&](const v1::CertificateRecord& certificate) { return is_named_trader(user, certificate); };
-      // The value of a proposed recording belongs to no certificate yet, so only the correction's id finds its seed.
-      for (const guidance::TypedEvent& one : local.events)
-        if (v1::CorrectSign sign; !user.is_trader && one.event && one.event->other().UnpackTo(&sign))
-          if (const auto correction = ledger::Transaction(state).find<v1::CorrectionRecord>(sign.id()))
-            values.fetch_seeds(*correction);
       return guidance::complete_events(context, local);
     };
     TRY_ASSIGN(auto response, read_both(records, proven, answer));

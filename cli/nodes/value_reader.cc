@@ -240,8 +240,6 @@ void ValueReader::fetch_seeds(const v1::CorrectionRecord& correction) {
     std::erase_if(wanted, [&](const v1::ConfidentialValue* value) { return open_locally(*value).has_value(); });
     seek_as_sides(copy->certificate(), correction.id(), wanted);
   }
-  // The correction of a dry run is not on the ledger, but the values before it are still the certificate's.
-  if (!reads_as_trader(options_)) fetch_seeds(correction.before().certificate());
 }
 
 void ValueReader::prefetch_seeds(const v1::CertificateRecord& certificate) {
@@ -277,6 +275,13 @@ void ValueReader::seek_by_number(const v1::ConfidentialValue& value) {
       access = seek(party, id + digit, {&value});
     if (open_locally(value)) return;
   }
+  if (!needs_id || config_.nodes.empty() || readers().empty()) return;
+  // A recording that waits for a second key has no certificate yet.
+  const auto stored = call_any_node(config_, options_.timeout_s * 1000,
+                                    [&](NodeClient& node) { return node.value("recordings/" + value.number()); });
+  if (v1::RecordingsRecord recordings; stored && *stored && recordings.ParseFromString(**stored))
+    for (const v1::PendingCorrection& pending : recordings.proposals().pending())
+      if (std::ranges::count(readers(), pending.participant()) > 0) seek(pending.participant(), pending.id(), {&value});
 }
 
 void ValueReader::reveal(v1::CertificateRecord& certificate) {
@@ -286,15 +291,23 @@ void ValueReader::reveal(v1::CertificateRecord& certificate) {
 
 void ValueReader::reveal(v1::CorrectionRecord& correction) {
   fetch_seeds(correction);
+  // A dry run's correction is not on the ledger, but its certificate is.
+  fetch_seeds(correction.before().certificate());
   reveal_prices(correction, [this](const v1::ConfidentialValue& value) { return open_locally(value); });
 }
 
 RevealedState ValueReader::revealed(const StateReader& state) {
-  const auto fetch = [this](const auto& record) {
-    fetch_seeds(record);
-    return true;
-  };
-  return {state, [this](const v1::ConfidentialValue& value) { return open_locally(value); }, fetch, fetch};
+  return {state, [this](const v1::ConfidentialValue& value) { return open_locally(value); },
+          [this](const v1::CertificateRecord& certificate) {
+            fetch_seeds(certificate);
+            return true;
+          },
+          [this](const v1::CorrectionRecord& correction) {
+            fetch_seeds(correction);
+            // A dry run's correction is not on the ledger, but its certificate is.
+            fetch_seeds(correction.before().certificate());
+            return true;
+          }};
 }
 
 ValueOpener ValueReader::opener() {

@@ -301,6 +301,7 @@ test('an unchecked value is counted, and a restated weight stands apart from the
   office.kimberlite('hold', 'BW-0000101', '--cause', 'wrong weight');
   office.kimberlite(
       'correct', 'BW-0000101', '--carats', '1400', '--usd', '80000', '--hs', '710231:1400:80000', '--cause', 'a slip');
+  for (const party of ['BW', 'IN']) office.kimberlite('correct', 'sign', 'BW-0000101-C1', '--as', party, '--yes');
 
   await signIn('BW', 'BW', 'root');
   await open(`record/${total}`);

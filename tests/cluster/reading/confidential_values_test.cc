@@ -70,6 +70,9 @@ class ConfidentialValues : public testing::Test {
       submit(office("BW"), test::ship(test::certificate_number("BW", static_cast<std::uint64_t>(number))));
     }
     submit(office("BW"), test::lost("BW-0000002"));
+    const json::object amended =
+        complete("BW", office("BW"), office("BW"), amendment("BW-0000003", "seals", json::array{"S-9"}));
+    submit(office("BW"), event_from_json(amended.at("event").as_object()).value());
     wait_for_tables();
   }
   static void TearDownTestSuite() { network_.reset(); }
@@ -136,6 +139,9 @@ class ConfidentialValues : public testing::Test {
             {"hs", json::array{json::object{{"hs", "710231"}, {"carats", "100.00"}, {"usd", usd}}}},
             {"exporter_trader", exporter + "-TRADER-01"},
             {"importer_trader", importer + "-TRADER-01"}};
+  }
+  static json::object amendment(const std::string& number, const char* field, const json::value& value) {
+    return {{"action", "correct.certificate"}, {"number", number}, {"cause", "a typing error"}, {field, value}};
   }
   static std::string completion_body(const Client& signer, const json::object& event) {
     return json::serialize(json::object{{"key", signer.signer.value().key->public_key().hex()},
@@ -286,6 +292,22 @@ TEST_F(ConfidentialValues, OpeningDoesNotShowOutsidersWhetherACertificateExists)
   EXPECT_EQ(get_json("BW", office("BW"), "/v1/status").at("value_access"), "all");
   EXPECT_EQ(get_json("BW", trader("BW", "BW-TRADER-01"), "/v1/status").at("value_access"), "own");
   EXPECT_EQ(get_json("BW", observer(), "/v1/status").at("confidential_values"), true);
+}
+
+TEST_F(ConfidentialValues, OnlyTheOwnGovernmentOpensACorrectionOrRedirectsAValue) {
+  for (const char* target : {"/v1/opening/BW-0000003-C1", "/v1/actions?record=certificate/BW-0000003",
+                             "/v1/actions?record=correction/BW-0000003-C1"})
+    for (const Client& client : outsiders()) EXPECT_FALSE(has_secret(send("BW", client, target).body)) << client.name;
+  EXPECT_THAT(send("BW", office("BW"), "/v1/opening/BW-0000003-C1").body, HasSubstr(seeds_.at(2)));
+  EXPECT_EQ(send("BW", office("BW"), "/v1/opening/BW-0000003-C2").status, 404U);
+  EXPECT_EQ(send("BW", trader("BW", "BW-TRADER-01"), "/v1/opening/BW-0000003-C1").status, 403U);
+
+  const json::object redirect = amendment("BW-0000003", "importer", "EC");
+  EXPECT_EQ(text_at(complete("BW", office("BW"), office("BW"), redirect), "seed"), seeds_.at(2));
+  EXPECT_FALSE(
+      complete("BW", office("EC"), office("BW"), redirect).at("event").as_object().contains("encrypted_value"));
+  EXPECT_FALSE(
+      has_secret(json::serialize(complete("BW", office("EC"), office("BW"), amendment("BW-0000003", "usd", "1")))));
 }
 
 TEST_F(ConfidentialValues, NoResponseConfirmsAGuess) {

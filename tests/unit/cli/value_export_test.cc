@@ -63,6 +63,21 @@ TEST_F(ValueExports, OpenOnlyTheValuesThatHaveASeed) {
   EXPECT_EQ(verified(), "declared 1200; received 1200; earlier unknown; declared unknown; ");
 }
 
+TEST_F(ValueExports, ProveTheValuesThatAnAppliedCorrectionReplaced) {
+  v1::CorrectionRecord correction;
+  v1::CertificateRecord& after = *correction.mutable_after()->mutable_certificate();
+  after.ParseFromString(state_.at("certificate/BW-0000001"));
+  *correction.mutable_before()->mutable_certificate() = after;
+  *correction.mutable_before()->mutable_certificate()->mutable_declared_value() = exported_value('c', {44});
+  state_["correction/BW-0000001-C2"] = serialize_canonical(correction);
+  correction.set_state(v1::CORRECTION_STATE_APPLIED);
+  state_["correction/BW-0000001-C1"] = serialize_canonical(correction);
+  add_proof("correction/BW-0000001-C1");
+  EXPECT_EQ(verified(), "declared 1200; received 1200; earlier 999; earlier 44; ");
+  add_proof("correction/BW-0000001-C2");
+  EXPECT_THAT(verified(), HasSubstr("or an applied correction"));
+}
+
 TEST_F(ValueExports, FailWithAWrongOrSuperfluousSeed) {
   exported_value('c', {1});
   EXPECT_THAT(verified(), HasSubstr("opens no value"));

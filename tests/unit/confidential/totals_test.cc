@@ -11,6 +11,7 @@
 #include "proto/base/encoding.h"
 #include "proto/messages/event.h"
 #include "tests/unit/confidential/confidential_world.h"
+#include "tests/unit/confidential/signed_corrections.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -83,10 +84,10 @@ TEST(ProvenTotals, DoNotChangeAfterLateEvents) {
   EXPECT_EQ(publish_totals(world, "EC", "2007Q1"), "0 3400");
 
   const StateChanges before = world.state().records();
-  accept(world, office_key("BW"), correct("BW-0000001", kWeight, 900),
-         replace(world, "BW-0000005", "BW-0000004", "EC", kWeight, 4'000));
-  accept(world, office_key("EC"), withdraw_receipt_of("BW-0000002"),
-         with(supplement("BW-0000003", 1), {{"id", "D-1"}}));
+  accept_signed(world, "BW", correct("BW-0000001", kWeight, 900));
+  accept(world, office_key("BW"), replace(world, "BW-0000005", "BW-0000004", "EC", kWeight, 4'000));
+  accept_signed(world, "EC", withdraw_receipt_of("BW-0000002"));
+  accept(world, office_key("EC"), with(supplement("BW-0000003", 1), {{"id", "D-1"}}));
   for (const std::string& key : world.state().changed_since(before)) EXPECT_FALSE(key.ends_with("2007Q1")) << key;
   go_to(world, "2007-08-01");
   EXPECT_EQ(publish_totals(world, "BW", "2007Q2"), "-100 0");
@@ -101,8 +102,8 @@ TEST(ProvenTotals, AnOpenQuarterTakesItsLateEntriesAndCorrections) {
   accept(world, office_key("BW"), production(world.today(), "BW-0000002", "EC", kWeight, 20));
   go_to(world, "2007-04-30");
   accept(world, office_key("EC"), hold(kNumber));
-  accept(world, office_key("BW"), correct(kNumber, kWeight, 900),
-         with(ship("BW-0000002"), {{"ship_date", "2007-03-31"}, {"late_cause", "outage"}}));
+  accept_signed(world, "BW", correct(kNumber, kWeight, 900));
+  accept(world, office_key("BW"), with(ship("BW-0000002"), {{"ship_date", "2007-03-31"}, {"late_cause", "outage"}}));
   go_to(world, "2007-08-01");
   EXPECT_EQ(publish_totals(world, "BW", "2007Q1"), "920 0");
   EXPECT_EQ(publish_totals(world, "BW", "2007Q2"), "0 0");
@@ -172,7 +173,9 @@ TEST(TradeDrafts, CarryAThinTotalForward) {
 /// Four governments that trade only with each other. Each has received two shipments from each of the others.
 class ClosedCircle : public testing::Test {
  protected:
-  void SetUp() override {
+  void SetUp() override { trade(); }
+
+  void trade() {
     for (const std::string& exporter : circle_)
       for (const std::string& importer : circle_)
         for (int count = 0; count < 2 && exporter != importer; ++count) {
@@ -183,12 +186,12 @@ class ClosedCircle : public testing::Test {
   }
 
   /// Publishes the totals of all but the last government, and returns the draft of the last one's imports.
-  guidance::FlowDraft last_imports(bool discloses = false) {
-    go_to(world_, "2007-05-01");
+  guidance::FlowDraft last_imports(bool discloses = false, const std::string& quarter = "2007Q1") {
+    go_to(world_, quarter == "2007Q1" ? "2007-05-01" : "2007-08-01");
     for (const std::string& participant : circle_)
       if (participant != circle_.back())
-        EXPECT_THAT(publish_totals(world_, participant, "2007Q1", false), Not(HasSubstr("-")));
-    const guidance::TradeDraft draft = draft_of(world_, circle_.back(), "2007Q1", discloses).value();
+        EXPECT_THAT(publish_totals(world_, participant, quarter, false), Not(HasSubstr("-")));
+    const guidance::TradeDraft draft = draft_of(world_, circle_.back(), quarter, discloses).value();
     EXPECT_EQ(draft.flows.at(0).status, guidance::FigureStatus::kProven);
     return draft.flows.at(1);
   }
@@ -230,8 +233,26 @@ TEST_F(ClosedCircle, HoldsBackTheOnlyDifferenceBetweenDeclaredAndReceived) {
   EXPECT_THAT(last_imports().reason, HasSubstr("BW-0000777"));
 }
 
+TEST_F(ClosedCircle, ACancelledShipmentDoesNotLinkTwoQuarters) {
+  for (const char* number : {"BW-0000701", "BW-0000702"}) export_for(world_, number, "IN", 432);
+  for (const char* number : {"ZA-0000701", "ZA-0000702"}) export_for(world_, number, "GH", 432);
+  export_for(world_, "BW-0000703", "EC", 321);
+  export_for(world_, "BW-0000704", "EC", 322);
+  accept(world_, office_key("EC"), confirm_for("BW-0000703", "EC", 321), confirm_for("BW-0000704", "EC", 322));
+  last_imports();
+  publish_totals(world_, "EC", "2007Q1");
+  for (const char* number : {"BW-0000703", "BW-0000704"}) {
+    accept_signed(world_, "EC", undo_step(world_, number, "receipt"));
+    accept_signed(world_, "BW", cancel_shipment(world_, number));
+  }
+  trade();
+  export_for(world_, "BW-0000777", "EC", 765);
+  EXPECT_THAT(last_imports(false, "2007Q2").reason, HasSubstr("could calculate the price of BW-0000777"));
+}
+
 TEST(TradeDrafts, DoNotHideAPriceBehindSmallCorrections) {
-  World world = confidential_world();
+  // Under version 4, each correction encrypts its value again.
+  World world = confidential_world([](v1::Genesis& genesis) { genesis.set_rules(4); });
   const std::vector<std::string> importers{"EC", "IN", "AE", "ZA"};
   for (std::size_t index = 0; index < importers.size(); ++index) {
     export_for(world, certificate_number("BW", index + 1), importers[index], 100);
@@ -246,7 +267,8 @@ TEST(TradeDrafts, DoNotHideAPriceBehindSmallCorrections) {
   const guidance::FlowDraft exports = draft_of(world, "BW", "2007Q2", false).value().flows.at(0);
   EXPECT_EQ(exports.cents, 765);
   EXPECT_EQ(exports.status, guidance::FigureStatus::kHeldBack);
-  EXPECT_THAT(exports.reason, HasSubstr("the price of BW-0000777"));
+  EXPECT_THAT(exports.reason, HasSubstr("changes to earlier certificates do not count"));
+  EXPECT_THAT(draft_of(world, "BW", "2007Q2").value().flows.at(0).reason, HasSubstr("the price of BW-0000777"));
 }
 
 TEST(TradeDrafts, NeverSpanAQuarterWhoseDollarsAreReported) {
@@ -319,12 +341,14 @@ std::pair<Signer, v1::Event> random_trade_event(std::mt19937& random, const Worl
 }
 
 // A plaintext ledger with the same events is the oracle. It knows nothing of commitments or bookings.
+// tests/unit/tables/corrected_totals_test.cc does the same with the corrections of version 5.
 TEST(ProvenTotals, AddUpToThePlaintextLedgerInRandomHistories) {
   std::map<std::string, int> accepted;
   for (std::uint32_t seed = 1; seed <= 6; ++seed) {
     SCOPED_TRACE(seed);
     std::mt19937 random(seed);
     const auto settings = [seed](v1::Genesis& genesis) {
+      genesis.set_rules(4);
       genesis.mutable_parameters()->set_receipt_withdrawal_hours(24 * 31);
       genesis.mutable_parameters()->set_late_entry_days(seed % 3 == 0 ? 30 : 0);
       for (v1::GenesisParticipant& participant : *genesis.mutable_participants())

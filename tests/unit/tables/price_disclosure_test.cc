@@ -95,6 +95,9 @@ TEST_F(DollarSpans, ProductionThatRepeatsTheOnlyParcelsPriceIsWithheld) {
   report("2007-07-10", "2007H1", 1'000);
   report("2008-07-10", "2008H1", 1'234);
   EXPECT_THAT(published_on("2009-02-01"), ElementsAre("2007 - -", "2008 - 1234"));
+  run("UPDATE certificates SET ship_date = '2007-07-01'; INSERT INTO corrections (key, before_exporter, "
+      "before_shipped, before_value_cents) VALUES ('BW-1000001-C1', 'BW', '2007-05-01', 1000)");
+  EXPECT_THAT(published_on("2009-02-01"), ElementsAre("2007 - -", "2008 - 1234")) << "after a correction of its date";
 }
 
 TEST_F(DollarSpans, APublicLogWithholdsNoReport) {

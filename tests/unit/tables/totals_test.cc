@@ -12,6 +12,7 @@
 #include "node/tables/dollars/quarter_trade.h"
 #include "node/tables/rows.h"
 #include "proto/messages/event.h"
+#include "tests/unit/confidential/signed_corrections.h"
 #include "tests/unit/tables/confidential_trade.h"
 #include "tests/unit/tables/ledger_with_tables.h"
 
@@ -63,7 +64,7 @@ class TotalsTest : public testing::Test {
   /// Lowers the first certificate, which went to EC, by 8 carats and 10 cents.
   void correct_first() {
     accept(world_, office_key("EC"), hold(kNumber));
-    accept(world_, office_key("BW"), correct(kNumber, kWeight - 800, 90));
+    accept_signed(world_, "BW", correct(kNumber, kWeight - 800, 90));
   }
 
   /// Returns each year's certificates, carats and dollars, then the dollars that stand apart with their carats, and
@@ -246,6 +247,32 @@ TEST_F(TotalsTest, ALateCorrectionIsRestatedWithoutDollars) {
   EXPECT_EQ(published_goods(), Lines{"2007 12 11999200 7790 NULL NULL NULL"});
 }
 
+TEST_F(TotalsTest, ACancellationIsRestatedWithoutDollars) {
+  export_to(enough_);
+  go_to("2007-05-15");
+  publish_from_tables("BW", "2007Q1");
+  accept_signed(world_, "BW", cancel_shipment(world_, kNumber));
+  publish_from_tables("BW", "2007Q1");
+  go_to("2007-08-15");
+  publish_from_tables("BW", "2007Q2");
+  EXPECT_EQ(
+      played_.rows("SELECT period, exported_certificates, quote(exported_cents) FROM vintages WHERE period = '2007Q1'"),
+      (Lines{"2007Q1 6 2100", "2007Q1 5 NULL"}));
+  EXPECT_EQ(played_.rows("SELECT quarter, certificates, cents FROM dollars WHERE flow = 'export'"),
+            Lines{"2007Q1 6 2100"});
+}
+
+TEST_F(TotalsTest, ACorrectedWeightBelongsToTheProvenDollars) {
+  export_to(enough_);
+  go_to("2007-05-15");
+  publish_from_tables("BW", "2007Q1");
+  accept_signed(world_, "BW", amend_certificate(world_, kNumber, {{"carats", "1000"}}));
+  EXPECT_EQ(duties("report to restate"), Lines{"BW BW-2007Q1 exports"});
+  publish_from_tables("BW", "2007Q1");
+  go_to("2008-01-15");
+  EXPECT_EQ(published_goods(), Lines{"2007 6 5100000 2100 NULL NULL NULL"});
+}
+
 TEST_F(TotalsTest, ACorrectionInTheNextYearLeavesTheDollarsBesideTheirCarats) {
   go_to("2007-12-01");
   export_to(enough_);
@@ -267,7 +294,7 @@ TEST_F(TotalsTest, AVoidedRecordLeavesThePublishedYear) {
          ledger::confirm_alone("AO-0000001-EC", "EC"));
   go_to("2007-05-15");
   publish_from_tables("EC", "2007Q1", true);
-  accept(world_, office_key("EC"), ledger::void_record("AO-0000001-EC"));
+  accept_signed(world_, "EC", ledger::void_record("AO-0000001-EC"));
   EXPECT_EQ(duties("report to restate"), Lines{"EC EC-2007Q1 imports"});
   go_to("2007-08-15");
   publish_from_tables("EC", "2007Q2", true);
@@ -289,6 +316,7 @@ TEST_F(TotalsTest, TypedDollarsAreNeverRestatedByADraft) {
 // Every carat costs a dollar here, so dollars stand beside the right carats only if both figures are equal.
 TEST(ProvenSpans, StandBesideTheirCaratsAfterLateChanges) {
   v1::Genesis genesis = confidential_genesis();
+  genesis.set_rules(4);
   genesis.mutable_parameters()->set_receipt_withdrawal_hours(24 * 31);
   genesis.mutable_parameters()->set_late_entry_days(0);
   LedgerWithTables played(genesis);

@@ -16,6 +16,7 @@
 #include "node/tables/refusals.h"
 #include "node/tables/row_filter.h"
 #include "proto/confidential/prices.h"
+#include "tests/unit/confidential/signed_corrections.h"
 #include "tests/unit/tables/empty_tables.h"
 #include "tests/world/confidential.h"
 #include "tests/world/genesis.h"
@@ -34,7 +35,7 @@ class ValueTablesTest : public testing::Test {
   using Results = std::map<std::string, std::string>;
 
   /// BW-0000001 is corrected, received at another value and supplemented. BW-0000002 belongs to another trader, and is
-  /// not received. ZA-0000001 concerns neither BW nor IN.
+  /// amended under version 5, but not received. ZA-0000001 concerns neither BW nor IN.
   ValueTablesTest() {
     world_.applied = [this](const EnvelopePtr& envelope, const StateChanges& changes) {
       blocks_.push_back({Height{blocks_.size() + 1},
@@ -51,11 +52,15 @@ class ValueTablesTest : public testing::Test {
          with(supplement("BW-0000001", 100), {{"id", "S-1"}, {"value_cents", 1'000}}));
     sign("BW", with(issue("BW-0000002", "EC", 22'222'202), {{"exporter_trader", "BW-TRADER-02"}}), ship("BW-0000002"));
     sign("ZA", issue("ZA-0000001", "EC", 33'333'303), ship("ZA-0000001"));
+    accept(world_, root("EC"), R"({"action":"rules.begin","number":5})");
+    world_.advance_days(1);
+    sign("BW", amend_certificate(world_, "BW-0000002", {{"parcels", 3}}));
   }
 
   static v1::Genesis confidential_genesis() {
     v1::Genesis genesis = small_genesis();
     make_confidential(genesis);
+    genesis.set_rules(4);
     return genesis;
   }
 
@@ -186,6 +191,17 @@ TEST_F(ValueTablesTest, EachSideSeesItsOwnValuesAndNullForTheOthers) {
             (Lines{"11111101", "11111102", "11111103", "1000", "22222202", "NULL"}));
 }
 
+TEST_F(ValueTablesTest, ANewImporterSeesOnlyThePriceAfterTheRedirect) {
+  sign("BW", amend_certificate(world_, "BW-0000002",
+                               {{"importer", "IN"}, {"importer_trader", default_trader("IN")}, {"value_cents", 44}}));
+  constexpr const char* kCorrected = "SELECT before_value_cents, after_value_cents FROM corrections ORDER BY key";
+  for (const Path& file : {written_by({"IN"}), rebuilt_by({"IN"})}) {
+    EXPECT_EQ(rows(file, kCorrected), (Lines{"NULL NULL", "NULL 44"}));
+    EXPECT_EQ(rows(file, "SELECT value_cents FROM event_correct_certificate"), (Lines{"NULL", "44"}));
+  }
+  EXPECT_EQ(rows(rebuilt_by({"EC"}), kCorrected), (Lines{"22222202 22222202", "22222202 NULL"}));
+}
+
 TEST_F(ValueTablesTest, WithoutKeysEveryPriceIsNull) {
   sign("EC", incident("BW-0000009"));
   accept(world_, trader("EC"), acknowledge("ZA-0000001"));
@@ -242,7 +258,7 @@ TEST_F(ValueTablesTest, ASuccessorOpensTheNewValuesOfAMergedParticipant) {
   sign("AE", hold("ZA-0000002"));
   for (const char* party : {"AE", "IN", "EC"})
     accept(world_, root(party), R"({"action":"participant.merge","code":"AE","into":"IN"})");
-  sign("ZA", correct("ZA-0000002", kWeight, 44'444'405));
+  accept_signed(world_, "ZA", correct("ZA-0000002", kWeight, 44'444'405));
   const Path file = written_by({"IN"});
   EXPECT_EQ(rows(file, kPrices).back(), "ZA-0000002 44444405 44444405 0");
   EXPECT_EQ(rows(file, kEventPrices).back(), "44444405");
