@@ -225,6 +225,9 @@ inline constexpr Audience kUnfilteredInternalView{.trader = rows_where("number I
                                                   .member = kEveryRow,
                                                   .listed = Audience::Listed::kNever};
 
+/// The same without the costly filter. A view that traders can read may only look up their own certificates in it.
+inline constexpr Audience kLookupView = kInternalSetting;
+
 /// An internal view about offices that a query can reach through one of its conditions. It is empty for the readers
 /// that may not read the table `keys`.
 inline constexpr Audience kOfficeView{.applicant = rows_where("0"),

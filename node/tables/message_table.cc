@@ -67,7 +67,7 @@ Column column_for(std::string name, std::vector<const FieldDescriptor*> path) {
 constexpr std::pair<const char*, const char*> kCorrectedFields[] = {
     {"certificate",
      "state exporter importer exporter_trader importer_trader weight_centicarats value_cents shipped_ms ship_day "
-     "received_ms receipt_day received_centicarats received_value_cents receipt_corrections zone"},
+     "received_ms receipt_day received_centicarats received_value_cents zone"},
     {"licence", "holder area"},
     {"note", "holder licence weight_centicarats"},
 };

@@ -62,10 +62,10 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "key id about action state participant cause envelope_id entered proposed until ended rejected_by rejection step "
      "late widens previous before_state before_exporter before_importer before_exporter_trader before_importer_trader "
      "before_weight_centicarats before_shipped before_ship_date before_received before_receipt_date "
-     "before_received_centicarats before_receipt_corrections before_zone before_licence_area before_note_licence "
+     "before_received_centicarats before_zone before_licence_area before_note_licence "
      "before_licence_holder before_note_holder before_note_weight_centicarats after_state "
      "after_exporter after_importer after_exporter_trader after_importer_trader after_weight_centicarats after_shipped "
-     "after_ship_date after_received after_receipt_date after_received_centicarats after_receipt_corrections "
+     "after_ship_date after_received after_receipt_date after_received_centicarats "
      "after_zone after_licence_area after_note_licence after_licence_holder "
      "after_note_holder after_note_weight_centicarats",
      "before_value_cents before_received_value_cents after_value_cents after_received_value_cents"},
@@ -193,6 +193,8 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "signed corrections last_correction proposals_count cancelled first_weight_centicarats"},
     {"trade_notes_sources", kTradeNotes, "key entry note weight_centicarats"},
     {"traders", kMembersAndObservers, "key participant trader keys"},
+    {"added_origins", kPublic, "key unknown_origin"},
+    {"added_origins_origins", kPublic, "key entry value"},
     {"unknown_origin_bans", kPublic, "key"},
     {"unknown_origin_bans_origins", kPublic, "key entry value"},
     {"validators", kPublic, "key epoch changes_left"},

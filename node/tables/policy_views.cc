@@ -12,7 +12,8 @@ constexpr TablePolicy kViewPolicies[] = {
     {"certificates_values", kCertificates,
      "key entry role number commitment exporter_serial importer_serial invalid_for", "value_cents"},
     {"recovery_signatures", kGovernmentTable, "epoch participant public_key height log_index at block"},
-    {"stock", kStock, "participant source partner origin since left_centicarats origins vouched_by frozen owner"},
+    {"stock", kStock,
+     "participant source partner origin since left_centicarats origins vouched_by frozen owner frozen_centicarats"},
     {"stock_totals", kStockTotals, "participant origin owner lots left_centicarats frozen_centicarats"},
     {"sums", kTotals, "what participant partner period kind certificates centicarats",
      "cents unknown_values known_cents"},
@@ -38,8 +39,8 @@ constexpr TablePolicy kViewPolicies[] = {
     {"flows", kDerivedView, "participant flow year quarter partner certificates centicarats coverage",
      "cents price_cents"},
     {"goods", kDerivedView, "participant year hs partner certificates centicarats coverage", "cents"},
-    {"history", kDerivedView, "number step at event by holder centicarats cause log_index public_key on_behalf_of",
-     "cents"},
+    {"history", kDerivedView,
+     "number step at event by holder centicarats cause log_index public_key on_behalf_of correction", "cents"},
     {"imports", kDerivedView,
      "number exporter importer origin at quarter certificates weight_centicarats origins vouched_by receipt_vouched_by",
      "value_cents"},
@@ -61,7 +62,8 @@ constexpr TablePolicy kViewPolicies[] = {
      "number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals origin basis "
      "issuing_body issued expiry_date shipped receiving_body received received_centicarats received_parcels "
      "origins vouched_by receipt_vouched_by printed_number arrived acknowledgement_weight_centicarats "
-     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed",
+     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed corrections "
+     "last_correction",
      "value_cents received_value_cents"},
     {"periods", kDerivedView, "kind period ended due"},
     {"presidency", kPublic, "chair vice_chair presides"},
@@ -106,7 +108,8 @@ constexpr TablePolicy kViewPolicies[] = {
      "exporter_trader importer_trader weight_centicarats parcels seals origin basis issuing_body issued expiry_date "
      "shipped receiving_body received received_centicarats received_parcels origins vouched_by receipt_vouched_by "
      "printed_number arrived acknowledgement_weight_centicarats duty_id page "
-     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed",
+     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed corrections "
+     "last_correction",
      "value_cents received_value_cents"},
     {"yearbook", kDerivedView, "participant name year section item certificates centicarats note", "cents price_cents"},
 
@@ -141,6 +144,13 @@ constexpr TablePolicy kViewPolicies[] = {
     {"a33", kAssessment, "indicator subject period quantity value detail observed baseline"},
     {"a34", kAssessment, "indicator subject period quantity value detail observed baseline"},
     {"a35", kAssessment, "indicator subject period quantity value detail first_number last_number"},
+    {"a36", kAssessment, "indicator subject period quantity value detail observed baseline first_number"},
+    {"a37", kAssessment, "indicator subject period quantity value detail first_number"},
+    {"a38", kAssessment, "indicator subject period quantity value detail observed sample_size"},
+    {"a39", kAssessment, "indicator subject period quantity value detail first_number"},
+    {"a40", kAssessment, "indicator subject period quantity value detail first_number"},
+    {"a41", kAssessment, "indicator subject period quantity value detail first_number"},
+    {"a42", kAssessment, "indicator subject period quantity value detail observed baseline"},
     {"anomalies", kAnomalies,
      "indicator subject period quantity value detail level observed baseline sample_size missing_carats "
      "first_number last_number"},
@@ -154,7 +164,8 @@ constexpr TablePolicy kViewPolicies[] = {
      "found_by number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals "
      "origin basis issuing_body issued expiry_date shipped receiving_body received received_centicarats "
      "received_parcels origins vouched_by receipt_vouched_by printed_number arrived acknowledgement_weight_centicarats "
-     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed is_exact",
+     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed corrections "
+     "last_correction is_exact",
      "value_cents received_value_cents"},
     {"trace", kDerivedView,
      "way depth number drawn_centicarats state exporter importer origin weight_centicarats received_centicarats "
@@ -166,6 +177,10 @@ constexpr TablePolicy kViewPolicies[] = {
      "weight_centicarats unlisted_centicarats origins vouched_by receipt_vouched_by state exporter importer issue_date "
      "printed_number contested presented_twice participant zone licence licence_kind holder mined licence_revoked "
      "buyer_signed"},
+    {"custody_corrections", kDerivedView,
+     "kind record correction action step applied signed_by cause widens removed_origins before_state before_importer "
+     "before_weight_centicarats before_received_centicarats before_zone before_licence after_state after_importer "
+     "after_weight_centicarats after_received_centicarats after_zone after_licence"},
     {"mining_trace", kDerivedView,
      "depth kind record drawn_by drawn_centicarats share_centicarats licence licence_kind holder zone mined "
      "licence_revoked"},
@@ -179,10 +194,16 @@ constexpr TablePolicy kViewPolicies[] = {
     {"acting_participants", kInternalView},
     {"asked_indications", kInternalView},
     {"case_handlers", kInternalView},
+    {"certificate_corrections", kInternalView},
     {"certificate_sides", kInternalTable, "number exporter importer"},
     {"checked_totals", kInternalView},
     {"cited_digests", kInternalView},
     {"closing_totals", kInternalView},
+    {"corrected_dollars", kInternalView},
+    {"corrected_supplements", kInternalTable, "key envelope_id serial correction ends"},
+    {"correction_notice_start", kInternalView},
+    {"duty_sign_correction", kInternalView},
+    {"earlier_supplements", kInternalView},
     {"confidentiality", kInternalSetting, "confidential_values"},
     {"connected_participants", kInternalView},
     {"contested_certificates", kInternalView},
@@ -221,23 +242,35 @@ constexpr TablePolicy kViewPolicies[] = {
     {"duty_vote_on_motion", kInternalView},
     {"duty_weigh_indication", kInternalView},
     {"duty_write_review_report", kInternalView},
+    {"ended_supplements", kLookupView},
     {"held_viewing_keys", kInternalTable, "participant serial"},
     {"importer_reports", kInternalView},
+    {"notice_of_applied_correction", kInternalView},
     {"notice_of_assigned_key", kInternalView},
+    {"notice_of_corrected_shipment", kInternalView},
+    {"notice_of_failed_correction", kInternalView},
     {"notice_of_motion", kInternalView},
     {"notice_of_recovery_key", kInternalView},
     {"notice_of_withdrawal", kInternalView},
     {"notice_of_write_quota", kInternalView},
     {"first_days", kInternalView},
     {"known_figures", kInternalView},
-    {"late_bookings", kInternalTable, "key participant flow booked reversed is_supplement goods"},
+    {"late_bookings", kInternalTable,
+     "key participant flow booked reversed is_supplement goods correction is_corrected"},
     {"late_goods", kInternalView},
+    {"odd_affected_certificates", kInternalView},
     {"odd_arrival", kInternalView},
     {"odd_arrivals", kInternalTable,
      "exporter importer quarter certificates short declared_centicarats missing_centicarats priced_centicarats "
      "received_centicarats unknown_prices unknown_centicarats",
      "priced_cents received_cents"},
     {"odd_arrivals_counted", kInternalView},
+    {"odd_corrected_quarter", kInternalView},
+    {"odd_corrected_quarters", kInternalTable, "participant flow period changed"},
+    {"odd_corrected_quarters_counted", kInternalView},
+    {"odd_correction", kInternalView},
+    {"odd_corrections_due", kInternalTable, "number"},
+    {"odd_corrections_due_counted", kInternalView},
     {"odd_departure", kInternalView},
     {"odd_departure_tally", kInternalView},
     {"odd_departures", kInternalTable, "exporter importer month basis certificates centicarats"},
@@ -252,6 +285,8 @@ constexpr TablePolicy kViewPolicies[] = {
     {"odd_issue_tally", kInternalView},
     {"odd_issues", kInternalTable, "exporter issuing_body quarter certificates voided carats tens hundreds"},
     {"odd_issues_counted", kInternalView},
+    {"odd_lacking_origins", kInternalTable, "number source origin"},
+    {"odd_lacking_origins_counted", kInternalView},
     {"odd_middle_waits", kInternalView},
     {"odd_origin", kInternalView},
     {"odd_origins", kInternalTable, "exporter importer origin year first last"},
@@ -272,6 +307,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"odd_sale", kInternalView},
     {"odd_sales", kInternalTable, "exporter importer year exporter_trader importer_trader certificates centicarats"},
     {"odd_sales_counted", kInternalView},
+    {"odd_states", kInternalView},
     {"odd_tally", kInternalView},
     {"odd_usual_waits", kInternalTable, "receiving_body year_to middle spread"},
     {"odd_usual_waits_counted", kInternalView},
@@ -282,6 +318,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"odd_waits_due_counted", kInternalView},
     {"office_today", kOfficeView},
     {"office_work_queue", kOfficeView},
+    {"one_sided_corrections", kInternalView},
     {"open_incident_reports", kInternalView},
     {"opening_stock", kInternalView},
     {"outdated_reports", kInternalView},
@@ -292,7 +329,10 @@ constexpr TablePolicy kViewPolicies[] = {
     {"public_dollars", kInternalView},
     {"public_reports", kInternalView},
     {"received_stock", kInternalView},
+    {"recent_proposals", kLookupView},
     {"recording_events", kUnfilteredInternalView},
+    {"redirections", kLookupView},
+    {"reexports_lacking_origins", kInternalView},
     {"report_versions", kInternalView},
     {"review_team_members", kInternalView},
     {"rule_constants", kInternalView},

@@ -74,6 +74,8 @@ constexpr std::pair<std::string_view, std::string_view> kOtherDuties[] = {
     {"exports_to_prove", "stats.prove"},
     {"imports_to_prove", "stats.prove"},
     {"report_to_restate", "stats.trade"},
+    {"correction_to_sign", "correct.sign"},
+    {"origin_to_add", "correct.certificate"},
 };
 
 /// The duties and notices that no fixed event ends, each with advice on what to do.
@@ -87,6 +89,11 @@ constexpr std::pair<std::string_view, std::string_view> kDutiesWithoutEvent[] = 
     {"duplicate_reported", "Check the certificate before you release any goods with this number"},
     {"presented_twice", "Ask the exporter which certificate is genuine"},
     {"value_does_not_open", "Hold the goods and ask for a correction, or confirm the value on the printed certificate"},
+    {"correction_needs_motion", "Open a motion that signs the correction, because no party can"},
+    {"correction_applied", "Read what has changed, and update your own files"},
+    {"correction_refused", "Read the reason, and propose another correction if the entry is still wrong"},
+    {"correction_lapsed", "Propose the correction again if the entry is still wrong"},
+    {"shipment_corrected", "Read what the exporter changed, and check the ledger before you release these goods"},
     {"write_quota", "Check which keys are writing, or propose a higher daily_kilobytes"},
 };
 

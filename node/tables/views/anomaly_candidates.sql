@@ -109,7 +109,7 @@ CREATE TRIGGER odd_waits_with AFTER INSERT ON certificates WHEN NEW.received IS 
 END;
 -- One update can both withdraw a receipt and add another, of a different office or month.
 CREATE TRIGGER odd_waits_after AFTER UPDATE ON certificates
-WHEN (OLD.received, OLD.receiving_body) IS NOT (NEW.received, NEW.receiving_body)
+WHEN (OLD.received, OLD.receiving_body, OLD.corrections) IS NOT (NEW.received, NEW.receiving_body, NEW.corrections)
 BEGIN
   INSERT INTO odd_waits_due
   SELECT OLD.receiving_body, substr(OLD.received, 1, 7) WHERE OLD.received IS NOT NULL AND OLD.receiving_body IS NOT NULL
@@ -174,9 +174,13 @@ CREATE TRIGGER odd_resales_with AFTER INSERT ON certificates WHEN NEW.basis = 'r
 END;
 CREATE TRIGGER odd_resales_after AFTER UPDATE ON certificates
 WHEN NEW.basis = 'reexport' AND
-     (OLD.shipped, OLD.value_cents, OLD.weight_centicarats, OLD.state IN ('voided', 'expired', 'returned', 'replaced')) IS NOT
-     (NEW.shipped, NEW.value_cents, NEW.weight_centicarats, NEW.state IN ('voided', 'expired', 'returned', 'replaced'))
+     (OLD.shipped, OLD.ship_date, OLD.value_cents, OLD.weight_centicarats,
+      OLD.state IN ('voided', 'expired', 'returned', 'replaced')) IS NOT
+     (NEW.shipped, NEW.ship_date, NEW.value_cents, NEW.weight_centicarats,
+      NEW.state IN ('voided', 'expired', 'returned', 'replaced'))
 BEGIN
+  DELETE FROM odd_resales WHERE exporter = OLD.exporter AND number = OLD.key AND quarter = (
+    SELECT substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) FROM (SELECT coalesce(OLD.ship_date, OLD.shipped) AS day));
   INSERT INTO odd_resales_due VALUES (NEW.key) ON CONFLICT (number) DO NOTHING;
 END;
 -- A supplement can change the average price of a receipt, so recompute the re-exports that already drew from it.

@@ -52,8 +52,8 @@ FROM odd_departure GROUP BY exporter, importer, month, basis;
 CREATE TABLE odd_departures (exporter TEXT, importer TEXT, month TEXT, basis TEXT, certificates INTEGER, centicarats INTEGER,
                              PRIMARY KEY (exporter, importer, month, basis)) WITHOUT ROWID;
 
--- The first and last shipment of each origin, by exporter, importer and year. Entries never need removing, because a
--- replacement certificate keeps the origins and the shipping time. A mixed certificate counts for each of its origins.
+-- The first and last shipment of each origin, by exporter, importer and year. A mixed certificate counts for
+-- each of its origins.
 CREATE VIEW odd_origin AS
 SELECT c.key AS number, exporter, importer, coalesce(o.value, origin) AS origin, shipped AS at
 FROM certificates c LEFT JOIN certificates_origins o ON o.key = c.key
@@ -62,7 +62,33 @@ CREATE VIEW odd_origins_counted AS
 SELECT exporter, importer, origin, substr(at, 1, 4) AS year, min(at) AS first, max(at) AS last
 FROM odd_origin GROUP BY exporter, importer, origin, substr(at, 1, 4);
 CREATE TABLE odd_origins (exporter TEXT, importer TEXT, origin TEXT, year TEXT, first TEXT, last TEXT,
-                          PRIMARY KEY (exporter, importer, origin, year)) WITHOUT ROWID;
+                          PRIMARY KEY (exporter, importer, year, origin)) WITHOUT ROWID;
+-- The states that occur. With them, `certificates_by_state` also finds the shipments between two participants.
+CREATE VIEW odd_states AS
+WITH RECURSIVE found(name) AS (
+  SELECT min(state) FROM certificates
+  UNION ALL SELECT (SELECT min(state) FROM certificates WHERE state > name) FROM found WHERE name IS NOT NULL
+)
+SELECT name FROM found WHERE name <> 'replaced';
+-- If a first or last shipment changes, this trigger looks for the nearest one with the same origin, within that year.
+CREATE TRIGGER odd_origins_after AFTER UPDATE ON certificates
+WHEN OLD.corrections <> NEW.corrections OR NEW.state = 'replaced'
+BEGIN
+  UPDATE odd_origins SET (first, last) = (
+    SELECT min((SELECT shipped FROM certificates c INDEXED BY certificates_by_state
+                WHERE state = name AND exporter = OLD.exporter AND importer = OLD.importer AND shipped BETWEEN first AND last
+                  AND odd_origins.origin IN (SELECT origin FROM odd_origin WHERE number = c.key)
+                ORDER BY shipped LIMIT 1)),
+           max((SELECT shipped FROM certificates c INDEXED BY certificates_by_state
+                WHERE state = name AND exporter = OLD.exporter AND importer = OLD.importer AND shipped BETWEEN first AND last
+                  AND odd_origins.origin IN (SELECT origin FROM odd_origin WHERE number = c.key)
+                ORDER BY shipped DESC LIMIT 1))
+    FROM odd_states)
+  WHERE exporter = OLD.exporter AND importer = OLD.importer AND year = substr(OLD.shipped, 1, 4)
+    AND OLD.shipped IN (first, last);
+  DELETE FROM odd_origins
+  WHERE exporter = OLD.exporter AND importer = OLD.importer AND year = substr(OLD.shipped, 1, 4) AND first IS NULL;
+END;
 
 -- Shipped certificates and carats, by exporter, importer, year and pair of traders.
 CREATE VIEW odd_sale AS
@@ -112,8 +138,8 @@ CREATE TABLE odd_arrivals (exporter TEXT, importer TEXT, quarter TEXT, certifica
                            PRIMARY KEY (exporter, importer, quarter)) WITHOUT ROWID;
 
 -- Inserting into one of the three `_tally` views acts as a procedure call. It adds a certificate to a group of running
--- totals if the column `times` is 1, and subtracts it if that column is -1. No event changes an issued certificate's
--- parties, offices or origins, so most events need only `odd_tally`. Its column `departure` is true if the export totals
+-- totals if the column `times` is 1, and subtracts it if that column is -1. Only a correction changes a certificate's
+-- parties or origins, so most events need only `odd_tally`. Its column `departure` is true if the export totals
 -- change too.
 CREATE VIEW odd_tally AS SELECT key AS number, 1 AS times, 1 AS departure FROM certificates;
 CREATE TRIGGER odd_tally_counts INSTEAD OF INSERT ON odd_tally BEGIN
@@ -165,7 +191,7 @@ CREATE TRIGGER odd_departure_counts INSTEAD OF INSERT ON odd_departure_tally BEG
   SET certificates = certificates + excluded.certificates, centicarats = centicarats + excluded.centicarats;
   INSERT INTO odd_origins
   SELECT exporter, importer, origin, substr(at, 1, 4), at, at
-  FROM odd_origin WHERE number = NEW.number
+  FROM odd_origin WHERE number = NEW.number AND NEW.times = 1
   ON CONFLICT (exporter, importer, origin, year) DO UPDATE
   SET first = min(first, excluded.first), last = max(last, excluded.last);
   INSERT INTO odd_sales
@@ -184,45 +210,45 @@ CREATE TRIGGER odd_departure_with AFTER INSERT ON certificates WHEN NEW.shipped 
 END;
 CREATE TRIGGER odd_before BEFORE UPDATE ON certificates
 WHEN (OLD.state, OLD.shipped, OLD.received, OLD.weight_centicarats, OLD.value_cents, OLD.received_centicarats,
-      OLD.received_value_cents, OLD.receipt_date, OLD.ship_date) IS NOT
+      OLD.received_value_cents, OLD.receipt_date, OLD.ship_date, OLD.corrections) IS NOT
      (NEW.state, NEW.shipped, NEW.received, NEW.weight_centicarats, NEW.value_cents, NEW.received_centicarats,
-      NEW.received_value_cents, NEW.receipt_date, NEW.ship_date)
+      NEW.received_value_cents, NEW.receipt_date, NEW.ship_date, NEW.corrections)
 BEGIN
   INSERT INTO odd_tally VALUES (
-    OLD.key, -1, (OLD.state = 'replaced', OLD.shipped, OLD.ship_date, OLD.weight_centicarats, OLD.value_cents) IS NOT
-    (NEW.state = 'replaced', NEW.shipped, NEW.ship_date, NEW.weight_centicarats, NEW.value_cents));
+    OLD.key, -1, (OLD.state = 'replaced', OLD.shipped, OLD.ship_date, OLD.weight_centicarats, OLD.value_cents, OLD.corrections) IS NOT
+    (NEW.state = 'replaced', NEW.shipped, NEW.ship_date, NEW.weight_centicarats, NEW.value_cents, NEW.corrections));
 END;
 CREATE TRIGGER odd_issue_before BEFORE UPDATE ON certificates
-WHEN (OLD.state IN ('voided', 'replaced'), OLD.weight_centicarats, OLD.value_cents) IS NOT
-     (NEW.state IN ('voided', 'replaced'), NEW.weight_centicarats, NEW.value_cents)
+WHEN (OLD.state IN ('voided', 'replaced'), OLD.weight_centicarats, OLD.value_cents, OLD.corrections) IS NOT
+     (NEW.state IN ('voided', 'replaced'), NEW.weight_centicarats, NEW.value_cents, NEW.corrections)
 BEGIN
   INSERT INTO odd_issue_tally VALUES (OLD.key, -1);
 END;
 CREATE TRIGGER odd_departure_before BEFORE UPDATE ON certificates
-WHEN (OLD.state = 'replaced', OLD.shipped, OLD.weight_centicarats, OLD.value_cents) IS NOT
-     (NEW.state = 'replaced', NEW.shipped, NEW.weight_centicarats, NEW.value_cents)
+WHEN (OLD.state = 'replaced', OLD.shipped, OLD.weight_centicarats, OLD.value_cents, OLD.corrections) IS NOT
+     (NEW.state = 'replaced', NEW.shipped, NEW.weight_centicarats, NEW.value_cents, NEW.corrections)
 BEGIN
   INSERT INTO odd_departure_tally VALUES (OLD.key, -1);
 END;
 CREATE TRIGGER odd_after AFTER UPDATE ON certificates
 WHEN (OLD.state, OLD.shipped, OLD.received, OLD.weight_centicarats, OLD.value_cents, OLD.received_centicarats,
-      OLD.received_value_cents, OLD.receipt_date, OLD.ship_date) IS NOT
+      OLD.received_value_cents, OLD.receipt_date, OLD.ship_date, OLD.corrections) IS NOT
      (NEW.state, NEW.shipped, NEW.received, NEW.weight_centicarats, NEW.value_cents, NEW.received_centicarats,
-      NEW.received_value_cents, NEW.receipt_date, NEW.ship_date)
+      NEW.received_value_cents, NEW.receipt_date, NEW.ship_date, NEW.corrections)
 BEGIN
   INSERT INTO odd_tally VALUES (
-    NEW.key, 1, (OLD.state = 'replaced', OLD.shipped, OLD.ship_date, OLD.weight_centicarats, OLD.value_cents) IS NOT
-    (NEW.state = 'replaced', NEW.shipped, NEW.ship_date, NEW.weight_centicarats, NEW.value_cents));
+    NEW.key, 1, (OLD.state = 'replaced', OLD.shipped, OLD.ship_date, OLD.weight_centicarats, OLD.value_cents, OLD.corrections) IS NOT
+    (NEW.state = 'replaced', NEW.shipped, NEW.ship_date, NEW.weight_centicarats, NEW.value_cents, NEW.corrections));
 END;
 CREATE TRIGGER odd_issue_after AFTER UPDATE ON certificates
-WHEN (OLD.state IN ('voided', 'replaced'), OLD.weight_centicarats, OLD.value_cents) IS NOT
-     (NEW.state IN ('voided', 'replaced'), NEW.weight_centicarats, NEW.value_cents)
+WHEN (OLD.state IN ('voided', 'replaced'), OLD.weight_centicarats, OLD.value_cents, OLD.corrections) IS NOT
+     (NEW.state IN ('voided', 'replaced'), NEW.weight_centicarats, NEW.value_cents, NEW.corrections)
 BEGIN
   INSERT INTO odd_issue_tally VALUES (NEW.key, 1);
 END;
 CREATE TRIGGER odd_departure_after AFTER UPDATE ON certificates
-WHEN (OLD.state = 'replaced', OLD.shipped, OLD.weight_centicarats, OLD.value_cents) IS NOT
-     (NEW.state = 'replaced', NEW.shipped, NEW.weight_centicarats, NEW.value_cents)
+WHEN (OLD.state = 'replaced', OLD.shipped, OLD.weight_centicarats, OLD.value_cents, OLD.corrections) IS NOT
+     (NEW.state = 'replaced', NEW.shipped, NEW.weight_centicarats, NEW.value_cents, NEW.corrections)
 BEGIN
   INSERT INTO odd_departure_tally VALUES (NEW.key, 1);
 END;

@@ -1,2 +1,108 @@
--- Corrections (rules version 5).
+-- What follows from corrections (rules version 5). A row of `corrections` is about a certificate if it has an
+-- `after_state`. Only an applied correction is a fact, and it never changes again.
 CREATE INDEX corrections_by_record ON corrections (about);
+CREATE INDEX corrections_by_end ON corrections (state, ended);
+CREATE INDEX corrections_by_deadline ON corrections (until) WHERE until IS NOT NULL;
+CREATE INDEX corrections_by_signature ON corrections_signatures (envelope_id);
+
+CREATE VIEW certificate_corrections AS SELECT * FROM corrections WHERE +state = 'applied' AND after_state IS NOT NULL;
+
+CREATE VIEW redirections AS
+SELECT about AS number, ended AS at FROM corrections WHERE +state = 'applied' AND before_importer <> after_importer;
+
+-- The supplements that no longer count on their own, because their receipt was removed or its totals were restated. From
+-- rules version 5, the three events below are only proposals.
+CREATE VIEW ended_supplements AS
+SELECT log_index, position FROM events e
+WHERE EXISTS (SELECT 1 FROM corrected_supplements x WHERE x.key = e.number AND x.envelope_id = e.envelope_id AND ends)
+   OR EXISTS (SELECT 1 FROM events u
+              WHERE u.number = e.number AND u.action IN ('receipt.withdraw', 'cert.amend_record', 'cert.void_record')
+                AND (u.log_index, u.position) > (e.log_index, e.position)
+                AND NOT EXISTS (SELECT 1 FROM corrections_signatures s WHERE s.envelope_id = u.envelope_id));
+
+-- The corrections of goods under way that the importer has not signed. The importer may be unaware of them.
+CREATE VIEW one_sided_corrections AS
+SELECT k.*, CASE WHEN after_state = 'voided' THEN 'cancelled' WHEN after_importer <> before_importer THEN 'redirected'
+                 WHEN step IS NOT NULL THEN step || ' undone' ELSE 'amended' END AS change
+FROM corrections k
+WHERE state = 'applied' AND before_shipped IS NOT NULL AND before_state IN ('shipped', 'lost')
+  AND NOT EXISTS (SELECT 1 FROM corrections_signatures s JOIN stock_holders h ON h.code = s.party
+                  WHERE s.key = k.key AND h.acting = (SELECT acting FROM stock_holders WHERE code = before_importer));
+
+-- The origins that a source has and its re-export lacks. Only a corrected source can have one.
+CREATE VIEW odd_lacking_origins_counted AS
+SELECT DISTINCT d.key AS number, s.key AS source, o.value AS origin
+FROM certificates_sources d CROSS JOIN described_certificates s ON s.key = d.number AND s.corrections > 0
+CROSS JOIN json_each('[' || replace(json_quote(s.origins), '; ', '","') || ']') o
+WHERE NOT instr((SELECT origins FROM described_certificates c WHERE c.key = d.key), o.value);
+CREATE TABLE odd_lacking_origins (number TEXT, source TEXT, origin TEXT, PRIMARY KEY (number, source, origin)) WITHOUT ROWID;
+
+-- Mixed goods from before rules version 4 name no origin, so only the origins that corrections have added count.
+CREATE VIEW reexports_lacking_origins AS
+SELECT c.key AS number, exporter, importer, issued, weight_centicarats, min(source) AS source,
+       replace(group_concat(DISTINCT l.origin), ',', '; ') AS origins,
+       max((SELECT max(ended) FROM corrections k WHERE about = source AND +k.state = 'applied')) AS since
+FROM odd_lacking_origins l CROSS JOIN certificates c ON c.key = l.number
+WHERE state NOT IN ('voided', 'expired', 'returned', 'replaced')
+  AND (l.origin = 'unknown' OR l.origin IN (SELECT value FROM added_origins_origins))
+GROUP BY l.number;
+
+-- The quarters in which each corrected certificate counts or has counted, with the time of the change.
+CREATE VIEW odd_corrected_quarter AS
+SELECT number, participant, flow, substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) AS period, changed
+FROM (
+  SELECT about AS number, before_exporter AS participant, 'export' AS flow,
+         coalesce(before_ship_date, before_shipped) AS day, ended AS changed
+  FROM certificate_corrections
+  UNION ALL
+  SELECT about, before_importer, 'import', coalesce(before_receipt_date, before_received), ended FROM certificate_corrections
+  UNION ALL
+  SELECT about, before_importer, 'import', at, ended FROM certificate_corrections CROSS JOIN events e ON e.number = about
+  WHERE e.action = 'receipt.supplement' AND at <= ended
+  UNION ALL
+  SELECT about, exporter, 'export', coalesce(ship_date, shipped), max(ended, shipped)
+  FROM certificate_corrections CROSS JOIN certificates c ON c.key = about
+  UNION ALL
+  SELECT about, importer, 'import', coalesce(receipt_date, received), max(ended, received)
+  FROM certificate_corrections CROSS JOIN certificates c ON c.key = about
+)
+WHERE day IS NOT NULL;
+CREATE VIEW odd_corrected_quarters_counted AS
+SELECT participant, flow, period, max(changed) AS changed FROM odd_corrected_quarter GROUP BY participant, flow, period;
+CREATE TABLE odd_corrected_quarters (participant TEXT, flow TEXT, period TEXT, changed TEXT,
+                                     PRIMARY KEY (participant, flow, period)) WITHOUT ROWID;
+
+-- A queue of corrected certificates. Their corrections and re-exports may be written later in the same transaction.
+CREATE VIEW odd_corrections_due_counted AS SELECT '' AS number WHERE 0;
+CREATE TABLE odd_corrections_due (number TEXT PRIMARY KEY) WITHOUT ROWID;
+CREATE TRIGGER odd_corrections_with AFTER INSERT ON certificates WHEN NEW.corrections > 0 OR NEW.replaces IS NOT NULL BEGIN
+  INSERT INTO odd_corrections_due VALUES (NEW.key) ON CONFLICT (number) DO NOTHING;
+END;
+CREATE TRIGGER odd_corrections_after AFTER UPDATE ON certificates
+WHEN NEW.state = 'replaced' OR (NEW.corrections > 0 AND (OLD.corrections, OLD.shipped, OLD.received) IS NOT
+                                                        (NEW.corrections, NEW.shipped, NEW.received))
+BEGIN
+  INSERT INTO odd_corrections_due VALUES (NEW.key) ON CONFLICT (number) DO NOTHING;
+END;
+CREATE TRIGGER odd_corrections_settle AFTER UPDATE ON tables WHEN EXISTS (SELECT 1 FROM odd_corrections_due) BEGIN
+  INSERT INTO odd_correction SELECT number, depth FROM odd_affected_certificates;
+  DELETE FROM odd_corrections_due;
+END;
+-- The queue with its re-exports, as far down as `odd_returns` looks up.
+CREATE VIEW odd_affected_certificates AS
+WITH RECURSIVE affected(number, depth) AS (
+  SELECT number, 0 FROM odd_corrections_due
+  UNION
+  SELECT key, depth + 1 FROM affected CROSS JOIN certificates_sources USING (number) WHERE depth < 4
+)
+SELECT number, min(depth) AS depth FROM affected GROUP BY number;
+-- Inserting into this view acts as a procedure call. It recomputes the rows of one of those certificates.
+CREATE VIEW odd_correction AS SELECT number, 0 AS depth FROM odd_corrections_due;
+CREATE TRIGGER odd_correction_counts INSTEAD OF INSERT ON odd_correction BEGIN
+  INSERT INTO odd_resale VALUES (NEW.number);
+  DELETE FROM odd_lacking_origins WHERE number = NEW.number AND NEW.depth <= 1;
+  INSERT INTO odd_lacking_origins SELECT * FROM odd_lacking_origins_counted WHERE number = NEW.number AND NEW.depth <= 1;
+  INSERT INTO odd_corrected_quarters
+  SELECT participant, flow, period, changed FROM odd_corrected_quarter WHERE number = NEW.number AND NEW.depth = 0
+  ON CONFLICT (participant, flow, period) DO UPDATE SET changed = max(changed, excluded.changed);
+END;

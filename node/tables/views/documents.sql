@@ -4,6 +4,7 @@
 CREATE INDEX notes_by_document ON event_cert_note (digest) WHERE digest IS NOT NULL;
 CREATE INDEX recordings_by_document ON event_cert_record (scan_digest) WHERE scan_digest IS NOT NULL;
 CREATE INDEX amendments_by_document ON event_cert_amend_record (scan_digest) WHERE scan_digest IS NOT NULL;
+CREATE INDEX restatements_by_document ON event_correct_certificate (scan_digest) WHERE scan_digest IS NOT NULL;
 CREATE INDEX recorded_receipts_by_document ON event_receipt_record (scan_digest) WHERE scan_digest IS NOT NULL;
 CREATE INDEX inspections_by_document ON event_plan_inspect (photos_digest) WHERE photos_digest IS NOT NULL;
 CREATE INDEX documents_by_digest ON documents (digest);
@@ -19,6 +20,7 @@ UNION ALL SELECT scan_digest, 'scan_digest', 'certificate',
   coalesce((SELECT r.number FROM certificates c CROSS JOIN recording_events r ON r.number = c.key
             WHERE c.printed_number = t.number AND r.log_index = t.log_index AND r.position = t.position), number),
   log_index, position FROM event_cert_record t
+UNION ALL SELECT scan_digest, 'scan_digest', 'certificate', number, log_index, position FROM event_correct_certificate
 UNION ALL SELECT evidence_digest, 'evidence_digest', 'indication', id, log_index, position FROM event_indication_note
 UNION ALL SELECT evidence_digest, 'evidence_digest', 'indication', id, log_index, position FROM event_indication_raise
 UNION ALL SELECT agenda_digest, 'agenda_digest', 'meeting', id, log_index, position FROM event_meeting_convene

@@ -246,7 +246,7 @@ SELECT party, 'key_to_approve', public_key, NULL, NULL, 'key', holder FROM table
 WHERE awaits_approval AND revoked IS NULL AND coalesce("to", '9') > clock AND party IN connected_participants
   AND NOT EXISTS (SELECT 1 FROM keys r WHERE r.key = k.registered_by AND r.revoked IS NOT NULL);
 
--- All duties of this file and of totals.sql, and the notices of notices.sql. The view `today` includes them.
+-- All duties and notices of this file, totals.sql, correction_duties.sql and notices.sql. The view `today` includes them.
 CREATE VIEW scheme_duties AS
 SELECT participant, replace(duty_id, '_', ' ') AS duty, about, due, partner, record, remarks, duty_id FROM (
   SELECT * FROM duty_vote_on_motion
@@ -279,7 +279,11 @@ SELECT participant, replace(duty_id, '_', ' ') AS duty, about, due, partner, rec
   UNION ALL SELECT * FROM duty_confirm_review
   UNION ALL SELECT * FROM duty_register_viewing_key
   UNION ALL SELECT * FROM duty_prove_total
-UNION ALL SELECT * FROM duty_restate_report
+  UNION ALL SELECT * FROM duty_restate_report
+  UNION ALL SELECT * FROM duty_sign_correction
+  UNION ALL SELECT * FROM notice_of_failed_correction
+  UNION ALL SELECT * FROM notice_of_corrected_shipment
+  UNION ALL SELECT * FROM notice_of_applied_correction
   UNION ALL SELECT * FROM notice_of_motion
   UNION ALL SELECT * FROM notice_of_assigned_key
   UNION ALL SELECT * FROM notice_of_withdrawal

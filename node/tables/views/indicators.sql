@@ -73,7 +73,17 @@ FROM (VALUES
  'a typing error, or parcels that arrived later', NULL),
 ('A34', 'the exporter contests a recorded certificate', 'carats', 0, 0, NULL, '', 'a typing error in the record', NULL),
 ('A35', 'a certificate number was presented more than once', 'certificates', 2, 2, 2, '', 'a typing error in the number',
- NULL));
+ NULL),
+('A36', 'a correction changes a weight by a large share', '%', 20, 100, NULL, '', 'a misplaced decimal point', NULL),
+('A37', 'an entry was corrected late', 'days', 0, 180, NULL, '', 'an error that a reconciliation found', NULL),
+('A38', 'a participant corrects its entries often', '% of its shipments', 10, 25, NULL, '10 corrections',
+ 'an office that is new to the ledger', NULL),
+('A39', 'a correction removes an origin', 'carats', 0, 0, NULL, '', 'a mistyped country code', NULL),
+('A40', 'the exporter alone cancelled or redirected a shipment', 'carats', 0, 1000, NULL, '',
+ 'a cancelled sale, or a mistyped destination', NULL),
+('A41', 'a re-export lacks an origin of its sources', 'carats', 0, 0, NULL, '', 'a source was corrected only recently', NULL),
+('A42', 'the weight of a recorded certificate was raised after its exporter connected', 'carats', 0, 100, NULL, '',
+ 'a typing error in the record', NULL));
 
 -- The anomalies of all indicators. An anomaly is a reason to investigate, and is not proof of wrongdoing. The columns
 -- are:
@@ -88,7 +98,8 @@ FROM (VALUES
 --   carats, dollars, dollars per carat, days or items, depending on the indicator.
 -- - `sample_size` is the number of certificates examined.
 -- - `missing_carats` is the weight that was declared but not received.
--- - `first_number` and `last_number` are certificate numbers, such as the ends of a gap or of a round trip.
+-- - `first_number` and `last_number` are certificate numbers, such as the ends of a gap or of a round trip. For an
+--   anomaly about one correction, `first_number` is its id.
 CREATE VIEW anomalies AS
 SELECT indicator, subject, period, quantity, value, detail,
        CASE WHEN abs(CAST(value AS REAL)) >= urgent THEN 'urgent' WHEN abs(CAST(value AS REAL)) >= ask THEN 'ask'
@@ -156,4 +167,18 @@ FROM (
   SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a34
   UNION ALL
   SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, last_number FROM a35
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, first_number, NULL FROM a36
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a37
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, NULL, sample_size, NULL, NULL, NULL FROM a38
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a39
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a40
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a41
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a42
 ) JOIN indicators USING (indicator);

@@ -32,6 +32,12 @@ SELECT e.party AS participant, at, action, e.public_key, envelope_id
 FROM tables, events e INDEXED BY events_by_number JOIN keys k ON k.key = e.public_key
 WHERE number IS NULL AND k.kind = 'root' AND at > strftime('%Y-%m-%dT%H:%M:%SZ', clock, '-30 days')
 UNION ALL
+-- A signature or refusal of a correction is not part of that history.
+SELECT e.party, at, action, e.public_key, envelope_id
+FROM (SELECT log_index, position FROM event_correct_sign UNION ALL SELECT log_index, position FROM event_correct_reject)
+CROSS JOIN events e USING (log_index, position) CROSS JOIN keys k ON k.key = e.public_key, tables
+WHERE number IS NOT NULL AND k.kind = 'root' AND at > strftime('%Y-%m-%dT%H:%M:%SZ', clock, '-30 days')
+UNION ALL
 -- Disaster recoveries are signed outside any envelope. On a replay network, a recovery takes the time of the last event
 -- before it.
 SELECT participant, signed_at, 'recovery', public_key, NULL

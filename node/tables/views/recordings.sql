@@ -2,15 +2,19 @@
 -- id, such as AO-0000123-IN. Only such a certificate has a `printed_number`.
 CREATE INDEX certificates_by_printed_number ON certificates (printed_number) WHERE printed_number IS NOT NULL;
 
--- The event `cert.record` of each recorded certificate. The event names only the printed number, so its place among the
--- importer's records of that number determines the id.
+-- The event `cert.record` of each recorded certificate. The event names only the printed number, and a proposal may never
+-- become a record, so the first line of the history identifies it. One envelope can record a number several times, and
+-- the ids then follow the order of its events.
 CREATE VIEW recording_events AS
 SELECT c.key AS number, e.log_index, e.position
-FROM certificates c CROSS JOIN events e ON e.number = c.printed_number AND e.party = c.importer AND e.action = 'cert.record'
-WHERE c.key = e.number || '-' || e.party || (
-  SELECT iif(count(*) = 1, '', count(*)) FROM events p
-  WHERE p.number = e.number AND p.party = e.party AND p.action = e.action
-    AND (p.log_index, p.position) <= (e.log_index, e.position));
+FROM certificates c CROSS JOIN certificates_history h ON h.key = c.key AND h.entry = 0
+CROSS JOIN events e ON e.number = c.printed_number AND e.envelope_id = h.envelope_id
+CROSS JOIN event_cert_record r ON r.log_index = e.log_index AND r.position = e.position
+WHERE (r.correction_cause IS NULL) = (h.correction IS NULL)
+  AND (SELECT count(*) FROM event_cert_record p WHERE p.log_index = e.log_index AND p.position > e.position
+         AND p.number = e.number AND (p.correction_cause IS NULL) = (h.correction IS NULL)) =
+      (SELECT count(*) FROM certificates o CROSS JOIN certificates_history f ON f.key = o.key AND f.entry = 0
+       WHERE o.printed_number = e.number AND f.envelope_id = h.envelope_id AND f.correction IS h.correction AND o.key > c.key);
 
 -- The participants that are not connected, or that connected after they were listed. Up to and including
 -- `last_quarter`, the ledger has only the part of their trade that connected participants recorded.
@@ -24,13 +28,14 @@ FROM participants WHERE unconnected OR connected IS NOT NULL;
 -- - `origins` lists the mining territories, and ends with 'unknown' if some of the goods have no known origin.
 -- - `voucher` and `receipt_voucher` state who vouches for the certificate and for its receipt.
 -- - `awaited_since` is the start of the time limit for confirming the receipt. The limit cannot start before the
---   certificate was recorded, or before its importer connected.
+--   certificate was recorded or redirected, or before its importer connected.
 CREATE VIEW described_certificates AS
 SELECT *, coalesce((SELECT group_concat(value, '; ') FROM certificates_origins o WHERE o.key = c.key) ||
                      iif(unknown_origin, '; unknown', ''), origin, 'unknown') AS origins,
        coalesce(vouched_by, 'exporter') AS voucher,
        iif(received IS NULL, NULL, coalesce(receipt_vouched_by, 'importer')) AS receipt_voucher,
        max(iif(printed_number IS NULL, shipped, issued),
+           iif(corrections > 0, (SELECT coalesce(max(at), '') FROM redirections r WHERE r.number = c.key), ''),
            coalesce((SELECT connected FROM participants p WHERE p.key = c.importer), '')) AS awaited_since
 FROM certificates c;
 

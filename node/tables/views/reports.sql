@@ -51,12 +51,15 @@ WHERE date(since, iif(length(period) = 4, '0 months', '+6 months')) <= clock
 -- figures cannot reveal the price of one parcel:
 -- - An export or import value appears only if it equals a year-to-date total of the rows in the view `dollars`. Any
 --   other value could be compared with those rows, or with an earlier version of the report.
--- - A production value is withheld if it merely repeats a half-year's export value that is itself withheld.
+-- - A production value is withheld if it merely repeats a half-year's export value that is itself withheld, or the
+--   price that a shipment had before a correction.
 CREATE VIEW published AS
 WITH due AS (
   SELECT r.*, iif(is_confidential, 0, produced_cents = (
            SELECT sum(cents) FROM sums s WHERE what = 'export' AND s.participant = r.participant
-             AND substr(s.period, 1, 4) || 'H' || ((substr(s.period, 6) + 1) / 2) = r.period)) AS repeats_exports
+             AND substr(s.period, 1, 4) || 'H' || ((substr(s.period, 6) + 1) / 2) = r.period)
+           OR produced_cents IN (SELECT before_value_cents FROM corrections
+                                 WHERE before_exporter = r.participant AND before_shipped IS NOT NULL)) AS repeats_exports
   FROM public_reports r, value_privacy
 ), years AS (
   SELECT substr(period, 1, 4) AS year, participant, sum(min(produced_centicarats, most)) AS mined_centicarats,
@@ -192,7 +195,7 @@ SELECT indicator, subject, period, quantity, iif(is_shown OR indicator IN ('A02'
 FROM (
   SELECT *, indicator IN ('A01', 'A04', 'A05', 'A08', 'A09', 'A10', 'A13', 'A14', 'A15', 'A16', 'A17', 'A18',
                           'A19', 'A20', 'A21', 'A23', 'A24', 'A26', 'A27', 'A29', 'A30', 'A31', 'A32', 'A33',
-                          'A34', 'A35')
+                          'A34', 'A35', 'A36', 'A37', 'A38', 'A39', 'A40', 'A41', 'A42')
             OR quantity IN ('reported_export_certs_vs_ledger_pct', 'reported_export_carats_vs_ledger_pct',
                             'reported_import_certs_vs_ledger_pct', 'reported_import_carats_vs_ledger_pct') AS is_shown
   FROM anomalies

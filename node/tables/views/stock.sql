@@ -6,13 +6,19 @@
 CREATE VIEW stock_holders_counted AS SELECT code, acting FROM acting_participants;
 CREATE TABLE stock_holders (code TEXT PRIMARY KEY, acting TEXT) WITHOUT ROWID;
 
--- Nothing can be drawn from a receipt that the exporter recorded, so it is omitted. A balance is `frozen` while the
--- exporter contests the certificate. The `owner` is the trader that imported the goods.
+-- Nothing can be drawn from a receipt that the exporter recorded, so it is omitted. The whole balance is frozen while the
+-- exporter contests the certificate, and otherwise the part that awaits its attestation, as in
+-- ledger::frozen_centicarats(). `frozen` is true if nothing can be drawn. The `owner` is the trader that imported the goods.
 CREATE VIEW received_stock AS
 SELECT acting AS participant, key AS source, exporter AS partner, origin, received AS since,
        received_centicarats - drawn_centicarats AS left_centicarats, origins, voucher AS vouched_by,
-       contest_at IS NOT NULL AS frozen, importer_trader AS owner
-FROM described_certificates JOIN stock_holders ON code = importer
+       usable <= drawn_centicarats AS frozen, importer_trader AS owner,
+       max(received_centicarats - max(usable, drawn_centicarats), 0) AS frozen_centicarats
+FROM (SELECT *, CASE WHEN contest_at IS NOT NULL THEN 0
+                     WHEN unattested_centicarats > 0 THEN weight_centicarats - unattested_centicarats
+                     ELSE received_centicarats END AS usable
+      FROM described_certificates)
+JOIN stock_holders ON code = importer
 WHERE +state IN ('confirmed', 'confirmed_short') AND received_centicarats > drawn_centicarats
   AND receipt_vouched_by IS NOT 'exporter_only';
 
@@ -25,14 +31,14 @@ SELECT acting AS participant, key AS source, NULL AS partner, origin,
        weight_centicarats - drawn_centicarats AS left_centicarats,
        coalesce((SELECT group_concat(value, '; ') FROM lots_origins o WHERE o.key = lots.key) ||
                   iif(unknown_origin, '; unknown', ''), origin, 'unknown') AS origins,
-       'opening_stock' AS vouched_by, 0 AS frozen, NULL AS owner
+       'opening_stock' AS vouched_by, 0 AS frozen, NULL AS owner, 0 AS frozen_centicarats
 FROM lots JOIN stock_holders ON code = holder WHERE weight_centicarats > drawn_centicarats;
 
 CREATE VIEW stock_counted AS SELECT * FROM received_stock UNION ALL SELECT * FROM opening_stock;
 -- The key includes `participant` so that SQLite prefers it for one participant's lot, and `vouched_by` because a lot's
 -- name can have the form of a certificate number.
 CREATE TABLE stock (participant TEXT, source TEXT, partner TEXT, origin TEXT, since TEXT, left_centicarats INTEGER,
-                    origins TEXT, vouched_by TEXT, frozen INTEGER, owner TEXT,
+                    origins TEXT, vouched_by TEXT, frozen INTEGER, owner TEXT, frozen_centicarats INTEGER,
                     PRIMARY KEY (source, participant, vouched_by)) WITHOUT ROWID;
 -- The last three columns let a search skip the lots that do not match without reading their rows.
 CREATE INDEX stock_by_age ON stock (participant, since, source, vouched_by, owner, partner, origins);
@@ -80,12 +86,12 @@ END;
 -- A lot counts in full for each of its origins, and for the origin 'all'. Weights are capped as in `sums`.
 CREATE VIEW stock_by_origin AS
 SELECT source, participant, vouched_by, value AS origin, coalesce(owner, '') AS owner,
-       min(left_centicarats, 1000000000000) AS centicarats, frozen
+       min(left_centicarats, 1000000000000) AS centicarats, min(frozen_centicarats, 1000000000000) AS frozen
 FROM stock CROSS JOIN json_each('["all",' || replace(json_quote(origins), '; ', '","') || ']');
 
 CREATE VIEW stock_totals_counted AS
 SELECT participant, origin, owner, count(*) AS lots, sum(centicarats) AS left_centicarats,
-       sum(centicarats * frozen) AS frozen_centicarats
+       sum(frozen) AS frozen_centicarats
 FROM stock_by_origin GROUP BY participant, origin, owner;
 CREATE TABLE stock_totals (participant TEXT, origin TEXT, owner TEXT, lots INTEGER, left_centicarats INTEGER,
                            frozen_centicarats INTEGER, PRIMARY KEY (participant, origin, owner)) WITHOUT ROWID;
@@ -93,7 +99,7 @@ CREATE TABLE stock_totals (participant TEXT, origin TEXT, owner TEXT, lots INTEG
 -- Inserting a lot here adds it to the totals `times` times.
 CREATE VIEW stock_tally AS SELECT source, participant, vouched_by, 1 AS times FROM stock;
 CREATE TRIGGER stock_count INSTEAD OF INSERT ON stock_tally BEGIN
-  INSERT INTO stock_totals SELECT participant, origin, owner, NEW.times, NEW.times * centicarats, NEW.times * centicarats * frozen
+  INSERT INTO stock_totals SELECT participant, origin, owner, NEW.times, NEW.times * centicarats, NEW.times * frozen
   FROM stock_by_origin WHERE (source, participant, vouched_by) = (NEW.source, NEW.participant, NEW.vouched_by)
   ON CONFLICT (participant, origin, owner) DO UPDATE
   SET lots = lots + excluded.lots, left_centicarats = left_centicarats + excluded.left_centicarats,

@@ -54,11 +54,17 @@ WITH now AS (
               THEN (SELECT date(awaited_since, time) FROM described_certificates o WHERE o.key = c.key) END AS due
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
   WHERE side <> 'expert' AND (shipped IS NOT NULL OR expiry_date >= day)
-    -- Skip the duty to correct for re-exports, whose carats are fixed by their sources, and after a correction, when
-    -- the importer must act next.
+    -- Skip the duty to correct after a correction or its proposal, when another party must act next. Before rules
+    -- version 5, skip it for re-exports too, whose carats are fixed by their sources.
     AND (event <> 'cert.correct' OR EXISTS (
-           SELECT 1 FROM certificates o WHERE o.key = c.key AND basis = 'production'
-             AND NOT EXISTS (SELECT 1 FROM certificates_history h WHERE h.key = o.key AND h.event = 'cert.correct')))
+           SELECT 1 FROM certificates o, rules_features f
+           WHERE o.key = c.key AND iif(f.corrections, printed_number IS NULL, basis = 'production')
+             AND NOT EXISTS (SELECT 1 FROM certificates_history h
+                             WHERE h.key = o.key AND h.event = 'cert.correct' AND h.correction IS NULL)
+             AND NOT EXISTS (
+               SELECT 1 FROM corrections k
+               WHERE about = o.key AND before_state = 'held' AND action IN ('cert.correct', 'correct.certificate')
+                 AND (+k.state = 'applied' OR k.key IN (SELECT key FROM recent_proposals WHERE status = 'pending')))))
 ), open(party, duty_id, about, due, partner, remarks) AS (
   SELECT iif(unconnected, partner, party), iif(unconnected AND is_receipt, 'confirmation_to_request', duty_id), steps.key,
          due, iif(unconnected, party, partner), iif(unconnected AND NOT is_receipt, 'on behalf of ' || party, NULL)
@@ -98,9 +104,16 @@ WITH now AS (
   SELECT importer, 'contest_to_answer', key, NULL, exporter, contest_cause FROM contested_certificates
   WHERE contest_responded IS NULL
   UNION ALL
-  SELECT exporter, 'to_attest', c.key, NULL, importer, 'optional'
+  SELECT exporter, 'to_attest', c.key, NULL, importer,
+         iif(unattested_centicarats > 0, printf('%.2f added carats are frozen', unattested_centicarats / 100.0), 'optional')
   FROM partial_coverage CROSS JOIN certificates c INDEXED BY certificates_to_attest ON exporter = code
   WHERE connected IS NOT NULL AND vouched_by = 'importer_only' AND contest_at IS NULL AND state <> 'voided'
+  UNION ALL
+  SELECT exporter, 'to_attest', key, NULL, importer, 'corrected since your contest' FROM contested_certificates c
+  WHERE EXISTS (SELECT 1 FROM corrections k WHERE about = c.key AND +k.state = 'applied' AND ended >= contest_at
+                  AND k.envelope_id = revision_envelope_id)
+  UNION ALL
+  SELECT exporter, 'origin_to_add', number, NULL, importer, origins FROM reexports_lacking_origins
   -- Only a file with the participant's viewing key has these rows. A declared value matters until the receipt is
   -- confirmed. No event of the exporter corrects a received value, so that row lapses.
   UNION ALL
@@ -148,7 +161,9 @@ WITH open AS (
   SELECT open.*, max(0, CAST(julianday(substr(clock, 1, 10)) - julianday(due) AS INTEGER)) AS days_late FROM open, tables
 )
 SELECT participant, duty, about, due, partner, record, event, days_late,
-       CASE WHEN NOT is_report OR days_late = 0 THEN next WHEN days_late > 90 THEN 'participation committee'
+       CASE WHEN event = 'correct.sign' THEN next || ': kimberlite correct sign ' || about
+            WHEN event = 'correct.certificate' THEN 'Correct the details: kimberlite correct certificate ' || about
+            WHEN NOT is_report OR days_late = 0 THEN next WHEN days_late > 90 THEN 'participation committee'
             WHEN days_late > 30 THEN 'second reminder' ELSE 'reminder' END AS next,
        remarks, duty_id,
        CASE WHEN event IN ('chair.handover', 'key.viewing') THEN '/events/' || event
@@ -156,9 +171,12 @@ SELECT participant, duty, about, due, partner, record, event, days_late,
             WHEN record IN ('encrypted-total', 'statistics-report') THEN '/events/stats.trade/' || substr(about, -6)
             -- The key of a merger's record depends on the rules version under which the merger was proposed.
             WHEN is_report OR event = 'participant.merge' THEN '/events/' || event || '/' || about
+            WHEN record = 'correction' THEN '/correct?id=' || about
+            WHEN event = 'correct.certificate' THEN '/correct?record=certificate/' || about || '&kind=details'
             WHEN record IS NULL THEN '/certificate/' || about
             ELSE '/record/' || record || '/' || about END AS page
-FROM dated JOIN (SELECT DISTINCT duty_id, duty, event, next FROM duties) USING (duty_id)
+FROM dated JOIN (SELECT DISTINCT duty_id, duty, iif(event = 'cert.correct' AND corrections, 'correct.certificate', event) AS event, next
+                 FROM duties LEFT JOIN rules_features) USING (duty_id)
 WHERE participant IS NOT NULL;
 
 -- The offices that have a valid key, with the roles of their valid keys.
@@ -176,6 +194,9 @@ WITH offices AS MATERIALIZED (SELECT * FROM current_offices)
 SELECT o.office, t.* FROM today t JOIN offices o ON o.party = t.participant
 LEFT JOIN certificates c ON c.key = t.about AND (t.record IS NULL OR (duty_id = 'incident_to_answer' AND second_papers > 0))
 WHERE CASE
+  WHEN duty_id = 'shipment_corrected' THEN o.importing
+  WHEN duty_id = 'correction_to_sign' THEN CASE remarks WHEN 'importer' THEN o.importing WHEN 'exporter' THEN o.exporting ELSE 1 END
+  WHEN t.record = 'correction' THEN 1
   WHEN c.key IS NULL THEN duty_id IN ('key_to_approve', 'write_quota') OR (duty_id = 'key_to_renew' AND remarks = o.office)
   WHEN duty_id = 'to_approve' OR NOT iif(t.record IS NOT NULL OR partner = c.importer, o.exporting, o.importing) THEN 0
   ELSE coalesce((SELECT max(h.holder = o.office) FROM certificates_history h
@@ -237,5 +258,9 @@ UNION ALL SELECT 'viewing-key', key, coalesce(connected, admitted) FROM particip
 UNION ALL SELECT 'viewing-key', key, date("from", '1 year') FROM viewing_keys
 UNION ALL SELECT 'encrypted-total', key, closes FROM closing_totals WHERE NOT proven
 UNION ALL SELECT 'statistics-report', key, changed FROM outdated_reports
+UNION ALL SELECT 'correction', key, iif(status = 'pending', proposed, ends) FROM recent_proposals
+UNION ALL SELECT 'correction', key, ended FROM corrections
+          WHERE state = 'applied' AND ended >= (SELECT * FROM correction_notice_start)
+UNION ALL SELECT NULL, number, since FROM reexports_lacking_origins
 -- Every envelope changes its party's balance, so a warning about the quota is renewed only once a month.
 UNION ALL SELECT 'balance', key, date(at, 'start of month') FROM balance;

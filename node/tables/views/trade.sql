@@ -23,15 +23,13 @@ FROM described_certificates
 WHERE shipped IS NOT NULL AND state <> 'replaced';
 
 -- The supplements (goods that arrived after the receipt was confirmed) of each certificate. Supplements to a receipt
--- that was withdrawn, or whose record was amended or voided, are excluded. Amounts are capped as in the view `counted`,
+-- that was since removed, or whose totals were corrected, are excluded. Amounts are capped as in the view `counted`,
 -- to prevent overflow.
 CREATE VIEW supplements AS
 SELECT s.number, e.at, min(s.weight_centicarats, 1000000000000) AS weight_centicarats,
        min(s.value_cents, 1000000000000) AS value_cents
 FROM event_receipt_supplement s JOIN events e USING (log_index, position)
-WHERE s.log_index > coalesce((SELECT max(w.log_index) FROM event_receipt_withdraw w WHERE w.number = s.number), -1)
-  AND NOT EXISTS (SELECT 1 FROM events u WHERE u.number = s.number AND u.action IN ('cert.amend_record', 'cert.void_record')
-                    AND (u.log_index, u.position) > (s.log_index, s.position));
+WHERE NOT EXISTS (SELECT 1 FROM ended_supplements u WHERE u.log_index = s.log_index AND u.position = s.position);
 
 CREATE VIEW imports AS
 SELECT c.key AS number, c.exporter, c.importer, c.origin, c.received AS at,
@@ -226,7 +224,7 @@ FROM totals;
 -- The ledger's figure is unknown for a quarter before the participant was on the ledger, even if some of that quarter's
 -- certificates were entered later. If the quarter has a proven total of its own, that is the ledger's figure in dollars.
 -- After a late change to the quarter's goods, it is so only for the report that states it. The column `status` marks
--- reported dollars as in the view `vintages`, and `outdated` is 1 for certificates and carats that need restating.
+-- reported dollars as in the view `vintages`, and `outdated` is 1 for the figures that need restating.
 CREATE VIEW reported AS
 WITH reportable AS (
   SELECT participant, quarter AS period, flow, sum(certificates) AS certificates, sum(centicarats) AS centicarats,
@@ -234,31 +232,31 @@ WITH reportable AS (
   FROM flows GROUP BY participant, quarter, flow
 ), both AS (
   SELECT s.*, f.flow, iif(f.flow = 'export', exported_value_cents, imported_value_cents) AS reported_cents, proven_cents,
-         q.key AS proof,
+         q.key AS proof, iif(has_other_goods, 1, NULL) AS outdated_goods, iif(has_other_dollars, 1, NULL) AS outdated_dollars,
          CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE certificates END AS certificates,
          CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE centicarats END AS centicarats,
          CASE WHEN s.period < first_quarter THEN NULL WHEN proven_cents IS NOT NULL THEN proven_cents
               WHEN certificates IS NULL THEN 0 ELSE cents END AS cents
   FROM statistics s CROSS JOIN (SELECT 'export' AS flow UNION ALL SELECT 'import') f
   LEFT JOIN reportable USING (participant, period, flow) LEFT JOIN first_days USING (participant)
+  LEFT JOIN outdated_reports USING (participant, period, flow)
   LEFT JOIN proven_quarters q ON q.key = s.participant || '-' || f.flow || '-' || s.period
     AND (is_current OR proven_cents = iif(f.flow = 'export', exported_value_cents, imported_value_cents))
   WHERE s.version > 0 AND s.period LIKE '%Q%'
 )
 SELECT participant, period, flow || '_certs' AS what,
        100 * iif(flow = 'export', exported_certificates, imported_certificates) AS reported, 100 * certificates AS ledger, version,
-       NULL AS status, NULL AS unchecked_entries,
-       iif((key, flow) IN (SELECT key, flow FROM outdated_reports), 1, NULL) AS outdated
+       NULL AS status, NULL AS unchecked_entries, outdated_goods AS outdated
 FROM both
 UNION ALL
 SELECT participant, period, flow || '_carats', iif(flow = 'export', exported_centicarats, imported_centicarats), centicarats,
-       version, NULL, NULL, iif((key, flow) IN (SELECT key, flow FROM outdated_reports), 1, NULL)
+       version, NULL, NULL, outdated_goods
 FROM both
 UNION ALL
 SELECT participant, period, flow || '_usd', reported_cents, cents, version,
        CASE WHEN reported_cents = proven_cents THEN 'proven' WHEN is_confidential AND reported_cents IS NULL THEN 'held_back'
             ELSE 'reported' END,
-       (SELECT unchecked_entries FROM checked_totals t WHERE t.key = proof), NULL
+       (SELECT unchecked_entries FROM checked_totals t WHERE t.key = proof), outdated_dollars
 FROM both, value_privacy;
 
 -- Exports by kind of goods.

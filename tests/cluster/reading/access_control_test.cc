@@ -75,7 +75,7 @@ const std::map<std::string, Audience>& named_tables() {
     add(Audience::kEverybody, "check decisions duties indicators issuing_keys parameters_now published review_terms");
     add(Audience::kCertificates,
         "certificate_duties counted decisions_to_carry_out diggings dollars draws events exports flows goods history "
-        "custody_links imports matters mining_trace shares "
+        "custody_corrections custody_links imports matters mining_trace shares "
         "papers parcels periods report_duties recovery_signatures reported root_key_uses scheme_duties stock summary "
         "stock_totals sums sums_counted "
         "certificates_values supplements supports today totals trace trade "
@@ -84,7 +84,7 @@ const std::map<std::string, Audience>& named_tables() {
     add(Audience::kMembers,
         "anomalies anomalies_without_values usual a01 a02 a03 a04 a05 a07 a08 a09 a10 a13 a14 a15 a16 a17 a18 "
         "a19 a20 "
-        "a21 a23 a24 a26 a27 a28 a29 a30 a31 a32 a33 a34 a35 key_status latest_totals");
+        "a21 a23 a24 a26 a27 a28 a29 a30 a31 a32 a33 a34 a35 a36 a37 a38 a39 a40 a41 a42 key_status latest_totals");
     return all;
   }();
   return kTables;
@@ -92,9 +92,9 @@ const std::map<std::string, Audience>& named_tables() {
 
 Audience audience_of(const RecordKind& kind) {
   if (kind.option->open()) return Audience::kEverybody;
-  const bool of_traders = kind.type == v1::CertificateRecord::descriptor() ||
-                          kind.type == v1::LicenceRecord::descriptor() ||
-                          kind.type == v1::TradeNoteRecord::descriptor();
+  const bool of_traders =
+      kind.type == v1::CertificateRecord::descriptor() || kind.type == v1::LicenceRecord::descriptor() ||
+      kind.type == v1::CorrectionRecord::descriptor() || kind.type == v1::TradeNoteRecord::descriptor();
   return of_traders ? Audience::kCertificates : Audience::kMembers;
 }
 
@@ -209,8 +209,8 @@ class Readers : public testing::Test {
     std::map<std::string, std::string> all;
     for (const auto& row : response.at("rows").as_array()) {
       const std::string name(row.at("table").as_string());
-      const bool of_one =
-          name == "check" || name == "trace" || name == "shares" || name == "mining_trace" || name == "custody_links";
+      const bool of_one = name == "check" || name == "trace" || name == "shares" || name == "mining_trace" ||
+                          name.starts_with("custody_");
       all.emplace(name, "/v1/" + name + (of_one ? std::string("?number=") + kNumber : ""));
     }
     EXPECT_GT(all.size(), 250U);

@@ -10,8 +10,10 @@
 #include <set>
 #include <sstream>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/tables/ledger_tables.h"
 #include "proto/base/civil_time.h"
@@ -57,6 +59,54 @@ class RandomLedger {
         go_on(i, day);
         changed_.insert(i);
       }
+    // Recent certificates are corrected most often, some in the transaction that first writes them.
+    const int count = static_cast<int>(certificates_.size());
+    if (once_in(3)) correct_at_random(count - 1 - any(std::min(count, once_in(2) ? 10 : 400)), day);
+  }
+
+  /// Undoes everything after the issue of a certificate, and then sometimes voids it.
+  void undo_steps(Life& life, int day) {
+    v1::CertificateRecord& record = life.record;
+    record.clear_shipped_ms();
+    record.clear_ship_day();
+    record.clear_arrived_ms();
+    record.clear_received_ms();
+    record.clear_receiving_body();
+    record.clear_received_centicarats();
+    record.clear_received_value_cents();
+    record.set_state(once_in(2) ? v1::CERTIFICATE_STATE_VOIDED : v1::CERTIFICATE_STATE_ISSUED);
+    life.day = day + 1 + any(40);
+  }
+
+  void amend_one_detail(v1::CertificateRecord& record) {
+    const int detail = any(6);
+    const std::string& other = kParticipants[any(4)];
+    if (detail == 0 && record.arrived_ms() == 0 && other != record.exporter()) record.set_importer(other);
+    if (detail == 1) record.set_importer_trader(record.importer() + "2");
+    if (detail == 2 && record.shipped_ms() != 0) record.set_ship_day(day_of(TimeMs{record.shipped_ms()}) - any(100));
+    if (detail == 3) {
+      record.set_origin(other);
+      record.clear_origins();
+    }
+    if (detail == 4 && record.sources_size() > 0) record.mutable_sources(0)->set_number("LOT-1");
+    if (detail == 5) record.set_unattested_centicarats(record.weight_centicarats() / 2);
+  }
+
+  void correct_at_random(std::size_t at, int day) {
+    v1::CertificateRecord& record = certificates_[at].record;
+    if (!record.printed_number().empty() || record.state() == v1::CERTIFICATE_STATE_REPLACED) return;
+    v1::CorrectionRecord correction;
+    *correction.mutable_before()->mutable_certificate() = record;
+    record.drawn_centicarats() == 0 && once_in(4) ? undo_steps(certificates_[at], day) : amend_one_detail(record);
+    record.set_corrections(record.corrections() + 1);
+    *correction.mutable_after()->mutable_certificate() = record;
+    correction.set_about(record.number());
+    correction.set_participant(record.exporter());
+    correction.set_state(v1::CORRECTION_STATE_APPLIED);
+    correction.set_ended_ms(now_.value);
+    corrections_["correction/" + record.number() + "-C" + std::to_string(record.corrections())] =
+        correction.SerializeAsString();
+    changed_.insert(at);
   }
 
   void issue(int day) {
@@ -143,14 +193,14 @@ class RandomLedger {
   }
 
   /// Draws carats from the exporter's receipts or from a lot. Returns the importer, which is sometimes changed to a
-  /// source's exporter to create a round trip.
+  /// source's exporter to create a round trip. It skips corrected receipts, whose origins the rules would demand.
   int draw(v1::CertificateRecord& record, int importer) {
     for (int tries = 0; tries < 40 && record.sources_size() < 1 + any(3); ++tries) {
       const std::size_t newest = certificates_.size();
       const std::size_t at = newest - std::min<std::size_t>(newest, 1 + any(300));
       if (at >= newest) break;
       v1::CertificateRecord& source = certificates_[at].record;
-      if (source.importer() != record.exporter() || source.received_ms() == 0 ||
+      if (source.importer() != record.exporter() || source.received_ms() == 0 || source.corrections() > 0 ||
           source.drawn_centicarats() + 20'000 > source.received_centicarats())
         continue;
       v1::Source& drawn = *record.add_sources();
@@ -182,6 +232,8 @@ class RandomLedger {
     next.record.set_number(
         test::certificate_number(next.record.exporter(), static_cast<std::uint64_t>(++serial_[exporter])));
     next.record.set_issued_ms(now_.value);
+    next.record.set_replaces(certificates_[at].record.number());
+    next.record.clear_corrections();
     certificates_[at].record.set_state(v1::CERTIFICATE_STATE_REPLACED);
     certificates_[at].record.clear_sources();
     certificates_.push_back(std::move(next));
@@ -223,6 +275,7 @@ class RandomLedger {
         return record.set_received_value_cents(record.received_value_cents() + 999'999);
       case v1::CERTIFICATE_STATE_CONFIRMED:
         if (record.drawn_centicarats() > 0) return;
+        if (record.corrections() > 0) return;  // Only a further correction can remove its receipt.
         if (!record.printed_number().empty()) return amend_or_void(life, day);
         record.set_state(v1::CERTIFICATE_STATE_HELD);
         record.clear_receiving_body();
@@ -235,7 +288,7 @@ class RandomLedger {
   }
 
   void add_block() {
-    auto changes = std::make_shared<StateChanges>();
+    auto changes = std::make_shared<StateChanges>(std::exchange(corrections_, {}));
     for (const std::size_t at : changed_)
       (*changes)["certificate/" + certificates_[at].record.number()] = certificates_[at].record.SerializeAsString();
     changed_.clear();
@@ -255,6 +308,7 @@ class RandomLedger {
   TimeMs now_;
   std::vector<Life> certificates_;
   std::set<std::size_t> changed_;
+  StateChanges corrections_;  ///< Those of the current day.
   std::vector<TableBlock> blocks_;
   int serial_[4]{};
 };

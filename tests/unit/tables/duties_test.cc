@@ -307,6 +307,7 @@ const DutyScenarios& duty_scenarios() {
     play_decisions(all);
     play_newest_rules(all);
     play_confidential_values(all);
+    play_corrections(all);
     return all;
   }();
   return kPlays;
@@ -337,6 +338,8 @@ std::string expected_page(const std::string& duty, const std::string& event, con
   if (duty.ends_with(" to prove") || duty == "report to restate")
     return "/events/stats.trade/" + about.substr(about.rfind('-') + 1);
   if (duty.starts_with("report of ") || duty == "merger to agree") return absl::StrCat("/events/", event, "/", about);
+  if (record == "correction") return "/correct?id=" + about;
+  if (duty == "origin to add") return absl::StrCat("/correct?record=certificate/", about, "&kind=details");
   return record.empty() ? "/certificate/" + about : absl::StrCat("/record/", record, "/", about);
 }
 

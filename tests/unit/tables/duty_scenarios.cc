@@ -2,10 +2,49 @@
 
 #include <utility>
 
+#include "proto/rules_features.h"
 #include "tests/unit/rules_4/partial_world.h"
+#include "tests/unit/rules_5/correction_events.h"
 #include "tests/unit/tables/confidential_trade.h"
 
 namespace kimberlite::test {
+
+namespace {
+
+ScenarioStep signed_by(const Signer& signer) {
+  return {signer, [](World& world) { return sign_correction(latest_correction(world, kNumber)); }};
+}
+
+ScenarioStep amended_by(const std::string& participant, const std::string& number, const boost::json::object& fields) {
+  return {office_key(participant), [=](World& world) { return amend_certificate(world, number, fields); }};
+}
+
+}  // namespace
+
+void play_corrections(DutyScenarios& all) {
+  all["correction to sign"] = {"EC",
+                               "BW-0000001-C1",
+                               "correct.certificate",
+                               {{office_key("BW"), [](World& world) { return production(world, kNumber, "EC"); }},
+                                {office_key("BW"), ship(kNumber)},
+                                {office_key("EC"), arrive(kNumber)},
+                                amended_by("BW", kNumber, {{"carats", "9000"}}),
+                                signed_by(office_key("EC"))},
+                               kNewestRulesVersion};
+  const std::string source = "AO-0000001-EC";
+  const boost::json::object both{{"origins", boost::json::array{"AO", "NA"}}};
+  all["origin to add"] = {
+      "EC",
+      "EC-0000001",
+      "correct.certificate",
+      {ScenarioStep(10),
+       {office_key("EC"), [](World& world) { return ledger::record_printed(world, "AO-0000001", "EC"); }},
+       {office_key("EC"), ledger::confirm_alone(source, "EC")},
+       {office_key("EC"), [=](World& world) { return reexport(world, "EC-0000001", "IN", {{source, 100}}, "AO"); }},
+       amended_by("EC", source, both),
+       amended_by("EC", "EC-0000001", both)},
+      kNewestRulesVersion};
+}
 
 void play_confidential_values(DutyScenarios& all) {
   const auto add = [&](const char* duty, DutyScenario scenario) {
@@ -42,11 +81,13 @@ void play_confidential_values(DutyScenarios& all) {
       "exports":{"certs":6,"carats":"60000"},"imports":{}})"};
   const ScenarioStep restated{root("BW"), R"({"action":"stats.trade","period":"2007Q1","cause":"a correction",
       "exports":{"certs":6,"carats":"59999.99"},"imports":{}})"};
-  add("report to restate", {"BW", "BW-2007Q1", "cert.correct",
+  add("report to restate", {"BW", "BW-2007Q1", "correct.sign",
                             after(exports, {ScenarioStep(120),
                                             reported,
                                             {office_key("AE"), hold(kNumber)},
                                             {office_key("BW"), correct(kNumber, kWeight - 1)},
+                                            signed_by(office_key("AE")),
+                                            signed_by(root("BW")),
                                             restated})});
 }
 

@@ -23,5 +23,7 @@ using DutyScenarios = std::map<std::string, DutyScenario>;
 
 /// Adds the duties of a network with confidential values.
 void play_confidential_values(DutyScenarios& all);
+/// Adds the duties that arise from corrections.
+void play_corrections(DutyScenarios& all);
 
 }  // namespace kimberlite::test

@@ -54,7 +54,7 @@ FROM (
   SELECT participant, substr(period, 1, 4) AS year, CAST(total(produced_centicarats) AS INTEGER) AS mined,
          CAST(total(centicarats) AS INTEGER) AS exported
   FROM statistics LEFT JOIN (
-    SELECT exporter, substr(at, 1, 4) || iif(substr(at, 6, 2) <= '06', 'H1', 'H2') AS half,
+    SELECT exporter, substr(quarter, 1, 4) || iif(substr(quarter, 6) <= '2', 'H1', 'H2') AS half,
            total(weight_centicarats) AS centicarats
     FROM exports WHERE basis = 'production' GROUP BY exporter, half
   ) ON exporter = participant AND half = period
@@ -88,8 +88,9 @@ FROM (
   FROM (
     SELECT exporter, importer, month, carats, avg(carats) OVER before AS usual, sum(carats * carats) OVER before AS squares,
            count(*) OVER before AS n
-    FROM (SELECT exporter, importer, substr(at, 1, 7) AS month, total(weight_centicarats) / 100 AS carats
-          FROM exports WHERE exporter <> 'AO' GROUP BY exporter, importer, substr(at, 1, 7))
+    FROM (SELECT exporter, importer, (SELECT substr(coalesce(ship_date, at), 1, 7) FROM certificates WHERE key = exports.number) AS month,
+                 total(weight_centicarats) / 100 AS carats
+          FROM exports WHERE exporter <> 'AO' GROUP BY exporter, importer, month)
     WINDOW before AS (PARTITION BY exporter, importer ORDER BY month ROWS BETWEEN 8 PRECEDING AND 1 PRECEDING)
   )
   WHERE n = 8 AND usual >= 1000 AND squares > n * usual * usual
@@ -208,9 +209,9 @@ SELECT 'A19' AS indicator, exporter || '/' || importer AS subject, year AS perio
 FROM (
   SELECT exporter, importer, year, count(*) AS pairs, sum(n) AS certificates,
          sum(carats * carats) / (sum(carats) * sum(carats)) AS hhi
-  FROM (SELECT exporter, importer, substr(shipped, 1, 4) AS year, count(*) AS n, total(weight_centicarats) AS carats
+  FROM (SELECT exporter, importer, substr(coalesce(ship_date, shipped), 1, 4) AS year, count(*) AS n, total(weight_centicarats) AS carats
         FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced' AND exporter <> 'AO'
-        GROUP BY exporter, importer, substr(shipped, 1, 4), exporter_trader, importer_trader)
+        GROUP BY exporter, importer, substr(coalesce(ship_date, shipped), 1, 4), exporter_trader, importer_trader)
   GROUP BY exporter, importer, year
 )
 WHERE certificates >= 20 AND hhi >= 0.25;
@@ -227,19 +228,19 @@ SELECT 'A20' AS indicator, t.home AS subject, e.quarter AS period, 'round_trip_c
 FROM trips t JOIN exports e ON e.number = t.number
 WHERE t.legs > 1 AND e.importer = t.home;
 CREATE TEMP VIEW a21 AS
-SELECT 'A21' AS indicator, exporter AS subject, substr(at, 1, 4) AS period, 'production_without_mines_carats' AS quantity,
+SELECT 'A21' AS indicator, exporter AS subject, substr(quarter, 1, 4) AS period, 'production_without_mines_carats' AS quantity,
        printf('%.2f', total(weight_centicarats) / 100) AS value, count(*) || ' certificates' AS detail
 FROM exports WHERE basis = 'production' AND exporter IN (SELECT code FROM participants WHERE role = 'trader')
-GROUP BY exporter, substr(at, 1, 4);
+GROUP BY exporter, substr(quarter, 1, 4);
 CREATE TEMP VIEW a23 AS
 SELECT 'A23' AS indicator, exporter AS subject, year AS period, 'unsorted_pct' AS quantity,
        printf('%.2f', 100.0 * unsorted / total) AS value,
        printf('%.2f', unsorted / 100.0) || ' of ' || printf('%.2f', total / 100.0) || ' carats' AS detail
 FROM (
-  SELECT e.exporter, substr(e.at, 1, 4) AS year, total(h.weight_centicarats) AS total,
+  SELECT e.exporter, substr(e.quarter, 1, 4) AS year, total(h.weight_centicarats) AS total,
          total((h.hs = '710210') * h.weight_centicarats) AS unsorted
   FROM exports e JOIN certificates_hs h ON h.key = e.number
-  WHERE e.exporter IN ('AE', 'EC', 'IL', 'IN') GROUP BY e.exporter, substr(e.at, 1, 4)
+  WHERE e.exporter IN ('AE', 'EC', 'IL', 'IN') GROUP BY e.exporter, substr(e.quarter, 1, 4)
 )
 WHERE unsorted * 100 >= total * 40;
 CREATE TEMP VIEW a27 AS

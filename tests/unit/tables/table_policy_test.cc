@@ -64,7 +64,7 @@ TEST_F(TablePolicyTest, DeclaresExactlyTheExistingTablesAndColumns) {
     for (int column = 0; column < select.columns(); ++column) existing.insert(object.name + "." + select.name(column));
   }
   add_columns("check", "?number=BW-0000001");
-  for (const char* table : {"trace", "shares", "mining_trace", "custody_links"})
+  for (const char* table : {"trace", "shares", "mining_trace", "custody_links", "custody_corrections"})
     add_columns(table, "?number=BW-0000001");
   add_columns("search", "?text=1");
   ASSERT_TRUE(add_refusals(*database_, folder_.path() / "refusals.sqlite"));

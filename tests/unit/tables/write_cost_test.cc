@@ -23,6 +23,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/messages/event.h"
 #include "proto/rules_features.h"
+#include "tests/unit/rules_5/correction_events.h"
 #include "tests/unit/tables/empty_tables.h"
 #include "tests/world/confidential.h"
 #include "tests/world/events.h"
@@ -182,10 +183,13 @@ class WriteCostTest : public testing::Test {
     correction.mutable_hs_lines(0)->set_code("710210");
     correction.set_weight_centicarats(test::kWeight);
     correction.set_value_cents(test::kValue);
-    sign_as("BW", split);
-    sign_as("BW", test::correct(mistaken, test::kWeight, test::kValue / 2));
+    for (const v1::Event& proposal : {split, test::correct(mistaken, test::kWeight, test::kValue / 2)}) {
+      sign_as("BW", proposal);
+      sign_as("EC", test::sign_correction(test::latest_correction(world_, mistaken)));
+    }
     sign_as("EC", test::with(test::confirm(mistaken, "EC"), {{"cause", "corrected"}}));
 
+    sign_as("BW", test::cancel_shipment(world_, ship_production()));
     reexport_from(kOpeningLot);
     receive(ship_production(), "EC");  // Not every office records arrivals.
 
