@@ -38,7 +38,41 @@ LEFT JOIN event_key_approve a USING (log_index, position)
 CROSS JOIN keys k ON k.key = coalesce(a.public_key, n.public_key)
 WHERE k.party = ?1 AND k.kind = 'trader'
   AND (action = 'key.approve' OR (action = 'key.register' AND awaits_approval IS NOT 1 AND approved_by IS NULL))
+UNION ALL
+SELECT 'correction', NULL, k.key, NULL, height, log_index, max(position)
+FROM recent e CROSS JOIN corrections_signatures s USING (envelope_id) CROSS JOIN corrections k USING (key)
+WHERE k.state = 'applied' AND e.action = iif(entry = 0, k.action, 'correct.sign')
+  AND entry = (SELECT max(entry) FROM corrections_signatures l WHERE l.key = k.key)
+GROUP BY k.key
 ORDER BY 6, 7)";
+
+/// Selects whom participant ?1 tells of the applied correction ?2: its traders before and after, and its office (NULL)
+/// unless that acted with a single key. The importing side hears only of goods that were shipped. Each row has the
+/// effect for the recipient, the record, and a certificate's new state.
+constexpr std::string_view kCorrectionQuery = R"(
+WITH k AS (
+  SELECT *, coalesce(before_shipped, after_shipped) IS NOT NULL AS is_shipped,
+         CASE WHEN after_state IS NULL THEN iif(participant = ?1, coalesce(before_licence_holder, before_note_holder), NULL)
+              WHEN before_exporter = ?1 THEN before_exporter_trader
+              WHEN before_importer = ?1 AND before_shipped IS NOT NULL THEN before_importer_trader END AS old,
+         CASE WHEN after_state IS NULL THEN iif(participant = ?1, coalesce(after_licence_holder, after_note_holder), NULL)
+              WHEN after_exporter = ?1 THEN after_exporter_trader
+              WHEN after_importer = ?1 AND coalesce(before_shipped, after_shipped) IS NOT NULL
+                THEN after_importer_trader END AS new,
+         CASE WHEN action = 'cert.record' THEN 'recorded' WHEN action = 'correct.note' THEN 'note'
+              WHEN after_state = 'voided' THEN iif(step IS NULL, 'record voided', 'cancelled')
+              WHEN before_importer <> after_importer THEN 'redirected'
+              WHEN before_received IS NOT NULL AND after_received IS NULL THEN 'receipt removed'
+              WHEN step IS NOT NULL THEN 'undone' ELSE 'amended' END AS effect
+  FROM corrections WHERE key = ?2)
+SELECT old, iif(old IS new, effect, 'removed'), about, upper(after_state) FROM k WHERE old IS NOT NULL
+UNION ALL
+SELECT new, iif(effect IN ('recorded', 'undone'), effect, 'named'), about, upper(after_state) FROM k
+WHERE new IS NOT NULL AND new IS NOT old
+UNION ALL
+SELECT NULL, effect, about, upper(after_state) FROM k
+WHERE iif(participant = ?1, until IS NOT NULL, ?1 IN (
+  SELECT acting FROM stock_holders WHERE code = after_exporter OR (is_shipped AND code IN (before_importer, after_importer)))))";
 
 /// The topics that are not the name of an event about a certificate.
 constexpr std::pair<std::string_view, NewsKind> kTopics[] = {{"issued", NewsKind::kApplicationApproved},
@@ -46,12 +80,16 @@ constexpr std::pair<std::string_view, NewsKind> kTopics[] = {{"issued", NewsKind
                                                              {"further key", NewsKind::kKeyReplaced}};
 
 /// Selects the certificates and duties for which an event in the log entries from ?1 to before ?2 may have started a
-/// task of participant ?3, unless one of its offices signed the event. kTasksQuery decides whether the task exists, and
-/// the conditions on the certificate only spare that slower query after ordinary events.
+/// task of participant ?3, unless one of its offices signed an event that is not a correction. kTasksQuery decides
+/// whether the task exists, and the conditions on the certificate only spare that slower query after ordinary events.
 constexpr std::string_view kTaskCausesQuery = R"(
 WITH recent AS NOT MATERIALIZED (
   SELECT * FROM events e WHERE log_index >= ?1 AND log_index < ?2
     AND (party <> ?3 OR EXISTS (SELECT 1 FROM keys k WHERE k.key = e.public_key AND k.kind = 'trader'))),
+signed AS NOT MATERIALIZED (
+  SELECT k.*, entry, height
+  FROM events CROSS JOIN corrections_signatures USING (envelope_id) CROSS JOIN corrections k USING (key)
+  WHERE log_index >= ?1 AND log_index < ?2),
 causes(action, duty_id) AS (
   VALUES ('receipt.acknowledge', 'discrepancy'), ('cert.correct', 'discrepancy'), ('cert.replace', 'discrepancy'),
          ('receipt.dispute', 'dispute'), ('cert.second_paper', 'incident_to_answer'),
@@ -63,15 +101,31 @@ WHERE CASE duty_id WHEN 'discrepancy' THEN c.key IN (SELECT number FROM importer
 UNION ALL
 SELECT c.key, 'presented_twice', height
 FROM recent e CROSS JOIN certificates c ON c.key = e.number OR printed_number = e.number
-WHERE action IN ('cert.record', 'cert.issue') AND presented_twice)";
+WHERE action IN ('cert.record', 'cert.issue') AND presented_twice
+UNION ALL
+SELECT id, 'correction_refused', height FROM recent CROSS JOIN event_correct_reject USING (log_index, position)
+UNION ALL
+SELECT key, 'correction_to_sign', height FROM signed WHERE entry = 0 AND state = 'pending'
+UNION ALL
+SELECT l.number, 'origin_to_add', height FROM signed CROSS JOIN odd_lacking_origins l ON source = about
+WHERE state = 'applied'
+UNION ALL
+SELECT d.key, 'presented_twice', height FROM signed k CROSS JOIN certificates c ON c.key = about
+CROSS JOIN duplicate_certificates d ON printed = coalesce(c.printed_number, c.key)
+WHERE k.state = 'applied' AND coalesce(before_state, 'voided') IN ('voided', 'expired'))";
 
 constexpr std::string_view kTasksQuery =
-    "SELECT about, duty_id, page FROM today WHERE participant = ? ORDER BY about, duty_id";
+    "SELECT about, duty_id, page, record IS 'correction' FROM today WHERE participant = ? ORDER BY about, duty_id";
 
-constexpr std::pair<std::string_view, NewsKind> kMailedDuties[] = {
-    {"discrepancy", NewsKind::kImporterReport},     {"dispute", NewsKind::kDispute},
-    {"incident_to_answer", NewsKind::kDuplicate},   {"duplicate_reported", NewsKind::kDuplicate},
-    {"presented_twice", NewsKind::kPresentedTwice}, {"contest_to_answer", NewsKind::kContested}};
+constexpr std::pair<std::string_view, NewsKind> kMailedDuties[] = {{"discrepancy", NewsKind::kImporterReport},
+                                                                   {"dispute", NewsKind::kDispute},
+                                                                   {"incident_to_answer", NewsKind::kDuplicate},
+                                                                   {"duplicate_reported", NewsKind::kDuplicate},
+                                                                   {"presented_twice", NewsKind::kPresentedTwice},
+                                                                   {"contest_to_answer", NewsKind::kContested},
+                                                                   {"correction_to_sign", NewsKind::kCorrectionToSign},
+                                                                   {"correction_refused", NewsKind::kCorrectionRefused},
+                                                                   {"origin_to_add", NewsKind::kOriginToAdd}};
 
 /// Returns the id of the trader's application that a certificate was issued for, or 0. The store marks an application
 /// as approved only at its next request, so the number may still be a reservation.
@@ -93,9 +147,37 @@ bool describe_change(const NewsSources& sources, const std::string& envelope_id,
   return true;
 }
 
+/// Adds the news of an applied correction, for the office and for each company that the office knows.
+Result<void> add_correction_news(const NewsSources& sources, const std::string& id, Height height,
+                                 std::vector<LedgerNews>& all) {
+  TRY_ASSIGN(auto rows, sources.ledger.prepare_cached(kCorrectionQuery));
+  auto more = rows.bind(0, std::string_view(sources.participant)).bind(1, std::string_view(id)).step();
+  for (; more && *more; more = rows.step()) {
+    LedgerNews news{.kind = NewsKind::kCorrected,
+                    .company = {},
+                    .height = height,
+                    .correction = id,
+                    .corrected = rows.text(2),
+                    .effect = rows.text(1)};
+    if (!rows.is_null(3) && news.effect != "removed") news.number = news.corrected;
+    if (rows.is_null(0)) {
+      news.page = "/correct?id=" + id;
+    } else {
+      TRY_ASSIGN(auto company, office::find_company(sources.store, rows.text(0)));
+      if (!company) continue;
+      news.company = *std::move(company);
+      v1::CertificateState_Parse("CERTIFICATE_STATE_" + rows.text(3), &news.change.state);
+    }
+    all.push_back(std::move(news));
+  }
+  TRY(more);
+  return {};
+}
+
 /// Adds the news in a row of kNewsQuery, unless the office does not know the company or the application.
 Result<void> add_news(const NewsSources& sources, const tables::Statement& row, Height height,
                       std::vector<LedgerNews>& all) {
+  if (row.text(0) == "correction") return add_correction_news(sources, row.text(2), height, all);
   TRY_ASSIGN(auto company, office::find_company(sources.store, row.text(1)));
   if (!company) return {};
   LedgerNews news{
@@ -135,11 +217,13 @@ Result<void> add_task_news(const NewsSources& sources, std::uint64_t first_index
     const auto cause = started.extract({tasks.text(0), tasks.text(1)});
     if (!cause) continue;
     const auto* duty = std::ranges::find(kMailedDuties, tasks.text(1), &std::pair<std::string_view, NewsKind>::first);
+    const bool is_correction = tasks.number(3) != 0;
     batch.news.push_back({.kind = duty->second,
                           .company = {},
-                          .number = tasks.text(0),
+                          .number = is_correction ? "" : tasks.text(0),
                           .height = cause.mapped(),
-                          .page = tasks.text(2)});
+                          .page = tasks.text(2),
+                          .correction = is_correction ? tasks.text(0) : ""});
   }
   TRY(more);
   return {};

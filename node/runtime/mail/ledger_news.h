@@ -30,7 +30,7 @@ struct NewsSources {
 };
 
 struct NewsBatch {
-  std::vector<LedgerNews> news;  ///< the traders' news in the order of the log, and then the office's
+  std::vector<LedgerNews> news;  ///< in the order of the log, except that the office's tasks come last
   std::uint64_t next_index{};    ///< the first log entry that the batch does not cover
 };
 

@@ -26,7 +26,8 @@ constexpr std::string_view kInvitationTopicPrefix = "invitation ";
 
 /// Returns the topic of a change of state, on which a newer message outdates the earlier ones. Other news has none.
 std::string topic_of(const LedgerNews& news) {
-  return news.kind == LedgerNews::Kind::kStateChanged ? news.number + " for " + news.company.trader : "";
+  if (news.change.state == v1::CERTIFICATE_STATE_UNSPECIFIED) return "";
+  return (news.corrected.empty() ? news.number : news.corrected) + " for " + news.company.trader;
 }
 
 std::string invitation_topic(std::int64_t id) {
@@ -37,12 +38,12 @@ std::string invitation_topic(std::int64_t id) {
 /// office hears of a task at most once a day, so that repeated reports cannot fill the outbox.
 Result<bool> is_unannounced(Outbox& outbox, const LedgerNews& news) {
   const TimeMs now = wall_now_ms();
-  if (news.kind == LedgerNews::Kind::kStateChanged) {
-    TRY_ASSIGN(const auto told, outbox.announce(topic_of(news), news.change.state, now));
+  if (const std::string topic = topic_of(news); !topic.empty()) {
+    TRY_ASSIGN(const auto told, outbox.announce(topic, news.change.state, now));
     return is_news(news.change, told ? std::optional(static_cast<v1::CertificateState>(*told)) : std::nullopt);
   }
   if (news.page.empty()) return true;
-  const std::string task = news.number + " " + std::to_string(std::to_underlying(news.kind));
+  const std::string task = news.number + news.correction + " " + std::to_string(std::to_underlying(news.kind));
   TRY_ASSIGN(const auto day, outbox.announce(task, day_of(now), now));
   return day != day_of(now);
 }

@@ -70,14 +70,16 @@ struct EventWording {
   Wording wording;
 };
 
+constexpr Wording kRemovedReceiptWording{
+    "The import of {record} is no longer confirmed",
+    "The confirmation of shipment {record} has been withdrawn, so the import receipt no longer stands."};
+constexpr Wording kVoidedRecordWording{"The record of {record} is void",
+                                       "The importing office has voided its record of certificate {record}."};
+
 constexpr EventWording kEventWordings[] = {
-    {"receipt.withdraw",
-     {"The import of {number} is no longer confirmed",
-      "The importing office has withdrawn its confirmation of shipment {number}, so the import receipt no longer "
-      "stands."}},
+    {"receipt.withdraw", kRemovedReceiptWording},
     {"seizure.release", {"Shipment {number} was released", "The seizure of shipment {number} has ended."}},
-    {"cert.void_record",
-     {"The record of {number} is void", "The importing office has voided its record of certificate {number}."}}};
+    {"cert.void_record", kVoidedRecordWording}};
 
 /// The wording of a state. Texts are the same for both companies.
 struct StateWording {
@@ -144,6 +146,43 @@ std::optional<Wording> wording_of_change(const LedgerNews& news) {
   return wording;
 }
 
+/// The wording of each LedgerNews::effect. The last one is the general one.
+constexpr EventWording kEffectWordings[] = {
+    {"removed",
+     {"{record} no longer names your company",
+      "After a correction, {record} no longer names your company. If you did not expect this, contact the office."}},
+    {"named", {"{record} now names your company", "After a correction, {record} names your company."}},
+    {"recorded", {"Certificate {record} was recorded", "The importing office has recorded certificate {record}."}},
+    {"cancelled",
+     {"Shipment {record} was cancelled",
+      "The exporting office has cancelled shipment {record}, so no goods may travel with its certificate."}},
+    {"record voided", kVoidedRecordWording},
+    {"redirected",
+     {"Shipment {record} has a new destination",
+      "The exporting office has changed the destination of certificate {record}. Earlier printed copies are out of "
+      "date."}},
+    {"receipt removed", kRemovedReceiptWording},
+    {"undone",
+     {"An entry for {record} was undone",
+      "An office has undone a mistaken entry for certificate {record}, so an earlier message may no longer be true. "
+      "Sign in to see its state."}},
+    {"note",
+     {"Note {record} was corrected",
+      "The office has corrected or cancelled note {record}. The buyer must sign a corrected purchase again."}},
+    {"amended",
+     {"{record} was corrected",
+      "An office has corrected {record}. Sign in to see the changes, and check any printed copy against them."}}};
+
+Wording wording_of_correction(const LedgerNews& news) {
+  Wording wording =
+      std::ranges::find(std::begin(kEffectWordings), std::end(kEffectWordings) - 1, news.effect, &EventWording::event)
+          ->wording;
+  wording.is_for_office = !news.page.empty();
+  if (news.number.empty()) wording.page = "/my";
+  if (wording.is_for_office) wording.page = "{page}";
+  return wording;
+}
+
 std::optional<Wording> wording_of(const LedgerNews& news) {
   using enum LedgerNews::Kind;
   switch (news.kind) {
@@ -180,6 +219,22 @@ std::optional<Wording> wording_of(const LedgerNews& news) {
     case kContested:
       return Wording{"The exporter contests {number}",
                      "The exporter contests certificate {number}, which you recorded.", "{page}", true};
+    case kCorrected:
+      return wording_of_correction(news);
+    case kCorrectionToSign:
+      return Wording{
+          "Correction {correction} needs your signature",
+          "Correction {correction} is waiting for a signature of your authority. Check it, and then sign or refuse it.",
+          "{page}", true};
+    case kCorrectionRefused:
+      return Wording{"Correction {correction} was refused",
+                     "Your correction {correction} was refused, so the entry is unchanged. Sign in to read the reason.",
+                     "{page}", true};
+    case kOriginToAdd:
+      return Wording{"Re-export {number} lacks an origin",
+                     "A source of re-export {number} was corrected, and has an origin that the re-export does not "
+                     "name. Correct the re-export.",
+                     "{page}", true};
   }
   std::unreachable();
 }
@@ -195,7 +250,7 @@ std::string concerns_paragraph(const guidance::Concerns& concerns) {
   return lines + "\n";
 }
 
-std::optional<Mail> compose(const Wording& wording, const office::Notice& facts, const std::string& page,
+std::optional<Mail> compose(const Wording& wording, const office::Notice& facts, const LedgerNews& news,
                             const Sender& sender, const ConcernLookup& concerns_of) {
   const office::Company& company = facts.company;
   const std::string& to = wording.is_for_office ? sender.office_address : company.email;
@@ -206,7 +261,9 @@ std::optional<Mail> compose(const Wording& wording, const office::Notice& facts,
     return absl::StrReplaceAll(text, {{"{company}", name},
                                       {"{id}", std::to_string(facts.id)},
                                       {"{number}", facts.number},
-                                      {"{page}", page},
+                                      {"{page}", news.page},
+                                      {"{correction}", news.correction},
+                                      {"{record}", news.corrected.empty() ? facts.number : news.corrected},
                                       {"{token}", facts.token},
                                       {"{days}", std::to_string(office::kInvitationLifetimeMs / kDayMs)}});
   };
@@ -233,13 +290,13 @@ std::optional<Mail> compose(const Wording& wording, const office::Notice& facts,
 std::optional<Mail> mail_about(const office::Notice& notice, const Sender& sender, const ConcernLookup& concerns_of) {
   if (notice.kind == office::Notice::Kind::kAddressRetired) return std::nullopt;
   if (notice.kind == office::Notice::Kind::kInvitation && sender.site.empty()) return std::nullopt;
-  return compose(wording_of(notice.kind), notice, "", sender, concerns_of);
+  return compose(wording_of(notice.kind), notice, {}, sender, concerns_of);
 }
 
 std::optional<Mail> mail_about(const LedgerNews& news, const Sender& sender, const ConcernLookup& concerns_of) {
   const std::optional<Wording> wording = wording_of(news);
   if (!wording) return std::nullopt;
-  return compose(*wording, {.company = news.company, .id = news.application, .number = news.number}, news.page, sender,
+  return compose(*wording, {.company = news.company, .id = news.application, .number = news.number}, news, sender,
                  concerns_of);
 }
 

@@ -35,14 +35,21 @@ struct LedgerNews {
     kDuplicate,
     kPresentedTwice,
     kContested,
+    kCorrected,
+    kCorrectionToSign,
+    kCorrectionRefused,
+    kOriginToAdd,
   };
   Kind kind{};
-  office::Company company;     ///< empty if the news is a task of the office
-  std::string number = {};     ///< the certificate, if the news is about one
-  Height height = {};          ///< the block of the event
-  std::int64_t application{};  ///< the id of an approved application
-  std::string page = {};       ///< the page of a task, from the view `today`; empty for a trader's news
-  // The remaining fields are only for kStateChanged.
+  office::Company company;      ///< empty if the news is a task of the office
+  std::string number = {};      ///< the certificate, if the news is about one that the recipient may read
+  Height height = {};           ///< the block of the event
+  std::int64_t application{};   ///< the id of an approved application
+  std::string page = {};        ///< the page of a task, from the view `today`; empty for a trader's news
+  std::string correction = {};  ///< the id of the correction, if the news is about one
+  std::string corrected = {};   ///< the certificate, licence or note of an applied correction
+  std::string effect = {};      ///< what an applied correction means for the recipient, such as "cancelled"
+  // The remaining fields are for kStateChanged. A trader's kCorrected has the certificate's new state in `change`.
   std::string event = {};  ///< such as "cert.seize"
   StateChange change = {};
   bool is_importer{};  ///< false if the company is the exporter

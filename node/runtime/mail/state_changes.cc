@@ -31,7 +31,7 @@ std::optional<StateChange> state_change_of(const v1::CertificateRecord& certific
   const auto line = std::ranges::find_if(newest_first, [&](const v1::HistoryLine& one) {
     return one.event() == action && to_hex(one.envelope_id()) == envelope_id;
   });
-  if (line == newest_first.end() || !can_change_state(*line)) return std::nullopt;
+  if (line == newest_first.end() || !line->correction().empty() || !can_change_state(*line)) return std::nullopt;
   const v1::EventOption& event = *event_kind_named(action)->option;
   const bool is_step = &*line == guidance::step_into_state(certificate);
   const bool is_latest = is_step || std::none_of(newest_first.begin(), line, can_change_state);

@@ -22,7 +22,7 @@ struct StateChange {
 };
 
 /// Returns the change that the event `action` in the envelope with this id, in hex, may have made. Returns nullopt if
-/// it made none, or if later events hide which state it led to.
+/// it made none, if it proposed a correction, or if later events hide which state it led to.
 std::optional<StateChange> state_change_of(const v1::CertificateRecord& certificate, std::string_view action,
                                            std::string_view envelope_id);
 

@@ -18,6 +18,7 @@
 #include "node/runtime/platform/clock.h"
 #include "proto/rules_features.h"
 #include "tests/unit/rules_4/partial_world.h"
+#include "tests/unit/rules_5/correction_events.h"
 #include "tests/unit/tables/ledger_with_tables.h"
 #include "tests/world/temporary_folder.h"
 
@@ -181,6 +182,43 @@ TEST_F(MailNews, TheImporterHearsOfEachChangeOnce) {
   sign_as(trader("EC"), acknowledge("BW-0000005", kWeight / 2));
   sign_as(office_key("EC"), ledger::void_record("AO-0000123-EC"));
   EXPECT_THAT(sent(), ElementsAre("The record of AO-0000123-EC is void")) << "no change, and the trader's own action";
+}
+
+TEST_F(MailNews, OfficesHearOfACorrectionToSignAndOfItsOutcome) {
+  using enum LedgerNews::Kind;
+  ship_to_ec(kNumber);
+  sign_as(office_key("BW"), amend_certificate(world_, kNumber, {{"carats", "9000"}}));
+  EXPECT_THAT(tasks_of("BW"), ElementsAre()) << "the office's own action";
+  sign_as(office_key("BW"), amend_certificate(world_, kNumber, {{"carats", "8000"}}));
+  EXPECT_THAT(tasks_of("EC"), ElementsAre(kCorrected));
+  sign_as(office_key("EC"), arrive(kNumber));
+  for (const bool is_refused : {true, false}) {
+    sign_as(office_key("BW"), amend_certificate(world_, kNumber, {{"carats", "7000"}}));
+    EXPECT_THAT(tasks_of("EC"), ElementsAre(kCorrectionToSign));
+    const v1::CorrectionRecord pending = latest_correction(world_, kNumber);
+    sign_as(office_key("EC"), is_refused ? reject_correction(pending) : sign_correction(pending));
+    EXPECT_THAT(tasks_of("BW"), ElementsAre(is_refused ? kCorrectionRefused : kCorrected));
+  }
+}
+
+TEST_F(MailNews, ATraderHearsOfAppliedCorrectionsAndNotOfUndoneSteps) {
+  start("EC");
+  mailer_->set_status(true, true, height());
+  ship_to_ec(kNumber);
+  sign_as(office_key("EC"), refuse(kNumber));
+  sign_as(office_key("EC"), undo_step(world_, kNumber, "refusal"));
+  ship_to_ec("BW-0000002");
+  sign_as(office_key("EC"), hold("BW-0000002"));
+  sign_as(office_key("BW"), correct("BW-0000002", kWeight - 1));  // stays pending
+  ship_to_ec("BW-0000003");
+  sign_as(office_key("BW"), cancel_shipment(world_, "BW-0000003"));
+  EXPECT_THAT(sent(), ElementsAre("Shipment BW-0000001 is on its way", "An entry for BW-0000001 was undone",
+                                  "Shipment BW-0000002 is on its way", "Shipment BW-0000002 is on hold",
+                                  "Shipment BW-0000003 was cancelled"));
+  sign_as(office_key("BW"),
+          amend_certificate(world_, kNumber, {{"importer", "IN"}, {"importer_trader", "IN-TRADER-01"}}));
+  sign_as(office_key("EC"), sign_correction(latest_correction(world_, "BW-0000002")));
+  EXPECT_THAT(sent(), ElementsAre("BW-0000001 no longer names your company", "BW-0000002 was corrected"));
 }
 
 TEST_F(MailNews, ANodeThatCatchesUpSendsOnlyWhatIsStillTrueAndNew) {
