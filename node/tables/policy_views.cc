@@ -62,7 +62,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals origin basis "
      "issuing_body issued expiry_date shipped receiving_body received received_centicarats received_parcels "
      "origins vouched_by receipt_vouched_by printed_number arrived acknowledgement_weight_centicarats "
-     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed corrections "
+     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed "
      "last_correction",
      "value_cents received_value_cents"},
     {"periods", kDerivedView, "kind period ended due"},
@@ -108,7 +108,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "exporter_trader importer_trader weight_centicarats parcels seals origin basis issuing_body issued expiry_date "
      "shipped receiving_body received received_centicarats received_parcels origins vouched_by receipt_vouched_by "
      "printed_number arrived acknowledgement_weight_centicarats duty_id page "
-     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed corrections "
+     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed "
      "last_correction",
      "value_cents received_value_cents"},
     {"yearbook", kDerivedView, "participant name year section item certificates centicarats note", "cents price_cents"},
@@ -164,8 +164,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "found_by number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals "
      "origin basis issuing_body issued expiry_date shipped receiving_body received received_centicarats "
      "received_parcels origins vouched_by receipt_vouched_by printed_number arrived acknowledgement_weight_centicarats "
-     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed corrections "
-     "last_correction is_exact",
+     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed is_exact",
      "value_cents received_value_cents"},
     {"trace", kDerivedView,
      "way depth number drawn_centicarats state exporter importer origin weight_centicarats received_centicarats "

@@ -63,10 +63,17 @@ class CertificateSearch {
   [[nodiscard]] Result<Statement> rows() const {
     boost::json::object list;
     for (const auto& [number, match] : found_) list[number] = boost::json::array{match.kind, match.is_exact ? 1 : 0};
-    TRY_ASSIGN(auto statement, database_.prepare("SELECT json_extract(found.value, '$[0]') AS found_by, p.*,"
-                                                 "  json_extract(found.value, '$[1]') AS is_exact "
-                                                 "FROM json_each(?) found CROSS JOIN parcels p ON p.number = found.key "
-                                                 "ORDER BY is_exact DESC, issued DESC, p.number DESC"));
+    // The columns are named, so that a new one of `parcels` does not move the released `is_exact` in a CSV file.
+    constexpr const char* kSql = R"(
+        SELECT json_extract(found.value, '$[0]') AS found_by, number, state, exporter, importer, exporter_trader,
+          importer_trader, weight_centicarats, value_cents, parcels, seals, origin, basis, issuing_body, issued,
+          expiry_date, shipped, receiving_body, received, received_centicarats, received_value_cents, received_parcels,
+          origins, vouched_by, receipt_vouched_by, printed_number, arrived, acknowledgement_weight_centicarats,
+          acknowledgement_parcels, acknowledgement_seals_intact, acknowledgement_at, dispute_at, dispute_closed,
+          json_extract(found.value, '$[1]') AS is_exact
+        FROM json_each(?) found CROSS JOIN parcels p ON p.number = found.key
+        ORDER BY is_exact DESC, issued DESC, p.number DESC)";
+    TRY_ASSIGN(auto statement, database_.prepare(kSql));
     statement.bind(0, std::string_view(boost::json::serialize(list)));
     return statement;
   }
