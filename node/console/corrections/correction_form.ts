@@ -111,6 +111,9 @@ class CorrectionForm {
       if (!Object.keys(part.typed()).some((name) => name === 'cause' || this.isChanged(name))) continue;
       for (const [name, value = ''] of Object.entries(await part.read(answers))) fields[name] = value;
     }
+    // A confidential price is encrypted for a typed destination, so one that a node has prefilled must not count as
+    // typed.
+    if (!this.isChanged('importer')) delete fields['importer'];
     return fields;
   }
 

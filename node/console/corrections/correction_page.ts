@@ -64,7 +64,7 @@ export async function showCorrection(
       page, subject && backLink(recordPage(record), translate('correct_back_to', {id: about})),
       pageHead(translate('correct_one', {id}), {
         lead: actionLabel(action),
-        status: correctionTag(correction),
+        status: correctionTag(state),
         actions: state === 'pending' ? [decisionButtons(ledger, page, correction), decided] : ended
       }),
       correctionAlert(correction, names),

@@ -30,6 +30,8 @@ export function blockTable(context: Context, blocks: Block[]): HTMLElement {
 
 /// Returns the name of an event, as in a certificate's history if it appears there.
 export function eventName(action: string): string {
+  // A proposed correction may never take effect, so its name must not report a result.
+  if (action.startsWith('correct.')) return actionLabel(action);
   return capitalized(optionalText(`step_${action.replace('.', '_')}`) ?? actionLabel(action));
 }
 

@@ -83,9 +83,7 @@ function chooseSubject(context: Context, motion: EventKind): void {
   const carried = ({name}: EventKind) => item(name, actionLabel(name), () => propose(ledger, openStep(), name, done));
   const inWords = item(motion.name, translate('subjects_in_words'), () => openForm(context, motion));
   const group = ([title]: [TextKey, string[]]) => {
-    // Only a correction's own page knows the proposal that the motion must name.
-    const items =
-        signer.proposable().filter((kind) => kind.name !== 'correct.sign' && groupOf(kind) === title).map(carried);
+    const items = signer.proposable().filter((kind) => groupOf(kind) === title).map(carried);
     return card(translate(title), h('ul', {class: 'list'}, items, title === 'subjects_other' ? inWords : null));
   };
   const head = pageHead(actionLabel(motion.name), {lead: translate('subjects_lead')});

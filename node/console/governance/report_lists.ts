@@ -1,6 +1,8 @@
 // The lists of the page Reports.
+import {Correction} from '../api/corrections';
 import {Row} from '../api/ledger';
 import {certificateLink} from '../records/certificate_link';
+import {correctionTag} from '../records/correction_status';
 import {Child, h} from '../ui/dom';
 import {actionLabel, capitalized, carats, dutyHeading, optionalText, periodName, translate} from '../words/words';
 
@@ -118,6 +120,22 @@ const assistance: List = {
   columns: [recordColumn('need'), partyColumn('participant'), textColumn('text'), statusColumn(), partyColumn('donor')]
 };
 
+/// A record stays pending after its deadline.
+function correctionState(state: string, {ledger}: Context, {until}: Row): Child {
+  return correctionTag(state === 'pending' && ledger.hasPassed(until) ? 'lapsed' : state as Correction['state']);
+}
+
+const corrections: List = {
+  name: 'corrections',
+  table: 'corrections',
+  record: 'correction',
+  query: {order: '-proposed'},
+  columns: [
+    recordColumn('correction'), partyColumn('participant'), textColumn('cause'), dayColumn('proposed', 'opened'),
+    column('state', 'state', correctionState)
+  ]
+};
+
 const licences: List = {
   name: 'licences',
   table: 'licences',
@@ -218,7 +236,7 @@ export const reportTabs: ListTab[] = [
   {id: 'statistics', title: 'tab_statistics', lists: [reportsDue, statistics, statisticsQueries]},
   {id: 'annual', title: 'list_annual_reports', lists: [annualReports]},
   {id: 'reviews', title: 'tab_reviews', lists: [reviews, recommendations]},
-  {id: 'compliance', title: 'tab_compliance', lists: [indications, plans]},
+  {id: 'compliance', title: 'tab_compliance', lists: [indications, plans, corrections]},
   {id: 'enforcement', title: 'tab_enforcement', lists: [incidents, convictions, technicalCertificates]},
   {id: 'mines', title: 'tab_mines', lists: [licences, mineRecords, linkedExports, closedAreas]},
   {id: 'footprints', title: 'tab_footprints', lists: [footprints, comparisons]},

@@ -72,7 +72,7 @@ export function differenceText({field, before, after}: Change): string {
 /// Renders the changes as short lines, for a history or a notice.
 export function changeLines(changes: Change[], names: Names): Child {
   const line = (change: Change) =>
-      h('p', {}, changeLabel(change), ': ', h('del', {}, valueOf(names, change.field, change.before)),
+      h('p', {}, h('bdi', {}, changeLabel(change)), ': ', h('del', {}, valueOf(names, change.field, change.before)),
         ` ${translate('correct_arrow')} `, valueOf(names, change.field, change.after));
   return changes.filter(({field}) => field !== 'state').map(line);
 }

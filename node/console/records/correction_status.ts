@@ -15,7 +15,7 @@ const tones: Record<Correction['state'], Tone> = {
   lapsed: 'waiting'
 };
 
-export const correctionTag = ({state}: Correction) => tag(tones[state], translate(`correct_is_${state}`));
+export const correctionTag = (state: Correction['state']) => tag(tones[state], translate(`correct_is_${state}`));
 export const partyName = ({participants}: Names, code = '') => participants.get(code) ?? code;
 
 /// Names the participant that signed, and its office if there is one.
@@ -93,6 +93,6 @@ export function appliedCard(corrections: Corrections|undefined, names: Names): C
       'li', {}, h('b', {}, appliedLabel(one)), h('p', {}, h('q', {dir: 'auto'}, one.cause)), appliedDetails(one, names),
       h('small', {}, signerText(names, one.participant, one.signatures[0]?.holder)), h('small', {}, moment(one.ended)));
   return card(
-      translate('correct_list'),
+      translate('list_corrections'),
       [h('ol', {class: 'pad log'}, corrections.applied.map(entry)), olderCorrections(corrections)]);
 }

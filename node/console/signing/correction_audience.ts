@@ -35,10 +35,10 @@ async function recipientsOf(ledger: Ledger, correction: Correction, names: Names
     return correction.changes.find(({field}) => field === name) ?? {before: kept, after: kept};
   };
   const wayTo = (code: string, side: Side) => {
-    if (correction.signatures.some(({party}) => party === code)) return translate('told_by_signing');
-    // The view `today` has a task for each missing signer, and a notice for the importer of goods under way.
-    const awaitsGoods = side === 'importer' && valuesOf('state').before === 'shipped' && isConnected(code);
-    return awaitsGoods || correction.missing.some(({party}) => party === code) ? translate('told_by_queue') : undefined;
+    if (correction.signatures.slice(1).some(({party}) => party === code)) return translate('told_by_signing');
+    // The view `today` has a notice for each connected side, but for an importer only once the goods were shipped.
+    const isConcerned = side === 'exporter' || certificate['shipped'] || valuesOf('state').before === 'shipped';
+    return isConcerned && isConnected(code) ? translate('told_by_queue') : undefined;
   };
   const ofSide = (side: Side): Recipient[] => {
     const [party, trader] = [valuesOf(side), valuesOf(`${side}_trader`)];
@@ -53,9 +53,7 @@ async function recipientsOf(ledger: Ledger, correction: Correction, names: Names
       };
     };
     return [
-      ...[...new Set([party.after, party.before])]
-          .filter((code) => code && code !== correction.participant)
-          .map(authority),
+      ...[...new Set([party.after, party.before])].filter((code) => code && code !== ledger.key?.party).map(authority),
       company(trader.after, translate(`field_${side}_trader`), trader.after !== '' && isConnected(party.after)),
       ...['', trader.after].includes(trader.before) ? [] : [company(trader.before, translate('told_former'), false)]
     ];

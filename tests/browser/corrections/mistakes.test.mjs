@@ -173,7 +173,8 @@ test('a proposer withdraws a correction, and an expert signs another', async () 
   send('WDC', {action: 'cert.coapprove', number});
   raise('66.00');
   await officer.signIn('GH');
-  await officer.open(`correct?id=${number}-C1`);
+  assert.match(await officer.open('reports?list=compliance'), /weighed again[^]*Waiting for signatures/);
+  await browser.press(`${number}-C1`);
   await browser.press('Withdraw the correction');
   await officer.review();
   await officer.sign('Withdrawn');

@@ -177,7 +177,8 @@ export const correctionTexts = {
 
   // A correction that was proposed.
   correct_one: 'Correction {id}',
-  correct_list: 'Corrections',
+  list_corrections_empty: 'No corrections have been proposed.',
+  list_corrections: 'Corrections',
   correct_older: 'Only the latest corrections are shown.',
   correct_sent_pending: 'Your signature is recorded. The correction is not in effect yet.',
   correct_is_pending: 'Waiting for signatures',
