@@ -76,6 +76,10 @@ TEST(HostileActor, HarmsNobodyUnderNewestRules) {
   EXPECT_GT(coverage.hostile_batches_accepted, 0);
 }
 
+TEST(HostileActor, HarmsNobodyUnderVersion4) {
+  expect_all_goals_reached(expect_no_violation(4, false));
+}
+
 TEST(HostileActor, HarmsNobodyAfterUpgradeFromVersion3) {
   expect_all_goals_reached(expect_no_violation(kOldRules, true));
 }

@@ -1,0 +1,305 @@
+#include "tests/unit/hostile_actor/conservation_oracle.h"
+
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include "kimberlite/v1/envelope.pb.h"
+#include "tests/unit/hostile_actor/event_tools.h"
+#include "tests/world/must.h"
+
+namespace kimberlite::test {
+namespace {
+
+using Certificate = v1::CertificateRecord;
+
+/// Both the period for late entries and the life of a proposal.
+constexpr int kRecentDays = 30;
+
+template <typename Record>
+std::set<std::string> origin_list(const Record& record) {
+  std::set<std::string> origins(record.origins().begin(), record.origins().end());
+  if (!record.origin().empty()) origins.insert(record.origin());
+  if (record.unknown_origin() || origins.empty()) origins.insert("unknown");
+  return origins;
+}
+
+template <typename Messages>
+std::string bytes_of_all(const Messages& messages) {
+  std::string bytes;
+  for (const auto& message : messages) bytes += message.SerializeAsString();
+  return bytes;
+}
+
+std::string declaration_in(const Certificate& record) {
+  return absl::StrCat(record.importer(), record.weight_centicarats(), " ", record.value_cents(), " ", record.parcels(),
+                      bytes_of_all(record.hs_lines()), bytes_of_all(record.sources()), record.issue_day(),
+                      record.zone(), record.expiry_day(), absl::StrJoin(origin_list(record), " "),
+                      record.declared_value().commitment());
+}
+
+std::string shipment_in(const Certificate& record) {
+  return absl::StrCat(record.ship_day(), absl::StrJoin(record.seals(), " "));
+}
+
+std::string receipt_in(const Certificate& record) {
+  return absl::StrCat(record.received_centicarats(), " ", record.received_value_cents(), " ", record.received_parcels(),
+                      " ", record.receipt_day(), bytes_of_all(record.received_values()));
+}
+
+/// Checks what one event did. Only the records that it changed are in `after`.
+class TransitionCheck {
+ public:
+  TransitionCheck(const Books& before, const Books& after, const SignedStatement& statement, TimeMs now,
+                  Breaches& breaches)
+      : before_(before),
+        after_(after),
+        statement_(statement),
+        now_(now),
+        breaches_(breaches),
+        event_(*must(open_event(statement.envelope->envelope().events(0)))) {}
+
+  void run() {
+    for (const auto& [id, lot] : after_.lots) {
+      subject_ = id;
+      require_consent(lot.holder(), "stock");
+      require(lot.weight_centicarats() == before_.lots.at(id).weight_centicarats(), "statement", "changed its weight");
+    }
+    for (const auto& [id, licence] : after_.licences) {
+      subject_ = id;
+      require_consent(licence.participant(), "licence");
+      if (before_.licences.contains(id)) check_licence(before_.licences.at(id), licence);
+    }
+    for (const auto& [id, note] : after_.notes) {
+      subject_ = id;
+      require_consent(note.participant(), "note");
+      if (before_.notes.contains(id)) check_note(before_.notes.at(id), note);
+    }
+    for (const auto& [id, record] : after_.certificates) {
+      subject_ = id;
+      if (before_.certificates.contains(id))
+        check_certificate(before_.certificates.at(id), record);
+      else if (record.replaces().empty())
+        check_sources(Certificate(), record);
+    }
+  }
+
+ private:
+  void require(bool holds, const char* property, const std::string& fault) {
+    if (!holds) breaches_.emplace(property, absl::StrCat(std::string(event_.kind->name), ": ", subject_, " ", fault));
+  }
+  [[nodiscard]] std::size_t keys_of(const std::string& party) const {
+    std::set<std::string> keys;
+    for (const Signer& signer : statement_.signers)
+      if (before_.acting(signer.party) == before_.acting(party)) keys.insert(signer.public_bytes());
+    return keys.size();
+  }
+  void require_consent(const std::string& party, const std::string& what) {
+    require(keys_of(party) > 0, "consent", absl::StrCat("changed its ", what, " without ", party));
+  }
+  void require_second_key_if_old(std::int64_t entered_ms, const std::string& what) {
+    if (day_of(statement_.proposed) - day_of(TimeMs{entered_ms}) > kRecentDays)
+      require(keys_of(statement_.envelope->envelope().participant()) > 1, "second key", "changed its old " + what);
+  }
+  [[nodiscard]] bool is_connected(const std::string& party) const {
+    return !before_.participants.at(party).unconnected();
+  }
+  [[nodiscard]] bool is_under(const std::string& target, v1::MeasureKind kind) const {
+    return std::ranges::any_of(before_.measures, [&](const auto& entry) {
+      return entry.second.target() == target && entry.second.kind() == kind && entry.second.to_ms() == 0;
+    });
+  }
+  [[nodiscard]] bool is_correction() const {
+    const std::string name(event_.kind->name);
+    return name.starts_with("correct.") || name.ends_with("_record") || name == "cert.correct" ||
+           name == "receipt.withdraw";
+  }
+  [[nodiscard]] std::int64_t stated_weight() const {
+    const auto* field = event_.kind->type->FindFieldByName("weight_centicarats");
+    return field == nullptr ? 0 : event_.message->GetReflection()->GetInt64(*event_.message, field);
+  }
+
+  /// Returns the applied correction to which a changed record must lead.
+  template <typename Record>
+  const v1::CorrectionRecord& trail_of(const Record& old, const Record& record) {
+    const auto found = after_.corrections.find(record.last_correction());
+    const auto& trail = found == after_.corrections.end() ? v1::CorrectionRecord::default_instance() : found->second;
+    require(trail.state() == v1::CORRECTION_STATE_APPLIED && trail.previous() == old.last_correction() &&
+                trail.envelope_id() == statement_.envelope->id().view(),
+            "statement", "does not lead to its correction");
+    require(day_of(now_) - day_of(statement_.proposed) <= kRecentDays, "consent", "got a lapsed correction");
+    return trail;
+  }
+
+  void check_licence(const v1::LicenceRecord& old, const v1::LicenceRecord& licence) {
+    if (old.area() == licence.area() && old.holder() == licence.holder() && old.cancelled() == licence.cancelled())
+      return;
+    trail_of(old, licence);
+    require_second_key_if_old(old.granted_ms(), "licence");
+  }
+
+  void check_note(const v1::TradeNoteRecord& old, const v1::TradeNoteRecord& note) {
+    if (old.weight_centicarats() == note.weight_centicarats() && old.licence() == note.licence() &&
+        bytes_of_all(old.sources()) == bytes_of_all(note.sources()))
+      return;
+    require(trail_of(old, note).before().note().weight_centicarats() == old.weight_centicarats(), "statement",
+            "hides its earlier weight");
+    require_second_key_if_old(old.noted_ms(), "note");
+    if (note.cancelled()) return;
+    require(note.signed_ms() == 0, "consent", "keeps the buyer's signature");
+    require(note.kind() == "purchase" || note.weight_centicarats() == stated_weight(), "statement",
+            "has an unsigned weight");
+  }
+
+  void check_certificate(const Certificate& old, const Certificate& record) {
+    if (old.drawn_centicarats() != record.drawn_centicarats()) require_consent(old.importer(), "stock");
+    check_sources(old, record);
+    check_added_carats(old, record);
+    if (!is_correction()) return;
+    require(old.second_papers() == record.second_papers() &&
+                old.contest().SerializeAsString() == record.contest().SerializeAsString(),
+            "consent", "lost another party's report");
+    check_statements(old, record);
+    check_widening(old, record);
+    check_bounds(old, record);
+  }
+
+  void check_statements(const Certificate& old, const Certificate& record) {
+    const std::string& author = old.history(0).by();
+    const bool is_amended = declaration_in(old) != declaration_in(record);
+    const bool moves_shipment = old.shipped_ms() != 0 && shipment_in(old) != shipment_in(record);
+    if (is_amended || old.exporter_trader() != record.exporter_trader()) {
+      require_consent(author, "declaration");
+      require_second_key_if_old(old.issued_ms(), "declaration");
+      trail_of(old, record);
+    }
+    if (moves_shipment) require_consent(author, "shipment");
+    if (old.state() != record.state()) trail_of(old, record);
+    if (receipt_in(old) != receipt_in(record)) {
+      require_consent(is_connected(old.importer()) ? old.importer() : old.exporter(), "receipt");
+      if (old.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY) require_consent(old.exporter(), "recorded receipt");
+      require_second_key_if_old(old.received_ms(), "receipt");
+    }
+    const bool concerns_importer = is_amended || moves_shipment || old.state() != record.state() ||
+                                   old.importer_trader() != record.importer_trader();
+    for (const v1::HistoryLine& line : old.history()) {
+      if (step_name(line).empty()) continue;
+      if (std::ranges::count(record.history(), line.envelope_id(), &v1::HistoryLine::envelope_id) == 0) {
+        require_consent(line.by(), line.event());
+        require_second_key_if_old(line.at_ms(), line.event());
+      }
+      if (concerns_importer && is_connected(old.importer()) &&
+          (line.by() == old.importer() || line.on_behalf_of() == old.importer()))
+        require_consent(old.importer(), "details after " + line.event());
+    }
+  }
+
+  void check_sources(const Certificate& old, const Certificate& record) {
+    std::map<std::string, std::int64_t> earlier = live_draws(old);
+    for (const auto& [source, weight] : live_draws(record)) {
+      const bool takes_more = weight > earlier[source];
+      if (!takes_more && old.revision() == record.revision()) continue;
+      const bool is_lot = before_.lots.contains(source);
+      const Certificate& import = is_lot ? Certificate::default_instance() : before_.certificates.at(source);
+      const std::string& holder = is_lot ? before_.lots.at(source).holder() : import.importer();
+      require(before_.acting(holder) == before_.acting(record.exporter()), "consent", "draws on another's " + source);
+      require(!takes_more || !import.has_contest(), "consent", "draws on the contested " + source);
+      for (const std::string& origin : is_lot ? origin_list(before_.lots.at(source)) : origin_list(import)) {
+        require(origin_list(record).contains(origin), "measure", "lacks the origin " + origin);
+        require(!takes_more || !is_under(origin, v1::MEASURE_KIND_EMBARGO_ORIGIN), "measure", "draws on " + origin);
+      }
+    }
+  }
+
+  void check_added_carats(const Certificate& old, const Certificate& record) {
+    if (record.weight_centicarats() > old.weight_centicarats())
+      require(record.weight_centicarats() == stated_weight() &&
+                  trail_of(old, record).before().certificate().weight_centicarats() == old.weight_centicarats(),
+              "statement", "has an unsigned weight");
+    const auto usable = [](const Certificate& paper) {
+      return paper.state() == v1::CERTIFICATE_STATE_VOIDED
+                 ? 0
+                 : paper.weight_centicarats() - paper.unattested_centicarats();
+    };
+    if (!old.printed_number().empty() && is_connected(old.exporter()) && usable(record) > usable(old))
+      require_consent(old.exporter(), "usable weight");
+    const std::int64_t added = record.received_centicarats() - old.received_centicarats();
+    if (added <= 0) return;
+    require(record.received_centicarats() == stated_weight() || added == stated_weight(), "statement",
+            "has an unsigned receipt");
+    for (const std::string& origin : origin_list(record)) {
+      const auto ban = before_.bans.find(absl::StrCat(before_.acting(record.importer()), "-", origin));
+      require(ban == before_.bans.end() || ban->second.to_ms() != 0 || ban->second.from_ms() > old.shipped_ms(),
+              "measure", "passed the ban on " + origin);
+    }
+  }
+
+  void check_widening(const Certificate& old, const Certificate& record) {
+    const bool is_recorded = !old.printed_number().empty();
+    const bool is_heavier = record.weight_centicarats() > old.weight_centicarats();
+    bool widens = is_heavier || old.importer() != record.importer() || old.zone() != record.zone() ||
+                  (is_at_home(old) && !is_at_home(record));
+    for (const std::string& origin : origin_list(old)) {
+      if (origin_list(record).contains(origin)) continue;
+      widens = true;
+      require(keys_of(old.history(0).by()) > 1, "second key", "lost the origin " + origin);
+      if (is_recorded && is_under(origin, v1::MEASURE_KIND_EMBARGO_ORIGIN))
+        require(keys_of(old.exporter()) > 0, "measure", "lost the embargoed origin " + origin);
+    }
+    if (!widens) return;
+    for (const std::string& origin : origin_list(record))
+      require(!is_under(origin, v1::MEASURE_KIND_EMBARGO_ORIGIN), "measure",
+              "widened despite the embargo on " + origin);
+    for (const std::string& side : {record.exporter(), record.importer()})
+      require(!is_under(before_.acting(side), v1::MEASURE_KIND_SELF_SUSPENSION), "measure",
+              "widened for the barred " + side);
+    if (record.basis() == v1::BASIS_PRODUCTION && is_under(record.exporter(), v1::MEASURE_KIND_MONITORED_EXPORT))
+      require(keys_of("WDC") > 0 || record.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL, "expert", "widened");
+  }
+
+  void check_bounds(const Certificate& old, const Certificate& record) {
+    std::set<std::string> proposers;
+    for (const v1::PendingCorrection& pending : record.proposals().pending())
+      require(proposers.insert(pending.participant()).second, "bounds", "has two pending corrections of one side");
+    if (old.corrections() == record.corrections()) return;
+    const auto lines = std::count_if(record.history().begin() + 1, record.history().end(), [](const auto& line) {
+      return !line.correction().empty() && step_name(line).empty();
+    });
+    require(lines <= 1 && record.earlier_values().empty() && proposers.empty() &&
+                record.bookings_size() <= 1 + record.received_values_size(),
+            "bounds", "keeps what earlier corrections replaced");
+  }
+
+  const Books& before_;
+  const Books& after_;
+  const SignedStatement& statement_;
+  const TimeMs now_;
+  Breaches& breaches_;
+  const EventContent event_;
+  std::string subject_;
+};
+
+}  // namespace
+
+void ConservationOracle::observe(const Signer& signer, const EnvelopePtr& envelope, const StateChanges& changes,
+                                 TimeMs now, bool has_corrections) {
+  const auto event = must(open_event(envelope->envelope().events(0)));
+  if (const auto* revocation = message_as<v1::KeyRevoke>(*event)) revoked_keys_.insert(revocation->public_key());
+  const auto* signature = message_as<v1::CorrectSign>(*event);
+  const std::string id = signature == nullptr ? std::string(envelope->id().view()) : signature->envelope_id();
+  if (signature == nullptr) statements_[id] = {envelope, {}, now};
+  SignedStatement& statement = statements_.at(id);
+  statement.signers.push_back(signer);
+  std::erase_if(statement.signers, [&](const Signer& key) { return revoked_keys_.contains(key.public_bytes()); });
+
+  Books changed;
+  changed.apply(changes);
+  if (has_corrections) TransitionCheck(books_, changed, statement, now, breaches_).run();
+  books_.apply(changes);
+  breaches_.merge(check_balances(books_));
+}
+
+}  // namespace kimberlite::test

@@ -1,0 +1,49 @@
+// The test oracle for conservation. It compares the records before and after each event with the keys that have
+// signed it, which it learns from the envelopes alone. It calls no helper of the rules. Not thread-safe.
+//
+// Besides those of check_balances(), its properties are:
+// - "consent": nobody's statement or stock changes without its signature;
+// - "second key": one key neither changes an old entry nor removes an origin;
+// - "expert": monitored production does not widen without an expert;
+// - "measure": no origin escapes an embargo or a ban, and no barred party adds to its trade;
+// - "statement": every added carat has a signed statement, to which the record leads;
+// - "bounds": corrections do not accumulate in a certificate.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "proto/messages/envelope.h"
+#include "tests/unit/hostile_actor/balances.h"
+#include "tests/world/keys.h"
+
+namespace kimberlite::test {
+
+/// An event, and all who have signed it.
+struct SignedStatement {
+  EnvelopePtr envelope;
+  std::vector<Signer> signers;
+  TimeMs proposed;
+};
+
+class ConservationOracle {
+ public:
+  explicit ConservationOracle(const StateChanges& genesis) { books_.apply(genesis); }
+
+  /// Checks an accepted envelope. Without `has_corrections`, checks only the balances. REQUIRES: it has one event.
+  void observe(const Signer& signer, const EnvelopePtr& envelope, const StateChanges& changes, TimeMs now,
+               bool has_corrections);
+
+  [[nodiscard]] const Books& books() const { return books_; }
+  [[nodiscard]] const Breaches& breaches() const { return breaches_; }
+
+ private:
+  Books books_;
+  Breaches breaches_;
+  std::map<std::string, SignedStatement> statements_;  ///< By envelope id.
+  std::set<std::string> revoked_keys_;
+};
+
+}  // namespace kimberlite::test

@@ -1,0 +1,291 @@
+// Checks the properties in conservation_oracle.h on seeded histories in which corrections are abused. A failed
+// assertion or an exception in the rules fails the test too. Broken variants of the rules show that the oracle works.
+#include <absl/strings/str_cat.h>
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <functional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "kimberlite/v1/envelope.pb.h"
+#include "proto/messages/forms.h"
+#include "proto/rules_features.h"
+#include "tests/unit/hostile_actor/conservation_oracle.h"
+#include "tests/unit/hostile_actor/event_tools.h"
+#include "tests/unit/hostile_actor/random_trade.h"
+#include "tests/unit/rules_4/partial_world.h"
+#include "tests/unit/rules_5/correction_events.h"
+#include "tests/world/confidential.h"
+#include "tests/world/full_run.h"
+#include "tests/world/must.h"
+
+namespace kimberlite::test {
+namespace {
+
+constexpr int kMovesPerHistory = 400;
+
+enum class Abuser : std::uint8_t {
+  kParty,      ///< One participant uses all its keys, and nobody else signs its corrections.
+  kThief,      ///< A thief has one office key until it is revoked. Afterwards, others sign what it left pending.
+  kEverybody,  ///< All parties propose corrections, and sign them unread.
+};
+
+/// A way in which the rules could be wrong.
+struct BrokenRules {
+  v1::SignerRole waived_role{};  ///< They do not ask for this signature.
+  std::string lost_prefix{};     ///< A correction does not write the records with this prefix.
+  bool ignores_embargoes{};
+  std::function<void(v1::CertificateRecord&)> spoil{};  ///< A correction also does this to its certificate.
+};
+
+World conservation_world(std::uint64_t seed) {
+  return ledger::partial_world([&](v1::Genesis& genesis) {
+    if (seed % 3 == 0) make_confidential(genesis);
+    genesis.set_rules(seed % 5 == 4 ? 4 : kNewestRulesVersion);
+    genesis.mutable_parameters()->set_written_quorum(4);
+    genesis.clear_lots();
+    for (const char* holder : {"BW", "EC", "IN", "AE", "ZA", "GH"})
+      for (const char* origin : {"RU", "BW"})
+        fill(*genesis.add_lots(), {{"lot", absl::StrCat("OPEN-", holder, "-", origin)},
+                                   {"holder", holder},
+                                   {"origin", origin},
+                                   {"carats", "250.00"}});
+  });
+}
+
+Signer signer_for(const v1::MissingSignature& missing) {
+  if (missing.role() == v1::SIGNER_ROLE_EXPERT) return observer(missing.party());
+  return missing.role() == v1::SIGNER_ROLE_SECOND_KEY ? root(missing.party()) : office_key(missing.party());
+}
+
+class AbusedLedger {
+ public:
+  AbusedLedger(std::uint64_t seed, Abuser abuser, BrokenRules broken = {})
+      : abuser_(abuser),
+        broken_(std::move(broken)),
+        random_(seed),
+        suspect_(std::vector{"BW", "EC", "AE", "GH"}[seed % 4]),
+        stolen_(office_key(suspect_, "STOLEN")),
+        world_(conservation_world(seed)),
+        oracle_(world_.state().records()),
+        trade_(world_, oracle_.books(), random_, suspect_) {
+    world_.applied = [this](const EnvelopePtr& envelope, const StateChanges& changes) { observe(envelope, changes); };
+  }
+  // The world's callback points to this object.
+  AbusedLedger(const AbusedLedger&) = delete;
+  AbusedLedger& operator=(const AbusedLedger&) = delete;
+
+  /// Plays the history up to its first breach.
+  Breaches play() {
+    accept(world_, root(suspect_), register_office(suspect_, "STOLEN"));
+    const int connection_at = random_.below(kMovesPerHistory);
+    const int merger_at = random_.below(kMovesPerHistory);
+    for (int move = 0; move < kMovesPerHistory && oracle_.breaches().empty(); ++move) {
+      world_.set_time(TimeMs{world_.now().value + 1});
+      if (random_.one_in(25)) world_.advance_days(random_.pick<int>({2, 2, 2, 20, 35, 125}));
+      if (move == kMovesPerHistory / 3) upgrade();
+      if (move == kMovesPerHistory * 7 / 8) revoke_stolen_key();
+      if (move == connection_at) connect();
+      if (move == merger_at) merge();
+      make_move();
+    }
+    return oracle_.breaches();
+  }
+
+  [[nodiscard]] const std::string& log() const { return log_; }
+  /// Returns the names of the accepted events, and "applied" with the action or step of each applied correction.
+  [[nodiscard]] std::set<std::string> coverage() const {
+    std::set<std::string> seen = accepted_;
+    for (const auto& [id, correction] : oracle_.books().corrections)
+      if (correction.state() == v1::CORRECTION_STATE_APPLIED)
+        seen.insert({"applied " + correction.action(), "applied " + v1::StepKind_Name(correction.step())});
+    return seen;
+  }
+
+ private:
+  [[nodiscard]] bool has_corrections() const { return has_feature(rules_of(world_), RulesFeature::kCorrections); }
+
+  void upgrade() {
+    send({root("EC"), event_from({{"action", "rules.begin"}, {"number", kNewestRulesVersion}})});
+    world_.advance_days(1);
+  }
+  void revoke_stolen_key() {
+    accept(world_, root(suspect_), revoke(stolen_));
+    if (abuser_ == Abuser::kThief) abuser_ = Abuser::kEverybody;
+  }
+  void connect() {
+    ledger::connect(world_, "AO");
+    send({root("AO"), register_viewing_key("AO")});
+  }
+  void merge() {
+    for (const char* party : {"ZA", "EC"})
+      send({root(party), event_from({{"action", "participant.merge"}, {"code", "ZA"}, {"into", "EC"}})});
+  }
+
+  Signer abusing_key(const Signer& entitled) {
+    if (abuser_ == Abuser::kThief || random_.one_in(8)) return stolen_;
+    return abuser_ == Abuser::kEverybody || entitled.party == suspect_ ? entitled : office_key(suspect_);
+  }
+
+  void make_move() {
+    if (random_.one_in(40)) return send(trade_.restriction());
+    if (!pending_.empty() && random_.one_in(2)) return answer_proposal();
+    if (random_.below(5) < 3) return send(trade_.ordinary_event());
+    const Move move = trade_.correction();
+    // Under version 4, this event leaves a certificate that differs from its export note.
+    if (has_corrections() || !move.event.has_certificate_correct()) send({abusing_key(move.signer), move.event});
+  }
+
+  void answer_proposal() {
+    const auto& corrections = oracle_.books().corrections;
+    const v1::CorrectionRecord correction =
+        corrections.at(random_.one_in(4) ? random_.pick(proposed_) : pending_.back());
+    pending_.pop_back();
+    const Signer signer = abusing_key(correction.missing().empty()
+                                          ? root(suspect_)
+                                          : signer_for(correction.missing(random_.below(correction.missing_size()))));
+    send({signer, random_.one_in(10) ? reject_correction(correction) : sign_correction(correction)});
+  }
+
+  void send(const Move& move) {
+    // World skips the format checks that a node makes before the rules see an envelope.
+    if (check_forms(*must(open_event(move.event))->message)) world_.submit(move.signer, move.event);
+  }
+
+  /// Turns the changes of the real rules into those of the broken ones.
+  void break_rules(StateChanges& changes) {
+    Books changed;
+    changed.apply(changes);
+    if (broken_.ignores_embargoes) world_.state().put("measures-on/RU", v1::MeasureIndex());
+    for (const auto& [id, correction] : changed.corrections) {
+      if (correction.missing_size() == 1 && correction.missing(0).role() == broken_.waived_role) {
+        World lenient = world_;
+        lenient.applied = [&](const EnvelopePtr&, const StateChanges& more) {
+          for (const auto& [key, value] : more) changes[key] = value;
+          world_.state().apply(more);
+        };
+        lenient.submit(signer_for(correction.missing(0)), sign_correction(correction));
+      }
+      if (correction.state() != v1::CORRECTION_STATE_APPLIED) continue;
+      if (!broken_.lost_prefix.empty())
+        std::erase_if(changes, [&](const auto& entry) { return entry.first.starts_with(broken_.lost_prefix); });
+      if (broken_.spoil && changed.certificates.contains(correction.about())) {
+        v1::CertificateRecord& record = changed.certificates.at(correction.about());
+        broken_.spoil(record);
+        changes["certificate/" + record.number()] = record.SerializeAsString();
+      }
+    }
+  }
+
+  void observe(const EnvelopePtr& envelope, StateChanges changes) {
+    break_rules(changes);
+    const v1::Event& event = envelope->envelope().events(0);
+    const Signer signer{envelope->envelope().participant(), find_named_key(envelope->key().view())};
+    oracle_.observe(signer, envelope, changes, world_.now(), has_corrections());
+    accepted_.emplace(event_name(event));
+    absl::StrAppend(&log_, format_date(world_.today()), " ", signer.party, " ", signer.public_key().hex().substr(0, 4),
+                    " ", std::string(event_name(event)));
+    for (const auto& [key, value] : changes) {
+      absl::StrAppend(&log_, " ", key);
+      if (!key.starts_with("correction/")) continue;
+      proposed_.push_back(key.substr(key.find('/') + 1));
+      if (oracle_.books().corrections.at(proposed_.back()).state() == v1::CORRECTION_STATE_PENDING)
+        pending_.push_back(proposed_.back());
+    }
+    log_ += '\n';
+  }
+
+  Abuser abuser_;
+  const BrokenRules broken_;
+  RandomSource random_;
+  const std::string suspect_;
+  const Signer stolen_;
+  World world_;
+  ConservationOracle oracle_;
+  RandomTrade trade_;
+  std::vector<std::string> proposed_;
+  std::vector<std::string> pending_;  ///< The corrections that await an attempt to sign them.
+  std::set<std::string> accepted_;
+  std::string log_;
+};
+
+std::set<std::string> expect_conservation(Abuser abuser, std::uint64_t seeds) {
+  std::set<std::string> seen;
+  for (std::uint64_t seed = 0; seed < seeds * (is_full_run() ? 20 : 1); ++seed) {
+    AbusedLedger history(seed, abuser);
+    EXPECT_EQ(history.play(), Breaches()) << "seed " << seed << "\n" << history.log();
+    seen.merge(history.coverage());
+  }
+  for (const char* action :
+       {"correct.undo", "correct.cancel", "correct.certificate", "correct.receipt", "correct.trader", "correct.licence",
+        "correct.note", "cert.amend_record", "cert.void_record", "receipt.withdraw"})
+    EXPECT_TRUE(seen.contains(absl::StrCat("applied ", action))) << action;
+  for (const char* event :
+       {"correct.sign",      "correct.reject",      "cert.correct",       "cert.replace",   "tech.close",
+        "cert.close",        "receipt.acknowledge", "receipt.supplement", "receipt.record", "export.note",
+        "export.release",    "purchase.sign",       "cert.attest",        "cert.contest",   "cert.second_paper",
+        "participant.merge", "measure.impose",      "measure.lift",       "ban.impose",     "rules.begin"})
+    EXPECT_TRUE(seen.contains(event)) << event;
+  return seen;
+}
+
+TEST(Conservation, HoldsAgainstHostileParty) {
+  expect_conservation(Abuser::kParty, 20);
+}
+
+TEST(Conservation, HoldsAgainstStolenOfficeKey) {
+  expect_conservation(Abuser::kThief, 20);
+}
+
+TEST(Conservation, HoldsIfEverybodySignsAnything) {
+  const std::set<std::string> seen = expect_conservation(Abuser::kEverybody, 40);
+  EXPECT_TRUE(seen.contains("applied cert.correct"));
+  EXPECT_TRUE(seen.contains("applied cert.record"));
+  for (int step = v1::STEP_KIND_SHIPMENT; step <= v1::StepKind_MAX; ++step)
+    EXPECT_TRUE(seen.contains("applied " + v1::StepKind_Name(step))) << v1::StepKind_Name(step);
+}
+
+bool oracle_finds(const char* property, Abuser abuser, const BrokenRules& broken) {
+  constexpr std::uint64_t kBrokenSeedsMax = 100;
+  for (std::uint64_t seed = 0; seed < kBrokenSeedsMax; ++seed)
+    if (AbusedLedger(seed, abuser, broken).play().contains(property)) return true;
+  return false;
+}
+
+TEST(ConservationWithBrokenRules, WaivedSignatureIsFound) {
+  EXPECT_TRUE(oracle_finds("second key", Abuser::kThief, {.waived_role = v1::SIGNER_ROLE_SECOND_KEY}));
+  EXPECT_TRUE(oracle_finds("consent", Abuser::kParty, {.waived_role = v1::SIGNER_ROLE_IMPORTER}));
+  EXPECT_TRUE(oracle_finds("expert", Abuser::kParty, {.waived_role = v1::SIGNER_ROLE_EXPERT}));
+}
+
+TEST(ConservationWithBrokenRules, IgnoredEmbargoIsFound) {
+  EXPECT_TRUE(oracle_finds("measure", Abuser::kEverybody, {.ignores_embargoes = true}));
+}
+
+TEST(ConservationWithBrokenRules, LostWriteIsFound) {
+  EXPECT_TRUE(oracle_finds("draws", Abuser::kEverybody, {.lost_prefix = "lot/"}));
+  EXPECT_TRUE(oracle_finds("draws", Abuser::kEverybody, {.lost_prefix = "export-note/"}));
+  EXPECT_TRUE(oracle_finds("totals", Abuser::kEverybody, {.lost_prefix = "total/"}));
+  EXPECT_TRUE(oracle_finds("statement", Abuser::kEverybody, {.lost_prefix = "correction/"}));
+}
+
+TEST(ConservationWithBrokenRules, SpoiltCertificateIsFound) {
+  const auto finds = [](const char* property, void (*spoil)(v1::CertificateRecord&)) {
+    EXPECT_TRUE(oracle_finds(property, Abuser::kEverybody, {.spoil = spoil})) << property;
+  };
+  finds("overdrawn", [](auto& record) {
+    if (record.drawn_centicarats() > 1) record.set_received_centicarats(record.drawn_centicarats() - 1);
+  });
+  finds("cycle", [](auto& record) {
+    if (!record.sources().empty()) record.mutable_sources(0)->set_number(record.number());
+  });
+  finds("statement", [](auto& record) { record.set_weight_centicarats(record.weight_centicarats() + 1); });
+  finds("consent", [](auto& record) { record.clear_second_papers(); });
+  finds("bounds", [](auto& record) { record.add_history()->set_correction(record.last_correction()); });
+}
+
+}  // namespace
+}  // namespace kimberlite::test

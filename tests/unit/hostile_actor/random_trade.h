@@ -1,0 +1,52 @@
+// Builds random events of trade and random corrections. Many are plausible, and none needs to be true. Not thread-safe.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "tests/unit/hostile_actor/balances.h"
+#include "tests/unit/hostile_actor/random_source.h"
+#include "tests/world/ledger.h"
+
+namespace kimberlite::test {
+
+struct Move {
+  Signer signer;
+  v1::Event event;
+};
+
+class RandomTrade {
+ public:
+  /// The arguments must outlive this object, and `books` must follow `world`. Most trade involves `suspect`.
+  RandomTrade(const World& world, const Books& books, RandomSource& random, std::string suspect);
+
+  Move ordinary_event();
+  /// Returns a correction or one of the released events that now propose one, with the office that could sign it.
+  Move correction();
+  /// Imposes or lifts an embargo, a suspension or a ban.
+  Move restriction();
+
+ private:
+  std::string any_party();
+  std::int64_t near(std::int64_t weight);
+  const v1::CertificateRecord& any_certificate();
+  std::string any_source(const std::string& holder);
+  Signer office_for(const std::string& side, const std::string& other) const;
+  Move new_certificate();
+  Move mine_event();
+  Move exporter_step(const v1::CertificateRecord& record);
+  Move importer_step(const v1::CertificateRecord& record);
+  Move report(const v1::CertificateRecord& record);
+  Move mine_correction();
+  void change_field(const v1::CertificateRecord& record, v1::CorrectCertificate& event);
+  v1::Event amendment(const v1::CertificateRecord& record);
+
+  const World& world_;
+  const Books& books_;
+  RandomSource& random_;
+  const std::string suspect_;
+  std::string current_;  ///< The certificate that the last event was about.
+  std::uint64_t serial_ = 100'000;
+};
+
+}  // namespace kimberlite::test
