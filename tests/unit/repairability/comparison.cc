@@ -3,7 +3,9 @@
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
+#include <cstdint>
 #include <map>
+#include <set>
 #include <string_view>
 
 #include "kimberlite/v1/controls.pb.h"

@@ -137,7 +137,7 @@ class RecordRepair {
     const Item wrong = stated();
     v1::CorrectCertificate event = true_certificate(truth_);
     event.set_revision(std::max(certificate().revision(), 1U) + 1);
-    event.set_revive(combines_ && describe(wrong).empty());
+    event.set_revive(combines_ && test::is_at_home(certificate()));
     const Fact& paper = truth_.first;
     const Fact& receipt = truth_.receipt;
     event.set_with_receipt(combines_ && wrong.receipt.weight != 0 && receipt.weight == paper.weight &&
