@@ -131,8 +131,8 @@ struct VersionWorkload {
 VersionWorkload workload_of(std::uint32_t version, std::int32_t daily_kilobytes, std::size_t certificates,
                             bool is_confidential = false) {
   v1::Genesis genesis = test::network_of({"BW", "EC", "IN", "AE"});
-  genesis.set_rules(version);
   if (is_confidential) test::make_confidential(genesis);
+  genesis.set_rules(version);
   genesis.mutable_parameters()->set_daily_kilobytes(daily_kilobytes);
   for (v1::GenesisParticipant& participant : *genesis.mutable_participants())
     participant.add_receipt_policies()->set_policy(v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY);
@@ -200,12 +200,16 @@ bool study_versions(const VersionsStudy& study, ReportText& text) {
   text.line("\n| write quota | version %u, CPU us/event | version %u, CPU us/event | ratio (target: at most %.2f) |",
             previous, newest, kCostRatioTarget);
   text.line("|---|---:|---:|---:|");
-  for (const std::int32_t quota : {0, kAmpleQuotaKilobytes}) {
-    const auto [before, after] = microseconds_per_event(
-        {workload_of(previous, quota, study.certificates), workload_of(newest, quota, study.certificates)},
-        study.rounds);
-    text.line("| %s | %.2f | %.2f | %.3f |", quota == 0 ? "off" : "on", before, after, after / before);
-  }
+  const auto compare = [&](const char* name, std::int32_t quota, bool is_confidential) {
+    const auto [before, after] =
+        microseconds_per_event({workload_of(previous, quota, study.certificates, is_confidential),
+                                workload_of(newest, quota, study.certificates, is_confidential)},
+                               study.rounds);
+    text.line("| %s | %.2f | %.2f | %.3f |", name, before, after, after / before);
+  };
+  compare("off", 0, false);
+  compare("on", kAmpleQuotaKilobytes, false);
+  compare("on, with confidential values", kAmpleQuotaKilobytes, true);
   text.line("\n| work | plaintext, CPU us/event | confidential, CPU us/event | ratio |");
   text.line("|---|---:|---:|---:|");
   const std::array workloads{workload_of(newest, kAmpleQuotaKilobytes, study.certificates),
