@@ -98,11 +98,16 @@ Result<std::map<std::string, ForeignParty>> visible_foreign_parties(Session& ses
   return parties;
 }
 
-Result<void> save_foreign_party(Session& session, const std::string& number, const ForeignParty& party) {
+Result<void> may_save_foreign_party(const Session& session, const std::string& number) {
   TRY(require_officer(session, "store a certificate's consignee or consignor"));
   if (!is_own_certificate(session, number))
     return fail(Reason::UNKNOWN_CERTIFICATE, "number",
                 number + " is not on the ledger as an export or import of your participant. Check the number.");
+  return {};
+}
+
+Result<void> save_foreign_party(Session& session, const std::string& number, const ForeignParty& party) {
+  TRY(may_save_foreign_party(session, number));
   return put_foreign_party(session.store, number, party);
 }
 

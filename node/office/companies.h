@@ -37,8 +37,10 @@ Result<std::int64_t> save_company(Session& session, const Company& company, bool
 /// Returns the known foreign parties of these certificates. A trader gets only those of certificates that name it.
 Result<std::map<std::string, ForeignParty>> visible_foreign_parties(Session& session,
                                                                     const std::vector<std::string>& numbers);
-/// Like put_foreign_party(), but only for officers. Fails with UNKNOWN_CERTIFICATE unless the ledger has the
+/// Fails with NOT_A_PARTICIPANT unless the user is an officer, and with UNKNOWN_CERTIFICATE unless the ledger has the
 /// certificate as an export or import of the node's participant.
+Result<void> may_save_foreign_party(const Session& session, const std::string& number);
+/// Like put_foreign_party(), but fails as may_save_foreign_party() does.
 Result<void> save_foreign_party(Session& session, const std::string& number, const ForeignParty& party);
 
 }  // namespace kimberlite::office

@@ -11,6 +11,7 @@
 
 #include "node/office/applications.h"
 #include "node/office/companies.h"
+#include "node/office/corrected_parties.h"
 #include "node/office/gaps.h"
 #include "node/office/imported_names.h"
 #include "node/office/invitations.h"
@@ -137,7 +138,9 @@ Response post_foreign_party(Session& session, const RequestFields& fields) {
   if (fields.has("fill")) return fill_foreign_parties(session, fields);
   TRY_ASSIGN(const auto number, fields.certificate_id());
   TRY_ASSIGN(const auto party, fields.foreign_party());
-  TRY(save_foreign_party(session, number, party));
+  TRY_ASSIGN(const auto correction, fields.string("correction"));
+  TRY(correction.empty() ? save_foreign_party(session, number, party)
+                         : save_corrected_party(session, number, correction, party));
   return json::object{};
 }
 

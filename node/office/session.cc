@@ -7,6 +7,7 @@
 #include "node/ledger/transaction.h"
 #include "node/office/applications.h"
 #include "node/office/companies.h"
+#include "node/office/corrected_parties.h"
 #include "node/office/invitations.h"
 #include "proto/base/assert.h"
 #include "proto/base/encoding.h"
@@ -15,7 +16,8 @@ namespace kimberlite::office {
 
 Result<void> follow_ledger(Session& session) {
   TRY(update_invitations(session));
-  return update_applications(session);
+  TRY(update_applications(session));
+  return update_corrected_parties(session);
 }
 
 Result<void> require_officer(const Session& session, std::string_view action) {

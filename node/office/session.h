@@ -59,7 +59,7 @@ struct Session {
 /// Brings the states of invitations and applications up to date with the ledger and the time, and stores the consignees
 /// of newly approved applications as foreign parties. It recognizes both by their digests, so it also corrects a store
 /// that was restored from a backup. It writes only if something changes. Call it in a transaction, before reading
-/// either.
+/// either. Foreign parties also follow the corrections of their certificates.
 Result<void> follow_ledger(Session& session);
 
 /// Fail with NOT_A_PARTICIPANT unless the user has that role. `action` completes the sentence "only an officer can".
