@@ -22,6 +22,8 @@ void print_verdict(std::ostream& out, const guidance::CertificateAssessment& ass
   const v1::VerdictOption& words = guidance::verdict_texts(assessment.headline());
   out << words.title() << ": " << guidance::fill_placeholders(assessment.text, assessment) << ' '
       << guidance::fill_placeholders(words.order(), assessment) << '\n';
+  if (assessment.revision > 1 || assessment.of_revision == v1::PAPER_VERDICT_ALTERED)
+    out << "The current revision is " << assessment.revision << ". A printed copy that shows none is revision 1.\n";
   print_concerns(out, assessment.concerns);
   if (assessment.contact_to_call)
     out << "Office to contact: " << printable(guidance::describe_contact(*assessment.contact_to_call)) << '\n';
@@ -40,6 +42,9 @@ boost::json::object to_json(const guidance::CertificateAssessment& assessment) {
       {"text", guidance::fill_placeholders(assessment.text, assessment)},
       {"order", guidance::fill_placeholders(words.order(), assessment)}};
   guidance::add_to_json(assessment.concerns, verdict);
+  if (assessment.revision > 1) verdict["revision"] = assessment.revision;
+  if (assessment.of_revision)
+    verdict["copy"] = value_name(*v1::PaperVerdict_descriptor()->FindValueByNumber(*assessment.of_revision));
   if (assessment.issuer_contact) verdict["issuer"] = message_to_json(*assessment.issuer_contact);
   if (assessment.contact_to_call) verdict["call"] = message_to_json(*assessment.contact_to_call);
   return verdict;

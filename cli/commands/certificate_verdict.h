@@ -20,7 +20,8 @@ void print_concerns(std::ostream& out, const guidance::Concerns& concerns);
 void print_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment);
 
 /// Returns an object with the keys "verdict", "headline", "title", "text", "order", "concerns" and "unchecked", with
-/// the same values as /v1/check. The keys "issuer" and "call" hold the contacts, if they are published.
+/// the same values as /v1/check. The keys "issuer" and "call" hold the contacts, if they are published. An amended
+/// certificate has its "revision", and "copy" is the verdict on a stated revision.
 boost::json::object to_json(const guidance::CertificateAssessment& assessment);
 
 }  // namespace kimberlite::cli

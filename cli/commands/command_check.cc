@@ -1,14 +1,18 @@
 // The command `check`, which checks the QR code of a printed certificate: SITE/#NUMBER.ENVELOPE.SEED. Both encoded
 // parts are base64url without padding. The seed exists only on a network with confidential values, and never leaves
 // this machine. The code of an import receipt has two more parts, IMPORTER and TOKEN, and may lack the envelope (see
-// node/console/trader/receipt_code.ts).
+// node/console/trader/receipt_code.ts). The code of a certificate without an envelope is SITE/#NUMBER.REVISION.
 #include <absl/strings/escaping.h>
 #include <absl/strings/str_split.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
+#include <array>
 #include <boost/json.hpp>
+#include <cstdint>
 #include <memory>
 #include <optional>
+#include <ostream>
 #include <vector>
 
 #include "cli/commands/certificate_verdict.h"
@@ -20,9 +24,12 @@
 #include "cli/nodes/trader_messages.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/record_table.h"
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "node/guidance/verdicts/import_receipt.h"
+#include "node/guidance/verdicts/revisions.h"
 #include "proto/base/decimal.h"
+#include "proto/base/formats.h"
 #include "proto/base/printable.h"
 #include "proto/messages/envelope.h"
 #include "proto/messages/event.h"
@@ -34,6 +41,8 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::size_t kReceiptCodeParts = 5;
+/// The fields of an amendment that `cert.issue` lacks, and that a print does not show.
+constexpr std::array kUnprintedFields{"cause", "corrections", "notes", "ship_date", "seals", "with_receipt", "revive"};
 constexpr std::string_view kNameAdvice =
     "This command does not verify the importer's name. To verify it, open the code's address in a browser.\n";
 
@@ -42,6 +51,8 @@ struct PrintedCode {
   std::string number;
   EnvelopePtr envelope;
   std::string seed;
+  std::optional<std::uint32_t> revision;  ///< nullopt for a receipt
+  std::string importer;                   ///< empty for a receipt
 
   [[nodiscard]] const v1::Event& event() const { return envelope->envelope().events(0); }
 };
@@ -51,7 +62,21 @@ struct LedgerReport {
   guidance::CertificateAssessment assessment;
   std::optional<bool> has_envelope;  ///< nullopt if the reader may not look up envelopes
   std::optional<v1::CertificateRecord> certificate;
+  guidance::PrintedChanges changes;
+  std::optional<guidance::PrintedReceipt> receipt;  ///< nullopt unless the code has a token of this certificate
 };
+
+/// Sets the revision and the importer if the event states a whole certificate that its exporter issued.
+void read_certificate_event(PrintedCode& code) {
+  if (code.event().has_certificate_issue()) {
+    code.revision = 1;
+    code.importer = code.event().certificate_issue().importer();
+  } else if (v1::CorrectCertificate amendment;
+             code.event().other().UnpackTo(&amendment) && amendment.revision() > 1 && !is_recorded_id(code.number)) {
+    code.revision = amendment.revision();
+    code.importer = amendment.importer();
+  }
+}
 
 Result<PrintedCode> parse_printed_code(const std::vector<std::string>& parts, const GenesisDocument& genesis) {
   PrintedCode code;
@@ -59,9 +84,10 @@ Result<PrintedCode> parse_printed_code(const std::vector<std::string>& parts, co
   if (parts.size() < 2 || (parts.size() > 3 && parts.size() != kReceiptCodeParts) ||
       !absl::WebSafeBase64Unescape(parts[1], &signed_bytes) ||
       (parts.size() > 2 && !absl::WebSafeBase64Unescape(parts[2], &code.seed)))
-    return fail(Reason::BAD_REQUEST, "CODE",
-                "this is not the full text of a certificate's QR code. Scan it again, and put the text in quotes. To "
-                "check only a number, run `kimberlite show NUMBER`.");
+    return fail(
+        Reason::BAD_REQUEST, "CODE",
+        "this is not the full text of a certificate's QR code. Scan it again, and put the text in quotes. To "
+        "check only a number, add the printed revision, as in `--revision 2`. A copy that shows none is revision 1.");
   auto opened = open_envelope(signed_bytes, genesis.chain_id);
   if (!opened)
     return fail(Reason::PROOF_INVALID, "CODE",
@@ -69,11 +95,14 @@ Result<PrintedCode> parse_printed_code(const std::vector<std::string>& parts, co
                     "). Do not trust the printed certificate.");
   code.envelope = *std::move(opened);
   code.number = parts.front();
-  if (code.envelope->envelope().events_size() != 1 || event_certificate_number(code.event()) != code.number ||
-      !(code.event().has_certificate_issue() || code.event().has_receipt_confirm()))
-    return fail(Reason::PROOF_INVALID, "CODE",
-                "the signed event does not issue or confirm the certificate with the code's number. Do not trust the "
-                "printed certificate.");
+  const bool has_one_event = code.envelope->envelope().events_size() == 1;
+  if (has_one_event) read_certificate_event(code);
+  if (!has_one_event || event_certificate_number(code.event()) != code.number ||
+      !(code.revision || code.event().has_receipt_confirm()))
+    return fail(
+        Reason::PROOF_INVALID, "CODE",
+        "the signed event does not issue, amend or confirm the certificate with the code's number. Do not trust the "
+        "printed certificate.");
   return code;
 }
 
@@ -84,35 +113,70 @@ std::string founding_office(const PrintedCode& code, const GenesisDocument& gene
     if (!key.ParseFromString(state.get("key/" + code.envelope->key().hex()).value_or("")) ||
         key.party() != code.envelope->envelope().participant())
       return "";
-    const bool may_sign = code.event().has_certificate_issue()
-                              ? key.exporting() && prefix_holder_now(state, code.number) == key.party()
-                              : key.importing();
+    const bool may_sign =
+        code.revision ? key.exporting() && prefix_holder_now(state, code.number) == key.party() : key.importing();
     return may_sign ? key.holder() : "";
   };
   return genesis_records(genesis).read(find).value_or("");
 }
 
-/// Assesses a number at one node. The result does not state whether the ledger has an envelope.
-Result<LedgerReport> assess_at(NodeClient& node, const v1::GetStatusResponse& status, std::string_view number,
-                               const guidance::Audience& audience) {
-  const guidance::PrintedCertificate printed{
-      .number = number, .stated_centicarats = {}, .is_state_current = status.progressing(), .audience = audience};
-  RemoteState state([&node](const std::string& key) { return node.value(key); });
-  return state.read([&](const StateReader& records) {
-    return LedgerReport{guidance::assess_printed_certificate(records, TimeMs{status.block_time_ms()}, printed),
-                        std::nullopt, guidance::find_checked_certificate(records, number, std::nullopt)};
+/// Assesses a printed certificate, or the receipt with `receipt_token`, at the first node that responds. `envelope` is
+/// null if the code has none.
+Result<LedgerReport> ask_ledger(const Context& context, const ClientConfig& config,
+                                guidance::PrintedCertificate printed, const EnvelopePtr& envelope,
+                                std::string_view receipt_token) {
+  printed.audience = office_audience(config, context.timeout_ms());
+  const Digest envelope_id = envelope ? envelope->id() : Digest{};
+  if (envelope && printed.revision) printed.envelope_id = envelope_id.view();
+  return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) -> Result<LedgerReport> {
+    TRY_ASSIGN(const auto status, node.status());
+    printed.is_state_current = status.progressing();
+    const auto assess = [&](const StateReader& records) {
+      LedgerReport report;
+      report.assessment = guidance::assess_printed_certificate(records, TimeMs{status.block_time_ms()}, printed);
+      report.certificate = guidance::find_checked_certificate(records, printed.number, std::nullopt);
+      if (!report.certificate) return report;
+      const guidance::Revisions revisions(records, *report.certificate);
+      if (printed.revision) report.changes = revisions.changes_since(*printed.revision, guidance::ChangeDetail::kAll);
+      report.receipt = guidance::find_printed_receipt(revisions, receipt_token);
+      return report;
+    };
+    RemoteState state([&node](const std::string& key) { return node.value(key); });
+    TRY_ASSIGN(LedgerReport report, state.read(assess));
+    if (!envelope || !status.progressing()) return report;
+    if (const auto found = node.envelope(envelope_id)) report.has_envelope = found->outcome() == v1::OUTCOME_FINAL;
+    return report;
   });
 }
 
-Result<LedgerReport> ask_ledger(const Context& context, const ClientConfig& config, const PrintedCode& code) {
-  return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) -> Result<LedgerReport> {
-    TRY_ASSIGN(const auto status, node.status());
-    TRY_ASSIGN(LedgerReport report,
-               assess_at(node, status, code.number, office_audience(config, context.timeout_ms())));
-    if (const auto found = node.envelope(code.envelope->id()); found && status.progressing())
-      report.has_envelope = found->outcome() == v1::OUTCOME_FINAL;
-    return report;
-  });
+/// Returns the token in the parts of a receipt's code, or an empty string.
+std::string receipt_token_in(const std::vector<std::string>& parts) {
+  std::string token;
+  return parts.size() == kReceiptCodeParts && absl::WebSafeBase64Unescape(parts.back(), &token) ? token : "";
+}
+
+void print_changed_details(std::ostream& out, std::string_view heading,
+                           const std::vector<guidance::FieldChange>& changes) {
+  const auto shown = [](const std::string& value) { return value.empty() ? "none" : printable(value); };
+  if (!changes.empty()) out << heading << '\n';
+  for (const guidance::FieldChange& change : changes) {
+    out << "  " << printable(guidance::change_label(change));
+    if (change.before != change.after) out << ": " << shown(change.before) << " -> " << shown(change.after);
+    out << '\n';
+  }
+}
+
+void print_checked_copy(std::ostream& out, const LedgerReport& report) {
+  print_verdict(out, report.assessment);
+  print_changed_details(out, "Changed since this revision:", report.changes.amended);
+  print_changed_details(
+      out, "Changed later without a new revision, so a genuine copy may show either:", report.changes.later);
+}
+
+void add_checked_copy(const LedgerReport& report, json::object& response) {
+  response["paper"] = to_json(report.assessment);
+  response["changes"] = guidance::changes_to_json(report.changes.amended);
+  response["later_changes"] = guidance::changes_to_json(report.changes.later);
 }
 
 /// Returns the fields of the signed event. Its "usd" is null if the value is encrypted and the code's seed does not
@@ -135,9 +199,9 @@ json::object signed_fields(const PrintedCode& code, const GenesisDocument& genes
 std::string describe_missing_seed(const Context& context, const PrintedCode& code, const GenesisDocument& genesis,
                                   const Result<LedgerReport>& report) {
   v1::CertificateRecord sides = report && report->certificate ? *report->certificate : v1::CertificateRecord();
-  if (code.event().has_certificate_issue()) {
+  if (code.revision) {
     sides.set_exporter(code.envelope->envelope().participant());
-    sides.set_importer(code.event().certificate_issue().importer());
+    sides.set_importer(code.importer);
   }
   const auto content = open_event(code.event());
   auto display = ValueDisplay::create(context.options, {}, &genesis);
@@ -145,47 +209,71 @@ std::string describe_missing_seed(const Context& context, const PrintedCode& cod
   return display->known_to(sides, *encrypted_value_of(*content->kind, *content->message));
 }
 
-/// Returns true if the ledger's certificate no longer has the figures with which it was issued.
+/// Returns true if the certificate was amended after the code's event.
 bool was_corrected_since(const PrintedCode& code, const Result<LedgerReport>& report) {
-  return code.event().has_certificate_issue() && report && report->certificate &&
-         std::ranges::any_of(report->certificate->history(),
-                             [](const auto& step) { return step.event() == "cert.correct"; });
+  if (!report || !report->certificate) return false;
+  // Before rules version 5, a correction made no new revision.
+  return report->assessment.of_revision == v1::PAPER_VERDICT_CORRECTED ||
+         (code.event().has_certificate_issue() &&
+          std::ranges::count(report->certificate->history(), "cert.correct", &v1::HistoryLine::event) > 0);
+}
+
+/// Checks a number and a revision, which were typed or are all that the code has.
+ExitCode check_revision(const Context& context, const std::string& typed_number, const std::string& typed_revision) {
+  const std::string number = parse_typed_id(typed_number).number;
+  if (number.empty())
+    return context.report({Reason::MALFORMED_NUMBER, "CODE", invalid_number_message(typed_number)}, ExitCode::kUsage);
+  const auto revision = guidance::parse_revision(typed_revision);
+  if (!revision) return context.report(revision.error(), ExitCode::kUsage);
+  const auto config = load_client_config(context.options);
+  if (!config) return context.report(config.error());
+  const auto report =
+      ask_ledger(context, *config, {.number = number, .stated_centicarats = {}, .revision = *revision}, nullptr, "");
+  if (!report) return context.report(report.error());
+  if (context.options.json) {
+    json::object response{{"number", number}};
+    add_checked_copy(*report, response);
+    context.out << response << '\n';
+  } else {
+    print_checked_copy(context.out, *report);
+    if (report->certificate)
+      context.out << "For the details that the copy must show, run `kimberlite show " << number << "`.\n";
+  }
+  const bool exists = report->certificate && report->assessment.of_revision != v1::PAPER_VERDICT_ALTERED;
+  return exists ? ExitCode::kOk : ExitCode::kNotFound;
 }
 
 /// Checks the code of a receipt that has no envelope. The reader must have access to the certificate.
 ExitCode check_unsigned_receipt(const Context& context, const std::vector<std::string>& parts) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  const auto report = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) -> Result<LedgerReport> {
-    TRY_ASSIGN(const auto status, node.status());
-    return assess_at(node, status, parts.front(), office_audience(*config, context.timeout_ms()));
-  });
+  const auto report = ask_ledger(context, *config, {.number = parts.front(), .stated_centicarats = {}}, nullptr,
+                                 receipt_token_in(parts));
   if (!report) return context.report(report.error());
-  const std::optional<v1::CertificateRecord>& record = report->certificate;
-  std::string token;
-  if (!record || !absl::WebSafeBase64Unescape(parts.back(), &token) || !guidance::is_receipt_token(*record, token))
+  const std::optional<guidance::PrintedReceipt>& printed = report->receipt;
+  if (!printed)
     return context.report({Reason::PROOF_INVALID, "CODE",
                            "the code does not belong to a receipt on this ledger. Scan it again. If the result is the "
                            "same, do not accept the receipt."},
                           ExitCode::kVerificationFailed);
-  const std::string carats = format_hundredths(record->received_centicarats());
+  const std::string carats = format_hundredths(printed->certificate.received_centicarats());
   if (context.options.json) {
-    json::object response{
-        {"number", record->number()}, {"receipt", guidance::describe_receipt(*record)}, {"received_carats", carats}};
+    json::object response{{"number", printed->certificate.number()},
+                          {"receipt", guidance::describe_receipt(*printed)},
+                          {"received_carats", carats}};
     guidance::add_to_json(report->assessment.concerns, response);
     context.out << response << '\n';
   } else {
-    context.out << guidance::describe_receipt(*record) << '\n';
+    context.out << guidance::describe_receipt(*printed) << '\n';
     print_concerns(context.out, report->assessment.concerns);
     context.out << "Weight received: " << carats << " ct\n" << kNameAdvice;
   }
   return ExitCode::kOk;
 }
 
-ExitCode check_printed_code(const Context& context, const std::string& text) {
+ExitCode check_printed_code(const Context& context, const std::vector<std::string>& parts) {
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  const std::vector<std::string> parts = absl::StrSplit(text.substr(text.rfind('#') + 1), '.');
   if (parts.size() == kReceiptCodeParts && parts[1].empty()) return check_unsigned_receipt(context, parts);
   const auto code = parse_printed_code(parts, *genesis);
   if (!code)
@@ -193,7 +281,9 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
         code.error(), code.error().reason == Reason::BAD_REQUEST ? ExitCode::kUsage : ExitCode::kVerificationFailed);
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  const Result<LedgerReport> report = ask_ledger(context, *config, *code);
+  const Result<LedgerReport> report =
+      ask_ledger(context, *config, {.number = code->number, .stated_centicarats = {}, .revision = code->revision},
+                 code->envelope, receipt_token_in(parts));
   const bool is_answered = report && report->has_envelope.has_value();
   const bool on_ledger = is_answered && *report->has_envelope;
   const bool is_missing = is_answered && !on_ledger;
@@ -214,8 +304,11 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
   const bool has_false_seed = lacks_value && !code->seed.empty();
   const bool was_corrected = was_corrected_since(*code, report);
   const bool is_receipt = code->event().has_receipt_confirm();
-  const std::string receipt =
-      is_receipt && on_ledger && report->certificate ? guidance::describe_receipt(*report->certificate) : "";
+  const bool is_proposal = on_ledger && report->assessment.of_revision == v1::PAPER_VERDICT_NOT_IN_EFFECT;
+  std::string receipt;
+  if (is_receipt && on_ledger && report->certificate)
+    receipt = report->receipt ? guidance::describe_receipt(*report->receipt)
+                              : guidance::describe_receipt(*report->certificate);
   if (context.options.json) {
     json::object response{{"number", code->number},
                           {"envelope_id", code->envelope->id().hex()},
@@ -224,7 +317,7 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
                           {"on_ledger", is_answered ? json::value(on_ledger) : json::value()},
                           {"corrected", was_corrected},
                           {"event", std::move(fields)}};
-    if (on_ledger) response["paper"] = to_json(report->assessment);
+    if (on_ledger) add_checked_copy(*report, response);
     if (report && report->assessment.issuer_contact)
       response["issuer"] = message_to_json(*report->assessment.issuer_contact);
     if (!receipt.empty()) response["receipt"] = receipt;
@@ -235,32 +328,51 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
       print_concerns(context.out, report->assessment.concerns);
       context.out << kNameAdvice;
     } else if (on_ledger)
-      print_verdict(context.out, report->assessment);
+      print_checked_copy(context.out, *report);
     else if (is_receipt)
       context.out << "The office " << printable(office) << " signed this receipt, but "
                   << (is_answered ? "THE LEDGER HAS NOT ACCEPTED IT" : "no node confirmed that it still stands")
                   << ". Ask the office before you accept it.\n";
     else
-      context.out << "The office " << printable(office) << " signed this code. "
-                  << (is_answered
-                          ? "THE LEDGER HAS NOT ACCEPTED IT, so ask the office before you clear the goods.\n"
-                          : "No node confirmed it, so its key may have been revoked, or the certificate voided or "
-                            "used since.\n");
+      context.out
+          << "The office " << printable(office) << " signed this code. "
+          << (is_answered
+                  ? "THE LEDGER HAS NOT ACCEPTED IT, so ask the office before you clear the goods.\n"
+                  : "No node confirmed it, so its key may have been revoked, or the certificate amended, voided or "
+                    "used since.\n");
+    if (!is_answered && code->revision > 1U)
+      context.out << "The code proposes a revision. Only a node can tell whether it took effect, and is the latest.\n";
     if (!on_ledger && !is_receipt && !issuer.empty()) context.out << issuer << '\n';
     if (was_corrected)
       context.out << "NOTE: the certificate was corrected later; for the current figures, run `kimberlite show "
                   << code->number << "`\n";
     if (lacks_value)
       fields["usd"] = has_false_seed ? "DOES NOT OPEN" : describe_missing_seed(context, *code, *genesis, report);
-    context.out << (is_receipt ? "\nThe office signed these values when it confirmed the import:\n\n"
-                               : "\nThe printed certificate must show these signed values:\n\n");
+    if (is_receipt)
+      context.out << "\nThe office signed these values when it confirmed the import:\n\n";
+    else if (is_proposal || was_corrected)
+      context.out << "\nThe code has these signed values, which are NOT the current ones:\n\n";
+    else
+      context.out << "\nThe printed certificate must show these signed values:\n\n";
+    if (code->revision > 1U)
+      for (const char* unprinted : kUnprintedFields) fields.stable_erase(unprinted);
     record_fields(std::move(fields)).print(context.out);
   }
   if (has_false_seed)
     return context.report({Reason::PROOF_INVALID, "CODE",
                            "the code's seed does not open the signed value. Do not trust the printed dollars."},
                           ExitCode::kVerificationFailed);
-  return is_missing ? ExitCode::kNotFound : ExitCode::kOk;
+  return is_missing || is_proposal ? ExitCode::kNotFound : ExitCode::kOk;
+}
+
+ExitCode check_code_or_number(const Context& context, const std::string& text, const std::string& revision) {
+  const std::vector<std::string> parts = absl::StrSplit(text.substr(text.rfind('#') + 1), '.');
+  if (!revision.empty() && parts.size() > 1)
+    return context.report({Reason::BAD_REQUEST, "--revision", "a QR code states its own revision. Omit the option."},
+                          ExitCode::kUsage);
+  if (!revision.empty()) return check_revision(context, parts[0], revision);
+  if (parts.size() == 2 && guidance::parse_revision(parts[1])) return check_revision(context, parts[0], parts[1]);
+  return check_printed_code(context, parts);
 }
 
 }  // namespace
@@ -268,12 +380,18 @@ ExitCode check_printed_code(const Context& context, const std::string& text) {
 void add_check_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("check", "Check the QR code of a printed certificate, and show its signed values");
   const auto text = std::make_shared<std::string>();
-  command->add_option("CODE", *text, "The text of the QR code, in quotes")->required();
+  command->add_option("CODE", *text, "The text of the QR code, in quotes, or a certificate number")->required();
+  const auto revision = std::make_shared<std::string>();
+  command
+      ->add_option("--revision", *revision,
+                   "With a number, the revision on the printed certificate, or 1 if it shows none")
+      ->type_name("NUMBER");
   command->footer(
       "If no node responds, the command checks the signature against the genesis document. On a network with "
       "confidential values, the code reveals the certificate's dollars. The command sends that part to no node.");
-  command->callback(
-      [&context, text] { context.action = [&context, text] { return check_printed_code(context, *text); }; });
+  command->callback([&context, text, revision] {
+    context.action = [&context, text, revision] { return check_code_or_number(context, *text, *revision); };
+  });
 }
 
 }  // namespace kimberlite::cli

@@ -19,6 +19,7 @@
 #include "node/api/http/html_page.h"
 #include "node/api/http/http_concerns.h"
 #include "node/api/http/http_guidance.h"
+#include "node/guidance/corrections/changes.h"
 #include "node/guidance/encryption.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
@@ -201,6 +202,8 @@ ApiResponse handle_check(const HttpBackend& backend, const access::Reader& reade
   if (query.format != Format::kJson) return response;
   boost::json::value body = boost::json::parse(response.body);
   guidance::add_to_json(checked->concerns, body.get_object());
+  body.get_object()["changes"] = guidance::changes_to_json(checked->changes.amended);
+  body.get_object()["later_changes"] = guidance::changes_to_json(checked->changes.later);
   response.body = boost::json::serialize(body);
   return response;
 }

@@ -1,6 +1,7 @@
 #include "node/guidance/verdicts/import_receipt.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "node/ledger/certificate/receipt.h"
 #include "proto/base/civil_time.h"
@@ -17,10 +18,22 @@ std::ptrdiff_t count_confirmations(const v1::CertificateRecord& certificate) {
   });
 }
 
+PrintedReceipt compare_receipts(const v1::CertificateRecord& printed, const v1::CertificateRecord& current) {
+  const auto details = [](const v1::CertificateRecord& copy) {
+    return std::tuple(copy.receipt_corrections(), copy.weight_centicarats(), copy.value_cents(), copy.parcels(),
+                      copy.declared_value().commitment(), copy.exporter_trader(), copy.importer_trader());
+  };
+  const bool is_reassigned =
+      printed.importer() != current.importer() ||
+      (!printed.importer_trader().empty() && printed.importer_trader() != current.importer_trader());
+  return {is_reassigned, is_reassigned || details(printed) != details(current), is_reassigned ? printed : current};
+}
+
 }  // namespace
 
 std::string_view receipt_status(const v1::CertificateRecord& certificate) {
-  if (!ledger::is_confirmed(certificate)) return count_confirmations(certificate) > 0 ? "withdrawn" : "none";
+  if (!ledger::is_confirmed(certificate))
+    return count_confirmations(certificate) > 0 || certificate.receipt_corrections() > 0 ? "withdrawn" : "none";
   return certificate.state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT ? "short" : "confirmed";
 }
 
@@ -30,7 +43,7 @@ std::string_view dispute_status(const v1::CertificateRecord& certificate) {
 }
 
 bool is_receipt_revised(const v1::CertificateRecord& certificate) {
-  return count_confirmations(certificate) > 1;
+  return count_confirmations(certificate) > 1 || certificate.receipt_corrections() > 0;
 }
 
 std::string receipt_date(const v1::CertificateRecord& certificate) {
@@ -56,15 +69,39 @@ std::string receipt_token(const v1::CertificateRecord& certificate) {
   const auto first_receipt =
       std::ranges::find_if(history, [](const v1::HistoryLine& line) { return line.event().starts_with("receipt."); });
   if (first_receipt == history.end()) return "";
+  std::string correction;
+  for (const v1::HistoryLine& line : history)
+    if (!line.correction().empty()) correction = line.envelope_id();
   const Digest digest = tagged_digest(
-      "kimberlite/v1/receipt-token", history.begin()->envelope_id() + first_receipt->envelope_id() +
+      "kimberlite/v1/receipt-token", history.begin()->envelope_id() + first_receipt->envelope_id() + correction +
                                          certificate.number() + ' ' + std::to_string(certificate.weight_centicarats()));
   return std::string(digest.view().substr(0, kReceiptTokenBytes));
 }
 
-bool is_receipt_token(const v1::CertificateRecord& certificate, std::string_view token) {
+std::optional<PrintedReceipt> find_printed_receipt(const Revisions& revisions, std::string_view token,
+                                                   const std::vector<std::int64_t>& earlier_centicarats) {
+  if (token.empty()) return std::nullopt;
   // Comparing digests keeps the time independent of how many leading bytes of the token are right.
-  return !token.empty() && sha256(token) == sha256(receipt_token(certificate));
+  const auto fits = [&](const v1::CertificateRecord& copy) { return sha256(token) == sha256(receipt_token(copy)); };
+  const v1::CertificateRecord& current = revisions.certificate();
+  if (fits(current)) return compare_receipts(current, current);
+  const auto& corrections = revisions.corrections();
+  for (const v1::CorrectionRecord& correction : corrections)
+    if (fits(correction.before().certificate())) return compare_receipts(correction.before().certificate(), current);
+  v1::CertificateRecord oldest = corrections.empty() ? current : corrections.back().before().certificate();
+  for (const std::int64_t weight : earlier_centicarats) {
+    oldest.set_weight_centicarats(weight);
+    if (fits(oldest)) return compare_receipts(oldest, current);
+  }
+  return std::nullopt;
+}
+
+std::string describe_receipt(const PrintedReceipt& printed) {
+  if (printed.is_reassigned) return "RECEIPT WITHDRAWN: The certificate was corrected, and now names another importer.";
+  std::string text = describe_receipt(printed.certificate);
+  if (printed.is_outdated && ledger::is_confirmed(printed.certificate))
+    text += " THIS PRINT IS OUT OF DATE, because its details were corrected. Ask for a new one.";
+  return text;
 }
 
 }  // namespace kimberlite::guidance

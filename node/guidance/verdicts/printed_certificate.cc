@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <ranges>
 #include <utility>
 
 #include "node/guidance/concerns/certificate_steps.h"
@@ -10,7 +9,7 @@
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/guidance/verdicts/import_receipt.h"
 #include "node/guidance/verdicts/published_contacts.h"
-#include "node/guidance/verdicts/weight_history.h"
+#include "node/guidance/verdicts/revisions.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/lookups/active_measures.h"
@@ -55,6 +54,7 @@ void keep_worse(CertificateAssessment& worst, CertificateAssessment other) {
   if (severity_of(other.verdict) <= severity_of(worst.verdict)) return;
   other.receipt = std::move(worst.receipt);
   other.concerns = std::move(worst.concerns);
+  other.revision = worst.revision;
   worst = std::move(other);
 }
 
@@ -100,6 +100,64 @@ CertificateAssessment assess_unknown_number(const StateReader& state, TimeMs now
   return result;
 }
 
+/// Returns the verdict on a print that agrees with the ledger.
+CertificateAssessment assess_current_print(const StateReader& state, TimeMs now,
+                                           const v1::CertificateRecord& certificate, Audience audience) {
+  CertificateAssessment worst = describe_state(certificate);
+  worst.revision = printed_revision(certificate);
+  if (ledger::is_confirmed(certificate)) worst.receipt = describe_receipt(certificate);
+  worst.concerns = Assessor(state, now, std::move(audience)).of(certificate);
+  for (const auto& [code, verdict] : kConcernVerdicts)
+    if (worst.concerns.find(code) != nullptr) keep_worse(worst, assessment_of_concern(verdict, certificate));
+  return worst;
+}
+
+/// An earlier revision can have the same number and weight, but another importer. The text about the state stays.
+void ask_for_revision(CertificateAssessment& worst) {
+  if (worst.revision > 1 && severity_of(worst.verdict) < severity_of(v1::PAPER_VERDICT_AMENDED))
+    worst.verdict = v1::PAPER_VERDICT_AMENDED;
+}
+
+// Printed copies with an earlier weight stay in circulation after a correction, and are not forgeries.
+std::optional<v1::PaperVerdict> compare_weight(const Revisions& revisions, const PrintedCertificate& printed) {
+  if (!printed.stated_centicarats) return std::nullopt;
+  const std::int64_t stated = *printed.stated_centicarats;
+  if (stated == revisions.certificate().weight_centicarats()) return v1::PAPER_VERDICT_VALID;
+  const auto had_weight = [stated](const v1::CorrectionRecord& correction) {
+    return correction.before().has_certificate() && correction.before().certificate().weight_centicarats() == stated;
+  };
+  const bool is_earlier = std::ranges::count(printed.earlier_centicarats, stated) > 0 ||
+                          std::ranges::any_of(revisions.corrections(), had_weight);
+  return is_earlier ? v1::PAPER_VERDICT_CORRECTED : v1::PAPER_VERDICT_ALTERED;
+}
+
+std::optional<v1::PaperVerdict> compare_revision(const Revisions& revisions, const PrintedCertificate& printed) {
+  if (!printed.revision) return std::nullopt;
+  const std::uint32_t current = printed_revision(revisions.certificate());
+  // A node that is behind may have missed the amendment.
+  if (!printed.is_state_current && current != 0 && *printed.revision > current) return v1::PAPER_VERDICT_CANNOT_TELL;
+  return revisions.compare(*printed.revision, printed.envelope_id);
+}
+
+CertificateAssessment assessment_of_difference(v1::PaperVerdict verdict, const Revisions& revisions) {
+  if (verdict != v1::PAPER_VERDICT_CORRECTED) return make_assessment(verdict);
+  const v1::HistoryLine* line = revisions.latest_amendment();
+  return make_assessment(verdict, line,
+                         line == nullptr ? "The certificate was corrected after this copy was printed." : "");
+}
+
+void compare_with_print(const Revisions& revisions, const PrintedCertificate& printed, CertificateAssessment& worst) {
+  const auto of_revision = compare_revision(revisions, printed);
+  auto of_weight = compare_weight(revisions, printed);
+  if (of_weight && of_revision == v1::PAPER_VERDICT_CANNOT_TELL) of_weight = of_revision;
+  if (of_revision == v1::PAPER_VERDICT_ALTERED)
+    keep_worse(worst, make_assessment(v1::PAPER_VERDICT_ALTERED, nullptr, "The certificate has no such revision."));
+  for (const auto& verdict : {of_revision, of_weight})
+    if (verdict) keep_worse(worst, assessment_of_difference(*verdict, revisions));
+  worst.of_revision = of_revision;
+  worst.of_weight = of_weight;
+}
+
 /// Returns the verdict without contacts. `found` is the result of find_checked_certificate().
 CertificateAssessment assess_found(const StateReader& state, TimeMs block_time, const PrintedCertificate& printed,
                                    const std::optional<v1::CertificateRecord>& found) {
@@ -114,10 +172,10 @@ CertificateAssessment assess_found(const StateReader& state, TimeMs block_time, 
     result.concerns = Assessor(state, now, printed.audience).of_id(std::string(printed.number));
     return result;
   }
-  CertificateAssessment worst = assess_certificate(state, now, *found, printed.audience);
+  CertificateAssessment worst = assess_current_print(state, now, *found, printed.audience);
+  if (!printed.revision) ask_for_revision(worst);
   if (!printed.is_state_current) keep_worse(worst, std::move(inconclusive));
-  if (printed.stated_centicarats)
-    keep_worse(worst, assess_weight(*found, *printed.stated_centicarats, printed.earlier_centicarats));
+  if (printed.revision || printed.stated_centicarats) compare_with_print(Revisions(state, *found), printed, worst);
   return worst;
 }
 
@@ -125,16 +183,6 @@ CertificateAssessment assess_found(const StateReader& state, TimeMs block_time, 
 
 const v1::VerdictOption& verdict_texts(v1::PaperVerdict verdict) {
   return v1::PaperVerdict_descriptor()->FindValueByNumber(verdict)->options().GetExtension(v1::says);
-}
-
-// Printed copies with an earlier weight stay in circulation after a correction, and are not forgeries.
-CertificateAssessment assess_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
-                                    const std::vector<std::int64_t>& earlier_centicarats) {
-  if (stated_centicarats == certificate.weight_centicarats()) return make_assessment(v1::PAPER_VERDICT_VALID);
-  if (std::ranges::find(earlier_centicarats, stated_centicarats) != earlier_centicarats.end())
-    for (const v1::HistoryLine& line : std::views::reverse(certificate.history()))
-      if (is_correction(line)) return make_assessment(v1::PAPER_VERDICT_CORRECTED, &line);
-  return make_assessment(v1::PAPER_VERDICT_ALTERED);
 }
 
 CertificateAssessment assessment_with(v1::PaperVerdict verdict) {
@@ -155,11 +203,8 @@ CertificateAssessment describe_state(const v1::CertificateRecord& certificate) {
 
 CertificateAssessment assess_certificate(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
                                          Audience audience) {
-  CertificateAssessment worst = describe_state(certificate);
-  if (ledger::is_confirmed(certificate)) worst.receipt = describe_receipt(certificate);
-  worst.concerns = Assessor(state, now, std::move(audience)).of(certificate);
-  for (const auto& [code, verdict] : kConcernVerdicts)
-    if (worst.concerns.find(code) != nullptr) keep_worse(worst, assessment_of_concern(verdict, certificate));
+  CertificateAssessment worst = assess_current_print(state, now, certificate, std::move(audience));
+  ask_for_revision(worst);
   return worst;
 }
 

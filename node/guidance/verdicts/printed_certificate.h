@@ -1,6 +1,6 @@
-// Decides whether a printed certificate is currently valid for shipping its goods. The verdict is the worst of three:
-// that of the certificate's state (kimberlite/v1/certificate_state.proto), those of its concerns, and that of the
-// printed weight. Thread-safe if the state reader and the audience are.
+// Decides whether a printed certificate is currently valid for shipping its goods. The verdict is the worst of those
+// of the certificate's state (kimberlite/v1/certificate_state.proto), its concerns, and the printed weight and
+// revision. Thread-safe if the state reader and the audience are.
 #pragma once
 
 #include <cstdint>
@@ -35,6 +35,11 @@ struct CertificateAssessment {
   /// The published contact of `signer`, if the verdict's instruction is to call or ask that office.
   std::optional<v1::Contact> contact_to_call = {};
   Concerns concerns = {};
+  std::uint32_t revision = 0;  ///< The certificate's printed_revision(), or 0 if the ledger lacks the certificate.
+  /// The verdict on the stated weight alone: VALID, CORRECTED for an earlier weight, or ALTERED.
+  std::optional<v1::PaperVerdict> of_weight = {};
+  /// The verdict on the stated revision alone: that of Revisions::compare(), or CANNOT_TELL.
+  std::optional<v1::PaperVerdict> of_revision = {};
 
   /// Returns the verdict whose title, colour and instruction people see. It is VALID only if everything was checked,
   /// and no check or stop is open.
@@ -48,6 +53,7 @@ CertificateAssessment assessment_with(v1::PaperVerdict verdict);
 CertificateAssessment describe_state(const v1::CertificateRecord& certificate);
 
 /// Assesses a certificate at the ledger time `now`. `state` may be partial (RecordUnavailable). Sets no contacts.
+/// It knows no printed revision, so an amended certificate is at best AMENDED.
 CertificateAssessment assess_certificate(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
                                          Audience audience = {});
 
@@ -57,8 +63,10 @@ struct PrintedCertificate {
   std::optional<std::int64_t> stated_centicarats;  ///< The printed weight, or nullopt if it was not entered.
   /// False if the node's state may be stale. The node then reports neither "valid" nor "not issued".
   bool is_state_current = true;
-  std::vector<std::int64_t> earlier_centicarats = {};  ///< The certificate's past weights (weight_history.h).
+  std::vector<std::int64_t> earlier_centicarats = {};  ///< The result of weight_history().
   Audience audience = {};
+  std::optional<std::uint32_t> revision = {};  ///< The printed revision, from 1, or nullopt if it was not entered.
+  std::string_view envelope_id = {};  ///< The 32-byte id of the envelope in the QR code, or empty. It needs `revision`.
 };
 
 /// Returns the record against which a printed number or an id is checked, or nullopt if there is none. If several
@@ -71,11 +79,6 @@ std::optional<v1::CertificateRecord> find_checked_certificate(const StateReader&
 /// produced `state`.
 CertificateAssessment assess_printed_certificate(const StateReader& state, TimeMs block_time,
                                                  const PrintedCertificate& printed);
-
-/// Compares the weight printed on a certificate with the ledger. The verdict is VALID if it is the current weight,
-/// CORRECTED if it is in `earlier_centicarats`, and ALTERED otherwise.
-CertificateAssessment assess_weight(const v1::CertificateRecord& certificate, std::int64_t stated_centicarats,
-                                    const std::vector<std::int64_t>& earlier_centicarats);
 
 /// Returns `text` with its placeholders filled in, such as "BW-AUTHORITY sent the goods on 2007-01-05."
 std::string fill_placeholders(std::string_view text, const CertificateAssessment& assessment);

@@ -29,15 +29,16 @@ bool concerns_certificate(const v1::Event& event, const v1::CertificateRecord& c
 
 }  // namespace
 
-bool is_correction(const v1::HistoryLine& line) {
-  return line.event() == "cert.correct" || line.event() == "cert.amend_record";
+bool is_amendment_line(const v1::HistoryLine& line) {
+  return line.event() == "cert.correct" || line.event() == "cert.amend_record" || line.event() == "correct.certificate";
 }
 
 Result<std::vector<std::int64_t>> weight_history(const v1::CertificateRecord& certificate,
                                                  const EnvelopeLookup& lookup) {
   std::set<std::string> envelope_ids;
   for (const v1::HistoryLine& line : std::views::reverse(certificate.history()))
-    if (is_correction(line) && envelope_ids.size() < kCorrectionsReadMax) envelope_ids.insert(line.envelope_id());
+    if (is_amendment_line(line) && line.correction().empty() && envelope_ids.size() < kCorrectionsReadMax)
+      envelope_ids.insert(line.envelope_id());
   std::vector<std::int64_t> weights;
   if (envelope_ids.empty()) return weights;
   envelope_ids.insert(certificate.history(0).envelope_id());

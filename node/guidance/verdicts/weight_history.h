@@ -1,5 +1,5 @@
-// Finds the weights that a certificate had before it was corrected. The certificate's record does not keep all of them,
-// so they are read from the envelopes that its history refers to. Thread-safe: pure.
+// Finds the weights that a certificate had before a correction under rules versions 1 to 4. Those left no record, so
+// the weights are read from the envelopes that its history refers to. Thread-safe: pure.
 #pragma once
 
 #include <cstddef>
@@ -18,14 +18,15 @@ namespace kimberlite::guidance {
 /// bounds the cost, because any client may check a weight.
 inline constexpr std::size_t kCorrectionsReadMax = 64;
 
-/// Returns true for the exporter's correction of a certificate, and for the importer's amendment of its record.
-bool is_correction(const v1::HistoryLine& line);
+/// Returns true if the line's event changed the details of an issued or a recorded certificate.
+bool is_amendment_line(const v1::HistoryLine& line);
 
 /// Returns the accepted envelope with this id.
 using EnvelopeLookup = std::function<Result<v1::Envelope>(const Digest& id)>;
 
 /// Returns the certificate's original and corrected weights, in hundredths of a carat and in no particular order. If
-/// the certificate was never corrected, returns an empty list and reads nothing. Fails if the callback `lookup` fails.
+/// the certificate has no such correction, returns an empty list and reads nothing. Fails if the callback `lookup`
+/// fails.
 Result<std::vector<std::int64_t>> weight_history(const v1::CertificateRecord& certificate,
                                                  const EnvelopeLookup& lookup);
 

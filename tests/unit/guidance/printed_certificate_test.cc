@@ -9,6 +9,7 @@
 
 #include "node/guidance/verdicts/weight_history.h"
 #include "node/ledger/rules_version/rules_version.h"
+#include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::guidance {
@@ -27,6 +28,13 @@ CertificateAssessment assess(const World& world, const std::string& number, std:
 std::string full_text(const CertificateAssessment& assessment) {
   return fill_placeholders(assessment.text, assessment) + " " +
          fill_placeholders(verdict_texts(assessment.verdict).order(), assessment);
+}
+
+/// Corrects the weight of held goods, with the importer's signature if the rules need it.
+void correct_held(World& world, const std::string& number, std::int64_t centicarats) {
+  accept(world, office_key("BW"), correct(number, centicarats));
+  if (!world.state().certificate(number).proposals().pending().empty())
+    accept(world, office_key("EC"), sign_correction(latest_correction(world, number)));
 }
 
 TEST(PrintedCertificates, HasTheSchemasVerdictForItsState) {
@@ -57,7 +65,7 @@ TEST(PrintedCertificates, NamesSignerAndTimeOfTheStateChange) {
   const TimeMs held = world.now();
   world.advance_days(3);
   // A correction does not change the state, so the verdict must still name the importer's hold.
-  ASSERT_EQ(world.submit(office_key("BW"), correct(number, kWeight + 5)).verdict(), "accepted");
+  correct_held(world, number, kWeight + 5);
   const CertificateAssessment assessment = assess(world, number);
   EXPECT_EQ(assessment.verdict, v1::PAPER_VERDICT_HELD);
   EXPECT_EQ(assessment.party, "EC");
@@ -109,7 +117,7 @@ TEST(PrintedCertificates, WithAnotherWeightIsCorrectedOnlyIfTheLedgerHeldThatWei
     const std::string number = certificate_in(ledger.world, v1::CERTIFICATE_STATE_HELD);
     for (std::int64_t corrections = 0; corrections <= 3; ++corrections) {
       const std::int64_t current = kWeight + 10 * corrections;
-      if (corrections > 0) accept(ledger.world, office_key("BW"), correct(number, current));
+      if (corrections > 0) correct_held(ledger.world, number, current);
       EXPECT_EQ(ledger.verdict(number, current), v1::PAPER_VERDICT_HELD);
       for (std::int64_t earlier = kWeight; earlier < current; earlier += 10)
         EXPECT_EQ(ledger.verdict(number, earlier), v1::PAPER_VERDICT_CORRECTED) << earlier;
@@ -120,28 +128,34 @@ TEST(PrintedCertificates, WithAnotherWeightIsCorrectedOnlyIfTheLedgerHeldThatWei
 }
 
 TEST(PrintedCertificates, AReplacementKeepsTheWeightWithWhichItWasIssued) {
-  LoggedWorld ledger(newest_supported_rules_version());
-  World& world = ledger.world;
-  const std::string lost_number = certificate_in(world, v1::CERTIFICATE_STATE_LOST);
-  const std::string number = "BW-0000777";
-  accept(world, office_key("BW"), replace(world, number, lost_number, "EC"));
-  accept(world, office_key("EC"), arrive(number), hold(number));
-  accept(world, office_key("BW"), correct(number, kWeight + 10), correct(number, kWeight + 20));
-  EXPECT_EQ(ledger.verdict(number, kWeight), v1::PAPER_VERDICT_CORRECTED);
-  EXPECT_EQ(ledger.verdict(number, kWeight + 5), v1::PAPER_VERDICT_ALTERED);
+  for (const std::uint32_t rules : {4U, 5U}) {
+    SCOPED_TRACE(rules);
+    LoggedWorld ledger(rules);
+    World& world = ledger.world;
+    const std::string lost_number = certificate_in(world, v1::CERTIFICATE_STATE_LOST);
+    const std::string number = "BW-0000777";
+    accept(world, office_key("BW"), replace(world, number, lost_number, "EC"));
+    accept(world, office_key("EC"), arrive(number), hold(number));
+    for (const std::int64_t more : {10, 20}) correct_held(world, number, kWeight + more);
+    EXPECT_EQ(ledger.verdict(number, kWeight), v1::PAPER_VERDICT_CORRECTED);
+    EXPECT_EQ(ledger.verdict(number, kWeight + 5), v1::PAPER_VERDICT_ALTERED);
+  }
 }
 
 TEST(PrintedCertificates, AWeightOfAnotherCertificateInTheSameEnvelopeIsAltered) {
-  LoggedWorld ledger(newest_supported_rules_version());
-  World& world = ledger.world;
-  const std::vector<v1::Event> both{event_of(production(world, kNumber, "EC")),
-                                    event_of(production(world, "BW-0000002", "EC", 2 * kWeight))};
-  ASSERT_EQ(world.submit(office_key("BW"), both).verdict(), "accepted");
-  accept(world, office_key("BW"), ship(kNumber));
-  accept(world, office_key("EC"), arrive(kNumber), hold(kNumber));
-  accept(world, office_key("BW"), correct(kNumber, kWeight + 10), correct(kNumber, kWeight + 20));
-  EXPECT_EQ(ledger.verdict(kNumber, kWeight), v1::PAPER_VERDICT_CORRECTED);
-  EXPECT_EQ(ledger.verdict(kNumber, 2 * kWeight), v1::PAPER_VERDICT_ALTERED);
+  for (const std::uint32_t rules : {4U, 5U}) {
+    SCOPED_TRACE(rules);
+    LoggedWorld ledger(rules);
+    World& world = ledger.world;
+    const std::vector<v1::Event> both{event_of(production(world, kNumber, "EC")),
+                                      event_of(production(world, "BW-0000002", "EC", 2 * kWeight))};
+    ASSERT_EQ(world.submit(office_key("BW"), both).verdict(), "accepted");
+    accept(world, office_key("BW"), ship(kNumber));
+    accept(world, office_key("EC"), arrive(kNumber), hold(kNumber));
+    for (const std::int64_t more : {10, 20}) correct_held(world, kNumber, kWeight + more);
+    EXPECT_EQ(ledger.verdict(kNumber, kWeight), v1::PAPER_VERDICT_CORRECTED);
+    EXPECT_EQ(ledger.verdict(kNumber, 2 * kWeight), v1::PAPER_VERDICT_ALTERED);
+  }
 }
 
 TEST(PrintedCertificates, OfAnExporterThatMayNotTradeIsNotCleared) {

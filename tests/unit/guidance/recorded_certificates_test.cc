@@ -175,7 +175,8 @@ TEST_F(RecordedTrade, AReexportTakesItsIdsAndOriginsFromItsSources) {
   const Completed listed = completed("IN", mixed);
   EXPECT_EQ(listed.filled.at("origins"), (boost::json::array{"AO", "NA"}));
   EXPECT_EQ(listed.filled.at("unknown_origin"), true);
-  EXPECT_THAT(warned("IN", mixed), ElementsAre(warning("unknown_origin", "unknown origin")));
+  EXPECT_THAT(warned("IN", mixed),
+              ElementsAre(warning("first_draw", "NA-0000001-IN"), warning("unknown_origin", "unknown origin")));
   accept(world_, office_key("IN"), listed.event);
 
   EXPECT_FALSE(completed("IN", with(mixed, {{"origin", "BW"}})).filled.contains("origins")) << "the rules refuse it";
@@ -377,7 +378,12 @@ TEST_F(RecordedTrade, AnAmendmentKeepsTheEarlierWeight) {
     *envelope.add_events() = event;
   const auto weights = weight_history(world_.state().certificate(kId), [&](const Digest&) { return envelope; }).value();
   EXPECT_THAT(std::set(weights.begin(), weights.end()), ElementsAre(500, kWeight));
-  EXPECT_EQ(assess_weight(world_.state().certificate(kId), kWeight, weights).verdict, v1::PAPER_VERDICT_CORRECTED);
+  const PrintedCertificate printed{
+      .number = kId, .stated_centicarats = kWeight, .earlier_centicarats = weights, .revision = 7};
+  const CertificateAssessment assessment = assess_printed_certificate(world_.state(), world_.now(), printed);
+  EXPECT_EQ(assessment.verdict, v1::PAPER_VERDICT_CORRECTED);
+  EXPECT_EQ(assessment.revision, 0U) << "a foreign paper has no revision";
+  EXPECT_FALSE(assessment.of_revision);
 }
 
 TEST_F(RecordedTrade, EveryRecordStatesWhoVouches) {
