@@ -58,13 +58,14 @@ const englishFiles = readdirSync(new URL('en/', folder));
 /// The folder that holds the translations of a file of en/, if that is not words/ itself.
 const folderOf = {
   'public.ts': 'public/',
-  'checks.ts': 'checks/',
   'custody.ts': 'evidence/',
   'evidence.ts': 'evidence/'
 };
 /// The keys that belong in each folder's translation files. A page that loads only some files needs them there.
 const concernKeys = Object.keys(read('concerns/en.json'));
+const checkKeys = Object.keys(read('checks/en.json'));
 const keysByFolder = {
+  'checks/': checkKeys,
   'concerns/': concernKeys
 };
 for (const file of englishFiles) (keysByFolder[folderOf[file] ?? ''] ??= []).push(...keysIn(file));
@@ -177,13 +178,12 @@ test('the public bundle includes every text that it uses', () => {
   // The bundle has no types and no unused functions, and --minify-syntax turns row['year'] into row.year. Any remaining
   // string may be a text's key.
   const bundle = execFileSync(
-      'esbuild',
-      ['--bundle', '--minify-syntax', '--external:*/en/public', '--external:*/en/checks', 'node/console/public.ts'],
+      'esbuild', ['--bundle', '--minify-syntax', '--external:*/en/public', 'node/console/public.ts'],
       {encoding: 'utf8'});
   const asked = new Set(bundle.match(/"\w+"/g).map((text) => text.slice(1, -1)));
   assert.ok(asked.has('check_title'));
-  // The page loads the texts of concerns when it needs them.
-  const available = [...Object.keys(publicEnglish), ...keysIn('checks.ts'), ...concernKeys];
+  // The page loads the texts of checks and concerns when it needs them.
+  const available = [...Object.keys(publicEnglish), ...checkKeys, ...concernKeys];
   const missing = Object.keys(english).filter((text) => asked.has(text) && !available.includes(text));
   assert.deepEqual(missing, []);
 });
@@ -194,7 +194,7 @@ test('English texts keep country names outside sentences, and no button reads li
 });
 
 test('no two files define the same text', () => {
-  assert.deepEqual([...englishFiles.flatMap(keysIn), ...concernKeys].sort(), Object.keys(english).sort());
+  assert.deepEqual([...englishFiles.flatMap(keysIn), ...checkKeys, ...concernKeys].sort(), Object.keys(english).sort());
 });
 
 test('every reason code has an advice text', () => {

@@ -34,7 +34,7 @@ export function changedValues({field, before, after}: Change, known: Map<string,
 export function changeLists({amended, later}: Changes, revision: string|number, known: Map<string, string>): Child {
   const list = (title: TextKey, changes: Change[]) => changes.length === 0 ?
       null :
-      h('section', {class: 'warning changes'}, h('b', {}, translate(title, {revision})),
+      h('section', {class: 'warning'}, h('b', {}, translate(title, {revision})),
         changes.map((change) => h('p', {}, changeLabel(change), changedValues(change, known))));
   return [list('copy_changes', amended), list('copy_later_changes', later)];
 }

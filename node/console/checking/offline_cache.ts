@@ -100,7 +100,7 @@ async function cacheFiles(): Promise<void> {
   const named = [...head.matchAll(/(?:src|href)="(\/[^"]+)"/g)].map((found) => found[1] ?? '');
   const words =
       language === 'en' ? [] : (['public', 'schema', 'checks'] as const).map((file) => wordsPath(file, language));
-  const wanted = [...named, ...words];
+  const wanted = [...named, wordsPath('checks', 'en'), ...words];
   await store.addAll(wanted);
   await store.put('/', frame);
   for (const {url} of await store.keys())

@@ -7,7 +7,7 @@ import {concernList, uncheckedLine} from '../concerns/panel';
 import {plainSigns} from '../formats/codes';
 import {vouchingNotes} from '../records/vouching';
 import {Child, h, link, replace} from '../ui/dom';
-import {loadConcernTexts, TextKey, translate} from '../words/words';
+import {loadTexts, TextKey, translate} from '../words/words';
 
 import {loadCheck, recordButton, recordList} from './border_check';
 import {changeLists} from './changes';
@@ -83,17 +83,20 @@ export async function showChecked(
   const draw = async(stated?: Query): Promise<void> => {
     const [result, assessment, changes] = stated ? await loadCheck(ledger, {number, ...stated}) : first;
     const {concerns, unchecked, failed} = assessment;
-    if (concerns.length + unchecked.length > 0) await loadConcernTexts();
+    // Without these texts, concerns appear in the node's English.
+    if (concerns.length + unchecked.length > 0) await loadTexts('concerns', 'concerns');
     const ofNode = verdictOf(result, known);
     let verdict = ofNode;
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);
     if ((code.isIncomplete || failed) && verdict.colour === 'green')
       verdict = {...verdict, colour: 'amber', title: translate('code_incomplete')};
+    const id = result['id'];
     // Signed values that are outdated or were never in effect are not what the paper must show.
     const signed = ['corrected', 'not_in_effect'].includes(String(result['copy'])) ? null : code.below;
-    const form =
-        copyForm(stated ?? {}, copy ? 0 : Number(result['revision'] ?? 0), (typed) => draw({...typed, ...copy}));
-    const id = result['id'];
+    const compare = (typed: Query) => draw({...typed, ...copy});
+    const current = Number(result['revision'] ?? 0);
+    const form = id && code.asksWeight ? copyForm(stated ?? {}, copy ? 0 : current, compare) : null;
+    const isAmended = current > 1;
     const history = id ? h('p', {}, h('a', {href: `/certificate/${id}`}, translate('history'))) : null;
     // A forged QR code replaces the node's instruction, and with it the office to call.
     const contacts = [verdict.name === ofNode.name ? contactLine(result, 'call') : null, contactLine(result, 'issuer')];
@@ -102,13 +105,13 @@ export async function showChecked(
         null;
     const list = concernList(concerns, known);
     // Goods that were imported as they should be have a red verdict too, because they must not travel again.
-    const isSound = !hasStop(assessment) && (verdict.colour !== 'red' || verdict.name === 'used');
+    const isSound = signed !== null && !hasStop(assessment) && (verdict.colour !== 'red' || verdict.name === 'used');
     replace(
         place, showVerdict(verdict, comparisons(result), rescan, report, contacts, receiptHint(result)),
-        changeLists(changes, stated?.['revision'] ?? 1, known),
+        isAmended ? form : null, changeLists(changes, stated?.['revision'] ?? 1, known),
         list && h('section', {class: 'card'}, h('h2', {class: 'sr'}, translate('concerns')), list),
         uncheckedLine(assessment), vouchingNotes(isSound, result['vouched_by'], result['receipt_vouched_by']),
-        recordButton(ledger, result), id && code.asksWeight ? form : null, signed, recordList(result) ?? history);
+        recordButton(ledger, result), isAmended ? null : form, signed, recordList(result) ?? history);
   };
   await draw(copy);
 }

@@ -6,7 +6,7 @@ import {checkQrCodeOffline} from '../checking/qr_check';
 import {ScannedCode} from '../checking/qr_payload';
 import {certificateId} from '../formats/codes';
 import {append, h, replace} from '../ui/dom';
-import {loadTranslations, translate} from '../words/words';
+import {loadTexts, loadTranslations, translate} from '../words/words';
 
 /// Parses the URL from a scanned QR code. Tolerates "%23" for "#" and trailing characters, which some apps add.
 export function scannedCode(): ScannedCode {
@@ -49,7 +49,8 @@ export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode): HTMLE
     const code = number === scanned.number ? scanned : {number, envelope: '', seed: ''};
     const cache = loadOfflineCache();
     replace(verdict, h('p', {class: 'soft'}, translate('asking')));
-    await Promise.all([verdictWords, loadTranslations('checks')]);
+    const [hasTexts] = await Promise.all([loadTexts('checks', 'seal_title'), verdictWords]);
+    if (!hasTexts) return replace(verdict, h('p', {class: 'warning', role: 'status'}, translate('no_answer')));
     if (cache && code.envelope) append(verdict, checkQrCodeOffline(cache, code));
     try {
       const ledger = await opening;

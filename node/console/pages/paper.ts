@@ -99,9 +99,16 @@ interface Paper {
 
 /// Renders the document that the URL selects: the certificate, the receipt, or the fields for a preprinted form.
 async function paperOf(ledger: Ledger, number: string, companies: CompanyNames): Promise<Paper> {
-  const [certificate, kinds, participants, [checked, assessment, changes], schema] = await Promise.all([
+  const [checked, assessment, changes] = await loadCheck(ledger, {number});
+  const revision = Number(checked['revision'] ?? 0);
+  // The check reads the ledger's state, which is ahead of the tables just after a correction.
+  if (revision > 1 || changes.later.length > 0 || checked['receipt_revised']) {
+    await ledger.refresh();
+    await ledger.query('certificates', {number, wait_for: ledger.status.final_height});
+  }
+  const [certificate, kinds, participants, schema] = await Promise.all([
     loadCertificate(ledger, number), ledger.query('certificates_hs', {key: number}), ledger.query('participants'),
-    loadCheck(ledger, {number}), ledger.schema()
+    ledger.schema()
   ]);
   const none = (why: TextKey): Paper =>
       ({element: alertBox('attention', h('b', {}, number), h('p', {}, translate(why))), signs: false});
@@ -111,8 +118,6 @@ async function paperOf(ledger: Ledger, number: string, companies: CompanyNames):
   const receipt = wantsReceipt();
   const unprintable = whyUnprintable(certificate, receipt);
   if (unprintable) return none(unprintable);
-  // The check reads the ledger's state, which can be ahead of the tables.
-  const revision = Number(checked['revision'] ?? 0);
   if (revision && revision !== Number(certificate['revision'] || 1)) return none('paper_just_amended');
   const verdict = schema.verdicts.find(({name}) => name === checked['verdict']);
   const signs = signsFor(ledger, certificate[receipt ? 'importer' : 'exporter']);

@@ -1,5 +1,4 @@
 // Translation and locale-aware formatting. Each language has its own files, and English is the fallback.
-import {checkTexts} from './en/checks';
 import {publicEnglish} from './en/public';
 import {chosenLanguage, languages, storeLanguage, WordsFile, wordsPath} from './language';
 import type {english as everyText} from './words_en';
@@ -26,7 +25,7 @@ function numbersOf(): {amounts: Intl.NumberFormat, counts: Intl.NumberFormat} {
   return {amounts: new Intl.NumberFormat(regionalTag(), twoDigits), counts: new Intl.NumberFormat(regionalTag())};
 }
 
-let english: Partial<Words> = {...publicEnglish, ...checkTexts};
+let english: Partial<Words> = publicEnglish;
 /// Installs a larger set of English texts. By default only those of the public page are available.
 export function useEnglish(all: Partial<Words>): void {
   english = all;
@@ -67,11 +66,12 @@ export async function loadTranslations(...files: WordsFile[]): Promise<void> {
   schemaWords = textsOf('schema');
 }
 
-/// Loads the texts of concerns, which are too long for the public page's bundle. Never throws: without them, concerns
-/// appear in the node's English.
-export async function loadConcernTexts(): Promise<void> {
-  const loadEnglish = async () => english = {...english, ...await fetchWords(wordsPath('concerns', 'en'))};
-  await Promise.allSettled(['concerns' in english || loadEnglish(), loadTranslations('concerns')]);
+/// Loads texts that are too long for the public page's bundle. `sample` is one of the file's keys. Returns false if
+/// they are still missing, and never throws.
+export async function loadTexts(file: 'concerns'|'checks', sample: TextKey): Promise<boolean> {
+  const loadEnglish = async () => Object.assign(english, await fetchWords(wordsPath(file, 'en')));
+  await Promise.allSettled([sample in english || loadEnglish(), loadTranslations(file)]);
+  return sample in english;
 }
 
 /// Advice on how to fix each refusal, keyed by reason code.
