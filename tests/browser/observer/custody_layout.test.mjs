@@ -126,7 +126,8 @@ test('a small step with a concern is not collapsed, and a stop comes first', () 
   const links = sources.map(({id, shareCenticarats}) => ({from: id, to: 'subject', shareCenticarats}));
   const boxesWith = (levels) => {
     const concerns = new Map(Object.entries(levels).map(([id, level]) => [id, {concerns: [{level}]}]));
-    const indexed = new IndexedChain({steps: [step('subject', 0, 'subject'), ...sources], links}, concerns);
+    const indexed =
+        new IndexedChain({steps: [step('subject', 0, 'subject'), ...sources], links, corrections: []}, concerns);
     return groupChain(indexed, new Map()).columns[0].boxes.map(({id}) => id);
   };
   assert.deepEqual(boxesWith({S18: 'note', S19: 'check'}), ['S0', 'S1', 'S2', 'S3', 'S4', 'S19', 'small:entry:0']);
