@@ -13,6 +13,7 @@
 #include <sstream>
 
 #include "kimberlite/v1/controls.pb.h"
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
