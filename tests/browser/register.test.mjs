@@ -127,7 +127,7 @@ test('invalid rows do not block valid ones, and can be downloaded for correction
   await browser.see('Signed 2 certificates.');
   await browser.see('2 rows were not recorded');
   const saved = await browser.savedBy('Download rows with errors');
-  assert.match(saved, /IN-0000321[^]*differs from the certificate that was issued[^]*IN-0000323/);
+  assert.match(saved, /IN-0000321[^]*differs from certificate IN-0000321[^]*IN-0000323/);
   assert.doesNotMatch(saved, /IN-0000322/);
 
   await drop('again.csv', [names, ...rows].join('\n'));
