@@ -84,8 +84,9 @@ std::optional<Error> update_rules_version(const Context& context, registers::Rea
   const auto config = load_client_config(context.options);
   if (!config) return std::nullopt;
   const auto status = call_any_node(*config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
-  if (!status) return status.error();
-  reading.rules_version = status->rules();
+  if (status) reading.rules_version = status->rules();
+  // The versions after this one read a register's usual columns alike.
+  if (!status && !has_feature(reading.rules_version, RulesFeature::kOriginSets)) return status.error();
   return std::nullopt;
 }
 

@@ -11,6 +11,8 @@
 #include "cli/import/line_order.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "node/guidance/corrections/defaults.h"
+#include "node/guidance/corrections/filled_price.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -183,7 +185,10 @@ Result<Result<Encrypted>> ConfidentialImport::encrypt(const std::string& party, 
   // proof. The cache may also predate a certificate that another client has just issued.
   const bool is_new = encrypted && !encrypted->seed.empty() && encrypted->seed != opened_seed;
   const bool is_missing = !encrypted && encrypted.error().reason == Reason::UNKNOWN_CERTIFICATE;
-  if (has_read_certificate && (is_new || is_missing)) return attempt(true);
+  // An amendment can encrypt the declared value's own seed for another importer.
+  const bool amends = event_name(event) == "correct.certificate" || event.has_certificate_correct() ||
+                      event.other().Is<v1::CertificateAmendRecord>();
+  if (has_read_certificate && (is_new || is_missing || amends)) return attempt(true);
   return Result<Result<Encrypted>>(std::in_place, std::move(encrypted));
 }
 
@@ -215,6 +220,17 @@ Result<Result<Encrypted>> ConfidentialImport::prepare(const Signer& signer, Time
                 "price was not sent. Choose another node with --node.");
   if (!result.seed.empty()) seeds_.add_seed(commitment_in(result.event), result.seed);
   return encrypted;
+}
+
+Result<void> ConfidentialImport::check_completed(const std::string& party, const v1::Event& completed,
+                                                 const boost::json::object& typed) {
+  RemoteState records([&](const std::string& key) { return read_record(party, key, true); });
+  const auto check = [&](const StateReader& state) -> Result<void> {
+    TRY(guidance::check_filled_importer(state, completed, typed));
+    return guidance::check_filled_price(state, completed, typed, [&](const auto& value) { return open(value); });
+  };
+  TRY_ASSIGN(auto checked, records.read(check));
+  return checked;
 }
 
 bool ConfidentialImport::is_price_unknown(const std::string& party, const v1::Event& event) {

@@ -2,6 +2,7 @@
 // each event through prepare() just before it signs. Not thread-safe.
 #pragma once
 
+#include <boost/json.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
@@ -64,6 +65,9 @@ class ConfidentialImport {
   /// the event, with the reason that the rules give for plaintext. The outer error comes from the nodes or the disk, or
   /// is PROOF_INVALID if a node denies that values are confidential.
   Result<Result<guidance::Encrypted>> prepare(const Signer& signer, TimeMs ledger_time, const v1::Event& event);
+
+  /// Fails like guidance::check_filled_importer(), or with the errors of the nodes. Call it before prepare().
+  Result<void> check_completed(const std::string& party, const v1::Event& completed, const boost::json::object& typed);
 
   /// Returns the line that is about to be handled for the offset 0, and then the later ones. Returns null at the end.
   using UpcomingLine = std::function<const registers::ImportLine*(std::size_t offset)>;

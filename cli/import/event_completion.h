@@ -83,6 +83,11 @@ class EventCompletion {
   /// Returns true if `party` would sign the event for the other side of its certificate, as the rules allow if that
   /// side is not connected. Fails with the errors of the nodes.
   Result<bool> signs_for_other_side(const std::string& party, const v1::Event& event);
+  /// Returns the cert.void_record for the record `replaced`, which goes into one envelope with the cert.record of
+  /// `number`. All later reads see the record as voided. Fails like certificate(), or with BAD_REQUEST if the rules
+  /// version has corrections, because either event could then stay pending.
+  Result<v1::Event> void_before_recording(const std::string& party, TimeMs ledger_time, const std::string& replaced,
+                                          const std::string& number);
   /// Returns the result of guidance::find_on_ledger(). Fails with the errors of the nodes.
   Result<guidance::EarlierEvent> find_on_ledger(const std::string& party, const v1::Event& event,
                                                 const boost::json::object& typed);
@@ -101,6 +106,11 @@ class EventCompletion {
   template <typename Use>
   auto read_state(const std::string& party, const Use& use) -> Result<std::invoke_result_t<Use, const StateReader&>> {
     return read(party, use);
+  }
+  /// Like read_state(), but reveals no prices.
+  template <typename Use>
+  auto read_stored(const std::string& party, const Use& use) -> Result<std::invoke_result_t<Use, const StateReader&>> {
+    return read(party, use, false);
   }
 
  private:

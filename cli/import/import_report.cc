@@ -39,6 +39,8 @@ std::string outcome_text(const LineResult& result) {
       return "recorded, on hold";
     case LineOutcome::kStopped:
       return "stopped";
+    case LineOutcome::kNotInEffect:
+      return "accepted, not in effect";
   }
   return {};
 }
@@ -185,8 +187,9 @@ void ImportReport::add(LineResult result) {
   if (confidential && result.is_price_unchecked && result.outcome == LineOutcome::kAccepted)
     ++confidential->unchecked_prices;
   resumed += result.resumed ? 1 : 0;
-  on_ledger += result.on_ledger ? 1 : 0;
-  const bool is_known = result.outcome == LineOutcome::kAccepted && (result.resumed || result.on_ledger);
+  on_ledger += result.on_ledger && result.outcome == LineOutcome::kAccepted ? 1 : 0;
+  const bool is_known = (result.outcome == LineOutcome::kAccepted || result.outcome == LineOutcome::kNotInEffect) &&
+                        (result.resumed || result.on_ledger);
   accepted_before += (is_known || result.outcome == LineOutcome::kInGenesis) && !result.differs ? 1 : 0;
   ++lines;
   switch (result.outcome) {
@@ -211,11 +214,15 @@ void ImportReport::add(LineResult result) {
     case LineOutcome::kStopped:
       ++stopped;
       break;
+    case LineOutcome::kNotInEffect:
+      ++not_in_effect;
+      break;
   }
   const bool unsent = result.outcome == LineOutcome::kNotUnderstood || result.outcome == LineOutcome::kNoKey;
   left_out += unsent && !result.differs ? 1 : 0;
   if (result.outcome != LineOutcome::kStopped) result.advice.stops.clear();
-  if (result.outcome == LineOutcome::kAccepted || result.outcome == LineOutcome::kStopped || result.has_recorded)
+  if (result.outcome == LineOutcome::kAccepted || result.outcome == LineOutcome::kStopped ||
+      result.outcome == LineOutcome::kNotInEffect || result.has_recorded)
     advice.add(result);
   // A refusal can have another cause than the concern, which would then surprise the user at the second attempt.
   else if (result.outcome == LineOutcome::kRefused && result.differs)
@@ -228,7 +235,8 @@ void ImportReport::add(LineResult result) {
 
 ExitCode ImportReport::exit_code(const std::optional<Error>& stopped_by) const {
   if (stopped_by) return done() > 0 ? ExitCode::kPartlyDone : exit_code_of(stopped_by->reason);
-  return differing.empty() ? ExitCode::kOk : ExitCode::kVerdictsDiffer;
+  // A file that expects a proposal to be accepted says nothing about its other signatures.
+  return differing.empty() && (not_in_effect == 0 || has_expectations) ? ExitCode::kOk : ExitCode::kVerdictsDiffer;
 }
 
 json::object ImportReport::to_json() const {
@@ -252,6 +260,7 @@ json::object ImportReport::to_json() const {
                       {"recorded", recorded},
                       {"held", held},
                       {"stopped", stopped},
+                      {"not_in_effect", not_in_effect},
                       {"clock_advances", clock_advances},
                       {"other_times", time_mismatches},
                       {"detours", failovers},
@@ -274,6 +283,7 @@ void ImportReport::print(std::ostream& out) const {
   fields.add("rows refused", format_count(refused));
   fields.add("rows recorded but on hold", count(held));
   fields.add("rows stopped", count(stopped));
+  fields.add("corrections not in effect", count(not_in_effect));
   fields.add("printed certificates recorded", count(recorded));
   fields.add("rows already in the genesis document", count(in_genesis));
   fields.add("rows already sent by an earlier run", count(resumed));

@@ -19,7 +19,8 @@ namespace kimberlite::cli {
 
 /// The outcome of importing one line. kHeld is a register's row whose recorded certificate is on hold.
 /// kStopped is a line that the rules would accept, but that was left out because a stop applies to its goods.
-enum class LineOutcome { kAccepted, kRefused, kInGenesis, kNotUnderstood, kNoKey, kHeld, kStopped };
+/// kNotInEffect is an accepted line about a correction that is pending, or that ended without effect.
+enum class LineOutcome { kAccepted, kRefused, kInGenesis, kNotUnderstood, kNoKey, kHeld, kStopped, kNotInEffect };
 
 struct LineResult {
   std::uint64_t line{};
@@ -37,6 +38,7 @@ struct LineResult {
   guidance::Advice advice = {};     ///< without the stops that the user has overridden
   bool has_recorded = false;        ///< whether the row's printed certificate was recorded
   bool is_price_unchecked = false;  ///< whether its price could not be compared with the encrypted one on the ledger
+  std::string correction = {};      ///< the id of the correction that it proposed or signed
 
   /// Returns "field: message", or only the message if there is no field.
   [[nodiscard]] std::string text() const { return (field.empty() ? "" : field + ": ") + message; }
@@ -90,6 +92,7 @@ struct ImportReport {
   std::uint64_t recorded{};          ///< accepted cert.record events that the import added for a register's rows
   std::uint64_t held{};              ///< rows that were not confirmed, because their recorded certificate is on hold
   std::uint64_t stopped{};           ///< rows that were left out because of a stop
+  std::uint64_t not_in_effect{};     ///< rows whose correction has not taken effect
   std::uint64_t clock_advances{};
   std::uint64_t time_mismatches{};  ///< lines whose time `t` differed from the ledger's time
   std::uint64_t failovers{};        ///< envelopes that went through a node other than the party's own
@@ -108,7 +111,7 @@ struct ImportReport {
   bool finished = false;          ///< false if the import stopped before the last line
 
   void add(LineResult result);
-  [[nodiscard]] std::uint64_t done() const { return accepted + refused + in_genesis + held + stopped; }
+  [[nodiscard]] std::uint64_t done() const { return accepted + refused + in_genesis + held + stopped + not_in_effect; }
   /// Returns the command's exit code. `stopped_by` is the error that ended the import early, if any.
   [[nodiscard]] ExitCode exit_code(const std::optional<Error>& stopped_by) const;
   [[nodiscard]] boost::json::object to_json() const;

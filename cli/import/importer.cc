@@ -9,11 +9,14 @@
 #include "cli/home/token_key.h"
 #include "cli/import/admission_keys.h"
 #include "cli/import/genesis_line.h"
+#include "cli/import/keys/correction_keys.h"
 #include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/corrections/review.h"
 #include "node/guidance/on_ledger.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/civil_time.h"
 #include "proto/messages/envelope.h"
@@ -95,8 +98,11 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
     confidential_.emplace(*options_.confidential, genesis_.chain_id, completion_, journal_);
     report_.confidential = ConfidentialCounts{count_dropped_prices(file, options_.first_line, options_.last_line)};
   }
-  for (const registers::ImportLine& line : file.lines)
-    if (line.event) recorded_.announce(*line.event);
+  for (const registers::ImportLine& line : file.lines) {
+    if (!line.event) continue;
+    recorded_.announce(*line.event);
+    corrected_.announce(*line.event);
+  }
   completion_.set_usual_in_file(usual_by_party(file, options_.default_actor));
   completion_.set_repeat_finder(guidance::RepeatFinder(options_.tables, file.lines.size()));
   completion_.set_trader_directory(guidance::TraderDirectory(options_.list_records));
@@ -125,6 +131,7 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
     for (SubmitResult& submitted : results) stop_at_error(handle_result(std::move(submitted)));
   } while (!in_flight_.empty() || (!stopped_by_ && (order_.size() > 0 || next < file.lines.size())));
   if (!stopped_by_) stop_at_error(submit_follow_ups());
+  if (!stopped_by_) stop_at_error(report_corrections());
   report_refused_lines();
   if (!stopped_by_ && file.reading) stop_at_error(report_cancelled_rows(*file.reading));
   set_upcoming({});
@@ -215,6 +222,15 @@ bool Importer::is_signed_by_trader(const v1::Event& event) {
 }
 
 Result<Signer> Importer::signer_of(const v1::Event& event, const std::string& party) {
+  if (!party.empty() && guidance::is_correct_event(event_name(event)) &&
+      authorizing_motion(open_event(event).value()).empty()) {
+    const auto choose = [&](const StateReader& state) {
+      return CorrectionKeys{state, ledger_now(), wallet_, party, ""}.choose(
+          guidance::resolve_numbers_in(state, event, party).event);
+    };
+    TRY_ASSIGN(const auto key, completion_.read_stored(party, choose));
+    if (key) return load_chosen_key(wallet_, *key);
+  }
   if (!is_signed_by_trader(event)) {
     TRY_ASSIGN(const bool for_other_side, completion_.signs_for_other_side(party, event));
     return choice_.choose(party, event, {}, kNewestRulesVersion, for_other_side);
@@ -279,6 +295,7 @@ Result<void> Importer::start_event(ActiveLine active) {
   // The line's time is the default for a certificate's issue date.
   const auto written = line.time.transform(day_of);
   TRY_ASSIGN(auto event, completion_.complete(signer, ledger_now(), *line.event, *line.filled_fields, written));
+  if (confidential_) TRY(confidential_->check_completed(result.party, event, *line.filled_fields));
   TRY_ASSIGN(const bool is_skipped, skip_repeated_acknowledgement(active, event));
   if (is_skipped) return {};
   if (confidential_ && event.has_certificate_correct() && line.expect != "refused" &&
@@ -413,7 +430,7 @@ Result<void> Importer::continue_line(ActiveLine active, const Verdict& verdict) 
     return start_row(std::move(active));
   }
   if (!active.following) {
-    if (!verdict.refusal) TRY(claim_recording(active));
+    if (!verdict.refusal) TRY(claim_accepted(active));
     finish_line(active, verdict);
     return {};
   }
@@ -456,6 +473,10 @@ void Importer::finish_line(ActiveLine& active) {
   if (confidential_ && active.line->expect != "refused") confidential_->note_finished(*active.line->event);
   if (active.result.outcome == LineOutcome::kRefused && active.line->expect != "refused") {
     refused_.emplace_back(active.line, std::move(active.result));
+    return;
+  }
+  if (!active.result.correction.empty()) {
+    corrections_.emplace_back(active.line, std::move(active.result));
     return;
   }
   report_line(*active.line, std::move(active.result));

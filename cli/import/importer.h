@@ -30,6 +30,7 @@
 #include "cli/import/validator_change.h"
 #include "cli/nodes/submitter.h"
 #include "kimberlite/v1/event.pb.h"
+#include "node/guidance/rows/corrected_lines.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rows/row_plan.h"
 #include "node/guidance/warnings/repeat_finder.h"
@@ -112,6 +113,13 @@ class Importer {
   Result<void> start_line(LineOrder::Line index, registers::ImportLine& line);
   /// Returns whether the ledger already reflects a line that makes, amends or voids a recorded certificate.
   Result<bool> claim_recording(const ActiveLine& active);
+  /// Notes the record or the correction that an accepted line has made.
+  Result<void> claim_accepted(ActiveLine& active);
+  /// Finishes a line without sending it, if it repeats a correction or an entry that was corrected. Returns whether it
+  /// did.
+  Result<bool> skip_if_corrected(ActiveLine& active);
+  /// Reports the lines that proposed or signed a correction. This runs last, because a later line may add a signature.
+  Result<void> report_corrections();
   /// Compares the row with the ledger, and notes the columns that could not be compared.
   Result<guidance::RowPlan> plan_for(ActiveLine& active);
   /// Finishes a line with the verdict of an earlier run, unless the row differs from the ledger.
@@ -193,7 +201,9 @@ class Importer {
   std::optional<ConfidentialImport> confidential_;
   LineOrder order_;
   guidance::RecordedLines recorded_;
-  std::map<std::string, guidance::Audience> audiences_;  ///< by party
+  guidance::CorrectedLines corrected_;
+  std::vector<std::pair<const registers::ImportLine*, LineResult>> corrections_;  ///< lines for report_corrections()
+  std::map<std::string, guidance::Audience> audiences_;                           ///< by party
   /// signed envelopes that are not sent yet, each with its party
   std::vector<std::pair<SignedBytes, std::string>> unsent_;
   std::map<Digest, ActiveLine> in_flight_;  ///< lines awaiting a verdict, by envelope id, including unsent ones

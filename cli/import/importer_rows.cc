@@ -88,8 +88,12 @@ Result<void> Importer::resume_line(ActiveLine& active, const Verdict& verdict) {
       return {};
     }
   }
-  if (!verdict.refusal) TRY(claim_recording(active));
   active.result.resumed = true;
+  if (!verdict.refusal) {
+    TRY_ASSIGN(const bool is_skipped, skip_if_corrected(active));
+    if (is_skipped) return {};
+    TRY(claim_accepted(active));
+  }
   finish_line(active, verdict);
   return {};
 }
@@ -102,6 +106,8 @@ Result<void> Importer::start_row(ActiveLine active) {
     leave_out(active, plan);
     return {};
   }
+  TRY_ASSIGN(const bool is_skipped, plan.step == Step::kSend ? skip_if_corrected(active) : Result<bool>(false));
+  if (is_skipped) return {};
   TRY_ASSIGN(result.on_ledger, claim_recording(active));
   if (result.on_ledger) {
     if (confidential_ && confidential_->is_price_unknown(result.party, *active.line->event))

@@ -45,7 +45,8 @@ void add_records(const Message& message, std::vector<std::string>& records) {
 
 std::vector<std::string> records_concerned(const v1::Event& event) {
   std::vector<std::string> records;
-  if (event_certificate_number(event).empty()) return records;
+  // A correction can change sources and notes that it does not name.
+  if (event_certificate_number(event).empty() || event_name(event).starts_with("correct.")) return records;
   add_records(*open_event(event)->message, records);
   std::ranges::sort(records);
   const auto twice = std::ranges::unique(records);

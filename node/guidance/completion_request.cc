@@ -5,7 +5,6 @@
 #include <memory>
 #include <utility>
 
-#include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/concerns/advice.h"
@@ -296,7 +295,6 @@ class RequestCompleter {
         entry["correction"] = review_to_json(*correction);
       return entry;
     }
-    if (to_sign && needs_correction_cause(*to_sign)) entry["needs_correction_cause"] = true;
     EarlierEvent earlier = request_.dry_run_key ? find_earlier(one, completed.event) : EarlierEvent();
     if (plan != nullptr) plan->comparison.uncompared.merge(earlier.comparison.uncompared);
     if (plan != nullptr && earlier.explains(reason_name(outcome.error().reason))) {
@@ -313,15 +311,6 @@ class RequestCompleter {
     else
       entry["refusal"] = refusal_to_json(outcome.error());
     return entry;
-  }
-
-  /// Returns true for a refused cert.record that the rules would accept as a correction.
-  bool needs_correction_cause(const v1::Event& event) {
-    v1::CertificateRecordPrinted recording;
-    if (!request_.dry_run_key || !event.other().UnpackTo(&recording) || apply(event, *request_.dry_run_key, true))
-      return false;
-    recording.set_correction_cause("A");
-    return apply(make_event(recording), *request_.dry_run_key, true).has_value();
   }
 
   /// Returns a record after the events that the dry run has applied so far.

@@ -10,11 +10,14 @@
 #include <string_view>
 #include <utility>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/empty_field.h"
+#include "node/guidance/rules_view.h"
 #include "node/guidance/verdicts/certificate_ids.h"
+#include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/transaction.h"
@@ -109,6 +112,21 @@ std::string_view conflict_with_issued(const v1::CertificateRecord& certificate) 
   return can_be_voided ? kContradictsIssued : "contradicts_used";
 }
 
+/// Returns EarlierEvent::remedy for an entry that the signer made, under the rules versions with corrections.
+std::string_view remedy_for_entry(std::string_view kind, const v1::CertificateRecord& certificate,
+                                  const Comparison& comparison) {
+  const bool is_receipt = kind == kReceipt || kind == kPrintedReceipt;
+  if (!is_receipt && kind != "cert.issue" && kind != "cert.ship" && kind != kRecord) return {};
+  const auto& type = is_receipt ? *v1::CorrectReceipt::descriptor() : *v1::CorrectCertificate::descriptor();
+  const auto can_change = [&](const Difference& one) {
+    return one.field == "origin" || (one.field != "cause" && field_named(type, one.field) != nullptr);
+  };
+  if (!ledger::holds_its_sources(certificate) || std::ranges::none_of(comparison.differences, can_change) ||
+      std::ranges::count(comparison.differences, "basis", &Difference::field) > 0)
+    return {};
+  return is_receipt ? "correct.receipt" : "correct.certificate";
+}
+
 Comparison compare_event_fields(const EventContent& event, const json::object& typed,
                                 const v1::CertificateRecord& certificate, const v1::HistoryLine& line) {
   const std::string_view kind = event.kind->name;
@@ -154,6 +172,10 @@ bool EarlierEvent::explains(std::string_view reason) const {
 }
 
 std::string EarlierEvent::explain(const std::string& message) const {
+  if (!remedy.empty())
+    return absl::StrCat("the row differs from your entry for ", id, " in ", comparison.describe(), ". ", note,
+                        advice_to_correct(remedy, id),
+                        why.empty() ? "" : " Use a new number only if these are other goods.");
   if (!why.empty())
     return absl::StrCat("the row differs from your certificate ", id, " in ", comparison.describe(),
                         why == kContradictsIssued
@@ -183,7 +205,11 @@ EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, st
     comparison.compare("origin", origins_after(resolved, *certificate).to_string(),
                        ledger::origins_of(*certificate).to_string());
     const bool is_own_issue = resolved.has_certificate_issue() && certificate->exporter() == party;
-    return {true, std::move(comparison), id, is_own_issue ? conflict_with_issued(*certificate) : std::string_view()};
+    const bool can_correct = line->by() == party && is_in_force(state, RulesFeature::kCorrections);
+    const std::string_view remedy = can_correct ? remedy_for_entry(kind, *certificate, comparison) : "";
+    return {true,   std::move(comparison),
+            id,     is_own_issue ? conflict_with_issued(*certificate) : std::string_view(),
+            remedy, note_on_corrections(*certificate)};
   };
   const std::string number = event_certificate_number(resolved);
   if (kind != kRecord) return find_in(number);

@@ -22,6 +22,8 @@ struct EarlierEvent {
   /// Set for a cert.issue whose number the signer has in use, because a new number would certify the goods twice. It is
   /// "contradicts_issued" while the certificate can be voided, and then "contradicts_used".
   std::string_view why = {};
+  std::string_view remedy = {};  ///< The correction that can give the ledger the event's values, if there is one.
+  std::string note = {};         ///< The result of note_on_corrections().
 
   [[nodiscard]] bool is_same() const { return exists && comparison.differences.empty(); }
   /// Returns true if the differences are why a row that the rules refuse with this reason code is not skipped.

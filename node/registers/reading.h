@@ -32,7 +32,7 @@ enum class SheetKind {
 /// A row that produces no event. `why` is one of:
 /// - "cancelled": the row is marked as cancelled, or belongs to a cancelled certificate.
 /// - "hidden": the workbook hides the row, and the user chose to skip such rows.
-/// - "information": the row of a downloaded workbook is no certificate that the office has issued anew.
+/// - "information": a downloaded workbook lists the row only for information, such as another exporter's certificate.
 /// - "total", "heading" (repeated headings or column numbers) or "note".
 /// - "number": the row has a certificate number and no other data.
 /// - "no_receipt" or "no_shipment": the row has no date of receipt or shipment, which means that there was none yet.

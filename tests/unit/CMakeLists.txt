@@ -65,6 +65,8 @@ target_sources(unit_api PRIVATE storage/test_chain.cc)
 kimberlite_unit_test(http 1 kimberlite_cli test_world)
 kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_ledger)
 target_sources(unit_cli PRIVATE proto/sample_proof.cc proto/samples.cc)
+file(GLOB import_tests CONFIGURE_DEPENDS cli/import/*.cc)
+target_sources(unit_cli PRIVATE ${import_tests})
 target_link_options(unit_cli PRIVATE LINKER:--wrap=PKCS5_PBKDF2_HMAC
   LINKER:--wrap=fsync,--wrap=fdatasync,--wrap=rename,--wrap=renameat2)
 kimberlite_use_jemalloc(unit_repairability)

@@ -3,6 +3,7 @@
 #include <absl/strings/str_cat.h>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/rules_view.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -29,6 +30,14 @@ std::optional<EventWarning> cancelled_row_warning(const StateReader& state, cons
     case v1::CERTIFICATE_STATE_HELD:
     case v1::CERTIFICATE_STATE_CONFIRMED:
     case v1::CERTIFICATE_STATE_CONFIRMED_SHORT:
+      if (is_in_force(state, RulesFeature::kCorrections))
+        return EventWarning{
+            "cancelled_shipped",
+            {{"number", number}},
+            absl::StrCat(number,
+                         " is cancelled in your file, but the ledger shows that its goods were shipped. Check the "
+                         "number. If they never left, run `kimberlite correct cancel ",
+                         number, " --cause REASON`.")};
       return EventWarning{"cancelled_shipped",
                           {{"number", number}},
                           absl::StrCat(number,

@@ -154,4 +154,16 @@ Comparison compare_stated(v1::CertificateRecord stated, const v1::Event& event, 
   return result;
 }
 
+std::string advice_to_correct(std::string_view remedy, const std::string& id) {
+  return absl::StrCat("Correct the row. If the ledger is wrong, run `kimberlite correct ",
+                      std::string(remedy.substr(remedy.find('.') + 1)), " ", id, "`.");
+}
+
+std::string note_on_corrections(const v1::CertificateRecord& record) {
+  if (!record.proposals().pending().empty())
+    return absl::StrCat("The correction ", record.proposals().pending(0).id(), " has not taken effect. ");
+  if (record.last_correction().empty()) return {};
+  return absl::StrCat("The row may be older than the correction ", record.last_correction(), ". ");
+}
+
 }  // namespace kimberlite::guidance

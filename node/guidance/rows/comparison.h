@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "kimberlite/v1/event.pb.h"
@@ -36,5 +37,10 @@ struct Comparison {
 /// the record lacks is a difference too. The order of a list does not matter.
 Comparison compare_stated(v1::CertificateRecord stated, const v1::Event& event, const v1::CertificateRecord& record,
                           bool is_own_record);
+
+/// Returns the advice for a row that differs from the certificate `id`. `remedy` is an event such as "correct.receipt".
+std::string advice_to_correct(std::string_view remedy, const std::string& id);
+/// Returns a sentence and a space if the certificate has a correction that may explain a difference, and otherwise "".
+std::string note_on_corrections(const v1::CertificateRecord& record);
 
 }  // namespace kimberlite::guidance

@@ -4,6 +4,7 @@
 #include <array>
 #include <string_view>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/empty_field.h"
@@ -20,8 +21,8 @@ namespace kimberlite::guidance {
 namespace {
 
 /// The fields of cert.record and cert.amend_record that are not compared with the record's field of the same name.
-constexpr std::array<std::string_view, 7> kUncomparedFields{"number",          "body",    "cause",         "late_cause",
-                                                            "duplicate_cause", "origins", "unknown_origin"};
+constexpr std::array<std::string_view, 8> kUncomparedFields{
+    "number", "body", "cause", "late_cause", "duplicate_cause", "correction_cause", "origins", "unknown_origin"};
 
 template <typename Event>
 std::string first_difference(Event event, const v1::CertificateRecord& record) {
@@ -42,7 +43,7 @@ std::string first_difference(Event event, const v1::CertificateRecord& record) {
 
 bool changes_recording(const v1::Event& event) {
   return event.other().Is<v1::CertificateRecordPrinted>() || event.other().Is<v1::CertificateAmendRecord>() ||
-         event.other().Is<v1::CertificateVoidRecord>();
+         event.other().Is<v1::CertificateVoidRecord>() || event.other().Is<v1::CorrectCancel>();
 }
 
 std::string differing_field(const v1::CertificateRecordPrinted& event, const v1::CertificateRecord& record) {
@@ -51,7 +52,7 @@ std::string differing_field(const v1::CertificateRecordPrinted& event, const v1:
 }
 
 void RecordedLines::announce(const v1::Event& event) {
-  if (event.other().Is<v1::CertificateAmendRecord>())
+  if (event.other().Is<v1::CertificateAmendRecord>() || event.other().Is<v1::CorrectCertificate>())
     amended_numbers_.emplace(printed_number_of(event_certificate_number(event)));
 }
 
@@ -104,7 +105,8 @@ bool RecordedLines::claim_amendment(const v1::CertificateRecord& record, const v
   const auto is_amendment = [](const v1::HistoryLine& line) { return line.event() == "cert.amend_record"; };
   const auto& history = record.history();
   for (int at = 0; at < history.size(); ++at) {
-    if (!is_amendment(history[at]) || !has_cause(history[at], event.cause())) continue;
+    if (!is_amendment(history[at]) || !history[at].correction().empty() || !has_cause(history[at], event.cause()))
+      continue;
     // Only the last amendment's figures are stored. An earlier one counts only if this file also made the record.
     const bool is_last = std::none_of(history.begin() + at + 1, history.end(), is_amendment);
     const bool is_same = is_last ? first_difference(event, record).empty() : claimed_.contains(record.number());

@@ -23,7 +23,7 @@ class CertificateRecord;
 
 namespace guidance {
 
-/// Returns true for cert.record, cert.amend_record and cert.void_record.
+/// Returns true for cert.record, cert.amend_record, cert.void_record and correct.cancel.
 bool changes_recording(const v1::Event& event);
 
 /// Returns the JSON name of the first field in which the record differs from the event, or "" if they agree. Optional

@@ -12,8 +12,11 @@
 #include "node/guidance/completion.h"
 #include "node/guidance/concerns/certificate_steps.h"
 #include "node/guidance/parameters.h"
+#include "node/guidance/rows/corrected_lines.h"
 #include "node/guidance/rows/recorded_lines.h"
+#include "node/guidance/rules_view.h"
 #include "node/guidance/verdicts/certificate_ids.h"
+#include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/state_key.h"
@@ -91,8 +94,9 @@ std::optional<v1::CertificateRecord> stated_by_row(const RowFacts& row, const v1
 const char* advice_on_difference(const v1::CertificateRecord& record, const std::string& party) {
   const bool is_recorded = !record.printed_number().empty();
   if (is_recorded && record.importer() == party)
-    return "Correct the row, or correct the record with `kimberlite cert amend-record`. If this is a second document "
-           "with the same number, enter it with `kimberlite record --duplicate-cause`.";
+    return "Correct the row, or correct the record with `kimberlite cert amend-record`. To remove an origin, use "
+           "`kimberlite record --replaces`. If this is a second document with the same number, enter it with "
+           "`kimberlite record --duplicate-cause`.";
   if (is_recorded && record.exporter() == party)
     return "Correct the row. If the importer's record is wrong, contest it with `kimberlite cert contest`.";
   if (record.importer() == party && record.received_ms() == 0)
@@ -102,6 +106,35 @@ const char* advice_on_difference(const v1::CertificateRecord& record, const std:
     return "Correct the row. If the certificate is wrong, void it and issue a new one.";
   return "Check the number, and correct the row. If the printed certificate differs from the ledger too, report it "
          "with `kimberlite cert report-duplicate`.";
+}
+
+/// Returns the correction with which `party` can give the certificate the row's details, or "" if it has none.
+std::string_view remedy_for_row(const v1::CertificateRecord& record, const std::string& party,
+                                const Comparison& comparison) {
+  const auto differs_in = [&](const char* field) {
+    return std::ranges::count(comparison.differences, field, &Difference::field) > 0;
+  };
+  if (!ledger::holds_its_sources(record) || differs_in("exporter") || differs_in("basis")) return {};
+  const bool is_recorded = !record.printed_number().empty();
+  if (is_recorded ? record.importer() == party && !differs_in("importer") : record.exporter() == party)
+    return "correct.certificate";
+  const bool is_only_trader = comparison.differences.size() == 1 && differs_in("importer_trader");
+  return record.importer() == party && record.shipped_ms() != 0 && is_only_trader ? "correct.trader" : "";
+}
+
+/// Like advice_on_difference(), for the rules versions with corrections.
+std::string advice_with_corrections(const v1::CertificateRecord& record, const std::string& party,
+                                    std::string_view remedy) {
+  const bool is_recorded = !record.printed_number().empty();
+  if (is_recorded && record.importer() == party)
+    return absl::StrCat(
+        advice_to_correct(remedy.empty() ? "correct.cancel" : remedy, record.number()),
+        " If this is a second document with the same number, enter it with `kimberlite record --duplicate-cause`.");
+  if (!remedy.empty()) return advice_to_correct(remedy, record.number());
+  const bool can_ask = !is_recorded && record.importer() == party;
+  return absl::StrCat(
+      advice_on_difference(record, party),
+      can_ask ? " If the exporter made a typing error, it can run `kimberlite correct certificate`." : "");
 }
 
 /// The message about a record that the row itself makes must also be true in a dry run.
@@ -121,8 +154,8 @@ RowPlan plan_for_held_goods(const v1::CertificateRecord& record, bool is_made_by
       {{"id", record.number()}, {"cause", cause}}};
 }
 
-RowPlan plan_for_record(const v1::CertificateRecord& record, const std::string& party, const v1::Event& event,
-                        const RowFacts& row) {
+RowPlan plan_for_record(const StateReader& state, const v1::CertificateRecord& record, const std::string& party,
+                        const v1::Event& event, const RowFacts& row) {
   const bool is_recorded = !record.printed_number().empty();
   const bool is_own_record = is_recorded && record.importer() == party;
   Comparison comparison;
@@ -136,15 +169,18 @@ RowPlan plan_for_record(const v1::CertificateRecord& record, const std::string& 
     return {.step = RowStep::kSend, .comparison = std::move(comparison)};
   }
   const bool is_corrected = !is_recorded && record.first_weight_centicarats() != 0;
+  const bool has_corrections = is_in_force(state, RulesFeature::kCorrections);
+  const std::string_view remedy = has_corrections ? remedy_for_row(record, party, comparison) : "";
+  boost::json::object values{{"id", record.number()}};
+  if (!remedy.empty()) values["remedy"] = remedy;
   Error cause{is_own_record ? Reason::DUPLICATE_NUMBER : Reason::BAD_REQUEST, comparison.differences.front().field,
               absl::StrCat("the row differs from the ", is_recorded ? "record " : "certificate ", record.number(),
                            is_corrected ? ", whose figures the exporter has corrected," : "", " in ",
-                           comparison.describe(), ". ", advice_on_difference(record, party))};
-  return {RowStep::kReject,
-          std::move(cause),
-          is_own_record ? "contradicts" : "contradicts_certificate",
-          {{"id", record.number()}},
-          std::move(comparison)};
+                           comparison.describe(), ". ", note_on_corrections(record),
+                           has_corrections ? advice_with_corrections(record, party, remedy)
+                                           : advice_on_difference(record, party))};
+  return {RowStep::kReject, std::move(cause), is_own_record ? "contradicts" : "contradicts_certificate",
+          std::move(values), std::move(comparison)};
 }
 
 /// Returns the certificate that the event acts on. The rules report one that is missing.
@@ -162,7 +198,7 @@ std::optional<v1::CertificateRecord> certificate_of_row(const StateReader& state
 RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string& party, const v1::Event& event,
                  const RowFacts& row) {
   const auto plan_for = [&](const std::optional<v1::CertificateRecord>& record) {
-    return record ? plan_for_record(*record, party, event, row) : RowPlan();
+    return record ? plan_for_record(state, *record, party, event, row) : RowPlan();
   };
   if (!row.printed)
     return row.stated || states_unchecked_detail(event) ? plan_for(certificate_of_row(state, party, event)) : RowPlan();
@@ -199,7 +235,8 @@ RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string
               "voided",
               {{"id", entry.id()}}};
   }
-  return {RowStep::kRecord};
+  // The record may have been amended before it was voided.
+  return CorrectedLines().match(state, party, *row.printed->record, {}).rejection.value_or(RowPlan{RowStep::kRecord});
 }
 
 }  // namespace kimberlite::guidance

@@ -40,9 +40,11 @@ struct RowPlan {
   Step step{};
   Error cause = {};  ///< Set for kHold and kReject.
   /// The stable name of a cause that involves a record: "held", "voided", "contradicts" for the signer's own record
-  /// from paper, "contradicts_certificate", or EarlierEvent::why. Otherwise it is empty.
+  /// from paper, "contradicts_certificate", EarlierEvent::why, or a name from corrected_lines.h. Otherwise it is empty.
   std::string_view why = {};
-  boost::json::object values = {};  ///< The record's "id", and the "cause" of a hold.
+  /// The record's "id", the "cause" of a hold, the id of a "correction", and as "remedy" the event with which the
+  /// signer can correct the ledger.
+  boost::json::object values = {};
   Comparison comparison = {};
 };
 

@@ -68,9 +68,8 @@ boost::json::object plan_to_json(const RowPlan& plan) {
   constexpr std::array<std::string_view, 4> kStepNames{"send", "record", "hold", "reject"};
   boost::json::object object{{"step", kStepNames.at(static_cast<std::size_t>(std::to_underlying(plan.step)))}};
   plan.comparison.add_to(object);
-  if (plan.why.empty()) return object;
-  object["why"] = plan.why;
-  object["values"] = plan.values;
+  if (!plan.why.empty()) object["why"] = plan.why;
+  if (!plan.why.empty() || plan.values.contains("remedy")) object["values"] = plan.values;
   return object;
 }
 

@@ -68,6 +68,12 @@ function registers(day) {
       states: 'voided confirmed'
     },
     {
+      before: [recorded(), confirmed, by('IN', 'correct.undo', {step: 'receipt', cause: 'another parcel'})],
+      rows: [arrival()],
+      verdicts: [[/-IN-C1 undid or changed \(another parcel\)/, /-IN-C1.? undid or changed/]],
+      states: 'arrived'
+    },
+    {
       rows: [arrival({origin: ''})],
       verdicts: [[/does not state the countries/, /does not state the countries/]],
       states: ''

@@ -245,7 +245,8 @@ TEST_F(ConfidentialCompletion, PlansTheRowsOfARegisterInOrder) {
   EXPECT_FALSE(first.contains("refusal")) << first;
   EXPECT_FALSE(first.at("record").at("event").as_object().contains("usd"));
   const json::object& second = response.at("events").at(1).as_object();
-  EXPECT_EQ(second.at("plan"), json::parse(R"({"step":"reject","why":"contradicts","values":{"id":"AO-0000123-IN"},)"
+  EXPECT_EQ(second.at("plan"), json::parse(R"({"step":"reject","why":"contradicts",)"
+                                           R"("values":{"id":"AO-0000123-IN","remedy":"correct.certificate"},)"
                                            R"("differences":[{"field":"declared_carats","row":"60.00","ledger":")" +
                                            text_at(record, "carats") + R"("}]})"));
   EXPECT_EQ(second.at("refusal").at("field"), "declared_carats");
@@ -364,10 +365,13 @@ TEST(RegisterRows, NameTheMalformedFieldOfARequest) {
   EXPECT_EQ(fault(R"([{"record":{"action":"cert.record"}}])", "cert.arrive"), "rows[0]");
 }
 
-TEST(ConfidentialActions, AreThoseOfAPlaintextNetwork) {
-  for (const v1::CertificateState state : all_states(4)) {
-    World plaintext = ledger::partial_world();
-    World confidential = ledger::partial_world(make_confidential);
+void expect_actions_of_plaintext_network(std::uint32_t rules) {
+  for (const v1::CertificateState state : all_states(rules)) {
+    World plaintext = ledger::partial_world([&](v1::Genesis& genesis) { genesis.set_rules(rules); });
+    World confidential = ledger::partial_world([&](v1::Genesis& genesis) {
+      make_confidential(genesis);
+      genesis.set_rules(rules);
+    });
     const std::string number = certificate_in(plaintext, state);
     certificate_in(confidential, state);
     const v1::CertificateRecord certificate = plaintext.state().certificate(number);
@@ -378,6 +382,11 @@ TEST(ConfidentialActions, AreThoseOfAPlaintextNetwork) {
                 offered_events(plaintext, signer, "certificate/" + number))
           << v1::CertificateState_Name(state) << ", " << signer.party;
   }
+}
+
+TEST(ConfidentialActions, AreThoseOfAPlaintextNetwork) {
+  expect_actions_of_plaintext_network(4);
+  expect_actions_of_plaintext_network(kNewestRulesVersion);
 }
 
 TEST(ConfidentialActions, OfferTheStepsOfAReview) {

@@ -225,8 +225,8 @@ TEST_F(ConfidentialImports, SendsNothingForAStoppedReceipt) {
 TEST_F(ConfidentialImports, LaterLinesUseTheSeedsOfEarlierOnes) {
   can_open_ = false;
   EXPECT_EQ(run_import(held("100.00") + step("BW", "cert.correct", R"(,"usd":"20524.27","cause":"valued again")") +
-                       step("IN", "receipt.confirm")),
-            "5 accepted, 0 known");
+                       row("IN", "correct.sign", R"("id":"BW-0000001-C1")") + step("IN", "receipt.confirm")),
+            "6 accepted, 0 known");
   EXPECT_EQ(dollars("BW-0000001", "BW"), "20524.27 20524.27");
   EXPECT_EQ(dollars("BW-0000001", "IN"), "20524.27 20524.27");
   EXPECT_EQ(dollars("BW-0000001", "AE"), "0.00 0.00");
@@ -306,7 +306,11 @@ TEST_F(ConfidentialImports, ComparesWithTheLedgerOrStatesThatItCouldNot) {
   EXPECT_EQ(run_import(trade("20524.28")), "3 accepted, 3 known, 2 not compared");
 }
 
-TEST_F(ConfidentialImports, SignsACorrectionAndARecordOnlyOnce) {
+TEST_F(ConfidentialImports, SignsACorrectionAndARecordOnlyOnceUnderVersion4) {
+  auto network = stored<v1::NetworkRecord>("");
+  network.mutable_rules()->set_number(4);
+  network.mutable_rules()->set_before(4);
+  ledger_.state["network"] = network.SerializeAsString();
   const auto record = [](const std::string& usd) {
     return row("IN", "cert.record",
                R"("number":"AO-0000001","parcels":1,"origins":["AO"],"issue_date":"2007-01-05",)"
@@ -320,6 +324,26 @@ TEST_F(ConfidentialImports, SignsACorrectionAndARecordOnlyOnce) {
   EXPECT_EQ(run_import(record("8.00")), "0 accepted, 0 known; 1 DUPLICATE_NUMBER number");
   can_open_ = false;
   EXPECT_EQ(run_import(record("8.00")), "1 accepted, 1 known, 1 not compared");
+}
+
+TEST_F(ConfidentialImports, TellsCorrectionsApartByTheirPrice) {
+  const auto correction = [](const std::string& usd, const std::string& serial) {
+    return step("BW", "cert.correct", R"(,"cause":"valued again","usd":")" + usd + "\"") +
+           row("IN", "correct.sign", R"("id":"BW-0000001-C)" + serial + "\"");
+  };
+  EXPECT_EQ(run_import(held("5.00") + correction("6.00", "1")), "5 accepted, 0 known");
+  EXPECT_EQ(run_import(correction("7.00", "2")), "2 accepted, 0 known");
+  EXPECT_EQ(run_import(correction("6.00", "1")), "2 accepted, 2 known");
+  EXPECT_EQ(dollars("BW-0000001", "IN"), "7.00 0.00");
+}
+
+TEST_F(ConfidentialImports, EncryptsNoAmendmentForAnImporterThatOnlyTheNodeNames) {
+  ASSERT_EQ(run_import(issue(amounts("5.00"))), "1 accepted, 0 known");
+  auto certificate = stored<v1::CertificateRecord>("BW-0000001");
+  certificate.set_importer("AE");
+  ledger_.lies["certificate/BW-0000001"] = certificate.SerializeAsString();
+  EXPECT_EQ(run_import(step("BW", "correct.certificate", R"(,"parcels":2,"cause":"counted again")")), "UNAVAILABLE");
+  EXPECT_EQ(ledger_.received.size(), 1U);
 }
 
 TEST_F(ConfidentialImports, AssignsIdsThatDoNotDependOnThePrice) {
