@@ -7,8 +7,9 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/guidance/actions.h"
-#include "node/guidance/rules_view.h"
+#include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -66,8 +67,9 @@ Result<CertificateSigner> signer_on(const StateReader& state, const EventKind& e
   const bool is_exporters = role == v1::EventOption::EXPORTING_BODY;
   if (!(is_exporters ? sides.exporter : sides.importer)) return signer;
   signer.acts_for = is_exporters ? certificate.exporter() : certificate.importer();
+  const auto network = ledger::Transaction(state).find<v1::NetworkRecord>();
   const std::string_view advice =
-      advice_for_absent_side(event, guidance::is_in_force(state, RulesFeature::kCorrections));
+      advice_for_absent_side(event, network && has_feature(network->rules().number(), RulesFeature::kCorrections));
   if (advice.empty()) return signer;
   return fail(Reason::NOT_CONNECTED, signer.id,
               signer.acts_for + " does not use this ledger, so it cannot sign this event. " + std::string(advice));

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "cli/event/corrections/correction_keys.h"
 #include "cli/event/corrections/correction_text.h"
 #include "cli/event/event_submission.h"
+#include "cli/import/keys/correction_keys.h"
 #include "cli/nodes/proven_records.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/completion_request.h"
@@ -40,16 +40,15 @@ Result<void> EventSubmission::prepare_correction(const EventArguments& arguments
       event = guidance::complete(state, ledger_time_, {}, event, {}).event;
       return {};
     }
-    const CorrectionKeys keys{state, guidance::LedgerStatus(*status_).block, wallet_,
-                              arguments.raw.empty() ? arguments.party : party, arguments.holder};
+    const CorrectionKeys keys{state, ledger_time_, wallet_, arguments.raw.empty() ? arguments.party : party,
+                              arguments.holder};
     TRY_ASSIGN(const v1::KeyRecord key, keys.choose(guidance::resolve_numbers_in(state, event, party).event));
     party = key.party();
-    TRY_ASSIGN(correction_signer_,
-               key.holder().empty() ? wallet_.top_level_key(party) : wallet_.office(party, key.holder()));
+    TRY_ASSIGN(correction_signer_, load_chosen_key(wallet_, key));
     return {};
   };
   TRY_ASSIGN(auto prepared, current_state().read(prepare));
-  if (!prepared && prepared.error().reason == Reason::NOT_FOUND) TRY(submitter_.check_records_current());
+  if (!prepared) TRY(submitter_.check_records_current());
   return prepared;
 }
 
@@ -64,11 +63,12 @@ Result<void> EventSubmission::check_correction(const v1::Event& event, const boo
   v1::KeyRecord signer;
   signer.set_party(party_);
   signer.set_public_key(signing_key_);
-  const auto repeated = [&](const StateReader& state) {
+  const auto repeated = [&](const StateReader& state) -> FoundCorrection {
+    // The node also states the rules version, so the checks against proofs must not depend on it.
+    if (!has_feature(rules_version_, RulesFeature::kCorrections)) return std::nullopt;
     return find_correction(state, [&](const auto& reader) { return reader.repeated_by(event, signer, typed); });
   };
-  // The node also states the rules version, so the checks against proofs must not depend on it.
-  if (has_feature(rules_version_, RulesFeature::kCorrections)) TRY_ASSIGN(correction_, current_state().read(repeated));
+  TRY_ASSIGN(correction_, current_state().read(repeated));
   repeats_correction_ = correction_ && save_.empty();
   if (!values_) return {};
   RemoteState proven([&](const std::string& key) -> Result<std::optional<std::string>> {

@@ -105,8 +105,7 @@ struct CompletionContext {
 ///
 /// A dry run applies the events in order. An event that the ledger would refuse then also has "refusal": {"reason":
 /// ..., "field": "carats", "message": ...}. An event that is already on the ledger has "on_ledger": true instead.
-/// An event that proposes, signs or rejects a correction has "correction", from review_to_json(). A refused cert.record
-/// has "needs_correction_cause" if the rules would accept it as a correction.
+/// An event that proposes, signs or rejects a correction has "correction", from review_to_json().
 ///
 /// A row of a register gets the verdict of `kimberlite import`, and "plan" from plan_to_json(). If its printed
 /// certificate must be recorded first, "record" is the entry for that event. A row with "stops" is not applied.

@@ -16,9 +16,9 @@
 
 #include "cli/event/certificate_records.h"
 #include "cli/event/certificate_signer.h"
-#include "cli/event/corrections/correction_keys.h"
 #include "cli/event/corrections/correction_text.h"
 #include "cli/event/event_verbs.h"
+#include "cli/import/keys/correction_keys.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/value_reader.h"
 #include "node/guidance/completion_request.h"
@@ -119,7 +119,7 @@ void print_offers(std::ostream& out, const std::string& party, const guidance::C
 }
 
 void print_correction_listing(const Context& context, const guidance::CorrectionReader& reader,
-                              const CorrectionKeys& keys, const std::string& record) {
+                              const ledger::BlockInfo& block, const CorrectionKeys& keys, const std::string& record) {
   guidance::RulesView rules(reader.state, reader.ledger_time);
   std::set<std::string> sides;
   for (const char* event : {"correct.certificate", "correct.trader", "correct.undo"})
@@ -128,7 +128,7 @@ void print_correction_listing(const Context& context, const guidance::Correction
   if (!context.options.json) context.out << "Corrections of " << printable(record) << '\n';
   json::object parties;
   for (const std::string& party : sides) {
-    const guidance::CorrectionOffers found = guidance::correction_offers(reader, keys.block, record, keys.of(party));
+    const guidance::CorrectionOffers found = guidance::correction_offers(reader, block, record, keys.of(party));
     if (!found.offers.empty() || !found.blocked.empty()) parties[party] = guidance::offers_to_json(found);
     if (!context.options.json) print_offers(context.out, party, found);
   }
@@ -158,9 +158,9 @@ Result<void> list_corrections(const Context& context, const std::string& typed, 
   const auto list = [&](const guidance::CorrectionReader& reader, const v1::GetStatusResponse& status) -> Result<void> {
     if (!has_feature(status.rules(), RulesFeature::kCorrections))
       return fail(Reason::BAD_REQUEST, "arguments", remedies_without_corrections(status.rules()));
-    const CorrectionKeys keys{reader.state, guidance::LedgerStatus(status).block, wallet, party, office};
+    const CorrectionKeys keys{reader.state, reader.ledger_time, wallet, party, office};
     TRY_ASSIGN(const std::string record, record_to_correct(keys, typed));
-    print_correction_listing(context, reader, keys, record);
+    print_correction_listing(context, reader, guidance::LedgerStatus(status).block, keys, record);
     return {};
   };
   return read_corrections(context, config, list);

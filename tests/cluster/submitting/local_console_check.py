@@ -192,6 +192,11 @@ with contextlib.ExitStack() as consoles:
     expect((accepted["plaintext"]["usd"], accepted.get("refusal"), "usd" in accepted["event"]), (PRICE, None, False))
     expect(repeated["refusal"]["reason"], "DUPLICATE_NUMBER")
     expect(mistyped["refusal"]["field"], "unknown")
+    (proposal,) = with_keys.complete(
+        {"action": "correct.certificate", "number": "BW-0000002", "usd": PRICE, "cause": "A"}
+    )
+    expect(proposal["correction"]["changes"][0], {"field": "usd", "before": "777.31", "after": PRICE})
+    expect(proposal["correction"]["missing"], [{"role": "importer", "party": "IN"}])
     expect(officer.call("/v1/complete", officer.completion(issue(PRICE)), with_session=False)[0], 403)
     expect(with_keys.call("/v1/opening/BW-0000002")[1]["values"][0]["usd"], "777.31")
     expect(with_keys.call("/v1/opening/BW-0000002", with_session=False)[0], 502)
