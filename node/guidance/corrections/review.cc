@@ -103,7 +103,7 @@ bool has_flags_of(const json::object& event, const v1::CorrectionRecord& pending
          event.contains("revive") == earlier.contains("revive");
 }
 
-/// Returns true if the record has no step that the event could undo anew since its latest applied correction.
+/// Returns true if the record has no step that the event could undo again since its latest applied correction.
 bool has_no_step_since(const StateReader& state, const json::object& event, const v1::CorrectionRecord& applied) {
   const ledger::Transaction records(state);
   if (applied.after().has_licence() && event.contains("revive"))

@@ -112,6 +112,15 @@ TEST_F(Cosigning, ASignatureCannotLandOnAnotherProposal) {
   EXPECT_EQ(certificate().proposals().pending_size(), 1);
 }
 
+TEST_F(Cosigning, AnEnvelopeThatReliesOnAPendingCorrectionChangesNothing) {
+  import_on_paper();
+  const std::vector events{void_record(kRecord), record_printed(world, kPaper, "EC")};
+  EXPECT_TRUE(World(world).submit(office_key("EC"), events).accepted());
+  world.advance_days(31);
+  EXPECT_EQ(world.submit(office_key("EC"), events).verdict(), "DUPLICATE_NUMBER");
+  EXPECT_FALSE(certificate(kRecord).has_proposals());
+}
+
 TEST_F(Cosigning, RevokedKeysDoNotCount) {
   certificate_in(world, v1::CERTIFICATE_STATE_ARRIVED);
   world.advance_days(31);
