@@ -72,8 +72,9 @@ const advice: Partial<Record<string, TextKey>> = {
   write_quota: 'advice_write_quota',
 };
 /// The duties whose remarks quote a party or list codes. All other remarks are in English, so they are not shown.
-const quotingDuties =
-    ['contest_to_answer', 'correction_refused', 'origin_to_add', 'motion_about_you', 'decision_about_you', 'withdrawal'];
+const quotingDuties = [
+  'contest_to_answer', 'correction_refused', 'origin_to_add', 'motion_about_you', 'decision_about_you', 'withdrawal'
+];
 
 /// Returns the heading and the advice that all duties of a kind share. The advice may be empty.
 export function textsOfKind(kind: string): [string, string] {
