@@ -46,6 +46,14 @@ Result<v1::CertificateRecord> load_certificate(const Context& context, std::stri
   if (const auto id = own_recording_id(context, number))
     return fail(Reason::UNKNOWN_CERTIFICATE, "number",
                 concat({"the certificate ", number, " was recorded from paper. Name it by its id, ", *id, "."}));
+  if (context.has(RulesFeature::kCorrections)) {
+    const v1::RecordingsRecord recordings = recordings_of(context.transaction, printed_number_of(number));
+    for (const v1::PendingCorrection& entry : recordings.proposals().pending())
+      if (entry.participant() == context.signer.party() && context.now.value < entry.until_ms())
+        return fail(Reason::UNKNOWN_CERTIFICATE, "number",
+                    concat({number, " is not recorded yet. The correction ", entry.id(),
+                            " records it once it has all its signatures (event correct.sign)."}));
+  }
   if (context.has(RulesFeature::kUnconnectedParticipants) && is_certificate_number(number))
     if (const std::string exporter = prefix_holder(context, number); is_unconnected(context, exporter))
       return fail(

@@ -58,7 +58,23 @@ bool is_production(const v1::CertificateRecord& certificate) {
   return certificate.basis() == v1::BASIS_PRODUCTION;
 }
 
+Result<void> require_covered(const Context& context, const v1::TradeNoteRecord& note) {
+  if (licence_covers(context.transaction.find<v1::LicenceRecord>(note.licence()).value(), note)) return {};
+  return fail(
+      Reason::WRONG_STATE, "sources",
+      concat(
+          {"the licence ", note.licence(), " was cancelled or corrected, and no longer covers the note ", note.id(),
+           ". Give the note its true licence (event correct.note), or correct the licence (event correct.licence)."}));
+}
+
 }  // namespace
+
+bool licence_covers(const v1::LicenceRecord& licence, const v1::TradeNoteRecord& note) {
+  const bool is_purchase = note.kind() == kPurchase;
+  const bool is_for_mining = licence.kind() == "mine" || licence.kind() == "digger";
+  const std::int32_t day = is_purchase ? day_of(TimeMs{note.noted_ms()}) : note.mined_day();
+  return !licence.cancelled() && is_for_mining != is_purchase && day <= licence.until_day();
+}
 
 Result<std::int64_t> draw_notes(Context& context, const NoteDraws& sources) {
   std::int64_t sum = 0;
@@ -77,6 +93,7 @@ Result<std::int64_t> draw_notes(Context& context, const NoteDraws& sources) {
                   concat({"the note ", source.note(), " belongs to another participant, ", note->participant(),
                           ". Use only your own participant's production or purchase notes as sources."}));
     TRY(require_signed(context, *note));
+    if (context.has(RulesFeature::kCorrections)) TRY(require_covered(context, *note));
     const std::int64_t left = note->weight_centicarats() - note->drawn_centicarats();
     if (source.weight_centicarats() > left)
       return fail(Reason::SOURCE_OVERDRAWN, "sources",

@@ -199,6 +199,16 @@ TimeMs lapse_time(const Context& context, const v1::CorrectionRecord& correction
   return TimeMs{context.now.value + (kPendingCorrectionDays + (awaits_motion(correction) ? motion_days : 0)) * kDayMs};
 }
 
+/// Ends the pending correction of the signer's participant, which its new proposal replaces.
+void end_earlier_proposal(Context& context, v1::CorrectionQueue& queue) {
+  const std::string& party = context.signer.party();
+  const auto entry = std::ranges::find(queue.pending(), party, &v1::PendingCorrection::participant);
+  if (entry == queue.pending().end()) return;
+  const auto state = correction_state(context, context.transaction.find<v1::CorrectionRecord>(entry->id()).value());
+  end_pending_corrections(context, queue,
+                          state == v1::CORRECTION_STATE_PENDING ? v1::CORRECTION_STATE_WITHDRAWN : state, party);
+}
+
 Result<v1::CorrectionRecord> load_pending(const Context& context, const std::string& id) {
   auto correction = context.transaction.find<v1::CorrectionRecord>(id);
   if (!correction)
@@ -210,9 +220,12 @@ Result<v1::CorrectionRecord> load_pending(const Context& context, const std::str
   if (state == v1::CORRECTION_STATE_APPLIED)
     return fail(Reason::WRONG_STATE, "id",
                 "the correction has already taken effect. If it is wrong, the record needs a further correction.");
-  const char* ended = state == v1::CORRECTION_STATE_REFUSED ? "was refused" : "was withdrawn";
+  const char* ended = state == v1::CORRECTION_STATE_REFUSED ? "was refused" : "was withdrawn or replaced";
+  const char* lapsed = valid_key_of(context, correction->signatures(0))
+                           ? "has lapsed"
+                           : "has lapsed, and the key that proposed it is no longer valid";
   return fail(Reason::WRONG_STATE, "id",
-              concat({"the correction ", state == v1::CORRECTION_STATE_LAPSED ? "has lapsed" : ended,
+              concat({"the correction ", state == v1::CORRECTION_STATE_LAPSED ? lapsed : ended,
                       ". If it is still needed, ", correction->participant(), " must propose it again."}));
 }
 
@@ -257,7 +270,7 @@ Result<void> propose_correction(Context& context, const Message& event) {
 
   kind.edit_queue(context, subject, [&](v1::CorrectionQueue& queue) {
     queue.set_count(serial);
-    end_pending_corrections(context, queue, v1::CORRECTION_STATE_WITHDRAWN, correction.participant());
+    end_earlier_proposal(context, queue);
     if (correction.missing().empty()) return;
     correction.set_until_ms(lapse_time(context, correction).value);
     v1::PendingCorrection& entry = *queue.add_pending();

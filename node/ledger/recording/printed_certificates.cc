@@ -100,7 +100,10 @@ Result<void> check_printed_dates(const Context& context, const v1::CertificateRe
   if (const std::int32_t days_expired = today(then) - record.expiry_day();
       days_expired > 0 && deadline == Deadline::kEnforced) {
     const std::string expired = concat({"the certificate expired on ", format_date(record.expiry_day())});
-    if (record.late_cause().empty())
+    // Asking for the reason would only lead to the next refusal if the deadline has passed too.
+    const bool is_too_late =
+        context.has(RulesFeature::kCorrections) && days_expired > late_entry_days(then, record.expiry_day());
+    if (record.late_cause().empty() && !is_too_late)
       return fail(Reason::BAD_DATES, "expiry_day",
                   concat({expired, ". Check the dates. If the goods left in time, give the reason for recording the ",
                           "certificate now (late_cause)."}));

@@ -93,6 +93,18 @@ TEST_F(CorrectingMines, ABuyerSignsAgainAndPurchasesFormNoCycle) {
   EXPECT_EQ(note("P1").drawn_centicarats(), 200);
 }
 
+TEST_F(CorrectingMines, NothingIsDrawnFromANoteThatItsLicenceNoLongerCovers) {
+  const World granted = world;
+  for (const char* change : {R"({"cancel":true})", R"({"kind":"buyer"})", R"({"until_date":"2007-01-31"})"}) {
+    world = granted;
+    by("BW", with(kRestatedLicence, boost::json::parse(change).as_object()));
+    refused("BW", R"({"action":"purchase.note","id":"B1","licence":"L2","sources":[{"note":"P1","carats":"1"}]})",
+            Reason::WRONG_STATE);
+    by("BW", with(kRestatedLicence, {{"revive", true}, {"corrections", 1}, {"until_date", "2007-02-01"}}));
+    buy("B1", "P1");
+  }
+}
+
 TEST_F(CorrectingMines, ACancelledLicenceCoversNoFurtherCarats) {
   by("BW", with(kRestatedLicence, {{"cancel", true}}));
   refused("BW", restate("P1", {{"carats", "10001"}}), Reason::WRONG_STATE);

@@ -133,6 +133,9 @@ TEST_F(Cosigning, RevokedKeysDoNotCount) {
   EXPECT_EQ(missing(), "second_key:BW");
   accept(world, root("BW"), revoke(office_key("BW")));
   expect_refused(world, root("BW"), signature(), Reason::WRONG_STATE);
+  accept(world, root("BW"), register_office("BW", "BW-THIRD"));
+  accept(world, office_key("BW", "BW-THIRD"), amend(kNumber, {{"parcels", 4}}));
+  EXPECT_EQ(correction_named(world, "BW-0000001-C1").state(), v1::CORRECTION_STATE_LAPSED);
 }
 
 TEST_F(Cosigning, APendingCorrectionLapsesAtAStepAtACorrectionAndAfter30Days) {
