@@ -378,6 +378,18 @@ test('an application shows that its certificate was voided', async () => {
       (await textsOf(phone, '#applications .tag')).slice(-4), [state, 'Withdrawn', 'Rejected', 'Approved']);
 });
 
+test('an application shows that its certificate was revived, amended and given to another trader', async () => {
+  const amend = (fields) =>
+      office.send('IN', {action: 'correct.certificate', number: 'IN-0000002', cause: 'typing error', ...fields});
+  amend({revive: true, parcels: 9});
+  await open(phone, 'application/4');
+  await phone.see('Only printed copies of revision 2 are current');
+  assert.equal(await textOf(phone, '.head .tag'), 'Approved');
+  amend({exporter_trader: 'IN-TRADER-02'});
+  await open(phone, 'application/4');
+  await phone.see('no longer names the applicant');
+});
+
 test('another trader cannot open the application, and another node takes none', async () => {
   await phone.signIn(node, office.keyFile('IN', 'trader-IN-TRADER-02'));
   await open(phone, 'application/1');
