@@ -35,9 +35,12 @@ const lots = Array.from(
     {length: sourcesMax},
     (_, index) =>
         `[[lots]]\nlot = "${lot(index)}"\nholder = "IN"\norigin = "${origins[index % 4]}"\ncarats = "1000.00"\n`);
+// Under rules version 4, a corrected certificate keeps its code. corrections/revisions.test.mjs tests version 5.
 const network = await startNetwork({
   validators: ['BW', 'IN'],
-  change: (template) => [template.replace('rules = 5', '$&\nparameters.confidential_values = true'), ...lots].join('\n')
+  change:
+      (template) => [template.replace('rules = 5', 'rules = 4\nparameters.confidential_values = true'), ...lots].join(
+          '\n')
 });
 
 before(async () => {

@@ -10,7 +10,9 @@ import {issue, kimberlite, rowsAt, send} from './support/office.mjs';
 import {scanPage} from './support/qr_code.mjs';
 import {until} from './support/wait.mjs';
 
-const network = await startNetwork({validators: ['IN']});
+// Under rules version 4, a corrected certificate keeps its code. corrections/revisions.test.mjs tests version 5.
+const network =
+    await startNetwork({validators: ['IN'], change: (template) => template.replace('rules = 5', 'rules = 4')});
 const {nodes} = network;
 const {states, verdicts} = await (await fetch(`http://${nodes.IN}/v1/schema`)).json();
 /// The events that bring a certificate from India to the European Community into each state. Expiry needs time to pass,
