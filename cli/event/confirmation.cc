@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 
+#include "cli/event/corrections/correction_text.h"
 #include "cli/terminal/colour.h"
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/event.pb.h"
@@ -107,7 +108,7 @@ void print_advice(const Context& context, const guidance::Advice& advice) {
   if (!advice.stops.empty())
     context.err << "warning: This event moves the goods on despite a stop. The ledger may accept it all the same.\n";
   for (const guidance::EventWarning& warning : advice.warnings)
-    context.err << "warning: " << printable(warning.text) << '\n';
+    context.err << "warning: " << printable(with_commands(warning.text)) << '\n';
 }
 
 bool confirm_sending(const Context& context, const guidance::Advice& advice) {

@@ -11,6 +11,7 @@
 #include "cli/event/admission_offer.h"
 #include "cli/event/certificate_records.h"
 #include "cli/event/confirmation.h"
+#include "cli/event/corrections/pending_record.h"
 #include "cli/event/event_fields.h"
 #include "cli/event/key_review.h"
 #include "cli/event/membership_fields.h"
@@ -201,6 +202,11 @@ Result<std::string> EventSubmission::choose_party(const EventVerb& verb, EventAr
   if (reason == Reason::BAD_REQUEST || reason == Reason::NOT_CONNECTED) return std::unexpected(signer.error());
   if (reason == Reason::UNKNOWN_CERTIFICATE) {
     TRY(submitter_.check_records_current());
+    const auto parties = arguments.party.empty() ? wallet_.parties() : std::vector{arguments.party};
+    const auto pending = [&](const StateReader& state) {
+      return pending_record(state, ledger_time_, arguments.first, parties);
+    };
+    if (const auto error = current_state().read(pending).value_or(std::nullopt)) return std::unexpected(*error);
     const auto is_unconnected = current_state().read([&](const StateReader& state) {
       return is_listed_as_unconnected(state, prefix_holder_now(state, arguments.first));
     });
@@ -342,7 +348,7 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   if (prompts_user_ && !is_correction())
     if (const std::string effect = effect_for_signer(party, event, acts_for_); !effect.empty())
       context_.err << effect << '\n';
-  if (prompts_user_) context_.err << finality_for_signer(event, rules_version_);
+  if (prompts_user_ || (dry_run_ && !context_.options.json)) context_.err << finality_for_signer(event, rules_version_);
   // Saving prints no JSON.
   if (!context_.options.json || !save_.empty()) print_advice(context_, advice_);
   if (!is_routine_event(event)) warn_about_quorum(party, envelope);

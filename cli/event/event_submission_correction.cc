@@ -15,6 +15,7 @@
 #include "node/guidance/state_view.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/transaction.h"
+#include "proto/base/printable.h"
 #include "proto/messages/envelope.h"
 #include "proto/messages/event.h"
 
@@ -33,6 +34,7 @@ Result<void> EventSubmission::prepare_correction(const EventArguments& arguments
   if (!status_) return {};
   if (!has_feature(rules_version_, RulesFeature::kCorrections))
     return fail(Reason::NOT_YET_IN_FORCE, std::string(event_name(event)), remedies_without_corrections(rules_version_));
+  std::string key_name;
   const auto prepare = [&](const StateReader& state) -> Result<void> {
     // A motion contains the finished event, and any participant signs for it.
     if (!authorizing_motion(open_event(event).value()).empty()) {
@@ -45,9 +47,13 @@ Result<void> EventSubmission::prepare_correction(const EventArguments& arguments
     TRY_ASSIGN(const v1::KeyRecord key, keys.choose(guidance::resolve_numbers_in(state, event, party).event));
     party = key.party();
     TRY_ASSIGN(correction_signer_, load_chosen_key(wallet_, key));
+    key_name = !key.holder().empty() ? "key of the office " + key.holder()
+                                     : (key.kind() == v1::KEY_KIND_OBSERVER ? "key of " : "ROOT key of ") + party;
     return {};
   };
   TRY_ASSIGN(auto prepared, current_state().read(prepare));
+  if (!key_name.empty() && !context_.options.json)
+    context_.err << "This command signs with the " << printable(key_name) << ".\n";
   if (!prepared) TRY(submitter_.check_records_current());
   return prepared;
 }

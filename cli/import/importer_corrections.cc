@@ -5,9 +5,28 @@
 #include <utility>
 
 #include "cli/import/importer.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/on_ledger.h"
 #include "node/guidance/rows/corrected_lines.h"
+#include "node/ledger/transaction.h"
 
 namespace kimberlite::cli {
+namespace {
+
+/// Returns a rejection if a correction has changed the entry that an earlier run made for the line. Such a line is not
+/// sent again, so no refusal would reveal that.
+std::optional<guidance::RowPlan> amended_since_sent(const StateReader& state, const std::string& party,
+                                                    const registers::ImportLine& line) {
+  const guidance::EarlierEvent earlier = guidance::find_on_ledger(state, *line.event, party, *line.filled_fields);
+  if (earlier.remedy.empty()) return std::nullopt;
+  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(earlier.id);
+  if (!certificate || certificate->last_correction().empty()) return std::nullopt;
+  // The certificate has only the sums of a receipt and its supplements.
+  if (line.event->has_receipt_confirm() && !certificate->supplements().empty()) return std::nullopt;
+  return guidance::RowPlan{guidance::RowPlan::Step::kReject, {Reason::WRONG_STATE, "", earlier.explain("")}};
+}
+
+}  // namespace
 
 Result<bool> Importer::skip_if_corrected(ActiveLine& active) {
   const registers::ImportLine& line = *active.line;
@@ -18,7 +37,10 @@ Result<bool> Importer::skip_if_corrected(ActiveLine& active) {
   }));
   if (!is_concerned) return false;
   TRY_ASSIGN(const auto match, completion_.read_state(result.party, [&](const StateReader& state) {
-    return corrected_.match(state, result.party, *line.event, *line.filled_fields);
+    auto found = corrected_.match(state, result.party, *line.event, *line.filled_fields);
+    if (result.resumed && !found.is_on_ledger && !found.rejection)
+      found.rejection = amended_since_sent(state, result.party, line);
+    return found;
   }));
   if (match.rejection) leave_out(active, *match.rejection);
   if (!match.is_on_ledger) return match.rejection.has_value();

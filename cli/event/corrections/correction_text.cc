@@ -51,8 +51,8 @@ void print_correction(std::ostream& out, const v1::CorrectionRecord& correction)
   if (correction.step() != v1::STEP_KIND_UNSPECIFIED)
     out << "It undoes the " << absl::StrReplaceAll(ledger::step_label(correction.step()), {{"_", " "}}) << ".\n";
   for (const v1::HistoryLine& line : correction.undone())
-    out << printable(absl::StrCat("It removes ", line.event(), " of ", format_time(TimeMs{line.at_ms()}), " by ",
-                                  party_with_office(line.by(), line.holder()), " from the history",
+    out << printable(absl::StrCat("It takes back ", line.event(), " of ", format_time(TimeMs{line.at_ms()}), " by ",
+                                  party_with_office(line.by(), line.holder()), ", which stays in the log",
                                   line.cause().empty() ? "." : ": ", line.cause()))
         << '\n';
   Table table({"detail", "before", "after"});
@@ -73,7 +73,9 @@ std::string correction_status(const v1::CorrectionRecord& correction) {
     return printable(
         absl::StrCat(correction.id(), " has no effect, because ",
                      correction.rejected_by().empty() ? correction.participant() : correction.rejected_by(),
-                     correction.state() == v1::CORRECTION_STATE_REFUSED ? " refused it" : " withdrew it",
+                     correction.state() == v1::CORRECTION_STATE_REFUSED ? " refused it"
+                     : correction.rejected_by().empty()                 ? " replaced it with a later correction"
+                                                                        : " withdrew it",
                      correction.rejection().empty() ? "." : ": ", correction.rejection()));
   std::vector<std::string> signers;
   for (const v1::CorrectionSignature& one : correction.signatures())
@@ -130,8 +132,11 @@ std::string remedies_without_corrections(std::uint32_t rules_version) {
 }
 
 std::string with_commands(std::string message) {
-  std::vector<std::pair<std::string, std::string>> names{{"(with_receipt)", "(--with-receipt)"},
-                                                         {"(correction_cause)", "(--correction-cause)"}};
+  std::vector<std::pair<std::string, std::string>> names{
+      {"(with_receipt)", "(--with-receipt)"},
+      {"(receipt_date and late_cause)", "(--receipt-date and --late-cause)"},
+      {"(ship_date and late_cause)", "(--ship-date and --late-cause)"},
+      {"(correction_cause)", "(--correction-cause)"}};
   for (const EventVerb& verb : event_verbs()) {
     const std::string event(verb.event->name);
     const std::string command = "kimberlite " + verb.command();

@@ -104,9 +104,16 @@ class CorrectionForm {
     return !isSame(this.parts.typed()[name], this.opened[name]);
   }
 
+  private proposesOrigins(): boolean {
+    return this.offer.fields.includes('origins') && this.offer.changes !== undefined;
+  }
+
   /// Returns the reason, and the fields of each part that the officer has changed.
   private async read(answers: Answers): Promise<Fields> {
-    const fields: Fields = {};
+    // The origins that the node proposes are signed as shown, unless they must follow other sources.
+    const {origins = [], unknown_origin: unknown = false} = this.offer.values;
+    const fields: Fields =
+        this.proposesOrigins() && !this.isChanged('sources') ? {origins, unknown_origin: unknown} : {};
     for (const part of this.parts.all) {
       if (!Object.keys(part.typed()).some((name) => name === 'cause' || this.isChanged(name))) continue;
       for (const [name, value = ''] of Object.entries(await part.read(answers))) fields[name] = value;
@@ -130,7 +137,7 @@ class CorrectionForm {
     const answers = new Answers();
     const fields = await this.read(answers);
     if (answers.errors.length > 0) return answers.errors;
-    const changesLedger = offer.fields.some((name) => this.isChanged(name));
+    const changesLedger = this.proposesOrigins() || offer.fields.some((name) => this.isChanged(name));
     if (changesLedger || !['details', 'receipt', 'trader'].includes(offer.kind))
       return this.review(fields).catch(
           async (error: unknown) => await this.recover(error) ? [] : [fieldErrorOf(error, this.controls())]);
@@ -168,11 +175,10 @@ class CorrectionForm {
   }
 
   private review(fields: Fields): Promise<void> {
-    const {subject: {ledger, id, corrections}, offer: {event: action, values}} = this;
+    const {subject: {ledger, id}, offer: {event: action, values}} = this;
     const identity = Object.fromEntries(Object.entries(values).filter(([name]) => identifyingFields.includes(name)));
     const consignee = this.consignee();
     const keepsName = consignee?.name && !this.isChanged('consignee_name') && !this.isChanged('consignee_address');
-    const replaced = corrections.pending.find(({participant}) => participant === ledger.key?.party);
     return reviewEvent(ledger, {action, ...identity, corrections: values['corrections'] ?? 0, ...fields}, {
       done: (_, correction) => redirect(correctionPage(correction?.id ?? '')),
       saved: this.saved,
@@ -180,10 +186,7 @@ class CorrectionForm {
       followUp: consignee && {certificate: {number: id, consignee}},
       content: consignee && consigneeCard(consignee),
       hasConsigneeName: Boolean(this.parts.typed()['consignee_name']),
-      warnings: [
-        ...keepsName ? [translate('correct_name_kept', {name: consignee.name})] : [],
-        ...replaced ? [translate('correct_replaces', {id: replaced.id})] : []
-      ],
+      warnings: keepsName ? [translate('correct_name_kept', {name: consignee.name})] : [],
       editButton: (change) => this.editButton(change),
       recover: (error, review) => this.recover(error, review)
     });

@@ -11,7 +11,7 @@ import {Column, dataTable} from '../ui/table';
 import {carats, day, dollars, optionalText, percent, translate, translateCount} from '../words/words';
 
 import {stateTag} from './certificate_link';
-import {choiceLabel, fieldLabel} from './labels';
+import {changeLabel, choiceLabel} from './labels';
 import {territoryName} from './origins';
 
 export interface Names {
@@ -36,11 +36,6 @@ const isAmount = (text: string) => /^\d+\.\d\d$/.test(text);
 function amountFormat(field: string): ((hundredths: number) => string)|undefined {
   if (field.endsWith('usd')) return dollars;
   return /(carats|^source|^note)$/.test(field) ? carats : undefined;
-}
-
-function changeLabel({field, of = ''}: Change): Child {
-  if (field.startsWith('hs_')) return [fieldLabel('hs', field.slice('hs_'.length)), ` (${choiceLabel(of)})`];
-  return optionalText(`changed_${field}`, {id: of}) ?? fieldLabel('correct.licence', field);
 }
 
 function valueOf({participants, companies}: Names, field: string, text: string): Child {

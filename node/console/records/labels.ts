@@ -23,3 +23,9 @@ export function fieldHint(scope: string, json: string): string|undefined {
 export function choiceLabel(value: string): string {
   return optionalText(`option_${value.replace(/ /g, '_')}`) ?? capitalized(translateName(value));
 }
+
+/// Returns the label of a detail that a correction changes. `of` is its HS code, source or note.
+export function changeLabel({field, of = ''}: {field: string, of?: string}): string {
+  if (field.startsWith('hs_')) return `${fieldLabel('hs', field.slice('hs_'.length))} (${choiceLabel(of)})`;
+  return optionalText(`changed_${field}`, {id: of}) ?? fieldLabel('correct.licence', field);
+}

@@ -8,7 +8,8 @@ import {Assessment, assessmentIn} from '../concerns/concern';
 import {maySendPrices} from '../forms/price_warning';
 import {hasPrice, valueField} from '../proof/prices';
 import {Fields, Json} from '../proof/wire';
-import {amount, participantName, translate, translateMessage} from '../words/words';
+import {changeLabel} from '../records/labels';
+import {amount, day, language, participantName, translate, translateMessage} from '../words/words';
 
 interface WarningJson {
   doubt: string;
@@ -106,6 +107,12 @@ function localizeWarning({doubt: code, values, text}: WarningJson): string {
   const placeholders = Object.fromEntries(Object.entries(values).map(shown));
   if (values['code'] && values['country'])
     placeholders['country'] = participantName(String(values['code']), String(values['country']));
+  if (values['date']) placeholders['date'] = day(String(values['date']));
+  if (Array.isArray(values['changes'])) {
+    const labels =
+        values['changes'].map((one) => String(one).split(':')).map(([field = '', of = '']) => changeLabel({field, of}));
+    placeholders['changes'] = new Intl.ListFormat(language).format(labels);
+  }
   // In texts, {importer} is always a country. The node uses that name for the weight that the importing trader reports.
   const sentence = translateMessage('doubt', code, text, {reported: placeholders['importer'], ...placeholders});
   return values['needs_reason'] ? `${sentence} ${translate('doubt_needs_reason')}` : sentence;

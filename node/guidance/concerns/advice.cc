@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "node/guidance/corrections/review.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/source_origins.h"
 #include "node/ledger/lookups/origin_set.h"
@@ -56,6 +59,23 @@ void drop_if_in_time(const v1::Event& event, const v1::CertificateRecord& certif
   });
 }
 
+/// Removes the concerns about the step that a correction undoes, and about the pending correction that it replaces.
+void drop_if_corrected(const v1::Event& event, const std::string& party, Concerns& concerns) {
+  if (concerns.list.empty() || !involves_correction(event)) return;
+  constexpr std::pair<v1::StepKind, std::string_view> kConcernOfStep[] = {{v1::STEP_KIND_REFUSAL, "refused"},
+                                                                          {v1::STEP_KIND_SEIZURE, "seized"},
+                                                                          {v1::STEP_KIND_LOSS, "lost"},
+                                                                          {v1::STEP_KIND_HOLD, "held"},
+                                                                          {v1::STEP_KIND_RECEIPT, "short_delivery"}};
+  v1::CorrectUndo undo;
+  const bool undoes = event.other().UnpackTo(&undo);
+  std::erase_if(concerns.list, [&](const Concern& concern) {
+    if (!concern.source.empty()) return false;
+    if (concern.code() == "correction_pending") return concern.party == party;
+    return undoes && std::ranges::count(kConcernOfStep, std::pair(undo.step(), concern.code())) > 0;
+  });
+}
+
 Concerns concerns_before(const AdviceContext& context, const v1::Event& event) {
   const StateReader& state = context.whole_state != nullptr ? *context.whole_state : context.state;
   Assessor assessor(state, context.signer.ledger_time, context.audience);
@@ -76,6 +96,7 @@ Concerns concerns_before(const AdviceContext& context, const v1::Event& event) {
   if (!certificate) return {};
   Concerns concerns = assessor.of(*certificate);
   drop_if_in_time(event, *certificate, concerns);
+  drop_if_corrected(event, context.signer.party, concerns);
   return concerns;
 }
 

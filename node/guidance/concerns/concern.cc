@@ -49,12 +49,11 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
     {"held", "Goods on hold", "The goods are on hold.", true},
     {"measure", "Measure in force", "The measure {measure} restricts trade in diamonds from {target}."},
     {"hidden_origin", "Mixed goods of a restricted origin",
-     "The certificate does not list the origin {origin}, but its sources do. That origin is restricted by "
-     "{restriction}, "
-     "which the rules cannot apply to these goods."},
+     "The certificate does not list the origin {origin}, but its sources do. A ban or embargo covers that origin "
+     "({restriction}). The ledger will not stop these goods by itself, so the officer must stop them."},
     {"origin_missing", "Origin of a source is missing",
      "The source {record} was corrected and now has the origin {origin}, which this certificate does not list. "
-     "{exporter} must add it (event correct.certificate)."},
+     "{exporter} must add it (kimberlite correct certificate)."},
     {"origin_removed", "Origin removed", "A correction removed the origin {origin} from the certificate."},
     {"correction_pending", "Correction pending",
      "{participant} proposed the correction {correction}, which is not yet in effect. Have it signed or rejected "
@@ -67,6 +66,9 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
      "A correction added {frozen} ct, which cannot be re-exported until {exporter} attests this certificate."},
     {"area_closed", "Mining area closed", "{participant} has closed the mining area {zone}."},
     {"licence_revoked", "Licence revoked", "{participant} revoked the licence {licence}."},
+    {"note_not_covered", "Note not covered by its licence",
+     "The licence {licence} was corrected, and its kind or last day no longer covers this production or purchase "
+     "note."},
     {"licence_cancelled", "Licence cancelled", "{participant} cancelled the licence {licence} as entered by mistake."},
     {"expired_in_transit", "Expired before arrival",
      "The certificate was valid until {expiry_date}, and no arrival was recorded by then.", true},
@@ -85,7 +87,7 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
      true},
     {"arrived_under_measure", "Arrived under a measure",
      "The measure {measure} applied to the exporter or the origin when the goods arrived."},
-    {"corrected", "Figures corrected", "{office} corrected the certificate, so a printed copy may show other figures.",
+    {"corrected", "Details corrected", "{office} corrected the certificate, so a printed copy may show other details.",
      true},
     {"receipt_corrected", "Receipt corrected",
      "{office} corrected the receipt, so a printed receipt may show other figures."},

@@ -156,7 +156,8 @@ Comparison compare_stated(v1::CertificateRecord stated, const v1::Event& event, 
 
 std::string advice_to_correct(std::string_view remedy, const std::string& id) {
   return absl::StrCat("Correct the row. If the ledger is wrong, run `kimberlite correct ",
-                      std::string(remedy.substr(remedy.find('.') + 1)), " ", id, "`.");
+                      std::string(remedy.substr(remedy.find('.') + 1)), " ", id,
+                      " --cause REASON` with the right details.");
 }
 
 std::string note_on_corrections(const v1::CertificateRecord& record) {

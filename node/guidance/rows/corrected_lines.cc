@@ -56,6 +56,22 @@ LineMatch reject_as_corrected(const v1::CorrectionRecord& correction) {
                                {{"id", correction.about()}, {"correction", correction.id()}}}};
 }
 
+LineMatch reject_as_cancelled(const v1::CorrectionRecord& correction) {
+  LineMatch match = reject_as_corrected(correction);
+  match.rejection.value().cause.message = absl::StrCat(
+      correction.about(), " is void, because the correction ", correction.id(), " cancelled it (", correction.cause(),
+      "). Remove the row. If the row is right, `kimberlite correct ", correction.about(), "` lists what you can do.");
+  return match;
+}
+
+/// Returns the correction that has left the certificate void, or null.
+const v1::CorrectionRecord* cancellation_among(const std::vector<v1::CorrectionRecord>& corrections) {
+  for (const v1::CorrectionRecord& correction : std::views::reverse(corrections))
+    if (correction.state() == v1::CORRECTION_STATE_APPLIED)
+      return correction.after().certificate().state() == v1::CERTIFICATE_STATE_VOIDED ? &correction : nullptr;
+  return nullptr;
+}
+
 LineMatch reject_as_uncompared(const std::string& id) {
   return {.rejection = RowPlan{RowPlan::Step::kReject,
                                {Reason::WRONG_STATE, "",
@@ -237,6 +253,8 @@ LineMatch CorrectedLines::match_entry(const StateReader& state, const Correction
       return {.is_on_ledger = true};
     if (is_undone && !is_entered_again(state, correction, event)) return reject_as_corrected(correction);
   }
+  const auto* cancellation = was_entered && event.has_certificate_issue() ? cancellation_among(corrections) : nullptr;
+  if (cancellation != nullptr && !is_in_file(*cancellation)) return reject_as_cancelled(*cancellation);
   return {};
 }
 
@@ -251,9 +269,16 @@ LineMatch CorrectedLines::match_recording(const StateReader& state, const std::s
     const auto record = entry.importer() == party ? records.find<v1::CertificateRecord>(entry.id()) : std::nullopt;
     if (!record || record->history().empty() || !has_cause(record->history(0), printed.duplicate_cause())) continue;
     // RecordedLines and plan_row() recognize a record that still has the line's details.
-    if (differing_field(printed, *record).empty()) return {};
+    const bool is_same = differing_field(printed, *record).empty();
+    if (is_same && !entry.voided()) return {};
     const auto corrections = read_correction_series(state, {entry.id() + "-C", record->proposals().count()});
     if (!corrections) return reject_as_uncompared(entry.id());
+    if (is_same) {
+      const auto* cancellation = cancellation_among(*corrections);
+      if (cancellation == nullptr || is_in_file(*cancellation)) return {};
+      found = reject_as_cancelled(*cancellation);
+      continue;
+    }
     for (const v1::CorrectionRecord& correction : *corrections)
       if (overrides_line(correction) && differing_field(printed, correction.before().certificate()).empty())
         found = is_in_file(correction) ? LineMatch{.is_on_ledger = true} : reject_as_corrected(correction);

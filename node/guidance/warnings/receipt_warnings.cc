@@ -219,7 +219,7 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
       compare_confirmation(state, now, *certificate, receipt, warnings);
     }
   if (v1::CorrectReceipt receipt; event.other().UnpackTo(&receipt))
-    if (const auto certificate = certificate_of(receipt))
+    if (const auto certificate = certificate_of(receipt); certificate && certificate->received_ms() != 0)
       compare_confirmation(state, now, *certificate, receipt, warnings);
   check_amended_declaration(state, now, event, warnings);
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/encryption.h"
@@ -12,11 +13,13 @@
 #include "node/guidance/warnings/party_warnings.h"
 #include "node/guidance/warnings/price_warnings.h"
 #include "node/guidance/warnings/receipt_warnings.h"
+#include "node/guidance/warnings/side_effect_warnings.h"
 #include "node/guidance/warnings/territory_warnings.h"
 #include "node/guidance/warnings/trade_warnings.h"
 #include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/decimal.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::guidance {
 namespace {
@@ -60,11 +63,14 @@ EventWarning make_warning(std::string_view name,
   return result;
 }
 
+bool is_far_from_price(std::int64_t price, std::int64_t reference) {
+  return reference > 0 && (price > kPriceFactor * reference || price * kPriceFactor < reference);
+}
+
 void add_unusual(const Figures& figures, const std::optional<Usual>& usual, std::vector<EventWarning>& warnings) {
   if (!usual || figures.weight_centicarats <= 0) return;
   const std::int64_t price = figures.value_cents.value_or(0) * 100 / figures.weight_centicarats;
-  if (figures.value_cents && usual->carat_cents > 0 &&
-      (price > kPriceFactor * usual->carat_cents || price * kPriceFactor < usual->carat_cents))
+  if (figures.value_cents && is_far_from_price(price, usual->carat_cents))
     warnings.push_back(make_warning("price", {{"price", price}, {"usual", usual->carat_cents}},
                                     "The price per carat is US$ ", ", but the usual price is US$ ",
                                     ". Check the decimal points in the weight and the value."));
@@ -72,6 +78,51 @@ void add_unusual(const Figures& figures, const std::optional<Usual>& usual, std:
     warnings.push_back(
         make_warning("weight", {{"carats", figures.weight_centicarats}, {"usual", usual->weight_centicarats}},
                      "The weight is ", " ct, but the usual weight is ", " ct. Check the decimal point."));
+}
+
+/// A median that equals the certificate's own figure may be the very mistake that is corrected, so it is not called
+/// usual. A leap from that figure is reported as a change instead.
+void add_unusual_change(const AmendmentDraft& draft, std::optional<Usual> usual, std::vector<EventWarning>& warnings) {
+  const std::int64_t weight = draft.after.weight_centicarats();
+  const std::int64_t value = draft.after.value_cents();
+  const std::int64_t old_weight = draft.before.weight_centicarats();
+  if (!usual || weight <= 0) return;
+  if (old_weight > 0 && usual->carat_cents == draft.before.value_cents() * 100 / old_weight) {
+    const std::int64_t old_price = std::exchange(usual->carat_cents, 0);
+    if (const std::int64_t price = value * 100 / weight; value != 0 && is_far_from_price(price, old_price))
+      warnings.push_back(make_warning("price_changed", {{"before", old_price}, {"price", price}},
+                                      "The price per carat changes from US$ ", " to US$ ",
+                                      ". Check the new figures against the invoice."));
+  }
+  if (old_weight > 0 && usual->weight_centicarats == old_weight) {
+    usual->weight_centicarats = 0;
+    if (weight >= kWeightFactor * old_weight)
+      warnings.push_back(make_warning("weight_changed", {{"before", old_weight}, {"carats", weight}},
+                                      "The weight changes from ", " ct to ", " ct. Check the decimal point."));
+  }
+  add_unusual({weight, value == 0 ? std::nullopt : std::optional(value)}, usual, warnings);
+}
+
+/// Repeats the warnings about the goods of a pending correction for those who must also sign it.
+void add_proposal_warnings(const StateReader& state, const std::string& id, const UsualLookup& lookup_usual, TimeMs now,
+                           std::vector<EventWarning>& warnings) {
+  const auto correction = ledger::Transaction(state).find<v1::CorrectionRecord>(id);
+  if (!correction || correction->state() != v1::CORRECTION_STATE_PENDING) return;
+  const AmendmentDraft draft{correction->before().certificate(), correction->after().certificate()};
+  if (draft.changes_amounts()) add_unusual_change(draft, lookup_usual(draft.after.exporter()), warnings);
+  v1::Event proposal;
+  if (!proposal.ParseFromString(correction->event())) return;
+  // A confidential value is opened only in the copy of the certificate.
+  if (v1::CorrectCertificate details; proposal.other().UnpackTo(&details)) {
+    details.set_value_cents(draft.after.value_cents());
+    proposal = make_event(details);
+  } else if (v1::CorrectReceipt receipt; proposal.other().UnpackTo(&receipt)) {
+    receipt.set_value_cents(draft.after.received_value_cents());
+    proposal = make_event(receipt);
+  }
+  add_receipt_warnings(state, now, proposal, warnings);
+  add_trade_warnings(state, proposal, {correction->participant(), now}, warnings);
+  add_territory_warnings(state, proposal, correction->participant(), warnings);
 }
 
 }  // namespace
@@ -115,14 +166,14 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
   if (v1::CertificateAmendRecord amendment; event.other().UnpackTo(&amendment))
     if (const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(amendment.number()))
       add_unusual(stated_figures(state, amendment), lookup_usual(record->exporter()), warnings);
-  if (const auto draft = amendment_draft(state, event); draft && draft->changes_amounts()) {
-    const v1::CertificateRecord& after = draft->after;
-    add_unusual(
-        {after.weight_centicarats(), after.value_cents() == 0 ? std::nullopt : std::optional(after.value_cents())},
-        lookup_usual(after.printed_number().empty() ? "" : after.exporter()), warnings);
-  }
+  if (const auto draft = amendment_draft(state, event); draft && draft->changes_amounts())
+    add_unusual_change(*draft, lookup_usual(draft->after.printed_number().empty() ? "" : draft->after.exporter()),
+                       warnings);
   add_receipt_warnings(state, signer ? signer->ledger_time : TimeMs{}, event, warnings);
   if (!signer) return warnings;
+  if (v1::CorrectSign signature; event.other().UnpackTo(&signature))
+    add_proposal_warnings(state, signature.id(), lookup_usual, signer->ledger_time, warnings);
+  add_side_effect_warnings(state, event, *signer, warnings);
   add_trade_warnings(state, event, *signer, warnings);
   add_territory_warnings(state, event, signer->party, warnings);
   TraderDirectory unknown;

@@ -97,14 +97,19 @@ test('a wrong value on a re-export waits for the importer, who can refuse or sig
   await officer.open('today?list=other');
   await browser.press(`${number}-C1`);
   await officer.assertAccessible('a pending correction');
+  await browser.press('Review and sign');
+  await browser.see('100.00 US dollars per carat');
+  await browser.back();
   await browser.press('Refuse the correction');
-  await officer.review({cause: 'the invoice says 9,000'});
+  assert.match(await officer.review({cause: 'the invoice says 9,000'}), /US\$8,000\.00\s+US\$90,000\.00/);
   await officer.sign('Refused');
   assert.match(await officer.open(`certificate/${number}`), /A correction was refused[^]*the invoice says 9,000/);
   send('IN', {action: 'correct.certificate', number, usd: '9000.00', cause: 'as invoiced'});
   assert.match(await officer.open(`certificate/${number}`), /waiting for signatures[^]*Review and sign/);
   await officer.countersign(`${number}-C2`);
   assert.equal((await certificate(number)).value_cents, 900_000);
+  await officer.signIn('IN');
+  assert.match(await officer.open('today?list=other'), /Print the new revision/);
 });
 
 test('the input survives Back, a reload, and a colleague who corrects first', async () => {
@@ -179,6 +184,9 @@ test('a proposer withdraws a correction, and an expert signs another', async () 
   await officer.review();
   await officer.sign('Withdrawn');
   raise('61.00');
+  await officer.openForm(number, 'details');
+  assert.match(
+      await officer.review({parcels: '3'}), /replaces the pending correction GH-0000001-C2[^]*will be dropped: \w/);
   await browser.signOut();
   assert.match(await officer.open(`correct?id=${number}-C2`), /Expert \(World Diamond Council\)/);
   await browser.press('Sign in');
@@ -210,8 +218,25 @@ test('a recorded weight is corrected together with its receipt', async () => {
   await officer.signIn('IN');
   await officer.openForm('AO-0000123-IN', 'details');
   assert.match(await officer.review({[weight]: '800', origins: 'Angola; Namibia'}), /Angola\s+Angola, Namibia/);
+  assert.doesNotMatch(await browser.text(), /usual price/);
   await officer.sign();
   assert.equal((await certificate('AO-0000123-IN')).received_centicarats, 80_000);
+});
+
+test('a re-export follows the corrected origin of its source', async () => {
+  const [source, number] = ['AO-0000123-IN', 'IN-0000005'];
+  issue(number, 'EC', {...goods('80.00'), ...reexport(source), sources: [{number: source, carats: '80.00'}]});
+  await officer.openForm(source, 'details');
+  await officer.review({origins: 'Botswana; Namibia'});
+  await officer.sign('Waiting for signatures');
+  await officer.signIn('IN', 'root');
+  await officer.countersign(`${source}-C2`);
+  await officer.signIn('IN');
+  assert.match(await officer.open(`correct?record=certificate/${source}`), /correction now\.\s+The receipt cannot/);
+  assert.match(await officer.open('today?list=other'), /lack an origin[^]{0,300}Botswana/);
+  await officer.openForm(number, 'details');
+  assert.deepEqual(await officer.valuesOf('origins'), ['Botswana; Namibia']);
+  assert.match(await officer.review(), /1 change[^]*Angola, Namibia\s+Botswana, Namibia/);
 });
 
 test('an address without a record says so', async () => {

@@ -159,7 +159,6 @@ export const correctionTexts = {
   correct_receipt_text: 'A bank that checks it will see that it was changed or withdrawn.',
   correct_name_kept:
       'You changed the destination or the trader, but the consignee is still {name}. Check that this name is right.',
-  correct_replaces: 'This replaces your pending correction {id}, whose changes will not be made.',
   correct_will_wait: 'Your signature alone is not enough',
   correct_all_fields: 'Show every field that you sign',
   correct_meaning: 'By signing, you state that this correction is true. The history keeps the earlier entry.',

@@ -6,6 +6,9 @@ export const warningTexts = {
   doubt_weight:
       'The weight is {carats} carats, but the usual weight for the exporting country is {usual}. Check the decimal ' +
       'point.',
+  doubt_price_changed:
+      'The price changes from {before} to {price} US dollars per carat. Check the new figures against the invoice.',
+  doubt_weight_changed: 'The weight changes from {before} to {carats} carats. Check the decimal point.',
   doubt_less: 'The weight is {less} carats less than declared.',
   doubt_more: 'The weight is {more} carats more than declared.',
   doubt_value: 'The weight differs, but the value received is still the same as the declared value ({usd} US dollars).',
@@ -60,12 +63,35 @@ export const warningTexts = {
   doubt_price_in_text:
       'The reason seems to contain a price. Every participant and observer can read the reason, and it cannot be ' +
       'removed. Give the reason without the amount.',
+  doubt_replaces_pending: 'This replaces the pending correction {correction}, whose signatures will no longer count.',
+  doubt_drops_changes:
+      'These changes of {correction} will be dropped: {changes}. To keep them, include them in this correction, or ' +
+      'have that one signed first.',
+  doubt_licence_uncovers:
+      'After this correction, any records under the licence {licence} can no longer be drawn from, until each is ' +
+      'corrected to its true licence.',
+  doubt_licence_shortened:
+      'After this correction, any records under the licence {licence} for goods mined or bought after {date} can no ' +
+      'longer be drawn from, until each is corrected to its true licence.',
+  doubt_undated_receipt:
+      'No date was given, so the goods will count as received today. The entry that was undone was dated {date}. If ' +
+      'today is wrong, give the true date and the reason for the delay.',
+  doubt_undated_shipment:
+      'No date was given, so the goods will count as shipped today. The entry that was undone was dated {date}. If ' +
+      'today is wrong, give the true date and the reason for the delay.',
+  doubt_undated_late_record:
+      'No date was given, so the goods will count as received today. The certificate was issued on {date}, and was ' +
+      'recorded late. If today is wrong, give the true date and the reason for the delay.',
   doubt_value_unopened:
       'The proposed value cannot be read here. Check it on your own government’s website before you sign. If it ' +
       'cannot be read there, refuse the correction.',
   doubt_unopened:
       'The declared value cannot be read, so the ledger will record the value that this receipt states. Check that ' +
       'it matches the value on the printed certificate.',
+  doubt_dollars_differ:
+      'These values in US dollars differ from those already reported or proven for this quarter. All members and ' +
+      'observers can subtract the two, which permanently reveals the price of a corrected shipment. Sign the report ' +
+      'that your node prepares instead.',
   doubt_unproven:
       'These values in US dollars will be permanently visible to all members and observers. If there are only a ' +
       'few certificates, the totals could reveal the price of a single shipment.',

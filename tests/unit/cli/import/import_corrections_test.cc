@@ -107,12 +107,24 @@ TEST_F(ImportAfterCorrection, DoesNotRecordAnAmendedOrCancelledCertificateAgain)
       "Certificate no,Date of issue,Carats,Value (USD),Parcels,HS code,Countries of origin,Importer\n"
       "AO-0000001,2007-01-05,10.00,100.00,1,710231,AO,IN-TRADER-01\n";
   enter(record_line(kPaper) + with_cause("correct.certificate", kPaper, R"(,"issue_date":"2007-01-06")"));
-  EXPECT_THAT(repeat(sheet), testing::HasSubstr("`kimberlite correct certificate AO-0000001-IN`"));
+  EXPECT_THAT(repeat(sheet), testing::HasSubstr("`kimberlite correct certificate AO-0000001-IN --cause REASON`"));
   enter(with_cause("correct.cancel", kPaper));
   for (const std::string& file : {sheet, record_line(kPaper)})
     EXPECT_THAT(repeat(file), testing::HasSubstr("AO-0000001-IN-C1 undid or changed"));
   enter(record_line(kPaper, R"(,"seals":["S1"])"));
   EXPECT_EQ(repeat(with_cause("correct.cancel", kPaper)), "");
+}
+
+TEST_F(ImportAfterCorrection, ReportsTheCorrectedRowsOfARegister) {
+  begin_corrections();
+  const std::string sheet =
+      "Certificate no,Date of issue,Carats,Value (USD),Parcels,HS code,Countries of origin,Importer\n"
+      "AO-0000001,2007-01-05,10.00,100.00,1,710231,AO,IN-TRADER-01\n";
+  enter(sheet, "IN", "register");
+  enter(with_cause("correct.certificate", kPaper, R"(,"usd":"170.00")"));
+  for (const char* journal : {"", "register"}) EXPECT_THAT(repeat(sheet, "IN", journal), testing::HasSubstr("IN-C1"));
+  enter(with_cause("correct.certificate", kPaper, R"(,"usd":"100.00")") + with_cause("correct.cancel", kPaper));
+  for (const char* journal : {"", "register"}) EXPECT_THAT(repeat(sheet, "IN", journal), testing::HasSubstr("IN-C3"));
 }
 
 TEST_F(ImportAfterCorrection, RepeatsNoCorrectionOfALicenceOrNote) {

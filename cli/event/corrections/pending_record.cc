@@ -1,0 +1,25 @@
+#include "cli/event/corrections/pending_record.h"
+
+#include <algorithm>
+
+#include "kimberlite/v1/recording.pb.h"
+#include "node/guidance/rows/corrected_lines.h"
+#include "node/ledger/lookups/recordings.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/formats.h"
+
+namespace kimberlite::cli {
+
+std::optional<Error> pending_record(const StateReader& state, TimeMs ledger_time, const std::string& number,
+                                    const std::vector<std::string>& parties) {
+  const v1::RecordingsRecord recordings = ledger::recordings_of(ledger::Transaction(state), printed_number_of(number));
+  for (const v1::PendingCorrection& entry : recordings.proposals().pending()) {
+    if (std::ranges::count(parties, entry.participant()) == 0) continue;
+    if (const auto plan = guidance::unfinished_correction(state, ledger_time, entry.id());
+        plan && plan->why == "pending")
+      return Error{Reason::UNKNOWN_CERTIFICATE, number, "this certificate is not recorded yet. " + plan->cause.message};
+  }
+  return std::nullopt;
+}
+
+}  // namespace kimberlite::cli
