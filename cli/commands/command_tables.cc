@@ -364,10 +364,19 @@ Result<void> save_workbook(const Context& context, const Query& query, const std
   return write_new_file(path, workbook.bytes, kSecretMode);
 }
 
+/// Returns true if the command asks for a participant's anomalies, and the node has the condition `party` for them. A
+/// node of an earlier release can only match the subject exactly.
+bool asks_for_anomalies_of_party(const Context& context, const TableOptions& options) {
+  if (options.table != "anomalies" || !is_participant_code(options.subject)) return false;
+  const auto probe = query_tables(
+      context, {.table = "anomalies", .conditions = {{"party", options.subject}, {"indicator", "A39"}}}, options.file);
+  return probe || (probe.error().reason != Reason::BAD_REQUEST && probe.error().reason != Reason::NOT_FOUND);
+}
+
 /// Runs a table query and prints the result. Text output shows `empty_message`, if set, in place of a count of 0 rows.
 ExitCode run_query(const Context& context, const TableOptions& options, std::string_view column,
                    std::string_view empty_message) {
-  const auto query = build_query(options, column);
+  const auto query = build_query(options, asks_for_anomalies_of_party(context, options) ? "party" : column);
   if (!query) return context.report(query.error(), ExitCode::kUsage);
   if (!options.workbook.empty()) {
     const Result<void> saved = save_workbook(context, *query, options.workbook);

@@ -268,6 +268,20 @@ bool selects_party(const Query& query, const Condition& condition) {
   return query.table == "parcels" && condition.column == "party" && condition.kind == Condition::Kind::kEquals;
 }
 
+/// Returns true for the condition that limits `anomalies` to those that concern a participant.
+bool selects_concerned(const Query& query, const Condition& condition) {
+  return query.table == "anomalies" && condition.column == "party" && condition.kind == Condition::Kind::kEquals;
+}
+
+/// Matches the subjects that contain the participant's code, and the certificates that it imports: either side can
+/// correct a certificate, but the number names only the exporter.
+Comparison compare_concerned(const Condition& condition, std::size_t parameter) {
+  return {
+      absl::StrCat("(instr('-' || replace(subject, '/', '-') || '-', '-' || ?", parameter,
+                   " || '-') OR (SELECT importer FROM certificates WHERE key = anomalies.subject) = ?", parameter, ")"),
+      condition.value};
+}
+
 /// Returns true for the condition that limits `parcels` to the certificates that a search finds.
 bool selects_found(const Query& query, const Condition& condition) {
   return search_text(query) == &condition.value;
@@ -297,6 +311,7 @@ Result<Comparison> comparison_of(const SqlBuilder& builder, const Condition& con
   if (selects_office(builder.query, condition)) return compare({.name = "office", .typed = true}, condition, parameter);
   if (is_stock_condition(builder.query, condition)) return compare_stock(condition, parameter);
   if (filters_tasks(builder.query, condition)) return compare_tasks(condition, parameter);
+  if (selects_concerned(builder.query, condition)) return compare_concerned(condition, parameter);
   if (selects_party(builder.query, condition))
     return Comparison{absl::StrCat("(exporter = ?", parameter, " OR importer = ?", parameter, ")"), condition.value};
   if (selects_found(builder.query, condition))
@@ -310,6 +325,10 @@ Result<void> check_empty_result(Database& database, const Query& query, const st
   for (const Condition& condition : query.conditions) {
     if (selects_found(query, condition) || is_stock_condition(query, condition) || filters_tasks(query, condition))
       continue;
+    if (selects_concerned(query, condition)) {
+      if (is_party_code(condition.value)) continue;
+      return fail(Reason::BAD_REQUEST, "party", "must be a participant's code in capital letters, such as BW.");
+    }
     if (selects_office(query, condition)) {
       TRY(check_office(database, query, condition.value));
       continue;

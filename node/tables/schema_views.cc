@@ -93,6 +93,7 @@ constexpr std::pair<std::string_view, std::string_view> kDutiesWithoutEvent[] = 
     {"correction_applied", "Read what has changed, and update your own files"},
     {"correction_refused", "Read the reason, and propose another correction if the entry is still wrong"},
     {"correction_lapsed", "Propose the correction again if the entry is still wrong"},
+    {"revision_to_print", "Print the new revision, and send it to the importer"},
     {"shipment_corrected", "Read what the exporter changed, and check the ledger before you release these goods"},
     {"write_quota", "Check which keys are writing, or propose a higher daily_kilobytes"},
 };

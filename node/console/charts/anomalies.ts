@@ -139,9 +139,11 @@ function line(row: Row, indicator: Row, nameOf: (code: string) => string): HTMLE
 
 /// Fetches the anomalies of one indicator (type of anomaly). `more` is true if the list is incomplete or the query
 /// timed out.
-async function fetchAnomalies(ledger: Ledger, indicator: string): Promise<{rows: Row[], more: boolean}> {
+async function fetchAnomalies(
+    ledger: Ledger, indicator: string, {participant}: Query): Promise<{rows: Row[], more: boolean}> {
   try {
-    return await ledger.table('anomalies', {indicator, limit: rowsPerQueryMax});
+    return await ledger.table(
+        'anomalies', {indicator, ...participant ? {party: participant} : {}, limit: rowsPerQueryMax});
   } catch (error) {
     if (!(error instanceof Refusal) || error.reason !== 'OVERLOADED') throw error;
     showIncomplete(error);
@@ -149,12 +151,9 @@ async function fetchAnomalies(ledger: Ledger, indicator: string): Promise<{rows:
   }
 }
 
-/// Returns true if the anomaly falls in the selected year and concerns the selected participant, or one of its offices
-/// or certificates.
-function isAbout({participant, year}: Query, row: Row): boolean {
-  const codes = String(row['subject']).split(/[/-]/);
+function isInYear({year}: Query, row: Row): boolean {
   const period = String(row['period'] ?? '');
-  return (!participant || codes.includes(String(participant))) && (!year || !period || period.startsWith(String(year)));
+  return !year || !period || period.startsWith(String(year));
 }
 
 /// Returns the anomalies to show, most severe first.
@@ -182,10 +181,10 @@ export async function showAnomalies(
   replace(place, list, status);
   for (const indicator of await ledger.query('indicators')) {
     if (indicator['not_here']) continue;
-    const {rows, more} = await fetchAnomalies(ledger, String(indicator['indicator']));
+    const {rows, more} = await fetchAnomalies(ledger, String(indicator['indicator']), choice);
     if (!place.isConnected) return;
     if (more) partly.push(String(indicator['indicator']));
-    found.push(...rows.filter((row) => isAbout(choice, row)).map((row) => ({row, indicator})));
+    found.push(...rows.filter((row) => isInYear(choice, row)).map((row) => ({row, indicator})));
     replace(list, mostSevere(found).map(({row, indicator}) => line(row, indicator, nameOf)));
   }
   const left = found.length - list.children.length;

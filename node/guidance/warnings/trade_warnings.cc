@@ -152,14 +152,30 @@ void warn_before_amendment(const StateReader& state, const ledger::Context& cont
 /// Only a drafted report holds back a total that could reveal a price, and its dollars always equal a proven total.
 void warn_before_report(const StateReader& state, const v1::StatsTrade& report, const std::string& party,
                         std::vector<EventWarning>& warnings) {
+  if (!has_confidential_values(state)) return;
   const auto is_unproven = [&](v1::TradeFlow flow, std::int64_t cents) {
     if (cents == 0) return false;
     const auto proven =
         ledger::Transaction(state).find<v1::ProvenTotalRecord>(ledger::total_id(party, flow, report.period()));
     return !proven || proven->value_cents() != cents;
   };
-  if (has_confidential_values(state) && (is_unproven(v1::TRADE_FLOW_EXPORT, report.exports().value_cents()) ||
-                                         is_unproven(v1::TRADE_FLOW_IMPORT, report.imports().value_cents())))
+  const auto filed = ledger::Transaction(state).find<v1::StatisticsRecord>(concat({party, "-", report.period()}));
+  const auto differs = [&](v1::TradeFlow flow, std::int64_t cents, std::int64_t filed_cents) {
+    if (cents == 0 || cents == filed_cents) return false;
+    const auto total = ledger::Transaction(state).find<v1::TotalRecord>(ledger::total_id(party, flow, report.period()));
+    return filed_cents != 0 || (total && total->proven() && is_unproven(flow, cents));
+  };
+  if (differs(v1::TRADE_FLOW_EXPORT, report.exports().value_cents(), filed ? filed->exported_value_cents() : 0) ||
+      differs(v1::TRADE_FLOW_IMPORT, report.imports().value_cents(), filed ? filed->imported_value_cents() : 0))
+    warnings.push_back(
+        {"dollars_differ",
+         {{"period", report.period()}},
+         concat({"These US dollars differ from those already reported or proven for this quarter. All members and "
+                 "observers can subtract the two, which permanently reveals the price of a corrected shipment. "
+                 "To restate the report without dollars, run `kimberlite stats publish ",
+                 report.period(), "`."})});
+  if (is_unproven(v1::TRADE_FLOW_EXPORT, report.exports().value_cents()) ||
+      is_unproven(v1::TRADE_FLOW_IMPORT, report.imports().value_cents()))
     warnings.push_back({"unproven",
                         {},
                         "All members and observers will permanently see these US dollars, which can reveal a single "

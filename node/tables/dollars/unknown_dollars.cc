@@ -17,7 +17,8 @@ constexpr UnknownCause kConfidentialCause{
     "its own node."};
 constexpr UnknownCause kHeldBackCause{
     "held back",
-    "held back: the participant has not published these dollars, because they could reveal a single price."};
+    "held back: these dollars are left out here, because they, or their difference from earlier ones, could reveal a "
+    "single price. Any total that was proven remains in the table proven_totals."};
 constexpr UnknownCause kInSpanCause{"in span", "in span: these dollars are proven only together with other quarters."};
 constexpr UnknownCause kApartCause{
     "see apart",
@@ -31,6 +32,10 @@ constexpr UnknownCause kNoSumCause{
     "row's cause, omit sums."};
 constexpr UnknownCause kNotComparedCause{
     "unknown", "unknown: the quarter has a value that you cannot read here, or it precedes the ledger."};
+
+constexpr std::string_view kRestatedFootnote =
+    "Proven dollars stand beside the certificates and carats that they were proven for. The columns that begin with "
+    "\"reported\" have the latest reported figures, which include later corrections.";
 
 /// One row of a result, with its cells by column name.
 struct NamedRow {
@@ -104,6 +109,11 @@ std::vector<std::string_view> name_unknown_dollars(std::string_view table, Query
       cells[column] = {std::string(cause->word), false, false};
       if (std::ranges::count(footnotes, cause->footnote) == 0) footnotes.push_back(cause->footnote);
     }
+  const auto is_restated = [&](const auto& cells) {
+    const NamedRow row{result, cells};
+    return !row.text("reported_exports").empty() || !row.text("reported_imports").empty();
+  };
+  if (table == "published" && std::ranges::any_of(result.rows, is_restated)) footnotes.push_back(kRestatedFootnote);
   return footnotes;
 }
 

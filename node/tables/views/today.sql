@@ -163,6 +163,13 @@ WITH open AS (
 SELECT participant, duty, about, due, partner, record, event, days_late,
        CASE WHEN event = 'correct.sign' THEN next || ': kimberlite correct sign ' || about
             WHEN event = 'correct.certificate' THEN 'Correct the details: kimberlite correct certificate ' || about
+            -- Typed dollars would reveal the corrected price, by their difference from the earlier ones.
+            WHEN duty_id = 'report_to_restate' AND (SELECT is_confidential FROM value_privacy)
+              THEN 'Restate the report without dollars: kimberlite stats publish ' || substr(about, -6)
+            WHEN duty_id = 'shipment_corrected' AND remarks IN ('cancelled', 'redirected')
+              THEN 'Stop expecting these goods, and do not release them if they arrive'
+            WHEN duty_id = 'shipment_corrected' AND remarks = 'redirected to you'
+              THEN 'Expect these goods, and check the ledger before you release them'
             WHEN NOT is_report OR days_late = 0 THEN next WHEN days_late > 90 THEN 'participation committee'
             WHEN days_late > 30 THEN 'second reminder' ELSE 'reminder' END AS next,
        remarks, duty_id,
@@ -195,6 +202,7 @@ SELECT o.office, t.* FROM today t JOIN offices o ON o.party = t.participant
 LEFT JOIN certificates c ON c.key = t.about AND (t.record IS NULL OR (duty_id = 'incident_to_answer' AND second_papers > 0))
 WHERE CASE
   WHEN duty_id = 'shipment_corrected' THEN o.importing
+  WHEN duty_id = 'revision_to_print' THEN o.exporting
   WHEN duty_id = 'correction_to_sign' THEN CASE remarks WHEN 'importer' THEN o.importing WHEN 'exporter' THEN o.exporting ELSE 1 END
   WHEN t.record = 'correction' THEN 1
   WHEN c.key IS NULL THEN duty_id IN ('key_to_approve', 'write_quota') OR (duty_id = 'key_to_renew' AND remarks = o.office)

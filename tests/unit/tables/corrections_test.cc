@@ -55,7 +55,8 @@ class CorrectionViews : public testing::Test {
   Lines tasks() {
     return rows(
         "SELECT participant || ' ' || duty || coalesce(': ' || remarks, '') FROM today "
-        "WHERE (page GLOB '/correct*' AND duty_id <> 'correction_applied') OR duty_id IN ('report_to_restate', "
+        "WHERE (page GLOB '/correct*' AND duty_id NOT IN ('correction_applied', 'revision_to_print')) "
+        "OR duty_id IN ('report_to_restate', "
         "'to_attest') ORDER BY 1");
   }
   Lines told_of_result() { return rows("SELECT participant FROM today WHERE duty_id = 'correction_applied'"); }
@@ -94,7 +95,10 @@ TEST_F(CorrectionViews, ARedirectedShipmentMovesAndACancelledOneCountsNowhere) {
   redirect();
   EXPECT_EQ(flows(), Lines{"BW IN 2007Q1 1 1000000"});
   EXPECT_EQ(rows("SELECT days_since, days_awaited FROM exports"), Lines{"10 0"});
-  EXPECT_EQ(told_of_result(), Lines{"IN"});
+  EXPECT_EQ(rows("SELECT participant, partner, next FROM today WHERE record = 'correction' AND participant <> 'BW' "
+                 "ORDER BY 1"),
+            (Lines{"EC BW Stop expecting these goods, and do not release them if they arrive",
+                   "IN BW Expect these goods, and check the ledger before you release them"}));
   sign("BW", cancel_shipment(world_, kNumber));
   EXPECT_EQ(flows(), Lines{});
   EXPECT_EQ(rows("SELECT 1 FROM goods UNION ALL SELECT 1 FROM odd_origins"), Lines{});
@@ -121,12 +125,13 @@ TEST_F(CorrectionViews, ALateCorrectionCountsOnceSignedAndOutdatesTheReport) {
   countersign(office_key("EC"));
   EXPECT_EQ(flows(), Lines{"BW EC 2007Q1 1 100000"});
   EXPECT_EQ(tasks(), Lines{"BW report to restate: exports"});
-  EXPECT_EQ(told_of_result(), Lines{"BW"});
+  EXPECT_EQ(rows("SELECT participant FROM today WHERE duty_id = 'revision_to_print'"), Lines{"BW"});
   EXPECT_EQ(anomalies(),
             (Lines{"A36 -90.00 BW-0000001-C1: from 10000.00 to 1000.00 carats", "A37 100 BW-0000001-C1 by BW"}));
   EXPECT_EQ(rows("SELECT party FROM events WHERE number = 'BW-0000001' AND action = 'correct.sign'"),
             (Lines{"BW", "EC"}));
   EXPECT_THAT(rows("SELECT action FROM root_key_uses"), testing::Contains("correct.sign"));
+  EXPECT_EQ(rows("SELECT participant, partner FROM today WHERE record = 'correction'"), Lines{"BW EC"});
 
   amend({{"carats", "10000"}, {"usd", "5"}});
   countersign(root("BW"));

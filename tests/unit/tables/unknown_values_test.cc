@@ -151,6 +151,13 @@ std::vector<std::string> named(std::string_view table, const std::string& column
   return lines;
 }
 
+TEST(UnknownDollars, RestatedGoodsHaveAFootnote) {
+  EXPECT_TRUE(named("published", R"("exports","reported_exports")", R"({"exports":4,"reported_exports":3})")
+                  .back()
+                  .contains("later corrections"));
+  EXPECT_EQ(named("published", R"("exports","reported_exports")", R"({"exports":4})"), Texts{"4,,"});
+}
+
 TEST(UnknownDollars, AreNamedByTheirCause) {
   EXPECT_EQ(
       named(

@@ -81,7 +81,7 @@ export const confidentialityTexts = {
   total_reported_text:
       'Reported: the participant supplied this figure. It has not been checked against the certificates.',
   total_held_back_text:
-      'Withheld: the figure is not published yet, because it could reveal the price of a single certificate.',
+      'Withheld: the figure is left out here, because it could reveal the price of a single certificate.',
   trade_drafted: 'The figures are filled in from the ledger. Totals in US dollars are marked “proven” if they can be ' +
       'checked automatically against the certificates. You can review the figures before you sign.',
   trade_totals: 'Totals in US dollars',

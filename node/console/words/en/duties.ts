@@ -22,9 +22,10 @@ export const dutyTexts = {
       'Your correction did not take effect. If the entry is still wrong, propose a new correction.',
   advice_shipment_corrected:
       'The exporting country changed, cancelled or redirected this shipment. If the goods arrive, check the ' +
-      'certificate before you release them.',
+      'certificate before you release them. Do not release them if it is cancelled or now names another country.',
   advice_origin_to_add:
-      'A source of this re-export was corrected and now has another origin. Add that origin to the certificate.',
+      'A source of this re-export was corrected and now has another origin. Change the certificate’s details: the form proposes the new origins.',
+  advice_revision_to_print: 'Your correction has taken effect. Print the new revision, and send it to the importer.',
   advice_to_attest:
       'Importing countries recorded these paper certificates, which name you as the issuer. Check each one ' +
       'against your files, then confirm it as genuine or contest it.',
@@ -112,6 +113,7 @@ export const dutyTexts = {
   duty_correction_refused: 'refused corrections',
   duty_correction_lapsed: 'lapsed corrections',
   duty_shipment_corrected: 'incoming shipments changed by the exporting country',
+  duty_revision_to_print: 'corrected certificates to print',
   duty_origin_to_add: 're-exports that lack an origin',
   duty_to_attest: 'certificates to confirm as genuine',
   duty_value_does_not_open: 'shipments whose value cannot be read',
