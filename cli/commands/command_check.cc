@@ -21,6 +21,7 @@
 #include "cli/event/offline_completion.h"
 #include "cli/event/value_display.h"
 #include "cli/nodes/any_node.h"
+#include "cli/nodes/listed_concerns.h"
 #include "cli/nodes/trader_messages.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/record_table.h"
@@ -143,6 +144,8 @@ Result<LedgerReport> ask_ledger(const Context& context, const ClientConfig& conf
     };
     RemoteState state([&node](const std::string& key) { return node.value(key); });
     TRY_ASSIGN(LedgerReport report, state.read(assess));
+    if (report.certificate)
+      add_concerns_of_hidden_records(context, report.certificate->number(), report.assessment.concerns);
     if (!envelope || !status.progressing()) return report;
     if (const auto found = node.envelope(envelope_id)) report.has_envelope = found->outcome() == v1::OUTCOME_FINAL;
     return report;
@@ -356,6 +359,9 @@ ExitCode check_printed_code(const Context& context, const std::vector<std::strin
       context.out << "\nThe printed certificate must show these signed values:\n\n";
     if (code->revision > 1U)
       for (const char* unprinted : kUnprintedFields) fields.stable_erase(unprinted);
+    // A genuine print can have either value of a detail that changed without a new revision.
+    if (on_ledger && !is_receipt)
+      for (const auto& change : report->changes.later) fields.stable_erase(change.field);
     record_fields(std::move(fields)).print(context.out);
   }
   if (has_false_seed)

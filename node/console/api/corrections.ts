@@ -64,7 +64,7 @@ export interface Offer {
   fields: string[];           ///< the JSON names of the fields that the user may change
   needs: MissingSignature[];  ///< the review can name further signatures
   state?: string;             ///< the certificate's state afterwards
-  changes?: Change[];
+  changes?: Change[];         ///< what the event changes without any input
   step?: Step;
 }
 

@@ -74,8 +74,8 @@ export async function showChecked(
   const [first, known] = await Promise.all([loadCheck(ledger, {number}), localizedNames(ledger)]);
   const [row] = first;
   if (!row['verdict']) throw new Error(translate('no_answer'));
-  const code: QrCheckResult =
-      scanned?.envelope ? await checkQrCode(ledger, scanned, row, known) : {asksWeight: true, below: []};
+  const code: QrCheckResult = scanned?.envelope ? await checkQrCode(ledger, scanned, row, known, first[2].later) :
+                                                  {asksWeight: true, below: []};
   if (code.receipt) return location.replace(`/receipt/#${number}.${scanned?.envelope}.${scanned?.seed}`);
   const rescan = code.isIncomplete ? h('p', {class: 'order'}, translate('code_unreadable')) : null;
   // The row has a revision only if the network's rules have them.

@@ -8,6 +8,7 @@ import {confidentialText} from '../records/vouching';
 import {Child, h} from '../ui/dom';
 import {amount, day, moment, participantName, TextKey, translate} from '../words/words';
 
+import {Change} from './changes';
 import {OfflineCache} from './offline_cache';
 import {BadSignature, decodeQrPayload, fromBase64Url, QrPayload, ScannedCode} from './qr_payload';
 import {showVerdict, Verdict, verdictByName} from './verdict';
@@ -120,7 +121,8 @@ async function corrected(ledger: Ledger, schema: Schema, payload: QrPayload): Pr
 /// accepted it. The row `checked` is the node's /v1/check result for the certificate number. An accepted amendment may
 /// be a mere proposal, so the caller must still ask the node about `copy`.
 export async function checkQrCode(
-    ledger: Ledger, code: ScannedCode, checked: Row, known: Map<string, string>): Promise<QrCheckResult> {
+    ledger: Ledger, code: ScannedCode, checked: Row, known: Map<string, string>,
+    later: Change[]): Promise<QrCheckResult> {
   const {network_name: network, chain_id: chainId, progressing} = ledger.status;
   const schema = await ledger.schema();
   const payload = verifyPayload(schema, code, {network, chainId});
@@ -136,6 +138,8 @@ export async function checkQrCode(
     return {verdict: verdictByName(schema, 'forged', {text: translate('code_not_taken')}), below: []};
   const isIncomplete = code.seed !== '' && code.seed.length < seedCharacters;
   const copy = {revision, envelope_id: payload.envelopeId};
+  // A genuine print can have either value of a detail that changed without a new revision.
+  for (const {field} of later) payload.event[field] = null;
   if (!checked['corrected'] || current > 1)
     return {isIncomplete, copy, below: [signedValues(schema, payload, code.seed, known)]};
   // Before rules version 5, a correction made no revision, so the corrected print has the same code.

@@ -77,7 +77,11 @@ function contactOf(contacts: Row[], {participant, step}: Blocked): Child {
 function obstacleText(subject: Subject, {why, step, participant, refusal}: Blocked): string {
   if (why === 'later_step' && step) return `${stepText(subject, step)} ${translate('correct_undo_first')}`;
   if (why === 'other_party') return translate('correct_only_other', {who: partyName(subject.names, participant)});
-  return withoutEventNames(refusalMessage(refusal));
+  // The usual advice for this reason blames the certificate's status, which is seldom what blocks a correction.
+  const message = capitalized(refusal?.message ?? '');
+  return withoutEventNames(
+      refusal?.reason === 'WRONG_STATE' ? `${translate('correct_not_offered')}\n${message}` :
+                                          refusalMessage(refusal && {...refusal, message}));
 }
 
 /// Lists blocked corrections by their obstacle.

@@ -23,7 +23,7 @@ function signaturesCard({signatures}: Correction, names: Names): HTMLElement {
   return card(translate('record_signatures'), h('ol', {class: 'pad log'}, signatures.map(entry)));
 }
 
-function decisionButtons(ledger: Ledger, page: HTMLElement, correction: Correction): Child {
+function decisionButtons(ledger: Ledger, page: HTMLElement, correction: Correction, names: Names): Child {
   const {id, envelope_id: envelope = '', participant, missing} = correction;
   const signature = {id, envelope_id: envelope};
   const button = (text: TextKey, start: () => Promise<void>, style?: string) =>
@@ -31,8 +31,10 @@ function decisionButtons(ledger: Ledger, page: HTMLElement, correction: Correcti
   if (!ledger.key) return button('sign_in', () => showSignInForm(ledger, page, redraw), 'primary');
   const sign = () => reviewEvent(ledger, {action: 'correct.sign', ...signature}, {done: redraw});
   const rejection = participant === ledger.key.party ? 'correct_withdraw' : 'correct_refuse';
+  const context = () => changesCard(correction, names);
   const reject = () => startEvent(
-      ledger, openStep(), 'correct.reject', {values: {id}, hidden: ['id'], label: translate(rejection)}, redraw);
+      ledger, openStep(), 'correct.reject', {values: {id}, hidden: ['id'], label: translate(rejection), context},
+      redraw);
   const mayMove = missing.some(({party}) => !party) && ['root', 'delegate'].includes(ledger.key.kind);
   return [
     correction.can_sign ? button('correct_review', sign, 'primary') : null,
@@ -65,7 +67,7 @@ export async function showCorrection(
       pageHead(translate('correct_one', {id}), {
         lead: actionLabel(action),
         status: correctionTag(state),
-        actions: state === 'pending' ? [decisionButtons(ledger, page, correction), decided] : ended
+        actions: state === 'pending' ? [decisionButtons(ledger, page, correction, names), decided] : ended
       }),
       correctionAlert(correction, names),
       h('div', {class: 'cols side'},

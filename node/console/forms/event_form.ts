@@ -20,17 +20,18 @@ import {fieldErrorOf} from './refusals';
 /// A form's initial values and options.
 export interface Presets {
   values: Fields;
-  hidden?: string[];      ///< JSON names of fields that are preset and not shown
-  required?: string[];    ///< JSON names of optional fields that the user must fill in this time
-  moreFields?: Field[];   ///< fields of another event in the same envelope, which the form also asks for
-  label?: string;         ///< replaces the event's usual title
-  notice?: string;        ///< an explanation to show above the fields
-  info?: string;          ///< like `notice`, for a text that is not a warning
-  extra?: HTMLElement;    ///< further controls to show below the fields
-  about?: string;         ///< the subject under which unfinished input is saved; the default is the hidden values
-  earlierAbout?: string;  ///< see Subject
-  follows?: SavedInput;   ///< the input of the form that led to this one, which is signed with it
-  draft?: boolean;        ///< true if the values come from a colleague's draft
+  hidden?: string[];            ///< JSON names of fields that are preset and not shown
+  required?: string[];          ///< JSON names of optional fields that the user must fill in this time
+  moreFields?: Field[];         ///< fields of another event in the same envelope, which the form also asks for
+  label?: string;               ///< replaces the event's usual title
+  notice?: string;              ///< an explanation to show above the fields
+  info?: string;                ///< like `notice`, for a text that is not a warning
+  extra?: HTMLElement;          ///< further controls to show below the fields
+  context?: () => HTMLElement;  ///< renders what the event decides on, for the form and for its review
+  about?: string;               ///< the subject under which unfinished input is saved; the default is the hidden values
+  earlierAbout?: string;        ///< see Subject
+  follows?: SavedInput;         ///< the input of the form that led to this one, which is signed with it
+  draft?: boolean;              ///< true if the values come from a colleague's draft
   documents?: AttachmentSource|undefined;  ///< adds documents that no field of the event cites
   finish?: (typed: Fields) => Fields;      ///< derives further fields from the visible ones
 }

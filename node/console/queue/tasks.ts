@@ -6,7 +6,7 @@ import {Assessment, Concern, concernText} from '../concerns/concern';
 import {Assessments} from '../concerns/load';
 import {isCertificateId} from '../formats/codes';
 import {applicationWeight} from '../records/applications';
-import {territoryName} from '../records/origins';
+import {originNames, originsIn, territoryName} from '../records/origins';
 import {Draft} from '../signing/drafts';
 import {actionLabel, capitalized, dutyHeading, periodName, TextKey, translate} from '../words/words';
 
@@ -63,6 +63,7 @@ const advice: Partial<Record<string, TextKey>> = {
   presented_twice: 'advice_presented_twice',
   recovery_key_change: 'advice_recovery_key_change',
   report_to_restate: 'advice_report_to_restate',
+  revision_to_print: 'advice_revision_to_print',
   shipment_corrected: 'advice_shipment_corrected',
   to_attest: 'advice_to_attest',
   value_does_not_open: 'advice_value_does_not_open',
@@ -71,10 +72,9 @@ const advice: Partial<Record<string, TextKey>> = {
   withdrawal: 'advice_withdrawal',
   write_quota: 'advice_write_quota',
 };
-/// The duties whose remarks quote a party or list codes. All other remarks are in English, so they are not shown.
-const quotingDuties = [
-  'contest_to_answer', 'correction_refused', 'origin_to_add', 'motion_about_you', 'decision_about_you', 'withdrawal'
-];
+/// The duties whose remarks quote a party. Remarks in English are not shown.
+const quotingDuties =
+    ['contest_to_answer', 'correction_refused', 'motion_about_you', 'decision_about_you', 'withdrawal'];
 
 /// Returns the heading and the advice that all duties of a kind share. The advice may be empty.
 export function textsOfKind(kind: string): [string, string] {
@@ -102,6 +102,12 @@ function receiptOf(duty: Row, {discrepancies}: Work, {concerns, failed}: Assessm
   return failed ? 'unchecked' : 'confirmed';
 }
 
+function remarksOf({duty_id: id, remarks}: Row, names: Names): string {
+  if (id === 'origin_to_add')
+    return originNames(originsIn({origins: textOf(remarks)}), (code) => countryOf(code, names)).join(', ');
+  return quotingDuties.includes(textOf(id)) ? textOf(remarks) : '';
+}
+
 function dutyTask(duty: Row, work: Work, names: Names): Task {
   const name = textOf(duty['duty_id']);
   const [what, explanation] = textsOfKind(name);
@@ -116,7 +122,7 @@ function dutyTask(duty: Row, work: Work, names: Names): Task {
     duty: name,
     what,
     country: countryOf(duty['partner'], names),
-    details: [quotingDuties.includes(name) ? textOf(duty['remarks']) : '', explanation].filter(Boolean),
+    details: [remarksOf(duty, names), explanation].filter(Boolean),
     due: textOf(duty['due'])
   };
   if (!duty['state']) return task;

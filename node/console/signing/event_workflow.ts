@@ -53,14 +53,14 @@ export async function startEvent(
     const typed = given.finish ? given.finish(filled.read()) : filled.read();
     const attachments = await filled.attachments();
     const saved = {ids: [...filled.saved.ids, ...given.follows?.ids ?? []]};
-    await reviewEvent(
-        ledger, typed, {done: signed, action: given.label, content: figures?.(typed), attachments, saved, followUp});
+    const content = given.context?.() ?? figures?.(typed);
+    await reviewEvent(ledger, typed, {done: signed, action: given.label, content, attachments, saved, followUp});
   };
   const open = () => {
     const form = eventForm(ledger, schema, kind, {...given, documents}, review);
     const above = figures && h('div', {}, figures(form.read()));
     if (above) form.element.addEventListener('input', () => replace(above, figures(form.read())));
-    showForm(place, heading(), form, above);
+    showForm(place, heading(), form, given.context?.() ?? above);
   };
   if (!carriesValue(schema, kind)) return open();
   const warning = h('div');

@@ -80,8 +80,18 @@ void align_amounts(const StateReader& state, const v1::CertificateRecord& certif
   }
 }
 
+ledger::OriginSet origins_removed_from_sources(const StateReader& state, const v1::CertificateRecord& certificate) {
+  ledger::OriginSet removed;
+  for (const v1::Source& source : certificate.sources())
+    if (const auto import = ledger::Transaction(state).find<v1::CertificateRecord>(source.number()))
+      removed.known.insert(import->removed_origins().begin(), import->removed_origins().end());
+  removed.has_unknown = removed.known.erase("unknown") > 0;
+  return removed;
+}
+
 /// Resolves the printed numbers of the sources as for a new re-export, and keeps any further origins that were
-/// declared.
+/// declared. An origin that the sources have lost is dropped only if the origins change anyway, because a removal can
+/// need further signatures.
 void follow_sources(const StateReader& state, std::string_view party, const v1::CertificateRecord& certificate,
                     const GivenFields& given, v1::CorrectCertificate& event) {
   v1::CertificateIssue issue;
@@ -92,7 +102,9 @@ void follow_sources(const StateReader& state, std::string_view party, const v1::
   *event.mutable_sources() = issue.sources();
   auto origins = origins_of_sources(state, issue);
   if (given.contains("origins") || !earlier || !origins) return;
+  const ledger::OriginSet lost = origins_removed_from_sources(state, certificate).without(*origins);
   origins->add(ledger::origins_of(certificate).without(*earlier));
+  if (*origins != ledger::origins_of(certificate)) origins = origins->without(lost);
   event.mutable_origins()->Assign(origins->known.begin(), origins->known.end());
   if (!given.contains("unknown_origin")) event.set_unknown_origin(origins->has_unknown);
 }

@@ -11,6 +11,7 @@
 #include "node/guidance/corrections/changes.h"
 #include "node/guidance/dry_run.h"
 #include "node/guidance/rules_view.h"
+#include "node/guidance/source_origins.h"
 #include "node/guidance/state_view.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/controls/notes.h"
@@ -180,6 +181,17 @@ class OfferFinder {
     if (is_on_its_way && is_ours(certificate.importer())) consider_trader(certificate);
   }
 
+  /// A restriction can forbid dropping an origin that the sources have lost, but never adding the one that they gained.
+  void keep_origins_if_refused(const v1::CertificateRecord& certificate, json::object& values) const {
+    v1::CertificateIssue issue;
+    *issue.mutable_sources() = certificate.sources();
+    auto origins = origins_of_sources(reader_.state, issue);
+    if (!origins || origins->without(ledger::origins_of(certificate)).empty() || attempt(kDetailsEvent, values)) return;
+    origins->add(ledger::origins_of(certificate));
+    values["origins"] = json::array(origins->known.begin(), origins->known.end());
+    values["unknown_origin"] = origins->has_unknown;
+  }
+
   /// Returns false if a step prevents only the change of the destination.
   bool consider_details(const v1::CertificateRecord& certificate) {
     CorrectionOffer offer{"details", kDetailsEvent, {}, amendable_fields(certificate)};
@@ -187,6 +199,7 @@ class OfferFinder {
       offer.kind = "revive";
       offer.values["revive"] = true;
     }
+    keep_origins_if_refused(certificate, offer.values);
     // The rules look at the steps before they look at the new importer.
     const json::object redirect = with_fields(offer.values, {{"importer", certificate.exporter()}});
     if (!consider(std::move(offer), other_parcel_count(certificate.parcels())) || !certificate.printed_number().empty())
@@ -247,9 +260,14 @@ json::object offer_to_json(const CorrectionOffer& offer) {
                      {"fields", json::array(offer.fields.begin(), offer.fields.end())},
                      {"needs", std::move(needs)}};
   if (offer.step) entry["step"] = undoable_step_to_json(*offer.step);
-  if (!offer.fields.empty()) return entry;
   const v1::CorrectedRecord& after = offer.forecast.after();
   std::vector<FieldChange> changes = changes_between(offer.forecast.before(), after);
+  if (!offer.fields.empty()) {
+    // The origins follow corrected sources without any input. The other changes only served the dry run.
+    std::erase_if(changes, [](const FieldChange& change) { return change.field != "origins"; });
+    if (!changes.empty()) entry["changes"] = changes_to_json(changes);
+    return entry;
+  }
   std::erase_if(changes, [](const FieldChange& change) { return change.is_price(); });
   entry["changes"] = changes_to_json(changes);
   if (after.has_certificate()) entry["state"] = text_at(message_to_json(after.certificate()), "state");

@@ -146,7 +146,11 @@ test('with a public log', async (context) => {
     correct('EC', 'trader', number, {importer_trader: ''});
     await verify(old, 'Receipt withdrawn', 'now names another importer');
     assert.equal(await print(number, 'not in the QR code: Importing trader: EC-TRADER-01 → —'), certificate);
-    await scan(certificate, 'GENUINE', 'a genuine copy may show either');
+    const scanned = await scan(certificate, 'GENUINE', 'a genuine copy may show either');
+    for (const text of [scanned, kimberlite('check', certificate)]) {
+      assert.match(text, /EC-TRADER-01[^]*must show[^]*IN-TRADER-01/);
+      assert.doesNotMatch(text, /must show[^]*EC-TRADER-01/);
+    }
   });
 });
 

@@ -331,7 +331,7 @@ test('the page compares the fingerprint with the node’s and with a trusted one
 test('the headline reassures only if the file is complete, and has no stop and no check', async () => {
   const colour = () => browser.run('return document.querySelector(".verdict").className');
   await select(whole[corrected], 'The file is genuine');
-  assert.match(await browser.text(), /Figures corrected[^]*100\.00 ct with a production note[^]*cover: 10\.00 ct/);
+  assert.match(await browser.text(), /Details corrected[^]*100\.00 ct with a production note[^]*cover: 10\.00 ct/);
   const omitting = without(whole[merged], `certificate/${last}`, {omitsReexports: true});
   for (const [file, headline] of [
            [files[corrected], 'The file is unaltered, but not fully checked'],

@@ -106,7 +106,7 @@ TEST_F(MistakeWarnings, AmendmentsGetTheWarningsOfNewEntries) {
       "restricted");
   EXPECT_EQ(with_origin("CI"), "restricted");
   EXPECT_EQ(with_origin("QQ"), "unknown_country");
-  EXPECT_EQ(amended({{"weight_centicarats", 100 * kWeight}, {"with_receipt", true}}), "weight");
+  EXPECT_EQ(amended({{"weight_centicarats", 100 * kWeight}, {"with_receipt", true}}), "weight_changed");
   EXPECT_EQ(amended({{"value_cents", 100 * kValue}}), "value_differs");
   EXPECT_EQ(names("IN", amend_receipt(world_, kRecordId, {{"value_cents", 100 * kValue}})), "value_differs");
   EXPECT_EQ(names("IN", correction_of<v1::CorrectTrader>(world_, kRecordId)), "importer_not_enrolled");
