@@ -121,11 +121,11 @@ test('a new network reports no anomalies for earlier periods', async () => {
 test('each indicator has its sentence', async () => {
   const watched = (await rowsOf('indicators?limit=1000')).filter((row) => !row.not_here);
   assert.ok(watched.length > 20);
-  // A26 and A33 each measure two things, which have names of their own.
-  const names = watched.map(({indicator}) => indicator).filter((name) => !['A26', 'A33'].includes(name));
+  // A26, A33 and A40 each measure two things, which have names of their own.
+  const names = watched.map(({indicator}) => indicator).filter((name) => !['A26', 'A33', 'A40'].includes(name));
   const wanted = [
     ...names, 'missing_reports', 'report_days_late', 'importer_vs_declared_pct', 'importer_vs_confirmed_pct', 'urgent',
-    'ask', 'watch'
+    'ask', 'watch', 'cancelled_carats', 'redirected_carats'
   ];
   assert.deepEqual(wanted.filter((name) => !(`odd_${name}` in english)), []);
 });

@@ -109,7 +109,7 @@ TEST_F(TablePolicyTest, OnlyReadersOfKeysCanSelectAnOffice) {
 TEST_F(TablePolicyTest, HidesUndeclaredColumns) {
   for (const std::string table : {"certificates", "network"})
     run("ALTER TABLE " + table + " ADD COLUMN secret_centicarats DEFAULT 424242");
-  run("DROP VIEW parcels; CREATE VIEW parcels AS SELECT * FROM certificates");
+  run("DROP VIEW parcels; CREATE VIEW parcels AS SELECT *, NULL AS seals, NULL AS origins FROM certificates");
   for (const Reader& reader : readers_) {
     for (const char* target :
          {"", "certificates", "certificates?sums=", "network", "parcels", "search?text=BW-0000001"})
