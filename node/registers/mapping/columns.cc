@@ -20,9 +20,12 @@ constexpr std::string_view kAction = "action";
 std::set<std::string> known_keys(std::uint32_t rules_version) {
   std::set<std::string> keys{std::string(kAction), "actor",        "t", "expect", "reason", "seq",
                              "exporter_name",      "importer_name"};
-  for (const EventKind& kind : event_kinds())
+  for (const EventKind& kind : event_kinds()) {
+    // Corrections have fields such as `notes` and `step`. Such columns of existing sheets must not get a new meaning.
+    if (kind.name.starts_with("correct.")) continue;
     for (int index = 0; index < kind.type->field_count(); ++index)
       if (can_be_column(*kind.type->field(index), rules_version)) keys.insert(json_name(*kind.type->field(index)));
+  }
   return keys;
 }
 
