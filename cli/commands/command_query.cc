@@ -91,13 +91,14 @@ std::optional<guidance::CertificateAssessment> fetch_certificate_verdict(const C
                                                                          const std::string& number) {
   const auto status = recent_status_of_any_node(config, context.timeout_ms());
   if (!status) return std::nullopt;
-  const auto assessment = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& records) {
+  auto assessment = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& records) {
     return guidance::assess_printed_certificate(records, TimeMs{status->block_time_ms()},
                                                 {.number = number,
                                                  .stated_centicarats = {},
                                                  .is_state_current = status->progressing(),
                                                  .audience = office_audience(config, context.timeout_ms())});
   });
+  if (assessment) add_concerns_of_hidden_records(context, number, assessment->concerns);
   return assessment ? std::optional(*assessment) : std::nullopt;
 }
 

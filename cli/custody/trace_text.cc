@@ -74,7 +74,11 @@ std::string changes_in_row(const QueryResult& corrections, std::size_t row) {
                                                             {"weight_centicarats", "carats"},
                                                             {"received_centicarats", "received carats"},
                                                             {"zone", "zone"},
-                                                            {"licence", "licence"}};
+                                                            {"licence", "licence"},
+                                                            {"origins", "origins"},
+                                                            {"licence_kind", "kind"},
+                                                            {"holder", "holder"},
+                                                            {"until_date", "last day"}};
   const auto cell = [&](std::string_view name) { return trace_cell(corrections, row, name); };
   const auto shown = [&](const std::string& name) {
     const std::string text = name.ends_with("centicarats") ? trace_amount(corrections, row, name) : cell(name);
@@ -82,6 +86,8 @@ std::string changes_in_row(const QueryResult& corrections, std::size_t row) {
   };
   std::vector<std::string> changes;
   if (!cell("step").empty()) changes.push_back(tables::readable_name(cell("step")) + " undone");
+  if (cell("before_cancelled") != cell("after_cancelled"))
+    changes.emplace_back(cell("after_cancelled") == "1" ? "cancelled" : "cancellation undone");
   for (const auto& [column, label] : kFacts) {
     const std::string before = shown(absl::StrCat("before_", column));
     const std::string after = shown(absl::StrCat("after_", column));

@@ -4,6 +4,8 @@
 #include <absl/strings/str_join.h>
 
 #include <algorithm>
+#include <functional>
+#include <optional>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -12,6 +14,7 @@
 #include "node/guidance/concerns/title_line.h"
 #include "node/tables/query.h"
 #include "node/tables/schema_views.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
 #include "proto/text/message_json.h"
@@ -28,6 +31,26 @@ const boost::json::array& listed_array_at(const boost::json::object& object, std
   return found != nullptr && found->is_array() ? found->get_array() : kNone;
 }
 
+/// Reads an entry of /v1/concerns. Returns nullopt if it is damaged, or of a kind that this release lacks.
+std::optional<guidance::Concern> parse_listed_concern(const boost::json::value& entry) {
+  using enum guidance::ConcernLevel;
+  const boost::json::object* object = entry.if_object();
+  if (object == nullptr) return std::nullopt;
+  guidance::Concern concern{.kind = guidance::concern_kind(text_at(*object, "code")),
+                            .level = kStop,
+                            .party = std::string(text_at(*object, "party")),
+                            .at = parse_time(text_at(*object, "at")).value_or(TimeMs{}),
+                            .source = std::string(text_at(*object, "source")),
+                            .is_withheld = object->contains("withheld")};
+  for (const auto level : {kNote, kCheck})
+    if (text_at(*object, "level") == guidance::level_name(level)) concern.level = level;
+  if (const auto* values = object->if_contains("values"); values != nullptr && values->is_object())
+    concern.values = values->get_object();
+  const boost::json::value* cause = concern.values.if_contains("cause");
+  if (concern.kind == nullptr || (cause != nullptr && !cause->is_string())) return std::nullopt;
+  return concern;
+}
+
 }  // namespace
 
 Result<boost::json::object> fetch_concerns(const Context& context, std::span<const std::string> ids) {
@@ -38,6 +61,28 @@ Result<boost::json::object> fetch_concerns(const Context& context, std::span<con
                 "the node runs an older release. Ask its operator to upgrade it, or choose another node with --node.");
   if (!body) return std::unexpected(body.error());
   return parse_object(*body, "concerns");
+}
+
+void add_concerns_of_hidden_records(const Context& context, const std::string& id, guidance::Concerns& concerns) {
+  if (concerns.hidden.empty()) return;
+  const boost::json::object response = fetch_concerns(context, std::span(&id, 1)).value_or(boost::json::object());
+  const boost::json::array& records = listed_array_at(response, "records");
+  if (records.empty() || !records.front().is_object()) {
+    if (concerns.hidden.contains(guidance::Facts::kSources)) concerns.missing.insert(guidance::Facts::kSources);
+    return;
+  }
+  std::set<std::pair<std::string_view, std::string>> known;
+  for (const guidance::Concern& concern : concerns.list) known.emplace(concern.code(), concern.source);
+  for (const boost::json::value& entry : listed_array_at(records.front().get_object(), "concerns")) {
+    std::optional<guidance::Concern> concern = parse_listed_concern(entry);
+    if (!concern) {
+      concerns.missing.insert(concerns.hidden.begin(), concerns.hidden.end());
+    } else if (!known.contains({concern->code(), concern->source})) {
+      const auto place =
+          std::ranges::upper_bound(concerns.list, concern->level, std::greater(), &guidance::Concern::level);
+      concerns.list.insert(place, *std::move(concern));
+    }
+  }
 }
 
 void warn_if_verdict_ignores_concerns(const Context& context) {

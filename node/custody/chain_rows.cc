@@ -125,8 +125,11 @@ ChainRows correction_rows(const std::vector<Correction>& corrections) {
   // clang-format off
   ChainRows table{{"kind", "record", "correction", "action", "step", "applied", "signed_by", "cause", "widens",
                    "removed_origins", "before_state", "before_importer", "before_weight_centicarats",
-                   "before_received_centicarats", "before_zone", "before_licence", "after_state", "after_importer",
-                   "after_weight_centicarats", "after_received_centicarats", "after_zone", "after_licence"}};
+                   "before_received_centicarats", "before_zone", "before_licence",
+                   "before_origins", "before_licence_kind", "before_holder", "before_until_date", "before_cancelled",
+                   "after_state", "after_importer",
+                   "after_weight_centicarats", "after_received_centicarats", "after_zone", "after_licence",
+                   "after_origins", "after_licence_kind", "after_holder", "after_until_date", "after_cancelled"}};
   // clang-format on
   const auto weight = [](std::int64_t centicarats) { return centicarats == 0 ? value() : value(centicarats); };
   for (const Correction& one : corrections) {
@@ -134,7 +137,8 @@ ChainRows correction_rows(const std::vector<Correction>& corrections) {
                            one.applied,     one.signed_by,   one.cause, one.widens ? 1 : 0, one.removed_origins};
     for (const CorrectedFacts* facts : {&one.before, &one.after})
       row.insert(row.end(), {facts->state, facts->importer, weight(facts->weight_centicarats),
-                             weight(facts->received_centicarats), facts->zone, facts->licence});
+                             weight(facts->received_centicarats), facts->zone, facts->licence, facts->origins,
+                             facts->licence_kind, facts->holder, facts->until_date, facts->is_cancelled ? 1 : 0});
     table.rows.push_back(std::move(row));
   }
   return table;

@@ -236,10 +236,14 @@ std::vector<std::string> VerifiedEvidence::assessed_keys() const {
                                                    : ledger::key_of<v1::CertificateRecord>(step.goods.name);
       if (listed.insert(key).second) keys.push_back(std::move(key));
     }
-  for (const Correction& correction : corrections)
-    if (std::string key = ledger::key_of<v1::TradeNoteRecord>(correction.record.name);
-        correction.record.kind == "note" && listed.insert(key).second)
-      keys.push_back(std::move(key));
+  std::set<RecordName> corrected;
+  for (const Correction& correction : corrections) corrected.insert(correction.record);
+  // A note has a concern only if it or its licence was corrected.
+  for (const Step& step : ancestry)
+    if (step.note_depth > 0 &&
+        (corrected.contains({"note", step.goods.name}) || corrected.contains({"licence", step.note.licence})))
+      if (std::string key = ledger::key_of<v1::TradeNoteRecord>(step.goods.name); listed.insert(key).second)
+        keys.push_back(std::move(key));
   return keys;
 }
 

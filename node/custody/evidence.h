@@ -44,8 +44,8 @@ struct VerifiedEvidence {
   [[nodiscard]] std::size_t record_count() const { return records.size() + certificate.related.size(); }
   /// Returns true if any certificate or incident report in the file has a plaintext value in dollars.
   [[nodiscard]] bool has_prices() const;
-  /// Returns the state keys of the chain's certificates, lots, licences and corrected notes, with the traced
-  /// certificate first.
+  /// Returns the state keys of the chain's certificates, lots, licences and notes that a correction affects, with the
+  /// traced certificate first.
   [[nodiscard]] std::vector<std::string> assessed_keys() const;
 };
 

@@ -72,6 +72,11 @@ struct CorrectedFacts {
   std::int64_t received_centicarats{};
   std::string zone;     ///< A certificate's zone, or a licence's area.
   std::string licence;  ///< The licence of a note.
+  std::string origins;  ///< A certificate's origins, as in "AO; RU; unknown".
+  std::string licence_kind;
+  std::string holder;      ///< The holder of a licence.
+  std::string until_date;  ///< The last day of a licence.
+  bool is_cancelled{};     ///< True for a cancelled licence or note.
 };
 
 /// A correction that has taken effect.

@@ -125,12 +125,20 @@ Result<std::string> last_correction_of(const ReadValue& read_value, const Record
 
 CorrectedFacts corrected_facts_of(const v1::CorrectedRecord& copy) {
   const v1::CertificateRecord& certificate = copy.certificate();
+  std::vector<std::string> origins(certificate.origins().begin(), certificate.origins().end());
+  if (origins.empty() && !certificate.origin().empty()) origins.push_back(certificate.origin());
+  if (certificate.unknown_origin()) origins.emplace_back("unknown");
   return {.state = copy.has_certificate() ? enum_text(certificate.state()) : "",
           .importer = certificate.importer(),
           .weight_centicarats = copy.has_note() ? copy.note().weight_centicarats() : certificate.weight_centicarats(),
           .received_centicarats = certificate.received_centicarats(),
           .zone = copy.has_licence() ? copy.licence().area() : certificate.zone(),
-          .licence = copy.note().licence()};
+          .licence = copy.note().licence(),
+          .origins = absl::StrJoin(origins, "; "),
+          .licence_kind = copy.licence().kind(),
+          .holder = copy.licence().holder(),
+          .until_date = date_text(copy.licence().until_day()),
+          .is_cancelled = copy.licence().cancelled() || copy.note().cancelled()};
 }
 
 Correction chain_correction_of(const RecordName& about, const v1::CorrectionRecord& record) {
@@ -211,6 +219,7 @@ Result<Note> StateRecords::read_licence(const std::string& id) {
   return licences_[id] = Note{.kind = {},
                               .licence = id,
                               .licence_kind = licence.kind(),
+                              .holder = licence.holder(),
                               .area = licence.area(),
                               .licence_revoked = time_text(licence.revoked_ms())};
 }
@@ -221,7 +230,8 @@ Result<std::optional<Note>> StateRecords::read_note(const std::string& id) {
   note.kind = record.kind();
   note.participant = record.participant();
   note.weight_centicarats = record.weight_centicarats();
-  note.holder = record.holder();
+  // A buyer's signature must not appear to be that of a corrected holder.
+  if (record.signed_ms() != 0) note.holder = record.holder();
   note.mined = date_text(record.mined_day());
   note.buyer_signed = time_text(record.signed_ms());
   note.sources = draws_on_notes(record.sources());
@@ -240,10 +250,12 @@ Result<std::vector<Correction>> StateRecords::read_corrections(const std::vector
       if (!seen.insert(id).second) return impossible_chain(record.name);
       TRY_ASSIGN(const auto stored, load_record<v1::CorrectionRecord>(read_value_, id));
       const Correction& one = corrections.emplace_back(chain_correction_of(record, stored));
-      TRY(check_text_size(one.id,
-                          {one.action, one.signed_by, one.cause, one.removed_origins, one.before.importer,
-                           one.before.zone, one.before.licence, one.after.importer, one.after.zone, one.after.licence},
-                          kCorrectionTextBytesMax));
+      TRY(check_text_size(
+          one.id,
+          {one.action, one.signed_by, one.cause, one.removed_origins, one.before.importer, one.before.zone,
+           one.before.licence, one.after.importer, one.after.zone, one.after.licence, one.before.origins,
+           one.before.licence_kind, one.before.holder, one.after.origins, one.after.licence_kind, one.after.holder},
+          kCorrectionTextBytesMax));
       id = stored.previous();
     }
     std::reverse(corrections.begin() + first, corrections.end());

@@ -67,9 +67,9 @@ Column column_for(std::string name, std::vector<const FieldDescriptor*> path) {
 constexpr std::pair<const char*, const char*> kCorrectedFields[] = {
     {"certificate",
      "state exporter importer exporter_trader importer_trader weight_centicarats value_cents shipped_ms ship_day "
-     "received_ms receipt_day received_centicarats received_value_cents zone"},
-    {"licence", "holder area"},
-    {"note", "holder licence weight_centicarats"},
+     "received_ms receipt_day received_centicarats received_value_cents zone origin origins unknown_origin"},
+    {"licence", "holder area kind until_day cancelled"},
+    {"note", "holder licence weight_centicarats cancelled"},
 };
 
 /// Adds columns such as `before_state` for a certificate, and `before_note_holder` for another record.
@@ -131,9 +131,15 @@ bool has_unknown_dollars(const Reflection& reflection, const Message& message, c
 }
 
 /// Appends the column's value, which is in a field of `message` itself. An unset field is NULL, except for a number
-/// without explicit presence.
+/// without explicit presence. A list of texts is joined with "; ".
 RowBatch& add_field(RowBatch& rows, const Reflection& reflection, const Message& message, const Column& column) {
   const FieldDescriptor* field = column.path.back();
+  if (field->is_repeated()) {
+    std::string list;
+    for (int index = 0; index < reflection.FieldSize(message, field); ++index)
+      absl::StrAppend(&list, index == 0 ? "" : "; ", reflection.GetRepeatedString(message, field, index));
+    return list.empty() ? rows.add_null() : rows.add(list);
+  }
   if (column.form == ColumnForm::kText || column.form == ColumnForm::kHex) {
     std::string scratch;
     const std::string& text = reflection.GetStringReference(message, field, &scratch);

@@ -67,6 +67,10 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "after_exporter after_importer after_exporter_trader after_importer_trader after_weight_centicarats after_shipped "
      "after_ship_date after_received after_receipt_date after_received_centicarats "
      "after_zone after_licence_area after_note_licence after_licence_holder "
+     "before_origin before_origins before_unknown_origin before_licence_kind before_licence_until_date "
+     "before_licence_cancelled before_note_cancelled "
+     "after_origin after_origins after_unknown_origin after_licence_kind after_licence_until_date "
+     "after_licence_cancelled after_note_cancelled "
      "after_note_holder after_note_weight_centicarats",
      "before_value_cents before_received_value_cents after_value_cents after_received_value_cents"},
     {"corrections_bookings", kCorrections, "key entry flow period commitment omitted reversed_period"},

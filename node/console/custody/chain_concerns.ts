@@ -1,6 +1,6 @@
 // The concerns of all records in a chain of custody. The node or the verifier of evidence files finds them.
 import {Assessment, Concern, Level} from '../concerns/concern';
-import {Chain, Step} from '../proof/chain';
+import {assessedNoteKeys, Chain, Step} from '../proof/chain';
 import {ProvenAssessment} from '../proof/concerns';
 
 /// The assessments of a chain's records, by the results of assessedId().
@@ -15,10 +15,9 @@ export function assessedId({kind, name, licence}: Step): string {
   return licence ? `licence/${licence}` : '';
 }
 
-export function assessedIds({steps, corrections}: Chain): string[] {
-  // Only a correction gives a note a concern of its own.
-  const notes = corrections.filter(({kind}) => kind === 'note').map(({record}) => `trade-note/${record}`);
-  return [...new Set([...steps.map(assessedId), ...notes])].filter(Boolean);
+export function assessedIds(chain: Chain): string[] {
+  const notes = assessedNoteKeys(chain);
+  return [...new Set([...chain.steps.map(assessedId), ...notes])].filter(Boolean);
 }
 
 /// Collects the node's assessments. A concern that a record inherits stays only if it comes from a source of the

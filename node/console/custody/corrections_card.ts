@@ -3,7 +3,7 @@ import {CorrectedFacts, Correction} from '../proof/chain';
 import {h} from '../ui/dom';
 import {card} from '../ui/layout';
 import {Column} from '../ui/table';
-import {carats, moment, optionalText, TextKey, translate, translateName} from '../words/words';
+import {carats, day, moment, optionalText, TextKey, translate, translateName} from '../words/words';
 
 import {pagedTable} from './link_table';
 import {ChainOptions, placeNames} from './step_texts';
@@ -17,12 +17,19 @@ function changeTexts({step, before, after, removedOrigins, widens}: Correction, 
   };
   const texts = [
     step && translate('chain_change_undone', {step: optionalText(`concern_step_${step}`) ?? step}),
+    before.cancelled === after.cancelled ?
+        '' :
+        translate(after.cancelled ? 'chain_change_cancelled' : 'chain_change_revived'),
     change('state', 'chain_change_state', translateName),
     change('importer', 'chain_change_importer', (code) => placeNames([code], names)),
     change('weightCenticarats', 'chain_change_weight', carats),
     change('receivedCenticarats', 'chain_change_received', carats),
     change('zone', 'shares_zone', String),
     change('licence', 'chain_change_licence', String),
+    change('licenceKind', 'chain_change_licence_kind', translateName),
+    change('holder', 'chain_change_holder', String),
+    change('untilDate', 'chain_change_until', day),
+    change('origins', 'chain_change_origin_list', (list) => placeNames(list.split('; '), names)),
     removedOrigins.length > 0 ? translate('chain_change_origins', {list: placeNames(removedOrigins, names)}) : '',
   ].filter(Boolean);
   return texts.length > 0 ? texts : [translate(widens ? 'chain_change_sources' : 'chain_change_other')];

@@ -55,6 +55,11 @@ function correctionIn(row: Row): Correction {
     receivedCenticarats: Number(text(`${when}_received_centicarats`)),
     zone: text(`${when}_zone`),
     licence: text(`${when}_licence`),
+    origins: text(`${when}_origins`),
+    licenceKind: text(`${when}_licence_kind`),
+    holder: text(`${when}_holder`),
+    untilDate: text(`${when}_until_date`),
+    cancelled: Boolean(row[`${when}_cancelled`]),
   });
   return {
     id: text('correction'),

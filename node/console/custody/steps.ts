@@ -55,7 +55,8 @@ export class IndexedChain {
 
   /// Returns a step's stops and checks, worst first.
   warningsOf(step: Step): Concern[] {
-    return this.concerns.get(assessedId(step))?.concerns.filter(({level}) => level !== 'note') ?? [];
+    const ids = [assessedId(step), ...step.licence ? [`trade-note/${step.name}`] : []];
+    return ids.flatMap((id) => this.concerns.get(id)?.concerns ?? []).filter(({level}) => level !== 'note');
   }
 
   /// Returns the part of a certificate's weight that exceeds its sources or its export note, as after a correction.

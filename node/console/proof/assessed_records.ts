@@ -93,7 +93,6 @@ const shapes = {
     1: ['id', 'text'],
     2: ['participant', 'text'],
     8: ['cause', 'text'],
-    13: ['cancelled', integer],
   } as Shape,
   'trade-note': noteFields,
   'correction': correctionFields,

@@ -53,7 +53,7 @@ export interface Share {
   basisPoints: number;
 }
 
-/// The facts of a record before or after a correction. Those that its kind lacks are '' or 0.
+/// The facts of a record before or after a correction. Those that its kind lacks are '', 0 or false.
 export interface CorrectedFacts {
   state: string;
   importer: string;
@@ -61,6 +61,11 @@ export interface CorrectedFacts {
   receivedCenticarats: number;
   zone: string;  ///< a certificate's zone, or a licence's area
   licence: string;
+  origins: string;  ///< a certificate's origins, as in "AO; RU; unknown"
+  licenceKind: string;
+  holder: string;
+  untilDate: string;
+  cancelled: boolean;
 }
 
 /// A correction that has taken effect.
@@ -83,4 +88,11 @@ export interface Chain {
   links: Link[];
   shares: Share[];            ///< in each kind, the largest comes first
   corrections: Correction[];  ///< by the kind and name of their record, and then oldest first
+}
+
+/// Returns the state keys of the notes that can have a concern, because they or their licences were corrected.
+export function assessedNoteKeys({steps, corrections}: Chain): string[] {
+  const corrected = new Set(corrections.map(({kind, record}) => `${kind}/${record}`));
+  const isAffected = ({name, licence}: Step) => corrected.has(`note/${name}`) || corrected.has(`licence/${licence}`);
+  return steps.filter((step) => step.licence && isAffected(step)).map(({name}) => `trade-note/${name}`);
 }

@@ -94,8 +94,8 @@ class Search {
   constructor(private readonly records: AssessedRecords, private readonly nowMs: number) {}
 
   assess(kind: AssessedKind, id: string): ProvenAssessment {
-    const isRead = this.attempt(
-        'sources', () => this[kind === 'trade-note' ? 'mineRecord' : kind](this.records.require(kind, id)));
+    const isRead =
+        this.attempt('sources', () => this[kind === 'trade-note' ? 'note' : kind](this.records.require(kind, id)));
     if (!isRead) ['incidents', 'restrictions', 'trader_reports'].forEach((facts) => this.unchecked.add(facts));
     return {
       concerns: this.found.sort((one, other) => levels.indexOf(one.level) - levels.indexOf(other.level)),
@@ -125,6 +125,20 @@ class Search {
 
   private mineRecord(record: Message): void {
     this.attempt('corrections', () => this.corrections().ofMineRecord(record));
+  }
+
+  private note(note: Message): void {
+    this.mineRecord(note);
+    this.attempt('corrections', () => {
+      const {licence} = note;
+      const {participant, kind, untilDay, cancelled, lastCorrection} = this.records.require('licence', licence);
+      // A cancelled licence has a concern of its own.
+      if (!lastCorrection || cancelled || note['cancelled']) return;
+      const isPurchase = note['kind'] === 'purchase';
+      const day = isPurchase ? dayOf(note['notedMs']) : note['minedDay'];
+      if (['mine', 'digger'].includes(kind) === isPurchase || day > untilDay)
+        this.found.push(concern('note_not_covered', 'check', participant, 0, {licence}));
+    });
   }
 
   private lot(lot: Message): void {

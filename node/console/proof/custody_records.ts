@@ -28,6 +28,7 @@ export interface Goods {
 
 export interface Licence {
   kind: string;
+  holder: string;
   area: string;
   revokedMs: bigint;
 }
@@ -64,15 +65,9 @@ const tradeNote: Shape = {
   ...noteFields,
   1: ['id', 'text'],
   2: ['participant', 'text'],
-  3: ['kind', 'text'],
-  7: ['minedDay', integer],
   8: ['sources', [draw]],
   11: ['holder', 'text'],
   12: ['signedMs', integer],
-};
-const licence: Shape = {
-  ...licenceFields,
-  3: ['kind', 'text'],
 };
 
 /// The names of the enum Voucher, from the value 1 on.
@@ -175,6 +170,7 @@ export function readLastCorrection(kind: Correction['kind'], value: Uint8Array):
 }
 
 function correctedFactsOf({certificate, licence, note}: Message = {}): CorrectedFacts {
+  const {origin, origins = [], unknownOrigin} = certificate ?? {};
   return {
     state: nameOf(states, certificate?.state ?? 0n) ?? '',
     importer: certificate?.importer ?? '',
@@ -182,6 +178,11 @@ function correctedFactsOf({certificate, licence, note}: Message = {}): Corrected
     receivedCenticarats: Number(certificate?.receivedCenticarats ?? 0),
     zone: licence?.area ?? certificate?.zone ?? '',
     licence: note?.licence ?? '',
+    origins: [origins.join('; ') || origin, unknownOrigin && 'unknown'].filter(Boolean).join('; '),
+    licenceKind: licence?.kind ?? '',
+    holder: licence?.holder ?? '',
+    untilDate: dateOf(licence?.untilDay ?? 0n) ?? '',
+    cancelled: Boolean(licence?.cancelled || note?.cancelled),
   };
 }
 
@@ -207,13 +208,13 @@ export function readCorrection(value: Uint8Array, about: Pick<Correction, 'kind'
 }
 
 export function readLicence(value: Uint8Array): Licence {
-  return readRecord(value, licence) as Licence;
+  return readRecord(value, licenceFields) as Licence;
 }
 
 /// Decodes a production or purchase note. The callback `licenceOf` returns the licence with an id.
 export function readTradeNote(value: Uint8Array, licenceOf: (id: string) => Licence): {facts: Facts, sources: Draw[]} {
   const record = readRecord(value, tradeNote);
-  const {kind, area, revokedMs} = licenceOf(record['licence']);
+  const {kind, holder, area, revokedMs} = licenceOf(record['licence']);
   const isProduction = record['kind'] === 'production';
   return {
     facts: {
@@ -224,7 +225,8 @@ export function readTradeNote(value: Uint8Array, licenceOf: (id: string) => Lice
       zone: isProduction && area || undefined,
       licence: record['licence'],
       licenceKind: kind,
-      holder: record['holder'],
+      // A buyer's signature must not appear to be that of a corrected holder.
+      holder: record['signedMs'] === 0n ? holder : record['holder'],
       minedDate: dateOf(record['minedDay']),
       isLicenceRevoked: revokedMs !== 0n,
       isSignedByBuyer: record['signedMs'] !== 0n,

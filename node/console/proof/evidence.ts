@@ -1,6 +1,6 @@
 // Verifies an evidence file (node/custody/README.md) without a node. The file's own genesis document is the root of
 // trust, so the caller must compare the resulting fingerprint with a trusted one, or show it for comparison.
-import {Chain} from './chain';
+import {assessedNoteKeys, Chain} from './chain';
 import {assessChain, ProvenAssessment} from './concerns';
 import {compareAsBytes, computeChain} from './custody';
 import {hasPrice} from './custody_records';
@@ -120,10 +120,11 @@ async function checkRecords(
   return values;
 }
 
-/// Returns the state keys of the chain's certificates, lots, licences and corrected notes, the subject first.
-function assessedKeys({steps, corrections}: Chain): string[] {
-  const notes = corrections.filter(({kind}) => kind === 'note').map(({record}) => `trade-note/${record}`);
-  return [...new Set([...steps.map(({id, licence}) => licence === undefined ? id : `licence/${licence}`), ...notes])];
+/// Returns the state keys of the chain's certificates, lots, licences and assessed notes, the subject first.
+function assessedKeys(chain: Chain): string[] {
+  const notes = assessedNoteKeys(chain);
+  return [...new Set(
+      [...chain.steps.map(({id, licence}) => licence === undefined ? id : `licence/${licence}`), ...notes])];
 }
 
 /// Verifies a file and recomputes its chain. Throws Rejection. For a large file, it pauses regularly and calls

@@ -32,24 +32,35 @@ export const lotFields: Shape = {
 };
 
 export const licenceFields: Shape = {
+  3: ['kind', 'text'],
+  4: ['holder', 'text'],
   5: ['area', 'text'],
+  6: ['untilDay', integer],
   7: ['revokedMs', integer],
   11: ['lastCorrection', 'text'],
+  13: ['cancelled', integer],
 };
 
 export const noteFields: Shape = {
+  3: ['kind', 'text'],
   4: ['licence', 'text'],
   5: ['centicarats', integer],
+  7: ['minedDay', integer],
+  10: ['notedMs', integer],
   14: ['lastCorrection', 'text'],
+  16: ['cancelled', integer],
 };
 
 const correctedCertificate: Shape = {
   2: ['state', integer],
   4: ['importer', 'text'],
+  7: ['origin', 'text'],
   8: ['centicarats', integer],
   25: ['receivedCenticarats', integer],
   30: ['acknowledgement', {}],
   37: ['zone', 'text'],
+  47: ['origins', ['text']],
+  48: ['unknownOrigin', integer],
   56: ['revision', integer],
   66: ['receiptCorrections', integer],
 };

@@ -17,6 +17,7 @@
 #include "node/guidance/rules_view.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
+#include "node/ledger/controls/notes.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -92,7 +93,9 @@ class Assessor::Search {
     Concerns result;
     if constexpr (!std::is_same_v<Record, v1::LotRecord>)
       attempt(Facts::kCorrections, result, [&] { find_mine_correction(state_, record.last_correction(), findings); });
-    if constexpr (!std::is_same_v<Record, v1::TradeNoteRecord>)
+    if constexpr (std::is_same_v<Record, v1::TradeNoteRecord>)
+      attempt(Facts::kCorrections, result, [&] { find_uncovered_note(record, findings); });
+    else
       attempt(Facts::kRestrictions, result, [&] { find_restrictions(rules(), record, findings); });
     const bool is_readable = may_read(ledger::key_of<Record>(id));
     if (!is_readable) result.hidden.insert(Facts::kRestrictions);
@@ -181,6 +184,15 @@ class Assessor::Search {
     find_messages(certificate, findings, result);
     admit(findings, may_read(key_of(certificate)), result);
     return result;
+  }
+
+  void find_uncovered_note(const v1::TradeNoteRecord& note, Findings& findings) const {
+    const auto licence = ledger::Transaction(state_).find<v1::LicenceRecord>(note.licence());
+    // A cancelled licence has a concern of its own.
+    if (!licence || licence->last_correction().empty() || licence->cancelled() || note.cancelled()) return;
+    if (!ledger::licence_covers(*licence, note))
+      findings.push_back({make_concern("note_not_covered", ConcernLevel::kCheck, licence->participant(), 0,
+                                       {{"licence", note.licence()}})});
   }
 
   void find_messages(const v1::CertificateRecord& certificate, Findings& findings, Concerns& result) const {

@@ -27,7 +27,8 @@ inline constexpr std::string_view kPurchaseSourcesSql =
     "SELECT note, weight_centicarats FROM trade_notes_sources WHERE key = ?1";
 /// Selects the production or purchase note ?1 with its licence, in the order of the members of custody::Note.
 inline constexpr std::string_view kTradeNoteSql =
-    "SELECT n.kind, n.participant, n.weight_centicarats, n.licence, l.kind, n.holder, l.area, n.mined_date, l.revoked, "
+    "SELECT n.kind, n.participant, n.weight_centicarats, n.licence, l.kind, "
+    "iif(n.signed IS NULL, coalesce(l.holder, n.holder), n.holder), l.area, n.mined_date, l.revoked, "
     "n.signed FROM trade_notes n LEFT JOIN licences l ON l.key = n.licence WHERE n.key = ?1";
 /// Selects the first ?2 certificates that draw on a record in the JSON array ?1.
 inline constexpr std::string_view kReexportsSql =
@@ -43,8 +44,14 @@ SELECT json_extract(r.value, '$[0]'), c.about, c.key, c.action, c.step, c.ended,
   c.cause, c.widens, (SELECT group_concat(o.value, '; ') FROM corrections_removed_origins o WHERE o.key = c.key),
   before_state, before_importer, coalesce(nullif(before_weight_centicarats, 0), before_note_weight_centicarats),
   before_received_centicarats, coalesce(before_zone, before_licence_area), before_note_licence,
+  ltrim(coalesce(before_origins, before_origin, '') || iif(before_unknown_origin, '; unknown', ''), '; '),
+  before_licence_kind, before_licence_holder, before_licence_until_date,
+  coalesce(before_licence_cancelled, before_note_cancelled),
   after_state, after_importer, coalesce(nullif(after_weight_centicarats, 0), after_note_weight_centicarats),
-  after_received_centicarats, coalesce(after_zone, after_licence_area), after_note_licence
+  after_received_centicarats, coalesce(after_zone, after_licence_area), after_note_licence,
+  ltrim(coalesce(after_origins, after_origin, '') || iif(after_unknown_origin, '; unknown', ''), '; '),
+  after_licence_kind, after_licence_holder, after_licence_until_date,
+  coalesce(after_licence_cancelled, after_note_cancelled)
 FROM json_each(?1) r CROSS JOIN corrections c ON c.about = json_extract(r.value, '$[1]')
 WHERE +c.state = 'applied' AND json_extract(r.value, '$[0]') =
   CASE c.action WHEN 'correct.licence' THEN 'licence' WHEN 'correct.note' THEN 'note' ELSE 'certificate' END

@@ -63,7 +63,12 @@ custody::Correction chain_correction_in(const Statement& row) {
             .weight_centicarats = number(),
             .received_centicarats = number(),
             .zone = text(),
-            .licence = text()};
+            .licence = text(),
+            .origins = text(),
+            .licence_kind = text(),
+            .holder = text(),
+            .until_date = text(),
+            .is_cancelled = number() != 0};
   };
   return {.record = {.kind = text(), .name = text()},
           .id = text(),

@@ -113,7 +113,8 @@ const withoutUnset = (row) => Object.fromEntries(Object.entries(row).filter(([, 
 /// Returns a correction of the console's verifier as a row of the table, which also names the event.
 function correctionRow({id, kind, record, step, appliedMs, signedBy, cause, widens, removedOrigins, ...copies}) {
   const facts = Object.entries(copies).flatMap(
-      ([when, copy]) => Object.entries(copy).map(([name, value]) => [`${when}_${name.replace('C', '_c')}`, value]));
+      ([when, copy]) => Object.entries(copy).map(
+          ([name, value]) => [`${when}_${name.replace(/[A-Z]/, '_$&').toLowerCase()}`, value === true ? 1 : value]));
   const lists = {signed_by: signedBy.join('; '), removed_origins: removedOrigins.join('; ')};
   return withoutUnset({
     kind,
@@ -197,6 +198,20 @@ test('all of them find banned origins that were added three re-exports earlier',
   assert.deepEqual(hidden.map(({record, values}) => [record, values.origin]), [[last, 'RU'], [last, 'unknown']]);
 });
 
+test('all of them find the notes that a corrected licence no longer covers', async () => {
+  const uncoveredAfter = async (fields) => {
+    await correct('BW', 'licence', {id: 'BW-L-3', ...fields});
+    return (await assertAgreement(mined))
+        .concerns.filter(({code}) => code === 'note_not_covered')
+        .map(({record}) => record);
+  };
+  assert.deepEqual(await uncoveredAfter({kind: 'mine'}), ['trade-note/BW-B-1']);
+  assert.deepEqual(await uncoveredAfter({kind: 'buyer', until_date: '2026-01-01'}), ['trade-note/BW-B-1']);
+  assert.deepEqual(await uncoveredAfter({until_date: '2027-12-31', holder: 'SUCCESSOR'}), []);
+  assert.deepEqual(await uncoveredAfter({cancel: true}), []);
+  assert.equal(evidenceOf(mined).summary.links.find(({record}) => record === 'BW-B-1').holder, 'SUCCESSOR');
+});
+
 test('no file can omit a correction, under either label', async () => {
   const {file} = evidenceOf(last);
   const without = (prefix) =>
@@ -232,6 +247,8 @@ test('the page, the command “trace” and the summary of a file list every cor
   for (const text of [page, office.kimberlite('trace', last), office.kimberlite('verify', path)]) {
     for (const {correction} of corrections) assert.ok(text.includes(correction), correction);
     assert.match(text, /100\.00(\sct →| to) 11\d\.00/);
+    for (const change of [/origins.*(RU|Russia)/i, /HOLDER.*SUCCESSOR/, /last day.*2026/i, /BW-L-3-L\d[^<]*cancelled/i])
+      assert.match(text, change);
     assert.ok(text.includes('<b>Typing</b> error'));
   }
 });

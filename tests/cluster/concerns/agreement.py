@@ -258,11 +258,22 @@ def check_visitor_learns_nothing_new(network):
             assert response["rows"][0]["title"] == "GENUINE", response
 
 
+def check_trader_sees_concerns_of_sources(network: Network) -> None:
+    """The importing trader may not read the sources, so the commands must ask the node about them."""
+    for case in network.cases:
+        if case["code"] != "origin_missing" and "source" not in case:
+            continue
+        for command in (["check", "--revision", "1"], ["show"]):
+            text = network.run(*command, case["number"], "--read-as", "IN/IN-TRADER-01").stdout
+            assert "BUT WITH CONCERNS" in text and "CHECK: " in text, text
+
+
 def main(cli, broken_cli, home, name=None):
     network = Network(cli, home, name)
     network.cause_concerns()
     problems = list(disagreements(network, network.cases))
     check_visitor_learns_nothing_new(network)
+    check_trader_sees_concerns_of_sources(network)
 
     ignored = [case for case in network.cases if case["code"] == "importer_parcels"]
     noticed = list(disagreements(Network(broken_cli, home, name), ignored, ["dry_run", "show"]))
