@@ -255,7 +255,7 @@ test('a thin total is held back, and is proven if the officer overrules that', a
   await open('events/stats.trade/2007Q1');
   await see('The figures are filled in from the ledger');
   await browser.press('Continue');
-  assert.doesNotMatch(await see('Withheld: the figure is not published'), /20,524/);
+  assert.doesNotMatch(await see('Withheld: the figure is left out here'), /20,524/);
   await browser.press('Publish withheld totals');
   await browser.click('.review .disclose input');
   await see('may be able to work out the price');

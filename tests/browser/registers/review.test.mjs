@@ -311,7 +311,7 @@ test('a long register has pages and a search, and its legend finds the marked ro
 test('errors get advice that fits a file, and their rows are counted', async () => {
   await upload(
       `${exportHeadings},Sources`, `${exportRow(101).replace('101.25', '101.75')},`, `${exportRow(151)},AO-0000001/2`);
-  await browser.see('If the certificate is wrong, void it before you issue another.');
+  await browser.see('If the ledger is wrong, open the certificate and choose “Correct a mistake”.');
   await browser.see('Correct the cell in the column “Sources”.');
   assert.match(await browser.text(), /Certificates in the file: 2 .*could not be read \(1\)/);
   assert.doesNotMatch(await browser.text() + await browser.savedBy('Download rows with errors'), /next available/);

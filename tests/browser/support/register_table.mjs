@@ -142,7 +142,7 @@ function registers(day) {
   const records = [{
     before: [recorded(), voided],
     rows: [`cert.record,${day},NA,100.00,9000.00,2,710231:100.00:9000.00`],
-    verdicts: ['known'],
+    verdicts: [[/is void, because the correction .*-C1/, /-IN-C1.? undid or changed/]],
     states: 'voided'
   }];
   return [
