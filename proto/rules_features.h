@@ -259,7 +259,8 @@ enum class RulesFeature : std::uint8_t {
   // Version 5: corrections.
   /// A party can undo and amend its entries. The earlier events for corrections wait for the same signatures.
   kCorrections,
-  /// With a reason, a receipt, or the shipment of a corrected certificate, can state its date however early it is.
+  /// With a reason, these can state their date however early it is: a receipt, a re-export, and the shipment of a
+  /// corrected certificate or of such a re-export.
   kTrueDatesAtAnyTime,
   /// A re-export can declare further origins besides those of its sources.
   kFurtherOrigins,

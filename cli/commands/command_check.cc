@@ -274,6 +274,18 @@ ExitCode check_unsigned_receipt(const Context& context, const std::vector<std::s
   return ExitCode::kOk;
 }
 
+/// Continues a sentence about the office that signed a code which the ledger lacks, or for which no node answered.
+std::string describe_unconfirmed_code(bool is_receipt, bool is_answered) {
+  if (is_receipt)
+    return std::string(" signed this receipt, but ") +
+           (is_answered ? "THE LEDGER HAS NOT ACCEPTED IT" : "no node confirmed that it still stands") +
+           ". Ask the office before you accept it.";
+  return std::string(" signed this code. ") +
+         (is_answered ? "THE LEDGER HAS NOT ACCEPTED IT, so ask the office before you clear the goods."
+                      : "No node confirmed it, so its key may have been revoked, or the certificate amended, voided or "
+                        "used since.");
+}
+
 ExitCode check_printed_code(const Context& context, const std::vector<std::string>& parts) {
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
@@ -330,19 +342,11 @@ ExitCode check_printed_code(const Context& context, const std::vector<std::strin
       context.out << receipt << '\n';
       print_concerns(context.out, report->assessment.concerns);
       context.out << kNameAdvice;
-    } else if (on_ledger)
+    } else if (on_ledger) {
       print_checked_copy(context.out, *report);
-    else if (is_receipt)
-      context.out << "The office " << printable(office) << " signed this receipt, but "
-                  << (is_answered ? "THE LEDGER HAS NOT ACCEPTED IT" : "no node confirmed that it still stands")
-                  << ". Ask the office before you accept it.\n";
-    else
-      context.out
-          << "The office " << printable(office) << " signed this code. "
-          << (is_answered
-                  ? "THE LEDGER HAS NOT ACCEPTED IT, so ask the office before you clear the goods.\n"
-                  : "No node confirmed it, so its key may have been revoked, or the certificate amended, voided or "
-                    "used since.\n");
+    } else {
+      context.out << "The office " << printable(office) << describe_unconfirmed_code(is_receipt, is_answered) << '\n';
+    }
     if (!is_answered && code->revision > 1U)
       context.out << "The code proposes a revision. Only a node can tell whether it took effect, and is the latest.\n";
     if (!on_ledger && !is_receipt && !issuer.empty()) context.out << issuer << '\n';

@@ -30,10 +30,10 @@ Result<BookedShipment> read_booked_shipment(const StateReader& state, const v1::
       for (ledger::BookedValue& value : ledger::booked_values(*correction)) shipment.values.push_back(std::move(value));
       visit(*correction);
     }
-    const std::string replaced = record->replaces();
-    if (replaced.empty()) break;
-    lost = ledger::Transaction(state).find<v1::CertificateRecord>(replaced);
-    if (!lost) return missing(replaced);
+    if (record->replaces().empty()) break;
+    auto replaced = ledger::Transaction(state).find<v1::CertificateRecord>(record->replaces());
+    if (!replaced) return missing(record->replaces());
+    lost = std::move(replaced);
   }
   return shipment;
 }
