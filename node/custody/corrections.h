@@ -10,8 +10,9 @@
 
 namespace kimberlite::custody {
 
-/// Returns the applied corrections of the certificates, notes and licences in `ancestry` and `reexports`. They are
-/// sorted by the record's kind and name, and then oldest first. Fails like `source`.
+/// Returns the applied corrections of the certificates, notes and licences in `ancestry` and `reexports`, and of the
+/// lost certificates that they replace. They are sorted by the record's kind and name, and then oldest first. Fails
+/// like `source`.
 Result<std::vector<Correction>> read_chain_corrections(RecordSource& source, const Ancestry& ancestry,
                                                        const std::vector<Step>& reexports,
                                                        const ChainLimits& limits = {});

@@ -112,6 +112,8 @@ class RecordSource {
   virtual Result<std::optional<NamedDraws>> read_export_note(const std::string& number) = 0;
   /// Returns the lost certificate that `number` replaces, or "" if it replaces none.
   virtual Result<std::string> read_replaced(const std::string& number) = 0;
+  /// Like read_replaced(), but may return "" if no lost certificate before `number` was corrected.
+  virtual Result<std::string> read_replaced_if_corrected(const std::string& number) { return read_replaced(number); }
   virtual Result<std::optional<Note>> read_note(const std::string& id) = 0;
   /// Returns the applied corrections of the records, in their order and each record's oldest first. It may end the list
   /// after `count_max` entries.

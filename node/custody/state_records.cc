@@ -213,6 +213,12 @@ Result<std::string> StateRecords::read_replaced(const std::string& number) {
   return certificate.replaces();
 }
 
+// Evidence of the first format has no lost certificates for this purpose.
+Result<std::string> StateRecords::read_replaced_if_corrected(const std::string& number) {
+  TRY_ASSIGN(const auto certificate, load_record<v1::CertificateRecord>(read_value_, number));
+  return certificate.replaces_corrected() ? certificate.replaces() : "";
+}
+
 Result<Note> StateRecords::read_licence(const std::string& id) {
   if (const auto known = licences_.find(id); known != licences_.end()) return known->second;
   TRY_ASSIGN(const auto licence, load_record<v1::LicenceRecord>(read_value_, id));

@@ -43,6 +43,7 @@ class StateRecords final : public RecordSource {
                                                   std::size_t count_max) override;
   Result<std::optional<NamedDraws>> read_export_note(const std::string& number) override;
   Result<std::string> read_replaced(const std::string& number) override;
+  Result<std::string> read_replaced_if_corrected(const std::string& number) override;
   Result<std::optional<Note>> read_note(const std::string& id) override;
   Result<std::vector<Correction>> read_corrections(const std::vector<RecordName>& records,
                                                    std::size_t count_max) override;

@@ -29,7 +29,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "receipt_date dispute_cause dispute_at dispute_closed_by dispute_decision dispute_closed unknown_origin "
      "vouched_by receipt_vouched_by receipt_digest presented_twice printed_number recording_body scan_digest revision "
      "contest_cause contest_at contest_response contest_responded corrections last_correction proposals_count "
-     "revision_envelope_id receipt_corrections unattested_centicarats",
+     "revision_envelope_id receipt_corrections unattested_centicarats replaces_corrected",
      "value_cents received_value_cents acknowledgement_value_cents"},
     {"certificates_approvers", kCertificates, "key entry value"},
     {"certificates_bookings", kCertificates, "key entry flow period commitment omitted reversed_period"},

@@ -285,8 +285,13 @@ function findCorrections(records: Records, vertices: Vertex[]): Correction[] {
                                .sort((one, other) => compareAsBytes(one.record, other.record));
   const all = vertices.map(({facts}) => facts);
   const notes = all.filter(({licence}) => licence !== undefined);
+  const certificates = new Set(all.filter(({kind}) => kind === 'certificate').map(({name}) => name));
+  for (const name of certificates) {
+    const {replaces, replacesCorrected} = records.certificate(name);
+    if (replaces && replacesCorrected) certificates.add(replaces);
+  }
   return [
-    ...ofAll('certificate', all.filter(({kind}) => kind === 'certificate').map(({name}) => name)),
+    ...ofAll('certificate', [...certificates]),
     ...ofAll('licence', notes.map(({licence = ''}) => licence)),
     ...ofAll('note', notes.map(({name}) => name)),
   ];

@@ -23,6 +23,7 @@ export interface Goods {
   sources: Draw[];
   isProduction: boolean;
   replaces: string;
+  replacesCorrected: boolean;
   replacedBy: string;
 }
 
@@ -55,6 +56,7 @@ const certificate: Shape = {
   49: ['vouchedBy', integer],
   50: ['receiptVouchedBy', integer],
   57: ['contest', {}],
+  70: ['replacesCorrected', integer],
 };
 const lot: Shape = {
   ...lotFields,
@@ -124,6 +126,7 @@ export function readCertificate(value: Uint8Array): Goods {
     sources: record['sources'],
     isProduction: record['basis'] === productionBasis,
     replaces: record['replaces'],
+    replacesCorrected: record['replacesCorrected'] !== 0n,
     replacedBy: record['replacedBy'],
   };
 }
@@ -144,6 +147,7 @@ export function readLot(value: Uint8Array): Goods {
     sources: [],
     isProduction: false,
     replaces: '',
+    replacesCorrected: false,
     replacedBy: '',
   };
 }

@@ -54,6 +54,7 @@ Result<void> apply(Context& context, const v1::CertificateReplace& event) {
   record.clear_presented_twice();
   record.clear_revision();
   record.clear_revision_envelope_id();
+  if (lost.corrections() > 0) record.set_replaces_corrected(true);
   record.clear_corrections();
   record.clear_last_correction();
   record.clear_receipt_corrections();

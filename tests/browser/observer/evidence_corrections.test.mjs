@@ -192,6 +192,17 @@ test('the tables and both verifiers agree after random corrections', async () =>
   }
 });
 
+test('all of them list the corrections of a lost certificate with its replacement', async () => {
+  const [lost, replacement] = ['BW-0000011', 'BW-0000012'];
+  office.issue(lost, 'EC', goods(10));
+  send('BW', 'cert.ship', {number: lost});
+  await correct('BW', 'certificate', {number: lost, ...goods(90)});
+  send('BW', 'cert.lost', {number: lost});
+  send('BW', 'cert.replace', {number: replacement, replaces: lost});
+  const {corrections} = await assertAgreement(replacement);
+  assert.deepEqual(corrections.map(({correction}) => correction), [`${lost}-C1`]);
+});
+
 test('all of them find banned origins that were added three re-exports earlier', async () => {
   await correct('EC', 'certificate', {number: recorded, origins: ['AO', 'RU', 'SZ'], unknown_origin: true});
   const hidden = (await assertAgreement(last)).concerns.filter(({code}) => code === 'hidden_origin');

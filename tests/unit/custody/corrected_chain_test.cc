@@ -107,6 +107,22 @@ TEST_F(CorrectedChainTest, TooManyCorrectionsAreNeverCalledChecked) {
   EXPECT_EQ(lines("custody_corrections?number=BW-0000001", {"correction"}).back(), "BW-0000001-C51");
 }
 
+TEST_F(CorrectedChainTest, AReportedLossHidesNoCorrection) {
+  const auto replace = [&](const std::string& lost, const std::string& number) {
+    by("BW", test::lost(lost), test::replace(world_, number, lost, "EC"));
+  };
+  ship();
+  replace(kNumber, "BW-0000002");
+  EXPECT_EQ(verdict_on(test::make_evidence(state(), "BW-0000002").value()), "/1");
+  amend("BW", "BW-0000002", {{"seals", boost::json::array{"S-2"}}});
+  replace("BW-0000002", "BW-0000003");
+  replace("BW-0000003", "BW-0000004");
+  for (const std::string number : {"BW-0000001", "BW-0000004"}) {
+    EXPECT_THAT(lines("custody_corrections?number=" + number, {"correction"}), ElementsAre("BW-0000002-C1"));
+    EXPECT_EQ(verdict_on(test::make_evidence(state(), number).value()), "/2");
+  }
+}
+
 TEST_F(CorrectedChainTest, NamingAnotherTraderDoesNotHideItsReport) {
   ship();
   test::accept(world_, test::trader("EC"), test::with(test::acknowledge(kNumber), {{"seals_intact", false}}));

@@ -55,6 +55,8 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"CertificateRecord", "vouched_by receipt_vouched_by",
      "Every view states who vouches. Trade with participants that are not connected is ordinary."},
     {"CertificateRecord", "corrections", "The corrections themselves are read."},
+    {"CertificateRecord", "replaces_corrected",
+     "A replacement is a new print, and keeps the removed origins and former importers. The chain lists the rest."},
     {"CorrectionQueue", "pending"},
     {"CorrectionQueue", "count", "It only numbers the proposals."},
     {"PendingCorrection", "id participant until_ms"},
