@@ -29,6 +29,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "node/guidance/verdicts/import_receipt.h"
 #include "node/guidance/verdicts/revisions.h"
+#include "node/guidance/verdicts/weight_history.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
@@ -144,8 +145,7 @@ Result<LedgerReport> ask_ledger(const Context& context, const ClientConfig& conf
     };
     RemoteState state([&node](const std::string& key) { return node.value(key); });
     TRY_ASSIGN(LedgerReport report, state.read(assess));
-    if (report.certificate)
-      add_concerns_of_hidden_records(context, report.certificate->number(), report.assessment.concerns);
+    if (report.certificate) add_concerns_of_hidden_records(context, *report.certificate, report.assessment);
     if (!envelope || !status.progressing()) return report;
     if (const auto found = node.envelope(envelope_id)) report.has_envelope = found->outcome() == v1::OUTCOME_FINAL;
     return report;
@@ -254,6 +254,14 @@ ExitCode check_unsigned_receipt(const Context& context, const std::vector<std::s
                                  receipt_token_in(parts));
   if (!report) return context.report(report.error());
   const std::optional<guidance::PrintedReceipt>& printed = report->receipt;
+  // This command reads only the latest corrections, and none from before rules version 5.
+  if (!printed && report->certificate &&
+      (report->certificate->corrections() > 0 ||
+       std::ranges::any_of(report->certificate->history(), guidance::is_amendment_line)))
+    return context.report({Reason::PROOF_INVALID, "CODE",
+                           "the code is not that of the current receipt. The certificate was corrected, so the print "
+                           "may be out of date. Do not accept it, and ask for a new one."},
+                          ExitCode::kVerificationFailed);
   if (!printed)
     return context.report({Reason::PROOF_INVALID, "CODE",
                            "the code does not belong to a receipt on this ledger. Scan it again. If the result is the "

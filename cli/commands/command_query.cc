@@ -91,14 +91,16 @@ std::optional<guidance::CertificateAssessment> fetch_certificate_verdict(const C
                                                                          const std::string& number) {
   const auto status = recent_status_of_any_node(config, context.timeout_ms());
   if (!status) return std::nullopt;
+  std::optional<v1::CertificateRecord> certificate;
   auto assessment = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& records) {
+    certificate = guidance::find_checked_certificate(records, number, std::nullopt);
     return guidance::assess_printed_certificate(records, TimeMs{status->block_time_ms()},
                                                 {.number = number,
                                                  .stated_centicarats = {},
                                                  .is_state_current = status->progressing(),
                                                  .audience = office_audience(config, context.timeout_ms())});
   });
-  if (assessment) add_concerns_of_hidden_records(context, number, assessment->concerns);
+  if (assessment && certificate) add_concerns_of_hidden_records(context, *certificate, *assessment);
   return assessment ? std::optional(*assessment) : std::nullopt;
 }
 

@@ -63,9 +63,12 @@ Result<boost::json::object> fetch_concerns(const Context& context, std::span<con
   return parse_object(*body, "concerns");
 }
 
-void add_concerns_of_hidden_records(const Context& context, const std::string& id, guidance::Concerns& concerns) {
+void add_concerns_of_hidden_records(const Context& context, const v1::CertificateRecord& certificate,
+                                    guidance::CertificateAssessment& assessment) {
+  guidance::Concerns& concerns = assessment.concerns;
   if (concerns.hidden.empty()) return;
-  const boost::json::object response = fetch_concerns(context, std::span(&id, 1)).value_or(boost::json::object());
+  const boost::json::object response =
+      fetch_concerns(context, std::span(&certificate.number(), 1)).value_or(boost::json::object());
   const boost::json::array& records = listed_array_at(response, "records");
   if (records.empty() || !records.front().is_object()) {
     if (concerns.hidden.contains(guidance::Facts::kSources)) concerns.missing.insert(guidance::Facts::kSources);
@@ -83,6 +86,7 @@ void add_concerns_of_hidden_records(const Context& context, const std::string& i
       concerns.list.insert(place, *std::move(concern));
     }
   }
+  guidance::derive_verdict_from_concerns(certificate, assessment);
 }
 
 void warn_if_verdict_ignores_concerns(const Context& context) {

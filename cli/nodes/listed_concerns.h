@@ -11,6 +11,7 @@
 
 #include "cli/terminal/context.h"
 #include "node/guidance/concerns/concern.h"
+#include "node/guidance/verdicts/printed_certificate.h"
 #include "node/tables/query_result.h"
 
 namespace kimberlite::cli {
@@ -22,9 +23,10 @@ inline constexpr std::size_t kListedConcernsBatchMax = 200;
 /// node's release has no concerns, with MALFORMED, or as download_from_nodes() does.
 Result<boost::json::object> fetch_concerns(const Context& context, std::span<const std::string> ids);
 
-/// Adds the concerns that a node finds for the certificate `id` in records that the reader may not read. It asks only
-/// if `concerns` has hidden facts. Without a usable response, hidden sources count as not checked.
-void add_concerns_of_hidden_records(const Context& context, const std::string& id, guidance::Concerns& concerns);
+/// Adds the concerns that a node finds in records that the reader may not read, and updates the verdict. It asks only
+/// if some facts are hidden. Without a usable response, hidden sources count as not checked.
+void add_concerns_of_hidden_records(const Context& context, const v1::CertificateRecord& certificate,
+                                    guidance::CertificateAssessment& assessment);
 
 /// Prints a warning if the node's release has no concerns, so that its verdict on a certificate can ignore some.
 void warn_if_verdict_ignores_concerns(const Context& context);

@@ -55,6 +55,9 @@ void keep_worse(CertificateAssessment& worst, CertificateAssessment other) {
   other.receipt = std::move(worst.receipt);
   other.concerns = std::move(worst.concerns);
   other.revision = worst.revision;
+  other.issuer_contact = std::move(worst.issuer_contact);
+  other.of_weight = worst.of_weight;
+  other.of_revision = worst.of_revision;
   worst = std::move(other);
 }
 
@@ -107,8 +110,7 @@ CertificateAssessment assess_current_print(const StateReader& state, TimeMs now,
   worst.revision = printed_revision(certificate);
   if (ledger::is_confirmed(certificate)) worst.receipt = describe_receipt(certificate);
   worst.concerns = Assessor(state, now, std::move(audience)).of(certificate);
-  for (const auto& [code, verdict] : kConcernVerdicts)
-    if (worst.concerns.find(code) != nullptr) keep_worse(worst, assessment_of_concern(verdict, certificate));
+  derive_verdict_from_concerns(certificate, worst);
   return worst;
 }
 
@@ -199,6 +201,11 @@ v1::PaperVerdict CertificateAssessment::headline() const {
 CertificateAssessment describe_state(const v1::CertificateRecord& certificate) {
   const v1::StateOption& meaning = meaning_of(certificate.state());
   return make_assessment(meaning.verdict(), step_into_state(certificate), meaning.text());
+}
+
+void derive_verdict_from_concerns(const v1::CertificateRecord& certificate, CertificateAssessment& assessment) {
+  for (const auto& [code, verdict] : kConcernVerdicts)
+    if (assessment.concerns.find(code) != nullptr) keep_worse(assessment, assessment_of_concern(verdict, certificate));
 }
 
 CertificateAssessment assess_certificate(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,

@@ -52,6 +52,9 @@ CertificateAssessment assessment_with(v1::PaperVerdict verdict);
 /// Returns what the certificate's state alone means. It has no concerns, so it is not a verdict to show.
 CertificateAssessment describe_state(const v1::CertificateRecord& certificate);
 
+/// Replaces the verdict if one of the assessment's concerns has a worse one. Call it after adding concerns.
+void derive_verdict_from_concerns(const v1::CertificateRecord& certificate, CertificateAssessment& assessment);
+
 /// Assesses a certificate at the ledger time `now`. `state` may be partial (RecordUnavailable). Sets no contacts.
 /// It knows no printed revision, so an amended certificate is at best AMENDED.
 CertificateAssessment assess_certificate(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,

@@ -133,6 +133,10 @@ TEST(Concerns, RecordsThatAreNotAtHandAreNamed) {
   report_duplicate_of(world, kNumber);
   EXPECT_EQ(assess_alone().verdict, v1::PAPER_VERDICT_VALID);
   EXPECT_EQ(concern_codes(assess_alone().concerns), ConcernCodes{"check duplicate_unverified"});
+  CertificateAssessment told_by_node = assess_alone();
+  told_by_node.concerns = assessment_for(world, kNumber).concerns;
+  derive_verdict_from_concerns(world.state().certificate(kNumber), told_by_node);
+  EXPECT_EQ(told_by_node.verdict, v1::PAPER_VERDICT_SECOND_PAPER);
 
   const Audience failing{.messages = [](const auto&) { return fail(Reason::UNAVAILABLE, "office", "locked"); }};
   EXPECT_EQ(assessment_for(world, kNumber, failing).concerns.missing, std::set{Facts::kMessages});
