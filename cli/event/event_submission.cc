@@ -284,7 +284,7 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   action_ = event_name(event);
   number_ = event_certificate_number(event);
   // This also fetches the seeds of a pending correction, which the advice needs.
-  TRY(check_correction(event, typed));
+  TRY(check_completed(event, typed));
   fetch_advice(event);
   TRY_ASSIGN(event_, values_ ? encrypt(event) : Result<v1::Event>(event));
   TRY(guidance::check_no_name_converted(advice_.warnings, typed));

@@ -114,8 +114,8 @@ class EventSubmission {
 
   /// For an event correct.*, chooses the key and `party`, or completes the event if a motion is to contain it.
   Result<void> prepare_correction(const EventArguments& arguments, v1::Event& event, std::string& party);
-  /// Notes whether the completed plaintext event repeats a correction. Fails as check_filled_importer() does.
-  Result<void> check_correction(const v1::Event& event, const boost::json::object& typed);
+  /// Notes whether the completed plaintext event repeats a correction. Fails as check_filled_fields() does.
+  Result<void> check_completed(const v1::Event& event, const boost::json::object& typed);
   /// Prints what a correction would change, and whose signature would still be missing.
   void review_correction(const SignedBytes& envelope);
   /// Replaces the forecast of a correction with the record that the accepted event wrote.

@@ -4,13 +4,12 @@
 
 #include "cli/event/corrections/correction_text.h"
 #include "cli/event/event_submission.h"
+#include "cli/event/price_encryption.h"
 #include "cli/import/keys/correction_keys.h"
 #include "cli/nodes/proven_records.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/completion_request.h"
 #include "node/guidance/corrections/changes.h"
-#include "node/guidance/corrections/defaults.h"
-#include "node/guidance/corrections/filled_price.h"
 #include "node/guidance/corrections/review.h"
 #include "node/guidance/state_view.h"
 #include "node/guidance/verdicts/certificate_ids.h"
@@ -64,14 +63,15 @@ EventSubmission::FoundCorrection EventSubmission::find_correction(const StateRea
   return find({state, values_->revealed(state), ledger_time_});
 }
 
-Result<void> EventSubmission::check_correction(const v1::Event& event, const boost::json::object& typed) {
-  if (!status_ || !guidance::involves_correction(event)) return {};
+Result<void> EventSubmission::check_completed(const v1::Event& event, const boost::json::object& typed) {
+  if (!status_) return {};
   v1::KeyRecord signer;
   signer.set_party(party_);
   signer.set_public_key(signing_key_);
   const auto repeated = [&](const StateReader& state) -> FoundCorrection {
     // The node also states the rules version, so the checks against proofs must not depend on it.
-    if (!has_feature(rules_version_, RulesFeature::kCorrections)) return std::nullopt;
+    if (!has_feature(rules_version_, RulesFeature::kCorrections) || !guidance::involves_correction(event))
+      return std::nullopt;
     return find_correction(state, [&](const auto& reader) { return reader.repeated_by(event, signer, typed); });
   };
   TRY_ASSIGN(correction_, current_state().read(repeated));
@@ -81,12 +81,8 @@ Result<void> EventSubmission::check_correction(const v1::Event& event, const boo
     TRY_ASSIGN(auto record, fetch_proven_record(config_, genesis_, context_.timeout_ms(), key));
     return std::move(record.value);
   });
-  const auto check = [&](const StateReader& state) -> Result<void> {
-    TRY(guidance::check_filled_importer(state, event, typed));
-    return guidance::check_filled_price(state, event, typed, values_->opener());
-  };
-  TRY_ASSIGN(auto checked, proven.read(check));
-  return checked;
+  RemoteState stated([&](const std::string& key) { return completion_.stored_record(party_, key); });
+  return check_filled_fields(stated, proven, event, typed, values_->opener());
 }
 
 void EventSubmission::review_correction(const SignedBytes& envelope) {

@@ -6,13 +6,12 @@
 #include <thread>
 #include <utility>
 
+#include "cli/event/price_encryption.h"
 #include "cli/home/viewing_keys.h"
 #include "cli/import/admission_keys.h"
 #include "cli/import/line_order.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/recording.pb.h"
-#include "node/guidance/corrections/defaults.h"
-#include "node/guidance/corrections/filled_price.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -225,12 +224,8 @@ Result<Result<Encrypted>> ConfidentialImport::prepare(const Signer& signer, Time
 Result<void> ConfidentialImport::check_completed(const std::string& party, const v1::Event& completed,
                                                  const boost::json::object& typed) {
   RemoteState records([&](const std::string& key) { return read_record(party, key, true); });
-  const auto check = [&](const StateReader& state) -> Result<void> {
-    TRY(guidance::check_filled_importer(state, completed, typed));
-    return guidance::check_filled_price(state, completed, typed, [&](const auto& value) { return open(value); });
-  };
-  TRY_ASSIGN(auto checked, records.read(check));
-  return checked;
+  RemoteState stated([&](const std::string& key) { return read_record(party, key, false); });
+  return check_filled_fields(stated, records, completed, typed, [&](const auto& value) { return open(value); });
 }
 
 bool ConfidentialImport::is_price_unknown(const std::string& party, const v1::Event& event) {

@@ -400,7 +400,8 @@ class RequestCompleter {
     Result<Encrypted> encrypted = [&]() -> Result<Encrypted> {
       TRY(check_filled_importer(state, completed, typed));
       if (context_.proven_state != nullptr)
-        TRY(check_filled_price(state, completed, typed, opener_for(required_record_key(content))));
+        TRY(check_filled_price(pending_, *context_.proven_state, completed, typed,
+                               opener_for(required_record_key(content))));
       return encrypt_prices({state, now_, context_.status.chain_id, party_, opener_for(required_record_key(content))},
                             completed);
     }();

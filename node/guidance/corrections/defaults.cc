@@ -196,7 +196,9 @@ std::optional<v1::Event> complete_restatement(const StateReader& state, std::str
 Result<void> check_filled_importer(const StateReader& proven, const v1::Event& completed,
                                    const boost::json::object& typed) {
   v1::CorrectCertificate event;
-  if (!completed.other().UnpackTo(&event) || !text_at(typed, "importer").empty() || event.importer().empty()) return {};
+  // An import keeps only the names of the typed fields.
+  const bool is_typed = typed.contains("importer") && !typed.at("importer").is_null();
+  if (!completed.other().UnpackTo(&event) || is_typed || event.importer().empty()) return {};
   const auto certificate = ledger::Transaction(proven).find<v1::CertificateRecord>(event.number());
   if (certificate && certificate->importer() == event.importer()) return {};
   return fail(Reason::UNAVAILABLE, "importer",

@@ -11,9 +11,10 @@
 
 namespace kimberlite::guidance {
 
-/// Fails with UNAVAILABLE if a correction has a price that is not in `typed`, and that its certificate in `proven` does
-/// not have either. Call it before encrypt_prices().
-Result<void> check_filled_price(const StateReader& proven, const v1::Event& completed, const boost::json::object& typed,
-                                const ValueOpener& open);
+/// Fails with UNAVAILABLE if the event would encrypt a price that is neither in `typed` nor that of its certificate.
+/// `stated` is the node's unverified state. An ordinary receipt reads nothing from `proven`. Call it before
+/// encrypt_prices().
+Result<void> check_filled_price(const StateReader& stated, const StateReader& proven, const v1::Event& completed,
+                                const boost::json::object& typed, const ValueOpener& open);
 
 }  // namespace kimberlite::guidance

@@ -4,10 +4,12 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "node/guidance/corrections/filled_price.h"
 #include "node/guidance/encryption.h"
+#include "node/guidance/state_view.h"
 #include "node/guidance/warnings/price_warnings.h"
 #include "proto/confidential/prices.h"
 #include "tests/unit/confidential/confidential_world.h"
@@ -160,11 +162,39 @@ TEST_F(CorrectedValues, AFalseNodeCannotFillInThePriceOfAnotherShipment) {
   const Keyring keyring = keyring_of({"BW"}, world_chain_id());
   const auto passes = [&](std::int64_t cents, const boost::json::object& typed) {
     const v1::Event completed = amend_certificate(world_, kNumber, {{"value_cents", cents}});
-    return guidance::check_filled_price(world_.state(), completed, typed, keyring.opener()).has_value();
+    return guidance::check_filled_price(world_.state(), world_.state(), completed, typed, keyring.opener()).has_value();
   };
   EXPECT_TRUE(passes(1'000, {}));
   EXPECT_FALSE(passes(2'000, {}));
   EXPECT_TRUE(passes(2'000, {{"usd", "20"}}));
+  EXPECT_FALSE(passes(2'000, {{"usd", nullptr}}));
+}
+
+TEST_F(CorrectedValues, AFalseNodeCannotPutAnotherPriceIntoAReceipt) {
+  export_to({"EC", "EC"});
+  const Keyring keyring = keyring_of({"EC"}, world_chain_id());
+  int proofs = 0;
+  const guidance::StateView proven([&](std::string_view key) {
+    ++proofs;
+    return world_.state().get(key);
+  });
+  const auto passes = [&](const std::string& number, const v1::ConfidentialValue& value, std::int64_t cents) {
+    v1::CertificateRecord record;
+    *record.mutable_declared_value() = value;
+    const guidance::StateView stated([&](std::string_view) { return record.SerializeAsString(); });
+    v1::Event receipt;
+    receipt.mutable_receipt_confirm()->set_number(number);
+    receipt.mutable_receipt_confirm()->set_value_cents(cents);
+    return guidance::check_filled_price(stated, proven, receipt, {}, keyring.opener()).has_value();
+  };
+  EXPECT_TRUE(passes(kNumber, declared(), 1'000));
+  EXPECT_EQ(proofs, 0);
+  v1::ConfidentialValue other = declared("BW-0000002");
+  EXPECT_FALSE(passes(kNumber, other, 2'000));
+  EXPECT_FALSE(passes(kNumber, declared(), 2'000)) << "the node lied only during completion";
+  EXPECT_FALSE(passes("BW-0000009", other, 2'000)) << "the node invented the certificate";
+  other.set_number(kNumber);
+  EXPECT_FALSE(passes(kNumber, other, 2'000));
 }
 
 TEST_F(CorrectedValues, WarnAboutAnUnopenedValueAndAPriceInTheReason) {

@@ -162,6 +162,7 @@ TEST_F(GuidedCorrection, AFalseNodeCannotFillInAnotherImporter) {
   world_.state().put(std::string("certificate/") + kNumber, lie);
   EXPECT_FALSE(check_filled_importer(proven.state(), completed({}), {}));
   EXPECT_TRUE(check_filled_importer(proven.state(), completed({}), {{"importer", "IN"}}));
+  EXPECT_TRUE(check_filled_importer(proven.state(), completed({}), {{"importer", true}})) << "as an import states it";
 }
 
 }  // namespace
