@@ -129,6 +129,7 @@ test('shipments and arrivals are signed in batches, and a reason goes only where
   await browser.type(`input[name="${others[0]}"]`, 'A-1; A-2');
   await browser.type(`input[name="${others[1]}"]`, 'A-3');
   await browser.press('Continue');
+  assert.match(await browser.text(), /Importing trader[^]*European Community[^]*EC-TRADER-01/);
   await browser.press('Sign 2 shipments');
   await browser.see('The departure of 2 shipments is recorded.');
   assert.deepEqual(others.map((number) => record(number).seals ?? []), [['A-1', 'A-2'], ['A-3'], []]);

@@ -36,6 +36,11 @@ test('an expert can deny an export, and a motion can be supported on its page', 
 test('a mistyped receipt can be withdrawn', async () => {
   const number = 'IN-0000062';
   issue(number, 'EC');
+  await browser.signIn(nodes.EC, keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.visit(`http://${nodes.EC}/certificate/${number}`);
+  await browser.act('cert.ship');
+  await browser.press('Continue');
+  assert.match(await browser.text(), /European Community[^]*IN-TRADER-01[^]*EC-TRADER-01[^]*cannot change the destin/);
   send('IN', {action: 'cert.ship', number});
   send('EC', {action: 'receipt.confirm', number, carats: '150.00', cause: 'AT THE COUNTER'});
   await browser.signIn(nodes.EC, keyFile('EC', 'body-EC-AUTHORITY'));
@@ -50,15 +55,16 @@ test('a mistyped receipt can be withdrawn', async () => {
 test('a record can be amended, and is replaced in one envelope or not at all', async () => {
   const [number, today] = ['AO-0000063', new Date().toISOString().slice(0, 10)];
   const amounts = {carats: '800.00', usd: '9000.00'};
-  send('EC', {
-    action: 'cert.record',
-    number,
-    issue_date: today,
-    origins: ['RU'],
-    parcels: 1,
-    ...amounts,
-    hs: [{hs: '710231', ...amounts}]
-  });
+  for (const printed of [number, 'AO-0000064'])
+    send('EC', {
+      action: 'cert.record',
+      number: printed,
+      issue_date: today,
+      origins: ['RU'],
+      parcels: 1,
+      ...amounts,
+      hs: [{hs: '710231', ...amounts}]
+    });
   await browser.visit(`http://${nodes.EC}/certificate/${number}-EC`);
   assert.doesNotMatch(await browser.text(), /Correct a mistake/);
   await browser.press('Correct the record');
@@ -74,11 +80,19 @@ test('a record can be amended, and is replaced in one envelope or not at all', a
   await browser.press('Continue');
   await browser.find('[type=date][aria-invalid]');
   await browser.choose('issue_day', today);
+  await browser.type('.step [name=number]', 'AO-0000064');
+  await browser.press('Continue');
+  await browser.see('Check it against the printed certificate');
+  await browser.type('.step [name=number]', number);
   await browser.press('Continue');
   await browser.click('.final input');
   assert.doesNotMatch(await browser.text(), /already been presented/);
   await browser.press('Sign and record again');
   await browser.find('[name=receipt_day]');
+  await browser.type('[name=weight_centicarats]', '800');
+  await browser.type('[name=parcels]', '1');
+  await browser.press('Continue');
+  await browser.see('sees your confirmation only if it uses this ledger');
   const records = await rowsAt(nodes.EC, `certificates?printed_number=${number}&order=number`);
   assert.deepEqual(records.map(({state, origin}) => [state, origin]), [['voided', 'RU'], ['arrived', 'AO']]);
   const [voiding] = await rowsAt(nodes.EC, 'events?action=cert.void_record');

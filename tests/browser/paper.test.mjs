@@ -88,5 +88,7 @@ test('a certificate fits one page in every language, with English on it', async 
                  'India'])
       assert.ok(text.includes(line), `${tag}: ${line}`);
   }
+  await openPaper(voided);
+  assert.match(await browser.run('return document.querySelector(".sheet").dataset.mark'), /^.+\nVOID$/);
   await browser.run('localStorage.removeItem("kimberlite-language")');
 });

@@ -377,6 +377,7 @@ test('carats that a correction adds after the exporter has connected cannot be r
   await signIn('IN');
   await open('stock');
   await browser.see('100.00 ct cannot be re-exported until the exporting country confirms');
+  assert.match(await browser.text(), /Blocked from re-export/);
   await open(`new?source=${ours}`);
   await browser.see('225.00 ct in stock');
 });

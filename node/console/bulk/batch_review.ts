@@ -134,8 +134,12 @@ function entryTable(batch: Batch, all: Checked[], ready: Checked[], {change}: Ex
       [translate('batch_change'), h('span', {class: 'sr'}, ` ${numberOf(entry)}`)], () => change?.(numberOf(entry)),
       'link noprint');
   const result = (entry: Checked) => [resultTag(entry), change ? h('div', {}, changeButton(entry)) : null];
+  const consignee = ({parcel}: Checked) =>
+      h('bdi', {}, batch.companies.of(parcel, 'importer') || translate('correct_none'));
   const columns: Column<Checked>[] = [
-    {...identityColumn(batch), total: translate('batch_total')}, {label: translate('compare_seals'), cell: sealsText},
+    {...identityColumn(batch), total: translate('batch_total')},
+    ...batch.kind.noun === 'shipments' ? [{label: translate('field_importer_trader'), cell: consignee}] : [],
+    {label: translate('compare_seals'), cell: sealsText},
     {...declaredColumn(), total: amount(sum(({parcel}) => Number(parcel['weight_centicarats'])))},
     ...batch.kind.noun === 'receipts' ? [...weightColumns(sum), valueColumn(batch, ready, sum)] : [],
     concernsColumn(({assessment}) => assessment), {label: translate('batch_result'), cell: result}

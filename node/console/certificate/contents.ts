@@ -1,5 +1,6 @@
 // Loads everything that a certificate's page shows.
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
+import {formerImporters} from '../api/confidentiality';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {isOwnOfficer, isOwnTrader, Remark, remarks} from '../api/office';
 import {optional} from '../api/optional_data';
@@ -70,7 +71,7 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
                       .map(({public_key: key}) => String(key));
   const incidentRows = (table: string) =>
       stored['second_papers'] ? optional(ledger.query(table, {key: number}), []) : [];
-  const [shares, [checked], revealed, officers, earlier, duties, companies, sentRemarks, reports, answers] =
+  const [shares, [checked], revealed, officers, earlier, duties, companies, sentRemarks, reports, answers, former] =
       await Promise.all([
         optional(loadShares(ledger, number), []),
         stored['presented_twice'] ? ledger.query('check', {number}) : [],
@@ -82,9 +83,10 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
         isOwnOfficer(ledger) || isOwnTrader(ledger) ? optional(remarks(ledger, number), []) : [],
         incidentRows('incidents_reports'),
         incidentRows('incidents_answers'),
+        formerImporters(ledger, stored),
       ]);
   const participants = namesByCode(participantRows);
-  const values = new CertificateValues(revealed, valueRows, participants);
+  const values = new CertificateValues(revealed, valueRows, participants, former);
   return {
     stored,
     certificate: {...revealed, seals: seals.map(({value}) => value).join(', ')},

@@ -5,7 +5,7 @@ import {certificateLink} from '../records/certificate_link';
 import {Child, h, link, replace} from '../ui/dom';
 import {showIncomplete} from '../ui/failures';
 import {tag, Tone} from '../ui/status';
-import {count, periodName, translate, translateMessage, translateName} from '../words/words';
+import {carats, count, periodName, translate, translateMessage, translateName} from '../words/words';
 
 const levels = ['urgent', 'ask', 'watch'];
 const levelTones: Record<string, Tone> = {
@@ -90,6 +90,13 @@ const placeholderColumns: Partial<Record<string, string[]>> = {
 /// The indicators that measure several quantities, each of which has its own sentence.
 const indicatorsByQuantity = ['A26', 'A33', 'A40'];
 
+/// For each quantity of A14, the centicarats of which a round weight is a multiple.
+const roundingSteps: Partial<Record<string, number>> = {
+  round_carat_share_pct: 100,
+  round_ten_share_pct: 1_000,
+  round_hundred_share_pct: 10_000
+};
+
 /// An A03 anomaly is a figure in a participant's report that differs from the ledger. Returns that figure's translated
 /// name, such as "exported, carats", or '' if `quantity` belongs to another kind of anomaly.
 function reportedFigure(quantity: string): string {
@@ -113,7 +120,8 @@ function sentence(row: Row, indicator: Row): string {
   const columns = placeholderColumns[name] ?? [];
   const [first = '', second = '', third = ''] =
       columns.map((column) => numberColumns.includes(column) ? isolated(String(row[column])) : count(row[column]));
-  const values = {value: count(row['value']), first, second, third, what: reportedFigure(quantity)};
+  const step = carats(roundingSteps[quantity]);
+  const values = {value: count(row['value']), first, second, third, step, what: reportedFigure(quantity)};
   const plain = `${indicator['name']}: ${row['value'] ?? ''} ${indicator['unit']} ${row['detail'] ?? ''}`;
   // The node omits `detail` and its figures for observers if they would disclose a price. Use a sentence without them.
   if (row['detail'] === undefined) return translateMessage('odd', `${name}_hidden`, plain, values);

@@ -6,7 +6,7 @@ import {optional} from '../api/optional_data';
 import {prove} from '../api/proofs';
 import {fetchSeeds, revealRecord} from '../checking/openings';
 import {hundredths} from '../proof/wire';
-import {confidentialText} from '../records/vouching';
+import {confidentialText, withFormerImporters} from '../records/vouching';
 import {Child, h} from '../ui/dom';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
@@ -27,7 +27,8 @@ export async function withLocalValues(ledger: Ledger, certificate: Row): Promise
 export class CertificateValues {
   /// `values` are rows of the table `certificates_values`. `known` maps participant codes to names.
   constructor(
-      private readonly certificate: Row, private readonly values: Row[], private readonly known: Map<string, string>) {}
+      private readonly certificate: Row, private readonly values: Row[], private readonly known: Map<string, string>,
+      private readonly formerImporters: string[]) {}
 
   /// Returns the rows for the constructor. A network with plaintext values has none.
   static async load(ledger: Ledger, number: string): Promise<Row[]> {
@@ -42,7 +43,8 @@ export class CertificateValues {
     if (this.isInvalid(role)) return translate('value_invalid_short');
     const name = (side: string) => this.known.get(String(this.certificate[side])) ?? String(this.certificate[side]);
     const boxes = {exporter_box: Boolean(value['exporter_serial']), importer_box: Boolean(value['importer_serial'])};
-    return confidentialText(boxes, name('exporter'), name('importer'));
+    const former = role === 'declared' ? this.formerImporters.map((code) => this.known.get(code) ?? code) : [];
+    return withFormerImporters(confidentialText(boxes, name('exporter'), name('importer')), former, name('importer'));
   }
 
   private isInvalid(role: string): boolean {

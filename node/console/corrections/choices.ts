@@ -3,7 +3,7 @@ import {Blocked, choicePage, Offer, recordPage, Step} from '../api/corrections';
 import {refusalMessage, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {contactLink} from '../checking/verdict';
-import {withoutEventNames} from '../forms/refusals';
+import {correctionAdvice, withoutEventNames} from '../forms/refusals';
 import {differenceText, stepName} from '../records/correction_changes';
 import {missingTexts, openCorrections, partyName, signerText} from '../records/correction_status';
 import {Child, h, replace} from '../ui/dom';
@@ -78,10 +78,10 @@ function obstacleText(subject: Subject, {why, step, participant, refusal}: Block
   if (why === 'later_step' && step) return `${stepText(subject, step)} ${translate('correct_undo_first')}`;
   if (why === 'other_party') return translate('correct_only_other', {who: partyName(subject.names, participant)});
   // The usual advice for this reason blames the certificate's status, which is seldom what blocks a correction.
+  const advice = refusal?.reason === 'WRONG_STATE' ? translate('correct_not_offered') :
+                                                     refusal && correctionAdvice(refusal.reason, refusal.field);
   const message = capitalized(refusal?.message ?? '');
-  return withoutEventNames(
-      refusal?.reason === 'WRONG_STATE' ? `${translate('correct_not_offered')}\n${message}` :
-                                          refusalMessage(refusal && {...refusal, message}));
+  return withoutEventNames(advice ? `${advice}\n${message}` : refusalMessage(refusal && {...refusal, message}));
 }
 
 /// Lists blocked corrections by their obstacle.

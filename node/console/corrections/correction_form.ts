@@ -12,7 +12,7 @@ import {FormContext, loadFormContext} from '../issuing/form_context';
 import {consigneeCard} from '../issuing/new_certificate';
 import {Fields} from '../proof/wire';
 import {changeButton} from '../records/correction_changes';
-import {appliedDetails, appliedLabel, signerText} from '../records/correction_status';
+import {appliedDetails, appliedLabel, openCorrections, signerText} from '../records/correction_status';
 import {reviewEvent} from '../signing/event_review';
 import {Child, h, replace} from '../ui/dom';
 import {FieldError, focusOn, formCard} from '../ui/fields';
@@ -26,7 +26,7 @@ import {offerText, offerTitle} from './choices';
 import {FormParts, shownValues} from './form_parts';
 import {offerWithPrices} from './local_prices';
 import {isSame, withEdits} from './merge';
-import {besideSummary, loadSubject, Subject, summaryCard} from './subject';
+import {besideSummary, earlierShipment, loadSubject, Subject, summaryCard} from './subject';
 
 /// The fields that say which correction of which record is meant. The node fills in all that the officer left alone.
 const identifyingFields = ['number', 'id', 'step', 'cancel', 'revive'];
@@ -41,7 +41,9 @@ class CorrectionForm {
   private parts: FormParts;
   private opened: Fields;  ///< the input that would change nothing
 
-  constructor(private context: FormContext, private subject: Subject, private offer: Offer) {
+  constructor(
+      private context: FormContext, private subject: Subject, private offer: Offer,
+      private readonly shipment?: Fields) {
     this.parts = this.draw({});
     this.opened = this.parts.typed();
     const contents = {typed: () => this.input(), restore: (input: Fields) => this.restore(input)};
@@ -53,8 +55,8 @@ class CorrectionForm {
   }
 
   private draw(typed: Fields): FormParts {
-    const parts =
-        new FormParts(this.context, this.offer, {...shownValues(this.context, this.subject, this.offer), ...typed});
+    const parts = new FormParts(
+        this.context, this.offer, {...shownValues(this.context, this.subject, this.offer), ...typed}, this.shipment);
     replace(this.fields, parts.content);
     return parts;
   }
@@ -196,14 +198,14 @@ class CorrectionForm {
 /// Throws Refusal.
 export async function showCorrectionForm(subject: Subject, offer: Offer, page: HTMLElement): Promise<void> {
   const {ledger, record, id} = subject;
-  const context = await loadFormContext(ledger);
+  const [context, shipment] = await Promise.all([loadFormContext(ledger), earlierShipment(subject)]);
   const place = h('div', {class: 'stack'});
   replace(
       page, backLink(choicePage(record), translate('correct_title')),
       pageHead(offerTitle(subject, offer), {lead: [h('b', {}, id), h('br'), offerText(subject, offer)]}),
-      besideSummary(subject, place));
+      besideSummary(subject, openCorrections({pending: subject.corrections.pending}, subject.names), place));
   const open = () => {
-    const form = new CorrectionForm(context, subject, offer);
+    const form = new CorrectionForm(context, subject, offer, shipment);
     replace(place, form.news, form.element);
   };
   return offer.fields.includes('usd') ? afterPriceWarning(ledger, place, open) : open();

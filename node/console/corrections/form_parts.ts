@@ -42,7 +42,9 @@ export class FormParts {
   readonly content: Child;
   readonly attachments: (() => Attachment | undefined)[] = [];
 
-  constructor(private readonly context: FormContext, private readonly offer: Offer, private readonly values: Fields) {
+  constructor(
+      private readonly context: FormContext, private readonly offer: Offer, private readonly values: Fields,
+      private readonly earlierShipment?: Fields) {
     const fields = offer.fields.includes('hs') ? this.certificate() : this.offered(...offer.fields);
     this.content = [fields, h('section', {}, this.generated('cause'))];
   }
@@ -86,9 +88,24 @@ export class FormParts {
           'correct_section_dates',
           [
             h('div', {class: 'field-row dates'}, this.offered('issue_date', 'expiry_date', 'ship_date')),
-            this.offered('seals', 'scan_digest')
+            this.offered('seals', 'scan_digest'), has('ship_date') ? this.earlierShipmentButton() : null
           ])
     ];
+  }
+
+  /// A date records the shipment again, so the officer must ask for it.
+  private earlierShipmentButton(): Child {
+    if (!this.earlierShipment) return null;
+    const {ship_date: date, seals} = this.earlierShipment;
+    const click = () => {
+      for (const [name, text] of Object.entries({ship_day: textOf(date), seals: textsOf(seals).join('; ')})) {
+        const control = button.form?.elements.namedItem(name) as HTMLInputElement;
+        control.value = text;
+        announceInput(control);
+      }
+    };
+    const button = h('button', {type: 'button', click}, translate('correct_earlier_shipment'));
+    return h('div', {}, button);
   }
 
   private parties(): HTMLElement {

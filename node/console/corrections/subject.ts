@@ -2,6 +2,7 @@
 import {Side} from '../api/company_names';
 import {Corrections, isOfCertificate} from '../api/corrections';
 import {Ledger, Row} from '../api/ledger';
+import {Fields} from '../proof/wire';
 import {stateTag} from '../records/certificate_link';
 import {loadNames, Names} from '../records/correction_changes';
 import {partyName, signerText} from '../records/correction_status';
@@ -18,6 +19,16 @@ export interface Subject {
   names: Names;
   certificate: Row|undefined;  ///< undefined for a licence or a note
   lastEntry: Row|undefined;
+}
+
+/// Returns the certificate as it was before a correction removed its shipment, or undefined if it is shipped or never
+/// was. Throws Refusal.
+export async function earlierShipment({ledger, certificate, corrections: {applied}}: Subject):
+    Promise<Fields|undefined> {
+  const removal = applied.find(({changes}) => changes.some(({field, after}) => field === 'ship_date' && !after));
+  if (!removal || certificate?.['shipped']) return undefined;
+  const before = (await ledger.record(`correction/${removal.id}`))?.['before'] as Fields | undefined;
+  return before?.['certificate'] as Fields | undefined;
 }
 
 /// Returns undefined if there is no such record, or if the network's rules have no corrections. Throws Refusal.

@@ -39,7 +39,7 @@ export function chainSections(chain: Chain, options: ChainOptions): Child {
     concernCards(options),
     options.hidesNotes ? h('p', {class: 'soft'}, translate('reach_hidden')) : reachFigures(shares),
     flowCard(indexed, options),
-    correctionsCard(chain.corrections, options),
+    correctionsCard(chain, options),
     h('div', {id: 'shares', class: 'cols'},
       h('div', {class: 'stack'}, sharesBy('origin'), hasZones ? sharesBy('zone') : null),
       h('div', {class: 'stack'}, legend, sharesBy('voucher'))),

@@ -1,5 +1,5 @@
 // Lists the corrections of all records in a chain of custody, with their signers and their main changes.
-import {CorrectedFacts, Correction} from '../proof/chain';
+import {Chain, CorrectedFacts, Correction} from '../proof/chain';
 import {h} from '../ui/dom';
 import {card} from '../ui/layout';
 import {Column} from '../ui/table';
@@ -36,13 +36,16 @@ function changeTexts({step, before, after, removedOrigins, widens}: Correction, 
 }
 
 /// Returns null if there are no corrections.
-export function correctionsCard(corrections: Correction[], {names, hasLinks}: ChainOptions): HTMLElement|null {
+export function correctionsCard({corrections, steps}: Chain, {names, hasLinks}: ChainOptions): HTMLElement|null {
   if (corrections.length === 0) return null;
   const lines = (texts: string[]) => texts.map((text) => h('div', {}, h('bdi', {}, text)));
-  const heading = ({id, appliedMs}: Correction) => {
+  const stepIds = new Set(steps.map(({id}) => id));
+  const heading = ({id, kind, record, appliedMs}: Correction) => {
     const name = h('bdi', {}, id);
     const time = h('small', {}, moment(new Date(appliedMs).toISOString()));
-    return [hasLinks ? h('a', {href: `/correct?id=${encodeURIComponent(id)}`}, name) : name, time];
+    const isOfLost = kind === 'certificate' && !stepIds.has(`certificate/${record}`);
+    const note = isOfLost ? h('small', {}, translate('chain_correction_of_lost')) : null;
+    return [hasLinks ? h('a', {href: `/correct?id=${encodeURIComponent(id)}`}, name) : name, note, time];
   };
   const columns: Column<Correction>[] = [
     {label: translate('chain_correction'), cell: heading, isUnlabelled: true},

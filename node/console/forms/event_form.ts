@@ -148,8 +148,11 @@ function offerLateEntry(error: unknown, control: HTMLElement|undefined): FieldEr
   const isNamed = error instanceof Refusal && `${error.field} ${error.message}`.includes(lateField);
   if (!isNamed || !(control instanceof HTMLInputElement) || control.value.trim() !== '') return undefined;
   control.closest('.field')?.removeAttribute('hidden');
+  // The field is no longer optional.
+  const field = translate('field_correction_cause');
+  control.labels?.[0]?.replaceChildren(field);
   const detail = messageOf(error).split('\n').pop()?.replace(` (${lateField})`, '') ?? '';
-  return {control, message: translate('correct_late_record'), detail};
+  return {control, message: translate('correct_late_record', {field}), detail};
 }
 
 /// Only re-exports have source certificates, so shows the field "sources" only while the basis "reexport" is selected.

@@ -5,7 +5,7 @@ import {isCertificateId} from '../formats/codes';
 import {EventKind, Fields, Schema} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {FieldError, messageOf} from '../ui/fields';
-import {optionalText, translate} from '../words/words';
+import {optionalText, translate, translateRefusal} from '../words/words';
 
 /// Converts a refusal's field to a path of JSON names. The node uses the path in the envelope, so that
 /// "events[0].certificate_issue.hs_lines[0].weight_centicarats" becomes "hs[0].carats".
@@ -21,7 +21,7 @@ export function jsonPath(schema: Schema, kind: EventKind, path: string): string 
 
 /// A refusal in which the rules name a correction. `address` is the page of that correction.
 class CorrectableRefusal extends Refusal {
-  constructor({reason, message}: Refusal, field: string, readonly address: string) {
+  constructor({reason, field, message}: Refusal, readonly address: string) {
     super(reason, field, message);
   }
 }
@@ -43,10 +43,32 @@ export const withoutEventNames = (message: string) => message.replace(namedCorre
 function obstacleOf({reason}: Refusal, field: string, kind: EventKind, event: Fields): string|undefined {
   if (reason !== 'SOURCE_OVERDRAWN')
     return kind.on?.startsWith('certificate/') ? `certificate/${event['number']}` : undefined;
+  if (!field.startsWith('sources')) return undefined;
   const sources = (event['sources'] ?? []) as Fields[];
   const {number, note} = sources[sources.length === 1 ? 0 : Number(/\d+/.exec(field))] ?? {};
   if (note) return `trade-note/${note}`;
   return isCertificateId(String(number)) ? `certificate/${number}` : undefined;
+}
+
+/// The reasons whose usual advice is meant for a new entry, and would mislead an officer who corrects one.
+const reasonsForNewEntries = [
+  'CERT_EXPIRED', 'EXCESS_OVER_TOLERANCE', 'IMPORTER_RULE', 'ORIGIN_NOT_PROVEN', 'RECORD_FULL', 'WRONG_STATE',
+  'ZONE_NOT_ALLOWED'
+];
+
+/// Returns the advice for a refused correction, or undefined if the reason's usual advice fits.
+export function correctionAdvice(reason: string, field: string): string|undefined {
+  if (reason === 'SOURCE_OVERDRAWN' && !/sources|notes/.test(field)) return translate('refused_drawn');
+  return reasonsForNewEntries.includes(reason) ? translateRefusal('CORRECTION_NOT_ALLOWED', '') : undefined;
+}
+
+/// Returns the advice for a refused event, or undefined if the reason's usual advice fits.
+function eventAdvice({name}: EventKind, reason: string, field: string): string|undefined {
+  if (name.startsWith('correct.')) return correctionAdvice(reason, field);
+  // An importer cannot choose the number of the certificate that it is shown.
+  if (reason !== 'DUPLICATE_NUMBER') return undefined;
+  if (name === 'cert.record') return translate('refused_recorded_number');
+  return field === 'cause' ? translate('twice_cause') : undefined;
 }
 
 /// Returns the ledger's refusal of an event in the form that fieldErrorOf() and remedyLink() take.
@@ -55,9 +77,10 @@ export function refusalOfEvent(
   const field = jsonPath(schema, kind, refusal.field);
   const [verb, ...others] = [...refusal.message.matchAll(namedCorrection)].map(([, name]) => name);
   const record = verb && key?.kind === 'body' && obstacleOf(refusal, field, kind, event);
-  if (!record) return new Refusal(refusal.reason, field, refusal.message);
-  return new CorrectableRefusal(
-      refusal, field, choicePage(record, others.length === 0 ? formsByVerb[verb] : undefined));
+  const advice = eventAdvice(kind, refusal.reason, field);
+  const placed = new Refusal(refusal.reason, field, refusal.message.replace(/^.*(?=\n)/, (usual) => advice ?? usual));
+  if (!record) return placed;
+  return new CorrectableRefusal(placed, choicePage(record, others.length === 0 ? formsByVerb[verb] : undefined));
 }
 
 /// Renders the link to the correction that a refusal names, or null if it names none.
@@ -79,7 +102,7 @@ export function fieldErrorOf(error: unknown, controls: Record<string, HTMLElemen
   return {
     control,
     message: (isOutOfRange && optionalText(`malformed_${subject}`)) || message,
-    detail: withoutEventNames(detail.join(' ')),
+    detail: withoutEventNames(detail.join(' ')).replace(/ \(\w+_cause\)/, ''),
     remedy: remedyLink(error)
   };
 }

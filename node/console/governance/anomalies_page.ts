@@ -15,7 +15,10 @@ import {currentSelection, selectionForm, tradeYears} from './selection';
 export async function showAnomaliesPage(context: Context, page: HTMLElement): Promise<void> {
   const {ledger, nameOf} = context;
   const place = h('div');
+  const tableLink = h('a', {}, translate('odd_all'));
   const draw = async () => {
+    const {participant} = currentSelection();
+    tableLink.href = tablePage('anomalies', {...participant ? {party: participant} : {}, limit: 1000});
     // Each selection gets its own element, so that the queries of an earlier one stop.
     const list = h('div');
     replace(place, list);
@@ -23,12 +26,14 @@ export async function showAnomaliesPage(context: Context, page: HTMLElement): Pr
         .catch((error: unknown) => replace(list, loadFailure(error, () => void draw())));
   };
   const tables = [
-    link(tablePage('anomalies', {limit: 1000}), translate('odd_all')),
-    link(tablePage('indicators'), capitalized(translateName('indicators')))
+    tableLink, link(tablePage('indicators'), capitalized(translateName('indicators'))),
+    ledger.supports({since: 5}) ? link('/reports?list=corrections', translate('list_corrections')) : null
   ];
+  // An anomaly, such as a late correction, can arise before the year has any trade.
+  const years = [ledger.status.ledger_time.slice(0, 4), ...await tradeYears(context)];
   replace(
       page, pageHead(translate('nav_indicators'), {lead: translate('odd_text')}), relatedPages(context, 'indicators'),
-      selectionForm(context, await tradeYears(context), draw),
+      selectionForm(context, years, draw),
       isConfidential(ledger) ? alertBox('progress', translate('odd_confidential')) : null,
       card(translate('odd_title'), place, tables));
   await draw();

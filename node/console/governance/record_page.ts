@@ -132,6 +132,16 @@ async function uncheckedNotice(ledger: Ledger, {participant, flow, period}: Fiel
   return alertBox('attention', `${capitalized(statusText(standing))}. ${translate('total_unchecked_text')}`);
 }
 
+/// Renders a notice if the licence of a production or purchase note was cancelled or revoked.
+async function licenceNotice(ledger: Ledger, note: Fields): Promise<Child> {
+  const id = String(note['licence']);
+  const [licence] = await unlessForbidden(ledger.query('licences', {key: id})) ?? [];
+  const {cancelled, revoked} = licence ?? {};
+  if (!cancelled && !revoked) return null;
+  const text = cancelled ? translate('note_licence_cancelled') : translate('note_licence_revoked', {day: day(revoked)});
+  return alertBox('attention', [text, ' ', link(`/record/licence/${id}`, h('bdi', {}, id))]);
+}
+
 function stateOf(ledger: Ledger, kind: string, {state, to, revoked, cancelled}: Fields): string|undefined {
   if (cancelled) return 'cancelled';
   if (kind === 'measure' || kind === 'ban') return ledger.hasPassed(to) ? 'lifted' : 'in force';
@@ -196,8 +206,9 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   const state = stateOf(ledger, kind, record);
   const possible: Actions = ledger.key || record['proposals'] ? await actionsOn(ledger, key) : {next: [], actions: []};
   const {corrections} = possible;
-  const [names, actions, ofTotal, sections, ofMotion] = await Promise.all([
+  const [names, actions, ofNote, ofTotal, sections, ofMotion] = await Promise.all([
     corrections && loadNames(ledger), actionsOf(context, kind, id, possible),
+    kind === 'trade-note' ? licenceNotice(ledger, record) : null,
     kind === 'proven-total' ? uncheckedNotice(ledger, record) : null,
     kind === 'annual-report' ? sectionsCard(ledger, key, record) : null,
     kind === 'motion' ? motionParts(ledger, schema, id).catch((error: unknown) => {
@@ -209,7 +220,7 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   const head = {lead: leadOf(context, kind, record), status: state && statusTag(state), actions};
   replace(
       page, backTo(context, kind, record), pageHead(titleOf(context, kind, id, record), head),
-      notice(ledger, kind, record), names && openCorrections(corrections, names), ofTotal, ofMotion,
+      notice(ledger, kind, record), names && openCorrections(corrections, names), ofNote, ofTotal, ofMotion,
       kind === 'review' ? unpublishedFindings(ledger, schema, record) : null,
       new RecordFields(context, schema, key).cards(message, record), sections, names && appliedCard(corrections, names),
       notes, h('div', {class: 'verification'}, verifiedMark(proven, toHex(chainId))));

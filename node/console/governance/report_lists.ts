@@ -131,8 +131,8 @@ const corrections: List = {
   record: 'correction',
   query: {order: '-proposed'},
   columns: [
-    recordColumn('correction'), partyColumn('participant'), textColumn('cause'), dayColumn('proposed', 'opened'),
-    column('state', 'state', correctionState)
+    recordColumn('correction'), partyColumn('participant'), column('action', 'kind', (action) => actionLabel(action)),
+    textColumn('cause'), dayColumn('proposed', 'opened'), column('state', 'state', correctionState)
   ]
 };
 
@@ -236,7 +236,8 @@ export const reportTabs: ListTab[] = [
   {id: 'statistics', title: 'tab_statistics', lists: [reportsDue, statistics, statisticsQueries]},
   {id: 'annual', title: 'list_annual_reports', lists: [annualReports]},
   {id: 'reviews', title: 'tab_reviews', lists: [reviews, recommendations]},
-  {id: 'compliance', title: 'tab_compliance', lists: [indications, plans, corrections]},
+  {id: 'compliance', title: 'tab_compliance', lists: [indications, plans]},
+  {id: 'corrections', title: 'list_corrections', lists: [corrections]},
   {id: 'enforcement', title: 'tab_enforcement', lists: [incidents, convictions, technicalCertificates]},
   {id: 'mines', title: 'tab_mines', lists: [licences, mineRecords, linkedExports, closedAreas]},
   {id: 'footprints', title: 'tab_footprints', lists: [footprints, comparisons]},

@@ -196,6 +196,8 @@ export function stockTotals(
   const frozen = more ? summary.frozenCenticarats : frozenOf(lots);
   const withStop = lots.filter((lot) => isStopped(lot, assessments));
   const stopped = frozen + totalOf(withStop) - frozenOf(withStop);
+  // A lot can have frozen carats without a stop.
+  const stoppedLabel = translate(frozen > frozenOf(withStop) ? 'changed_frozen_carats' : 'stock_stopped');
   const knownStops =
       stopped > 0 ? translate('stock_stopped_least', {weight: carats(stopped)}) : translate('stock_stopped_unknown');
   const oldest = lots.reduce((days, lot) => Math.max(days, ageInDays(lot, nowMs)), 0);
@@ -204,8 +206,8 @@ export function stockTotals(
       'dl', {class: 'card stats'},
       isAssessed ? stat(translate('stock_available'), carats(totalOf(lots) - stopped)) :
                    stat(translate('stock_total'), carats(summary.leftCenticarats)),
-      isAssessed && (stopped > 0 || lots.length > pageRows) ? stat(translate('stock_stopped'), carats(stopped)) : null,
-      isAssessed ? null : stat(translate('stock_stopped'), knownStops, h('small', {}, translate('stock_stopped_hint'))),
+      isAssessed && (stopped > 0 || lots.length > pageRows) ? stat(stoppedLabel, carats(stopped)) : null,
+      isAssessed ? null : stat(stoppedLabel, knownStops, h('small', {}, translate('stock_stopped_hint'))),
       stat(translate('stock_lots'), count(summary.lots)),
       stat(translate('stock_oldest'), translateCount('stock_age', oldest)));
 }

@@ -3,7 +3,7 @@
 import {Ledger, Row} from '../api/ledger';
 import {LayoutEditor} from '../printing/layout_editor';
 import {officerName} from '../printing/officer';
-import {dayOnly, namesOnPaper, Sheet} from '../printing/sheet';
+import {bilingualMark, dayOnly, namesOnPaper, Sheet} from '../printing/sheet';
 import {h, replace} from '../ui/dom';
 import {pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
@@ -36,7 +36,7 @@ function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>
     certificate,
     kinds: [goods('710210', 1_200), goods('710221', 10_000), goods('710231', 12_500)],
     companies: {exporter: company, importer: company},
-    mark: translate('draft_mark'),
+    mark: bilingualMark(() => translate('draft_mark')),
     qrFragment: certificate.number,
     officer: officerName(ledger) || translate('form_officer'),
     ...namesOnPaper(participants)

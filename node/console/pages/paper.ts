@@ -12,7 +12,7 @@ import {foreignPartyControl} from '../printing/foreign_party';
 import {loadLayout} from '../printing/form_layout';
 import {officerField, officerName, signsFor} from '../printing/officer';
 import {drawForm} from '../printing/preprinted_sheet';
-import {fitsQrCode, namesOnPaper, revisionOnPaper, Sheet} from '../printing/sheet';
+import {bilingualMark, fitsQrCode, namesOnPaper, revisionOnPaper, Sheet} from '../printing/sheet';
 import {certificateSheet, receiptSheet} from '../printing/standard_sheets';
 import {loadCertificate} from '../records/origins';
 import {receiptFragment, receiptToken, registeredImporter} from '../trader/receipt_code';
@@ -132,7 +132,7 @@ async function paperOf(ledger: Ledger, number: string, companies: CompanyNames):
     changes,
     companies:
         {exporter: companies.details(certificate, 'exporter'), importer: companies.details(certificate, 'importer')},
-    mark: verdict?.crosses && !receipt ? translateSchemaText(verdict.title) : '',
+    mark: verdict?.crosses && !receipt ? bilingualMark(() => translateSchemaText(verdict.title)) : '',
     officer: signs ? officerName(ledger) : '',
     names,
     who

@@ -6,7 +6,7 @@ import {Ledger, Row} from '../api/ledger';
 import {CertificateRows, fetchSeeds, revealRecord, seedFor, Seeds, withDollarsOf} from '../checking/openings';
 import {ownEnvelope, toBase64Url} from '../checking/qr_payload';
 import {territoryName} from '../records/origins';
-import {confidentialText} from '../records/vouching';
+import {confidentialText, withFormerImporters} from '../records/vouching';
 import {TextKey} from '../words/words';
 
 import {bilingual, fitsQrCode, isAmended, Sheet} from './sheet';
@@ -98,7 +98,10 @@ async function confidentialContents(rows: Rows, action: DocumentEvent): Promise<
   const printedCents = certificate[action === 'cert.issue' ? 'value_cents' : 'received_value_cents'];
   const [qrFragment, notice] = await confidentialCode(rows, action, seeds, printedCents);
   const nameOf = (side: string) => territoryName(String(certificate[side]), names);
-  const knownTo = () => confidentialText(record['declared_value'], nameOf('exporter'), nameOf('importer'));
+  const former = (record['former_importers'] ?? []) as string[];
+  const knownTo = () => withFormerImporters(
+      confidentialText(record['declared_value'], nameOf('exporter'), nameOf('importer')),
+      former.map((code) => territoryName(code, names)), nameOf('importer'));
   return {
     certificate,
     kinds,

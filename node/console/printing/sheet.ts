@@ -33,8 +33,11 @@ export const isAmended = ({revision}: Pick<Sheet, 'revision'>) => revision > 1;
 /// Renders a text in the user's language and in English, which every certificate must include.
 export function bilingual(words: () => string): Child {
   const [own, english] = [words(), inEnglish(words)];
-  return own === english ? own : [own, h('span', {class: 'english', lang: 'en'}, ` · ${english}`)];
+  return own === english ? own :
+                           [own, h('span', {class: 'english', lang: 'en'}, ' · ', h('span', {dir: 'ltr'}, english))];
 }
+/// Returns a watermark's text in the user's language, and in English on a second line.
+export const bilingualMark = (words: () => string) => [...new Set([words(), inEnglish(words)])].join('\n');
 export const translateBilingual = (text: TextKey, values: Record<string, string> = {}): Child =>
     bilingual(() => translate(text, values));
 

@@ -36,7 +36,9 @@ function party(sheet: Sheet, side: Side): HTMLElement {
 /// labels a space for a stamp beside the signature.
 function footOf({ledger, officer}: Sheet, howToVerify: TextKey, path: string, stamp?: Child): Child {
   const {public_address: site, ledger_time: now} = ledger.status;
-  const time = `${dayOnly(now)} ${now.slice(11, 16)} UTC`;
+  const plainTime = `${dayOnly(now)} ${now.slice(11, 16)} UTC`;
+  // Without these isolates, Arabic text would reverse the parts of the date.
+  const time = document.dir === 'rtl' ? `\u2066${plainTime}\u2069` : plainTime;
   return [
     h('div', {class: 'signing'},
       h('p', {class: 'signature'}, '______________________________', h('span', {class: 'officer'}, officer)),

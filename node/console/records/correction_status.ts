@@ -62,7 +62,7 @@ export function correctionAlert(correction: Correction, names: Names, more?: Chi
 }
 
 /// Renders a record's pending corrections, and its latest proposal if that was refused or has lapsed.
-export function openCorrections(corrections: Corrections|undefined, names: Names): Child {
+export function openCorrections(corrections: Partial<Corrections>|undefined, names: Names): Child {
   const {pending = [], unapplied} = corrections ?? {};
   const more = ({id, changes, step, can_sign: canSign}: Correction) =>
       [h('h3', {}, translate('correct_proposal')),

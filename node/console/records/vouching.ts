@@ -34,3 +34,9 @@ export function confidentialText(value: Json|undefined, exporter: string, import
   const names = [hasBox('exporter') ? exporter : '', hasBox('importer') ? importer : ''];
   return translate('confidential_known', {parties: new Intl.ListFormat(language).format(names.filter(Boolean))});
 }
+
+/// Extends a confidentialText() with the names of the participants from which the certificate was redirected.
+export function withFormerImporters(known: string, former: string[], importer: string): string {
+  const parties = new Intl.ListFormat(language).format(former.filter((name) => name !== importer));
+  return parties ? translate('confidential_former', {known, parties}) : known;
+}

@@ -34,10 +34,17 @@ async function recipientsOf(ledger: Ledger, correction: Correction, names: Names
     const kept = String(certificate[name] ?? '');
     return correction.changes.find(({field}) => field === name) ?? {before: kept, after: kept};
   };
+  const [state, importer] = [valuesOf('state'), valuesOf('importer')];
+  const cancellations = state.before === 'voided' && importer.before === importer.after ?
+      await ledger.query('corrections', {about: correction.about, action: 'correct.cancel', state: 'applied'}) :
+      [];
+  const wasShippedTo = (code: string) => certificate['shipped'] || state.before === 'shipped' ||
+      (state.after === 'shipped' && code === importer.after) ||
+      cancellations.some((row) => row['before_importer'] === code);
   const wayTo = (code: string, side: Side) => {
     if (correction.signatures.slice(1).some(({party}) => party === code)) return translate('told_by_signing');
     // The view `today` has a notice for each connected side, but for an importer only once the goods were shipped.
-    const isConcerned = side === 'exporter' || certificate['shipped'] || valuesOf('state').before === 'shipped';
+    const isConcerned = side === 'exporter' || wasShippedTo(code);
     return isConcerned && isConnected(code) ? translate('told_by_queue') : undefined;
   };
   const ofSide = (side: Side): Recipient[] => {

@@ -1,11 +1,12 @@
 // The content of the review before a correction is proposed or countersigned.
+import {Side} from '../api/company_names';
 import {Change, Correction} from '../api/corrections';
 import {Ledger} from '../api/ledger';
 import {Fields} from '../proof/wire';
 import {changesCard, loadNames} from '../records/correction_changes';
-import {missingSignatures} from '../records/correction_status';
+import {missingSignatures, partyName} from '../records/correction_status';
 import {Child, h} from '../ui/dom';
-import {card, padded} from '../ui/layout';
+import {card, facts, padded} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {optionalText, translate} from '../words/words';
 
@@ -23,6 +24,22 @@ export function mayCorrect({action, correction_cause: cause}: Fields): boolean {
 export function uncorrectableNote(ledger: Ledger, event: string): Child {
   const text = ledger.supports({since: 5}) ? undefined : optionalText(`uncorrectable_${event.replace('.', '_')}`);
   return text && [' ', text];
+}
+
+/// Renders the destination and the traders that a shipment makes final, if the network's rules have no corrections.
+/// Throws Refusal.
+export async function finalPartiesCard(ledger: Ledger, event: Fields): Promise<Child> {
+  if (event['action'] !== 'cert.ship' || ledger.supports({since: 5})) return null;
+  const number = String(event['number']);
+  const [[certificate], names] = await Promise.all([ledger.query('certificates', {number}), loadNames(ledger, number)]);
+  if (!certificate) return null;
+  const trader = (side: Side): [string, Child] =>
+      [translate(`field_${side}_trader`),
+       h('bdi', {}, names.companies.of(certificate, side) || translate('correct_none'))];
+  const destination = partyName(names, String(certificate['importer']));
+  return card(
+      translate('correct_this_certificate'),
+      facts([[translate('field_importer'), destination], trader('exporter'), trader('importer')]));
 }
 
 function consequences(correction: Correction): Child {

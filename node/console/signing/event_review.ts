@@ -24,7 +24,7 @@ import {closeStep, extendNotice, openStep, showNotice} from '../ui/step';
 import {actionLabel, optionalText, translate} from '../words/words';
 
 import {complete, warningId} from './completion';
-import {correctionCards, mayCorrect, uncorrectableNote} from './correction_review';
+import {correctionCards, finalPartiesCard, mayCorrect, uncorrectableNote} from './correction_review';
 import {shareDraft} from './drafts';
 import {EncryptionCheck} from './encryption';
 import {FollowUp} from './follow_up';
@@ -214,8 +214,8 @@ async function reviewPrepared(
   const followUp =
       {...options.followUp, savedInput: [options.saved?.ids ?? []], shownWarnings, correction: correction?.id};
   const submission = new Submission(ledger, all.map(({signed}) => signed), followUp);
-  const [cards, concerns, changes] = await Promise.all([
-    eventCards(ledger, all, options), concernPanels(ledger, all),
+  const [cards, concerns, parties, changes] = await Promise.all([
+    eventCards(ledger, all, options), concernPanels(ledger, all), finalPartiesCard(ledger, first.event),
     correction && correctionCards(ledger, correction, options.editButton)
   ]);
   const texts = all.flatMap(({text}) => text ?? []);
@@ -262,7 +262,7 @@ async function reviewPrepared(
       ...options.warnings ?? [], ...all.flatMap(({warnings}) => warnings),
       ...texts.map(({fileName}) => translate('review_file_saved', {name: fileName}))
     ],
-    content: [changes, options.content, cards],
+    content: [changes, options.content, parties, cards],
     isNarrow: !options.isWide && !correction,
     signing: {
       label,

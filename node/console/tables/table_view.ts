@@ -1,5 +1,6 @@
 // Renders table query results as HTML and CSV, with readable column headings and units.
 import {isConfidential} from '../api/confidentiality';
+import {correctionPage} from '../api/corrections';
 import {Ledger, Query, Row, Table, tableToDownload, workbookToDownload} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
@@ -66,9 +67,10 @@ export interface CellStyle {
   countries: Map<string, string>;  ///< the participants' names by code
 }
 
-function textCell(text: string, column: string, {countries}: CellStyle): Child {
+function textCell(text: string, column: string, {table, countries}: CellStyle): Child {
   const whole = (shown: Child) => h('span', {class: 'whole'}, shown);
   if (['number', 'about', 'source', 'subject'].includes(column) && isCertificateId(text)) return certificateLink(text);
+  if (table === 'corrections' && ['id', 'previous'].includes(column)) return whole(link(correctionPage(text), text));
   if (column === 'code' && /^[A-Z]{2}$/.test(text)) return link(`/participant/${text}`, text);
   if (column === 'participant' && /^[A-Z]{2}$/.test(text))
     return link(`/participant/${text}`, countries.get(text) ?? text);

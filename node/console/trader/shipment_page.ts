@@ -2,6 +2,7 @@
 // parties and the office's responses. The URL's parameter `form` selects another form.
 import {SavedInput} from '../account/saved_input';
 import {loadCompanyNames} from '../api/company_names';
+import {formerImporters} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
 import {isOwnTrader, Remark, remarks} from '../api/office';
 import {optional} from '../api/optional_data';
@@ -10,7 +11,7 @@ import {loadConcernsOf} from '../concerns/load';
 import {concernPanel} from '../concerns/panel';
 import {comparison} from '../records/comparison';
 import {appliedCard, openCorrections} from '../records/correction_status';
-import {confidentialText} from '../records/vouching';
+import {confidentialText, withFormerImporters} from '../records/vouching';
 import {actionsOn} from '../signing/actions';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, pageHead} from '../ui/layout';
@@ -71,9 +72,11 @@ function discrepancyOffer(certificate: Row): HTMLElement {
       h('p', {}, link(formAddress(certificate, 'discrepancy'), translate('my_report_discrepancy'))));
 }
 
-function declaredValueText({value_cents: cents, exporter, importer}: Row, countries: Map<string, string>): string {
+function declaredValueText(
+    {value_cents: cents, exporter, importer}: Row, former: string[], countries: Map<string, string>): string {
   const nameOf = (code: Row[string]) => countries.get(String(code)) ?? String(code);
-  const value = cents === undefined ? confidentialText(undefined, nameOf(exporter), nameOf(importer)) : dollars(cents);
+  const known = confidentialText(undefined, nameOf(exporter), nameOf(importer));
+  const value = cents === undefined ? withFormerImporters(known, former.map(nameOf), nameOf(importer)) : dollars(cents);
   return translate('my_declared_value', {value});
 }
 
@@ -95,14 +98,19 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
   const draw = (...content: Child[]) =>
       replace(page, h('div', {class: 'narrow stack'}, backLink('/my', translate('nav_my')), content));
   if (!row) return draw(pageHead(number), h('div', {class: 'card'}, emptyState(translate('my_not_yours'))));
-  const [seals, {actions, corrections}, companies, countries, written, assessment] = await Promise.all([
+  const [seals, {actions, corrections}, companies, countries, written, assessment, former] = await Promise.all([
     ledger.query('certificates_seals', {key: number, order: 'entry'}), actionsOn(ledger, `certificate/${number}`),
     loadCompanyNames(ledger, [row]), localizedNames(ledger),
-    isOwnTrader(ledger) ? optional(remarks(ledger, number), undefined) : undefined, loadConcernsOf(ledger, number)
+    isOwnTrader(ledger) ? optional(remarks(ledger, number), undefined) : undefined, loadConcernsOf(ledger, number),
+    formerImporters(ledger, row)
   ]);
   const certificate = {...row, seals: seals.map(({value}) => value).join(', ')};
-  const shipment =
-      {ledger, certificate, declaredValue: declaredValueText(row, countries), takesRemarks: written !== undefined};
+  const shipment = {
+    ledger,
+    certificate,
+    declaredValue: declaredValueText(row, former, countries),
+    takesRemarks: written !== undefined
+  };
   const forms = availableForms(shipment, actions.map(({event}) => event));
   const sender = partnerText({companies, countries}, certificate, 'exporter');
   const discrepancies = (written ?? []).filter(({kind, response}) => kind === 'discrepancy' && response === undefined);

@@ -32,14 +32,15 @@ WHERE status IN ('refused', 'lapsed') AND ends >= (SELECT * FROM correction_noti
   AND NOT EXISTS (SELECT 1 FROM corrections n WHERE n.about = p.about AND n.participant = p.participant
                     AND (length(n.key), n.key) > (length(p.key), p.key));
 
--- The notice ends early if the goods reach the importer. A redirection is announced to the former and the new importer,
--- for as long as it holds for them.
+-- The notice ends early if the goods reach the importer, or if a cancelled certificate is valid again. A redirection is
+-- announced to the former and the new importer, for as long as it holds for them.
 CREATE VIEW notice_of_corrected_shipment(participant, duty_id, about, due, partner, record, remarks) AS
 SELECT before_importer, 'shipment_corrected', k.key, NULL, before_exporter, 'correction', change
 FROM one_sided_corrections k CROSS JOIN certificates c ON c.key = about
 WHERE ended >= (SELECT * FROM correction_notice_start)
   AND before_importer NOT IN (SELECT key FROM participants WHERE unconnected)
-  AND (importer <> before_importer OR (coalesce(arrived, received) IS NULL AND change <> 'redirected'))
+  AND (importer <> before_importer
+       OR (coalesce(arrived, received) IS NULL AND change <> 'redirected' AND (change <> 'cancelled' OR c.state = 'voided')))
 UNION ALL
 SELECT importer, 'shipment_corrected', k.key, NULL, exporter, 'correction', 'redirected to you'
 FROM corrections k CROSS JOIN certificates c ON c.key = about
@@ -48,16 +49,19 @@ WHERE k.state = 'applied' AND ended >= (SELECT * FROM correction_notice_start) A
   AND importer NOT IN (SELECT key FROM participants WHERE unconnected);
 
 -- Both sides learn of any other result, except for the one that gave the last signature. An importer hears only of
--- goods that were shipped.
+-- goods that were shipped, and of the revival of a shipment that was cancelled on its way there.
 CREATE VIEW notice_of_applied_correction(participant, duty_id, about, due, partner, record, remarks) AS
 SELECT h.code,
        iif(h.code = after_exporter AND action IN ('correct.certificate', 'cert.correct')
            AND (SELECT printed_number FROM certificates c WHERE c.key = k.about) IS NULL,
            'revision_to_print', 'correction_applied'),
        key, NULL, iif(h.code = after_exporter, after_importer, after_exporter), 'correction', NULL
-FROM corrections k CROSS JOIN stock_holders h ON h.code IN (after_exporter, iif(after_shipped IS NULL, NULL, after_importer))
+FROM corrections k CROSS JOIN stock_holders h ON h.code IN (after_exporter, after_importer)
 WHERE state = 'applied' AND ended >= (SELECT * FROM correction_notice_start) AND acting IN connected_participants
   AND acting IS NOT (SELECT party FROM corrections_signatures s WHERE s.key = k.key ORDER BY entry DESC LIMIT 1)
+  AND (h.code = after_exporter OR after_shipped IS NOT NULL OR (before_state = 'voided' AND EXISTS (
+    SELECT 1 FROM certificate_corrections o
+    WHERE o.about = k.about AND o.action = 'correct.cancel' AND o.before_importer = h.code)))
   AND h.code IN (after_exporter, coalesce(before_importer, after_importer))
   AND NOT EXISTS (SELECT 1 FROM one_sided_corrections o WHERE o.key = k.key AND o.before_importer = h.code);
 

@@ -112,8 +112,14 @@ WITH now AS (
   SELECT exporter, 'to_attest', key, NULL, importer, 'corrected since your contest' FROM contested_certificates c
   WHERE EXISTS (SELECT 1 FROM corrections k WHERE about = c.key AND +k.state = 'applied' AND ended >= contest_at
                   AND k.envelope_id = revision_envelope_id)
+  -- The duty is suspended while a pending correction adds all of the origins.
   UNION ALL
-  SELECT exporter, 'origin_to_add', number, NULL, importer, origins FROM reexports_lacking_origins
+  SELECT exporter, 'origin_to_add', number, NULL, importer, origins FROM reexports_lacking_origins r
+  WHERE NOT EXISTS (
+    SELECT 1 FROM recent_proposals p CROSS JOIN corrections k USING (key)
+    WHERE p.about = r.number AND status = 'pending' AND NOT EXISTS (
+      SELECT 1 FROM odd_lacking_origins l WHERE l.number = r.number AND instr(r.origins, l.origin)
+        AND NOT instr(coalesce(after_origins, '') || iif(after_unknown_origin, ' unknown', ''), l.origin)))
   -- Only a file with the participant's viewing key has these rows. A declared value matters until the receipt is
   -- confirmed. No event of the exporter corrects a received value, so that row lapses.
   UNION ALL

@@ -31,6 +31,9 @@ test('the exporter redirects a shipment, and proposes another price that no obse
   await officer.sign('Waiting for signatures');
   await officer.signIn('WDC', 'observer');
   assert.match(await officer.open(`correct?id=${number}-C2`), /Value\s+Confidential\s+Confidential/);
+  for (const page of ['certificate', 'paper'])
+    assert.match(
+        await officer.open(`${page}/${number}`), /Botswana and India\. .* may know it too: European Community/);
 });
 
 test('an importer without a node signs and corrects through the local console', async (context) => {

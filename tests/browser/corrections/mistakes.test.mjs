@@ -150,6 +150,23 @@ test('a shipment is cancelled, and revived with another source', async () => {
   assert.deepEqual([await left('OPEN-IN-02'), await left('OPEN-IN-03')], [100_000, 10_900]);
 });
 
+test('a revival offers the earlier shipment, and the importer is told', async () => {
+  const number = ship('IN-0000006', 'EC');
+  send('IN', {action: 'correct.cancel', number, cause: 'meant for another'});
+  await officer.openForm(number, 'revive');
+  assert.match(await officer.review(), /\(European Community\)\s+An entry in its work queue/);
+  await browser.back();
+  await browser.press('Use the earlier shipment date and seals');
+  assert.deepEqual(await officer.valuesOf('ship_day', 'seals'), ['2007-03-05', `S-${number}`]);
+  await officer.review();
+  await officer.sign();
+  assert.equal((await certificate(number)).state, 'shipped');
+  assert.doesNotMatch(await officer.open(`custody/${number}`), /Of a lost certificate/);
+  send('IN', {action: 'cert.lost', number, cause: 'mislaid'});
+  send('IN', {action: 'cert.replace', number: 'IN-0000007', replaces: number});
+  assert.match(await officer.open('custody/IN-0000007'), /IN-0000006-C1\s+Of a lost certificate/);
+});
+
 test('a licence, an export note and a production note are corrected', async () => {
   send('IN', {action: 'licence.grant', id: 'IN-L-1', kind: 'mine', holder: 'MINE-1', until_date: '2007-12-31'});
   for (const id of ['IN-P-1', 'IN-P-2'])
@@ -169,6 +186,15 @@ test('a licence, an export note and a production note are corrected', async () =
   await officer.review();
   await officer.sign();
   assert.match(await officer.open('reports?list=mines'), /IN-P-1\s+Cancelled/);
+  assert.match(await officer.open('correct?record=trade-note/IN-P-2'), /Keep at least that weight/);
+  await officer.open('correct?record=trade-note/IN-P-2&kind=details');
+  await officer.fill({weight_centicarats: '50', cause: 'weighed again'});
+  await browser.press('Continue');
+  await browser.see('Keep at least that weight');
+  send('IN', {action: 'licence.grant', id: 'IN-L-2', kind: 'mine', holder: 'MINE-3', until_date: '2007-12-31'});
+  send('IN', {action: 'production.note', id: 'IN-P-3', licence: 'IN-L-2', carats: '9.00', mined_date: '2007-03-01'});
+  send('IN', {action: 'correct.licence', id: 'IN-L-2', cancel: true, cause: 'entered twice'});
+  assert.match(await officer.open('record/trade-note/IN-P-3'), /licence of this record was cancelled/);
 });
 
 test('a proposer withdraws a correction, and an expert signs another', async () => {
@@ -178,13 +204,17 @@ test('a proposer withdraws a correction, and an expert signs another', async () 
   send('WDC', {action: 'cert.coapprove', number});
   raise('66.00');
   await officer.signIn('GH');
-  assert.match(await officer.open('reports?list=compliance'), /weighed again[^]*Waiting for signatures/);
+  assert.match(await officer.open('indicators?participant=IN'), /multiple of 1\.00 ct/);
+  await browser.see('multiple of 10.00 ct');
+  await browser.find('a[href^="/table/anomalies?party=IN"]');
+  await browser.press('Corrections');
+  assert.match(await browser.text(), /weighed again[^]*Waiting for signatures/);
   await browser.press(`${number}-C1`);
   await browser.press('Withdraw the correction');
   await officer.review();
   await officer.sign('Withdrawn');
   raise('61.00');
-  await officer.openForm(number, 'details');
+  assert.match(await officer.openForm(number, 'details'), /A correction is waiting for signatures/);
   assert.match(
       await officer.review({parcels: '3'}), /replaces the pending correction GH-0000001-C2[^]*will be dropped: \w/);
   await browser.signOut();
@@ -205,6 +235,8 @@ test('after the deadline, a printed certificate is recorded with a reason and th
   await browser.choose('hs_lines[0].code', '710231');
   await browser.choose('issue_day', '2007-03-06');
   await browser.press('Continue');
+  await browser.see('fill in “Reason for recording this as a correction”');
+  assert.doesNotMatch(await browser.text(), /as a correction \(optional\)/);
   await officer.fill({correction_cause: 'found in a drawer'});
   await browser.press('Continue');
   assert.match(await officer.sign('Waiting for signatures'), /A second office key or the root key \(India\)/);
@@ -233,6 +265,10 @@ test('a re-export follows the corrected origin of its source', async () => {
   await officer.countersign(`${source}-C2`);
   await officer.signIn('IN');
   assert.match(await officer.open(`correct?record=certificate/${source}`), /correction now\.\s+The receipt cannot/);
+  await officer.openForm(source, 'receipt');
+  await officer.fill({weight_centicarats: '50', cause: 'weighed again'});
+  await browser.press('Continue');
+  await browser.see('Keep at least that weight');
   assert.match(await officer.open('today?list=other'), /lack an origin[^]{0,300}Botswana/);
   await officer.openForm(number, 'details');
   assert.deepEqual(await officer.valuesOf('origins'), ['Botswana; Namibia']);

@@ -109,6 +109,28 @@ TEST_F(CorrectionViews, ARedirectedShipmentMovesAndACancelledOneCountsNowhere) {
   EXPECT_EQ(tasks(), Lines{});
 }
 
+TEST_F(CorrectionViews, TheNoticeOfARevivalReplacesThatOfTheCancellation) {
+  sign("BW", cancel_shipment(world_, kNumber));
+  EXPECT_EQ(tasks(), Lines{"EC shipment corrected: cancelled"});
+  amend({{"revive", true}});
+  EXPECT_EQ(tasks(), Lines{});
+  EXPECT_EQ(told_of_result(), Lines{"EC"});
+}
+
+TEST_F(CorrectionViews, TheDutyToAddAnOriginIsSuspendedWhileAPendingCorrectionAddsIt) {
+  const std::string number = "EC-0000001";
+  const boost::json::object both{{"origins", boost::json::array{"AO", "NA"}}};
+  import_from_paper();
+  accept(world_, office_key("EC"), reexport(world_, number, "IN", {{kRecorded, 100}}, "AO"), ship(number));
+  sign("IN", arrive(number));
+  sign("EC", amend_certificate(world_, kRecorded, both));
+  EXPECT_EQ(tasks(), Lines{"EC origin to add: NA"});
+  sign("EC", amend_certificate(world_, number, both));
+  EXPECT_EQ(tasks(), Lines{"IN correction to sign: importer"});
+  played_.advance_days(100);
+  EXPECT_EQ(tasks(), Lines{"EC origin to add: NA"});
+}
+
 TEST_F(CorrectionViews, ALateCorrectionCountsOnceSignedAndOutdatesTheReport) {
   sign("EC", arrive(kNumber));
   played_.advance_days(100);

@@ -25,8 +25,8 @@ export const anomalyTexts = {
   odd_A09: 'Shipments not confirmed as received in time: {value}.',
   odd_A10: 'Skipped certificate numbers: {value} (from {first} to {second}).',
   odd_A13: 'Days in transit: {value}.',
-  odd_A14: '{first} of {second} certificates state a round number as the weight. That is more than would be expected ' +
-      'by chance.',
+  odd_A14: '{first} of {second} certificates state a weight that is a multiple of {step}. That is more than ' +
+      'would be expected by chance.',
   odd_A15: 'The declared values look statistically unusual: too many of them start with certain digits. Certificates ' +
       'checked: {first}.',
   odd_A16: 'The office took {first} days to confirm receipt after arrival. It usually takes {second}.',

@@ -83,8 +83,8 @@ export const batchTexts = {
   omitted_unconfirmed_text:
       'The importing trader has not confirmed delivery yet. To confirm the import anyway, enter a reason.',
 
-  batch_meaning_receipts:
-      'By signing, you confirm that the goods were imported with the weights and parcels shown. Each exporting authority will see your confirmation.',
+  batch_meaning_receipts: 'By signing, you confirm that the goods were imported with the weights and parcels shown. ' +
+      'An exporting authority sees your confirmation only if it uses this ledger.',
   batch_meaning_shipments: 'By signing, you confirm that the goods have left with the seals shown.',
   batch_meaning_arrivals: 'By signing, you confirm that the goods have arrived. You will enter their weights later.',
   batch_not_included: 'Not included: {numbers}.',

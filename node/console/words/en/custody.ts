@@ -84,6 +84,7 @@ export const custodyTexts = {
   chain_correction: 'Correction',
   chain_correction_cause: 'Reason',
   chain_correction_signers: 'Signed by',
+  chain_correction_of_lost: 'Of a lost certificate whose replacement is in this chain',
   chain_changes: 'Main changes',
   chain_change: '{fact}: {before} → {after}',
   chain_change_undone: 'Undone: {step}',

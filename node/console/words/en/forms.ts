@@ -60,8 +60,8 @@ export const formsTexts = {
   meaning_cert_ship: 'By signing, you confirm that the sealed shipment has left.',
   meaning_cert_void: 'After you sign, nobody can ship goods under this certificate.',
   meaning_receipt_acknowledge: 'By signing, you confirm that you received these goods as shown.',
-  meaning_receipt_confirm:
-      'By signing, you confirm that this shipment was imported with the weight shown. The exporting authority will see your confirmation.',
+  meaning_receipt_confirm: 'By signing, you confirm that this shipment was imported with the weight shown. ' +
+      'The exporting authority sees your confirmation only if it uses this ledger.',
   meaning_receipt_hold:
       'After you sign, the goods stay on hold until your office confirms the import or refuses the goods.',
   meaning_receipt_refuse: 'After you sign, the goods must be returned to the exporting country.',
