@@ -62,6 +62,7 @@ const certificate: Shape = {
   27: ['receivedParcels', integer],
   30: ['acknowledgement', acknowledgement],
   31: ['unchecked', integer],
+  33: ['replaces', 'text'],
   35: ['history', [historyLine]],
   38: ['lateCause', 'text'],
   40: ['measures', ['text']],

@@ -17,6 +17,8 @@ const levels = ['stop', 'check', 'note'];
 const wholeBasisPoints = 10_000n;
 /// The first rules version in which an answered report is only a check, and parameter changes apply by their dates.
 const answersVersion = 4;
+/// The most lost certificates that are read for one replacement.
+const lostCertificatesMax = 10;
 
 interface StateConcern {
   code: string;
@@ -191,7 +193,18 @@ class Search {
     this.found.push(concern(code, level, reporter, atMs, {reporter, found: goods}));
   }
 
-  private duplicateReports({number, exporter}: Message): void {
+  private duplicateReports(certificate: Message): void {
+    this.ownDuplicate(certificate);
+    for (let record = certificate['replaces'], passed = 0; record; ++passed) {
+      const {secondPapers, replaces} = this.records.require('certificate', record);
+      if (passed === lostCertificatesMax) throw unavailable;
+      if (secondPapers === 0) return;
+      if (this.openIncident(record)) this.found.push(concern('duplicate_before_loss', 'check', '', 0, {record}));
+      record = replaces;
+    }
+  }
+
+  private ownDuplicate({number, exporter}: Message): void {
     const {reports = [], answers, answeredReporters} = this.openIncident(number) ?? {};
     const all = newestFirst(reports);
     if (!all[0]) return;

@@ -96,6 +96,8 @@ Concerns concerns_before(const AdviceContext& context, const v1::Event& event) {
   if (!certificate) return {};
   Concerns concerns = assessor.of(*certificate);
   drop_if_in_time(event, *certificate, concerns);
+  if (event.has_certificate_replace())
+    std::erase_if(concerns.list, [](const Concern& one) { return one.code() == "lost" && one.source.empty(); });
   drop_if_corrected(event, context.signer.party, concerns);
   return concerns;
 }

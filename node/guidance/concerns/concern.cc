@@ -44,6 +44,9 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
     {"duplicate_unverified", "Duplicate was reported",
      "A second printed certificate with this number was reported, and the report may still be open. Check the number "
      "on a node's web page before you release the goods."},
+    {"duplicate_before_loss", "Duplicate of the lost certificate",
+     "This certificate replaces {record}, of which a duplicate was reported. Check that number, and make sure that "
+     "these are the right goods."},
     {"number_reported", "Number reported as false",
      "{reporter} reported a false printed certificate with this number. Make sure that this is not the same document."},
     {"held", "Goods on hold", "The goods are on hold.", true},

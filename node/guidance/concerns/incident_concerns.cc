@@ -4,6 +4,7 @@
 #include <optional>
 #include <ranges>
 
+#include "node/guidance/concerns/assessor.h"
 #include "node/guidance/rules_view.h"
 #include "node/ledger/certificate/incident.h"
 #include "node/ledger/state_key.h"
@@ -11,6 +12,9 @@
 
 namespace kimberlite::guidance {
 namespace {
+
+/// The most lost certificates that are read for one replacement.
+constexpr int kLostCertificatesMax = 10;
 
 std::optional<v1::IncidentRecord> open_incident(const StateReader& state, const std::string& number) {
   auto incident = ledger::Transaction(state).find<v1::IncidentRecord>(number);
@@ -24,10 +28,7 @@ Finding finding_of_report(std::string_view code, ConcernLevel level, const v1::I
           ledger::key_of<v1::IncidentRecord>(incident.number())};
 }
 
-}  // namespace
-
-void find_duplicate_reports(const StateReader& state, const v1::CertificateRecord& certificate, Findings& findings) {
-  if (certificate.second_papers() == 0) return;
+void find_own_duplicate(const StateReader& state, const v1::CertificateRecord& certificate, Findings& findings) {
   const auto incident = open_incident(state, certificate.number());
   if (!incident || incident->reports().empty()) return;
   const bool is_answered = !ledger::has_unanswered_report(*incident, certificate.exporter()) &&
@@ -40,6 +41,26 @@ void find_duplicate_reports(const StateReader& state, const v1::CertificateRecor
       shown = &report;
   findings.push_back(is_answered ? finding_of_report("duplicate_answered", ConcernLevel::kCheck, *incident, *shown)
                                  : finding_of_report("duplicate_reported", ConcernLevel::kStop, *incident, *shown));
+}
+
+/// A replacement inherits the count of reports, but the reports stay under the lost certificate's number.
+void find_lost_duplicates(const StateReader& state, std::string number, Findings& findings) {
+  for (int passed = 0; !number.empty(); ++passed) {
+    const auto lost = ledger::Transaction(state).find<v1::CertificateRecord>(number);
+    if (!lost || passed == kLostCertificatesMax) throw RecordUnavailable{};
+    if (lost->second_papers() == 0) return;
+    if (open_incident(state, number))
+      findings.push_back({make_concern("duplicate_before_loss", ConcernLevel::kCheck, "", 0, {{"record", number}})});
+    number = lost->replaces();
+  }
+}
+
+}  // namespace
+
+void find_duplicate_reports(const StateReader& state, const v1::CertificateRecord& certificate, Findings& findings) {
+  if (certificate.second_papers() == 0) return;
+  find_own_duplicate(state, certificate, findings);
+  find_lost_duplicates(state, certificate.replaces(), findings);
 }
 
 void find_number_reports(const StateReader& state, const std::string& number, Findings& findings) {

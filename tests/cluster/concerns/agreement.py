@@ -125,6 +125,8 @@ class Surfaces:
     def check_of_qr_code(self, case):
         record = self._record(self._certificate(case))
         require("printed_number" not in record, "a certificate from paper has no QR code")
+        if "replaces" in record:  # No envelope states the whole of a replacement, so its code has none.
+            return self._text("check", case["number"], "--revision", "1", "--read-as", "EC")
         envelope_id = record.get("revision_envelope_id", record["history"][0]["envelope_id"])
         index = json.loads(self._get(f"/v1/envelope/{envelope_id}")).get("log_index", 0)
         tile, index = divmod(index, BUNDLE_ENTRIES)

@@ -41,7 +41,7 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
      "expiry_day issued_ms shipped_ms received_ms received_centicarats received_parcels drawn_centicarats "
      "acknowledgement earlier_acknowledgements unchecked history zone late_cause measures second_papers dispute "
      "presented_twice printed_number contest last_correction proposals revision revision_envelope_id "
-     "receipt_corrections removed_origins former_importers unattested_centicarats"},
+     "receipt_corrections removed_origins former_importers unattested_centicarats replaces"},
     {"CertificateRecord", "value_cents received_value_cents declared_value received_values earlier_values bookings",
      "Concerns reach readers who may not see prices. A warning before the receipt compares the values."},
     {"CertificateRecord", "issuing_body receiving_body recording_body exporter_trader importer_trader coapproved_by",
@@ -51,7 +51,7 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
      "The ledger has no second report of the numbers. Officers compare them on the page."},
     {"CertificateRecord", "issue_day ship_day receipt_day", "The rules check these dates, which statistics use."},
     {"CertificateRecord", "arrived_ms first_weight_centicarats supplements", "The history has the same facts."},
-    {"CertificateRecord", "approvers technical replaces replaced_by closing", "The state has its own verdict."},
+    {"CertificateRecord", "approvers technical replaced_by closing", "The state has its own verdict."},
     {"CertificateRecord", "vouched_by receipt_vouched_by",
      "Every view states who vouches. Trade with participants that are not connected is ordinary."},
     {"CertificateRecord", "corrections", "The corrections themselves are read."},
