@@ -53,6 +53,7 @@ struct Note {
   std::string mined = {};            ///< The last day of mining.
   std::string licence_revoked = {};  ///< The time of revocation.
   std::string buyer_signed = {};     ///< The time at which the buyer signed a purchase note.
+  bool is_licence_cancelled{};
   NamedDraws sources = {};
 };
 

@@ -65,9 +65,9 @@ ShareGroups shares_by_reach(const Ancestry& ancestry) {
   ShareGroups groups;
   for (const Step& step : ancestry) {
     if (!ends_at(step)) continue;
-    const std::string_view reach = step.note.kind == "production"                ? "mine"
-                                   : step.goods.origins.ends_with(kUnknownShare) ? kUnknownShare
-                                                                                 : "country";
+    const std::string_view reach = step.note.kind == "production" && !step.note.is_licence_cancelled ? "mine"
+                                   : step.goods.origins.ends_with(kUnknownShare)                     ? kUnknownShare
+                                                                                                     : "country";
     groups[std::string(reach)].share += step.uncovered;
   }
   return groups;

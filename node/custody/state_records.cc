@@ -227,7 +227,8 @@ Result<Note> StateRecords::read_licence(const std::string& id) {
                               .licence_kind = licence.kind(),
                               .holder = licence.holder(),
                               .area = licence.area(),
-                              .licence_revoked = time_text(licence.revoked_ms())};
+                              .licence_revoked = time_text(licence.revoked_ms()),
+                              .is_licence_cancelled = licence.cancelled()};
 }
 
 Result<std::optional<Note>> StateRecords::read_note(const std::string& id) {

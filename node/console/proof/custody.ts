@@ -1,7 +1,7 @@
 // Recomputes a certificate's chain of custody from proven state records, as node/custody/README.md specifies it. It
 // shares no code with the node's implementation. A chain can be thousands of records deep, so nothing here recurses.
 import {Chain, Correction, Link, Share, Step} from './chain';
-import {Draw, Facts, Goods, Licence, readCertificate, readCorrection, readExportNote, readLastCorrection, readLicence, readLot, readTradeNote} from './custody_records';
+import {Draw, Facts, Goods, Licence, readCertificate, readCorrection, readExportNote, readLastCorrection, readLicence, readLot, readTradeNote, TradeNote} from './custody_records';
 import {fineWeight, FineWeight, fractionOf, nearestCenticarats, roundToTotal} from './fine_weight';
 import {Rejection} from './rejection';
 
@@ -52,7 +52,7 @@ class Records {
     return this.licences.get(id) as Licence;
   }
 
-  note(id: string): {facts: Facts, sources: Draw[]} {
+  note(id: string): TradeNote {
     return readTradeNote(this.required(`trade-note/${id}`), (licence) => this.licence(licence));
   }
 
@@ -75,6 +75,7 @@ class Records {
 interface Vertex {
   facts: Facts;
   goods?: Goods;  ///< undefined for a note
+  reachesMine?: boolean;
   /// The links that lead away from the subject. The link to a replacement has no `centicarats`.
   edges: {far: Vertex, centicarats?: bigint, share?: FineWeight}[];
   share: FineWeight;
@@ -223,9 +224,9 @@ function sharesOf(subject: Goods, sources: Vertex[], heldBy: (vertex: Vertex) =>
   const entryOrigins = new Set(entries.flatMap(({goods}) => goods?.origins ?? []));
   const unsourced =
       subject.origins.filter((origin) => !entryOrigins.has(origin)).map((origin): [string, FineWeight] => [origin, 0n]);
-  const reachOf = ({facts, goods}: Vertex) => facts.kind === 'production' ? 'mine' :
-      goods?.origins.includes('unknown')                                  ? 'unknown' :
-                                                                            'country';
+  const reachOf = ({reachesMine, goods}: Vertex) => reachesMine ? 'mine' :
+      goods?.origins.includes('unknown')                        ? 'unknown' :
+                                                                  'country';
   const weight = subject.centicarats;
   return [
     ...groupShares('origin', [...by(entries, ({goods}) => goods?.origins.join(' or ')), ...unsourced], weight),

@@ -27,11 +27,18 @@ export interface Goods {
   replacedBy: string;
 }
 
+export interface TradeNote {
+  facts: Facts;
+  sources: Draw[];
+  reachesMine: boolean;
+}
+
 export interface Licence {
   kind: string;
   holder: string;
   area: string;
   revokedMs: bigint;
+  cancelled: bigint;
 }
 
 /// The most text that one record adds to a chain, which repeats it for each link. The rules write much less.
@@ -216,9 +223,9 @@ export function readLicence(value: Uint8Array): Licence {
 }
 
 /// Decodes a production or purchase note. The callback `licenceOf` returns the licence with an id.
-export function readTradeNote(value: Uint8Array, licenceOf: (id: string) => Licence): {facts: Facts, sources: Draw[]} {
+export function readTradeNote(value: Uint8Array, licenceOf: (id: string) => Licence): TradeNote {
   const record = readRecord(value, tradeNote);
-  const {kind, holder, area, revokedMs} = licenceOf(record['licence']);
+  const {kind, holder, area, revokedMs, cancelled} = licenceOf(record['licence']);
   const isProduction = record['kind'] === 'production';
   return {
     facts: {
@@ -236,5 +243,6 @@ export function readTradeNote(value: Uint8Array, licenceOf: (id: string) => Lice
       isSignedByBuyer: record['signedMs'] !== 0n,
     },
     sources: record['sources'],
+    reachesMine: isProduction && cancelled === 0n,
   };
 }

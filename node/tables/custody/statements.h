@@ -30,6 +30,8 @@ inline constexpr std::string_view kTradeNoteSql =
     "SELECT n.kind, n.participant, n.weight_centicarats, n.licence, l.kind, "
     "iif(n.signed IS NULL, coalesce(l.holder, n.holder), n.holder), l.area, n.mined_date, l.revoked, "
     "n.signed FROM trade_notes n LEFT JOIN licences l ON l.key = n.licence WHERE n.key = ?1";
+/// Selects a row if the licence ?1 is cancelled.
+inline constexpr std::string_view kCancelledLicenceSql = "SELECT 1 FROM licences WHERE key = ?1 AND cancelled";
 /// Selects the first ?2 certificates that draw on a record in the JSON array ?1.
 inline constexpr std::string_view kReexportsSql =
     "SELECT DISTINCT draws.number FROM json_each(?1) CROSS JOIN draws ON draws.source = json_each.value "

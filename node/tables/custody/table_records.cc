@@ -159,6 +159,11 @@ Result<std::optional<custody::Note>> TableRecords::read_note(const std::string& 
                      .mined = text(),
                      .licence_revoked = text(),
                      .buyer_signed = text()};
+  // A file that an older release wrote has no such column.
+  if (start(cancelled_, kCancelledLicenceSql, note.licence)) {
+    TRY_ASSIGN(const bool is_cancelled, cancelled_->step());
+    note.is_licence_cancelled = is_cancelled;
+  }
   if (note.kind == "production") return note;
   TRY_ASSIGN(note.sources, read_draws(purchase_, kPurchaseSourcesSql, id));
   return note;

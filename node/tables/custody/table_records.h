@@ -33,7 +33,7 @@ class TableRecords final : public custody::RecordSource {
                                          const std::string& name);
 
   Database& database_;
-  std::optional<Statement> goods_, reexports_, released_, export_note_, replaced_, note_, purchase_;
+  std::optional<Statement> goods_, reexports_, released_, export_note_, replaced_, note_, cancelled_, purchase_;
 };
 
 }  // namespace kimberlite::tables

@@ -203,6 +203,18 @@ test('all of them list the corrections of a lost certificate with its replacemen
   assert.deepEqual(corrections.map(({correction}) => correction), [`${lost}-C1`]);
 });
 
+test('none of them traces goods to a mine whose licence was never granted', async () => {
+  const [number, licence] = ['BW-0000013', 'BW-L-4'];
+  send(
+      'BW', 'licence.grant', {id: licence, kind: 'mine', area: 'BW-ORAPA', holder: 'HOLDER', until_date: '2027-12-31'});
+  send('BW', 'production.note', {id: 'BW-P-4', licence, carats: '10.00', mined_date: '2027-01-04'});
+  office.issue(number, 'EC', goods(10));
+  send('BW', 'export.note', {number, sources: draws('note', {'BW-P-4': 10})});
+  assert.equal((await assertAgreement(number)).shares.at(-1).name, 'mine');
+  await correct('BW', 'licence', {id: licence, cancel: true});
+  assert.equal((await assertAgreement(number)).shares.at(-1).name, 'country');
+});
+
 test('all of them find banned origins that were added three re-exports earlier', async () => {
   await correct('EC', 'certificate', {number: recorded, origins: ['AO', 'RU', 'SZ'], unknown_origin: true});
   const hidden = (await assertAgreement(last)).concerns.filter(({code}) => code === 'hidden_origin');

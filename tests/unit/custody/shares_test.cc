@@ -289,7 +289,7 @@ TEST_F(SharesTest, NoStatementScansAStoredTable) {
     // A trader sees no export notes, so its queries never reach the notes behind them.
     if (reader.scope != kOwnParcels)
       for (const std::string_view sql :
-           {kPurchaseSourcesSql, kTradeNoteSql, kExportNoteReleasedSql, kChainCorrectionsSql})
+           {kPurchaseSourcesSql, kTradeNoteSql, kCancelledLicenceSql, kExportNoteReleasedSql, kChainCorrectionsSql})
         statements.emplace_back(sql);
     for (const std::string& sql : statements) {
       Statement plan = database.prepare("EXPLAIN QUERY PLAN " + sql).value();
