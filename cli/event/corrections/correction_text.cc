@@ -38,6 +38,7 @@ std::string pending_status(const v1::CorrectionRecord& correction) {
                     printable(absl::StrCat("Next for ", is_motion ? "any participant" : missing.party(),
                                            ": kimberlite correct sign ", correction.id(), " --as ",
                                            is_motion ? "CODE --propose MOTION" : missing.party())));
+    if (is_motion) text += "\nOnce that motion is adopted: kimberlite motion carry-out MOTION --as CODE";
   }
   return text;
 }

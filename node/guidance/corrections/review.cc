@@ -150,7 +150,9 @@ std::optional<v1::CorrectionRecord> CorrectionReader::find(const std::string& id
   auto correction = ledger::Transaction(shown).find<v1::CorrectionRecord>(id);
   if (!correction || correction->state() != v1::CORRECTION_STATE_PENDING) return correction;
   try {
-    correction->set_state(ledger::correction_state(RulesView(state, ledger_time).context(), *correction));
+    RulesView rules(state, ledger_time);
+    correction->set_state(ledger::correction_state(rules.context(), *correction));
+    ledger::update_missing_parties(rules.context(), *correction);
   } catch (const RecordUnavailable&) {
     // A trader's client may not read the proposer's key, which the rules ask for only while the time is not over.
     return correction;

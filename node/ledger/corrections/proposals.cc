@@ -220,6 +220,13 @@ Result<v1::CorrectionRecord> load_pending(const Context& context, const std::str
   if (state == v1::CORRECTION_STATE_APPLIED)
     return fail(Reason::WRONG_STATE, "id",
                 "the correction has already taken effect. If it is wrong, the record needs a further correction.");
+  // A motion's event is tried at the time when the motion closes.
+  if (context.decision != nullptr && correction->state() == v1::CORRECTION_STATE_PENDING &&
+      context.now.value >= correction->until_ms())
+    return fail(
+        Reason::WRONG_STATE, "id",
+        concat({"a motion must sign the correction before ", format_time(TimeMs{correction->until_ms()}),
+                ". If there is not enough time, ", correction->participant(), " must propose the correction again."}));
   const char* ended = state == v1::CORRECTION_STATE_REFUSED ? "was refused" : "was withdrawn or replaced";
   const char* lapsed = valid_key_of(context, correction->signatures(0))
                            ? "has lapsed"

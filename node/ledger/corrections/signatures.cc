@@ -1,6 +1,7 @@
 #include "node/ledger/corrections/signatures.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "node/ledger/concat.h"
@@ -85,6 +86,21 @@ void list_missing_signatures(const Context& context, const std::vector<NeededSig
   for (const NeededSignature& signature : needed)
     if (const auto ways = ways_to_give(context, signature); std::ranges::none_of(ways, is_given))
       correction.mutable_missing()->Add(ways.begin(), ways.end());
+}
+
+void update_missing_parties(const Context& context, v1::CorrectionRecord& correction) {
+  std::vector<NeededSignature> needed;
+  for (const v1::MissingSignature& way : correction.missing()) {
+    if (needed.empty() || needed.back().role != way.role()) needed.emplace_back().role = way.role();
+    if (way.party().empty())
+      needed.back().is_open_to_motion = true;
+    else
+      needed.back().parties.push_back(acting_participant(context, way.party()));
+  }
+  std::vector<v1::MissingSignature> ways;
+  for (const NeededSignature& signature : needed)
+    std::ranges::move(ways_to_give(context, signature), std::back_inserter(ways));
+  correction.mutable_missing()->Assign(ways.begin(), ways.end());
 }
 
 std::string describe_missing_signatures(const v1::CorrectionRecord& correction) {

@@ -23,6 +23,8 @@ bool can_give(const v1::KeyRecord& key, const v1::MissingSignature& missing, con
 /// Removes the signatures of keys that have ended, and sets `missing` to those of `needed` that nobody has given.
 void list_missing_signatures(const Context& context, const std::vector<NeededSignature>& needed,
                              v1::CorrectionRecord& correction);
+/// Updates `missing` for the parties that have left or merged since it was stored.
+void update_missing_parties(const Context& context, v1::CorrectionRecord& correction);
 /// Names the missing signatures, as in "a second key of BW, and an importing office of IN".
 std::string describe_missing_signatures(const v1::CorrectionRecord& correction);
 
