@@ -29,7 +29,9 @@ void print_verdict(std::ostream& out, const guidance::CertificateAssessment& ass
     out << "Office to contact: " << printable(guidance::describe_contact(*assessment.contact_to_call)) << '\n';
   if (assessment.issuer_contact) out << describe_issuer_contact(assessment) << '\n';
   if (!assessment.receipt.empty())
-    out << "That instruction is for border officers. If you hold an import receipt, this applies instead:\n"
+    out << (assessment.concerns.level() >= guidance::ConcernLevel::kCheck
+                ? "If you hold an import receipt, ask the office about the concerns above before you rely on it:\n"
+                : "That instruction is for border officers. If you hold an import receipt, this applies instead:\n")
         << assessment.receipt << '\n';
 }
 

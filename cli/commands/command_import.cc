@@ -19,7 +19,6 @@
 #include "cli/nodes/any_node.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
-#include "node/guidance/warnings/trader_warnings.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
@@ -49,10 +48,11 @@ Result<void> parse_line_range(const std::string& text, ImportOptions& options) {
 
 /// Returns the error for a value of --despite, or "" if it is the code of a concern.
 std::string check_concern_code(const std::string& code) {
-  if (guidance::concern_kind(code) != nullptr || code == guidance::kPossibleName) return "";
+  if (guidance::concern_kind(code) != nullptr || std::ranges::count(kStoppingWarnings, code) > 0) return "";
   std::string codes;
   for (const guidance::ConcernKind& kind : guidance::concern_kinds()) codes.append(kind.code).append(", ");
-  codes.append(guidance::kPossibleName);
+  for (const std::string_view name : kStoppingWarnings)
+    codes.append(name).append(name == kStoppingWarnings.back() ? "" : ", ");
   return "\"" + printable(code) + "\" is not the code of a concern. Use the code that the stopped row names: " + codes;
 }
 

@@ -268,7 +268,7 @@ Result<ImportCheck> run_check(const Context& context, ImportArguments arguments,
   arguments.check_only = true;
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return check_without_ledger(context, arguments, prepared, genesis, genesis.error().to_string());
-  complete_lines(prepared.file, *genesis, arguments.options.default_actor);
+  complete_lines(prepared.file, *genesis, arguments.options.default_actor, context.options.home);
   const auto config = load_client_config(context.options);
   if (!config) return std::unexpected(config.error());
   std::optional<NodeAddress> responding_node;
@@ -337,7 +337,7 @@ ExitCode send_import(const Context& context, const ImportArguments& arguments, L
   if (!config) return context.report(config.error());
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  complete_lines(prepared.file, *genesis, arguments.options.default_actor);
+  complete_lines(prepared.file, *genesis, arguments.options.default_actor, context.options.home);
   auto journal = open_journal(context, arguments, prepared.file, *genesis);
   if (!journal) return context.report(journal.error());
   const auto status = status_for(context, *config, prepared);

@@ -4,8 +4,8 @@
 
 #include "cli/event/corrections/correction_text.h"
 #include "cli/event/event_submission.h"
-#include "cli/event/price_encryption.h"
 #include "cli/import/keys/correction_keys.h"
+#include "cli/nodes/filled_fields.h"
 #include "cli/nodes/proven_records.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/completion_request.h"
@@ -38,6 +38,10 @@ Result<void> EventSubmission::prepare_correction(const EventArguments& arguments
     // A motion contains the finished event, and any participant signs for it.
     if (!authorizing_motion(open_event(event).value()).empty()) {
       if (party.empty()) return fail(Reason::BAD_REQUEST, "--as", "no signing party was given. Name it with --as.");
+      if (v1::CorrectSign sign;
+          event.other().UnpackTo(&sign) && !ledger::Transaction(state).find<v1::CorrectionRecord>(sign.id()))
+        return fail(Reason::NOT_FOUND, "id",
+                    "this correction is not on the ledger. Check its id with `kimberlite correct NUMBER`.");
       event = guidance::complete(state, ledger_time_, {}, event, {}).event;
       return {};
     }

@@ -10,8 +10,6 @@
 #include "cli/nodes/remote_state.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/recording.pb.h"
-#include "node/guidance/corrections/defaults.h"
-#include "node/guidance/corrections/filled_price.h"
 #include "node/ledger/genesis_state.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/prices.h"
@@ -45,19 +43,6 @@ std::optional<std::string> founding_record(const StateChanges& founding, const s
 }
 
 }  // namespace
-
-Result<void> check_filled_fields(RemoteState& stated, RemoteState& proven, const v1::Event& completed,
-                                 const boost::json::object& typed, const ValueOpener& open) {
-  const auto check = [&](const StateReader& proofs) -> Result<void> {
-    TRY(guidance::check_filled_importer(proofs, completed, typed));
-    TRY_ASSIGN(auto price, stated.read([&](const StateReader& claims) {
-      return guidance::check_filled_price(claims, proofs, completed, typed, open);
-    }));
-    return price;
-  };
-  TRY_ASSIGN(auto checked, proven.read(check));
-  return checked;
-}
 
 std::filesystem::path PriceEncryption::cache_file(std::string key) const {
   std::ranges::replace(key, '/', '-');

@@ -3,14 +3,12 @@
 // event can be signed offline. Not thread-safe.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <filesystem>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "cli/home/home.h"
-#include "cli/nodes/remote_state.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/encryption.h"
@@ -59,10 +57,5 @@ class PriceEncryption {
   std::filesystem::path retry_file_;  ///< empty unless the event has an encrypted value and will be sent
   std::string encrypted_event_;
 };
-
-/// Checks the importer and the price that completion took from the unverified records `stated`. Fails as
-/// check_filled_importer() and check_filled_price() do, or if a record cannot be fetched.
-Result<void> check_filled_fields(RemoteState& stated, RemoteState& proven, const v1::Event& completed,
-                                 const boost::json::object& typed, const ValueOpener& open);
 
 }  // namespace kimberlite::cli

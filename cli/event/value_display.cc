@@ -92,7 +92,10 @@ std::string ValueDisplay::name_of(const std::string& code) {
 std::string ValueDisplay::known_to(const v1::CertificateRecord& certificate, const v1::ConfidentialValue& value) {
   std::vector<std::string> names = sides_with_box(certificate, value);
   for (std::string& name : names) name = name_of(name);
-  return "Confidential: known to " + absl::StrJoin(names, " and ");
+  std::string text = "Confidential: known to " + absl::StrJoin(names, " and ");
+  for (const std::string& former : certificate.former_importers())
+    if (former != certificate.importer()) text += "; " + name_of(former) + " may know it as a former importer";
+  return text;
 }
 
 std::string ValueDisplay::describe(const v1::CertificateRecord& certificate, const v1::ConfidentialValue& value) {

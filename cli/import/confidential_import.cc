@@ -6,10 +6,10 @@
 #include <thread>
 #include <utility>
 
-#include "cli/event/price_encryption.h"
 #include "cli/home/viewing_keys.h"
 #include "cli/import/admission_keys.h"
 #include "cli/import/line_order.h"
+#include "cli/nodes/filled_fields.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/guidance/verdicts/certificate_ids.h"

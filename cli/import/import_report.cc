@@ -298,7 +298,7 @@ void ImportReport::print(std::ostream& out) const {
   for (const auto& [action, number] : not_understood)
     fields.add("rows with the unknown event " + action, format_count(number));
   for (const auto& [party, number] : without_key)
-    fields.add("rows without a signing key for " + party, format_count(number));
+    fields.add(party.empty() ? "rows that need --as" : "rows without a signing key for " + party, format_count(number));
   fields.add("of these, skipped", count(left_out));
   if (has_expectations) {
     fields.add("rows with the expected result",

@@ -9,6 +9,7 @@
 // values. Not thread-safe.
 #pragma once
 
+#include <array>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -33,11 +34,16 @@
 #include "node/guidance/rows/corrected_lines.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rows/row_plan.h"
+#include "node/guidance/warnings/price_warnings.h"
 #include "node/guidance/warnings/repeat_finder.h"
 #include "node/guidance/warnings/trader_directory.h"
+#include "node/guidance/warnings/trader_warnings.h"
 #include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
+
+/// The warnings that leave a line out as a stop does, because it would publish a secret for good.
+inline constexpr std::array kStoppingWarnings{guidance::kPossibleName, guidance::kPriceInText};
 
 /// Maximum number of unfinished lines that are considered for scheduling.
 inline constexpr std::size_t kLinesAheadMax = 4'096;

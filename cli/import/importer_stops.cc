@@ -11,7 +11,6 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/dry_run.h"
 #include "node/guidance/next_block.h"
-#include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/transaction.h"
 
@@ -28,7 +27,7 @@ std::string stop_message(const LineResult& result) {
     absl::StrAppend(&message, "STOP: ", text, text.ends_with('.') ? " " : ". ");
   }
   for (const guidance::EventWarning& warning : advice.warnings)
-    if (warning.name == guidance::kPossibleName && std::ranges::count(advice.stops, guidance::kPossibleName) > 0)
+    if (std::ranges::count(kStoppingWarnings, warning.name) > 0 && std::ranges::count(advice.stops, warning.name) > 0)
       absl::StrAppend(&message, "STOP: ", warning.text, warning.text.ends_with('.') ? " " : ". ");
   const std::vector<std::string> codes(advice.stops.begin(), advice.stops.end());
   return absl::StrCat(message, "To send the row anyway, add --despite ", absl::StrJoin(codes, ","), ".");
@@ -66,8 +65,9 @@ Result<void> Importer::add_advice(ActiveLine& active, const v1::Event& event) {
   const bool names_consignee = active.line->foreign_party && !active.line->foreign_party->name.empty();
   TRY_ASSIGN(guidance::Advice advice, completion_.advise({signer.party, ledger_now(), names_consignee}, event,
                                                          weight == nullptr || weight->is_null()));
-  if (std::ranges::count(advice.warnings, guidance::kPossibleName, &guidance::EventWarning::name) > 0)
-    advice.stops.insert(advice.stops.end(), guidance::kPossibleName);
+  for (const std::string_view name : kStoppingWarnings)
+    if (std::ranges::count(advice.warnings, name, &guidance::EventWarning::name) > 0)
+      advice.stops.insert(advice.stops.end(), name);
   std::erase_if(advice.stops, [&](std::string_view code) { return std::ranges::count(options_.despite, code) > 0; });
   std::vector<guidance::EventWarning>& earlier = active.result.advice.warnings;
   advice.warnings.insert(advice.warnings.begin(), std::make_move_iterator(earlier.begin()),

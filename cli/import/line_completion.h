@@ -1,6 +1,7 @@
 // Completes import lines with data from the genesis document. Thread-safe: pure.
 #pragma once
 
+#include <filesystem>
 #include <string>
 
 #include "cli/import/import_file.h"
@@ -13,7 +14,9 @@ namespace kimberlite::cli {
 ParticipantNames participant_names(const GenesisDocument& genesis);
 
 /// Fills in the missing actor of each line that an exporting office signs. The actor is the participant that owns the
-/// certificate number's prefix. Does nothing if `default_actor` is set.
-void complete_lines(ImportFile& file, const GenesisDocument& genesis, const std::string& default_actor);
+/// certificate number's prefix. Other lines get the only party that has keys in `home`, if there is one. Does nothing
+/// if `default_actor` is set.
+void complete_lines(ImportFile& file, const GenesisDocument& genesis, const std::string& default_actor,
+                    const std::filesystem::path& home);
 
 }  // namespace kimberlite::cli

@@ -35,9 +35,10 @@ constexpr std::string_view kRecord = "cert.record";
 constexpr std::string_view kPrintedReceipt = "receipt.record";
 constexpr std::string_view kContradictsIssued = "contradicts_issued";
 /// The events whose fields are all stored in the certificate's record.
-constexpr auto kComparableEvents = std::to_array<std::string_view>(
-    {"cert.issue", "cert.ship", "cert.arrive", kReceipt, kRecord, "cert.amend_record", "cert.void_record",
-     "cert.attest", "cert.contest", "cert.answer_contest", kPrintedReceipt});
+constexpr auto kComparableEvents =
+    std::to_array<std::string_view>({"cert.issue", "cert.ship", "cert.arrive", kReceipt, kRecord, "cert.amend_record",
+                                     "cert.void_record", "cert.attest", "cert.contest", "cert.answer_contest",
+                                     kPrintedReceipt, "cert.void", "cert.lost", "cert.replace", "receipt.refuse"});
 
 /// Returns the name of the certificate field that stores an event field. Received figures have fields of their own.
 std::string name_in_record(std::string_view event, const std::string& name) {

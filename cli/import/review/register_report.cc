@@ -112,6 +112,8 @@ void print_totals(const registers::SheetReading& reading, std::ostream& out) {
   out << format_count(totals.events) << (reading.kind == SheetKind::kStatistics ? " report" : " certificate")
       << (totals.events == 1 ? "" : "s");
   for (const auto& [key, sum] : totals.sums) {
+    // A list of receipts may lack a column, whose figures are then taken from the certificates.
+    if (sum == 0 && reading.kind != SheetKind::kStatistics) continue;
     const std::size_t flow = key.find('_');
     out << ", ";
     if (!registers::is_amount_key(key))

@@ -113,7 +113,7 @@ void add_price_warnings(const StateReader& state, const v1::Event& event, const 
          "The proposed value cannot be decrypted here, so you would sign dollars that you have not seen. "
          "Check it at your own government's node. If it does not open there, refuse the correction."});
   if (!signs && cause_states_price(rules, event, *content->message))
-    warnings.push_back({"price_in_text",
+    warnings.push_back({kPriceInText,
                         {},
                         "The reason seems to contain a price. Every participant and observer can read the reason, and "
                         "it cannot be removed. Give the reason without the amount."});

@@ -2,6 +2,7 @@
 // state reader is.
 #pragma once
 
+#include <string_view>
 #include <vector>
 
 #include "kimberlite/v1/event.pb.h"
@@ -9,6 +10,8 @@
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
+
+inline constexpr std::string_view kPriceInText = "price_in_text";
 
 /// Adds `price_in_text` if the reason of a correction seems to contain a price that some readers of the reason may not
 /// see. Adds `value_unopened` if a side signs a correction with a new value that `state` does not reveal.
