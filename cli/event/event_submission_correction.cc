@@ -4,8 +4,8 @@
 
 #include "cli/event/corrections/correction_text.h"
 #include "cli/event/event_submission.h"
+#include "cli/import/event_completion.h"
 #include "cli/import/keys/correction_keys.h"
-#include "cli/nodes/filled_fields.h"
 #include "cli/nodes/proven_records.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/completion_request.h"

@@ -8,8 +8,8 @@
 
 #include "cli/home/viewing_keys.h"
 #include "cli/import/admission_keys.h"
+#include "cli/import/event_completion.h"
 #include "cli/import/line_order.h"
-#include "cli/nodes/filled_fields.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/guidance/verdicts/certificate_ids.h"

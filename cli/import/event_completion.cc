@@ -9,6 +9,8 @@
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/rules.pb.h"
 #include "node/guidance/completion.h"
+#include "node/guidance/corrections/defaults.h"
+#include "node/guidance/corrections/filled_price.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/parameters.h"
 #include "node/guidance/rows/usual_in_file.h"
@@ -195,6 +197,19 @@ void EventCompletion::invalidate_all() {
   invalidated_at_ = now_();
   fetch_time_ = {};
   invalidate({});
+}
+
+Result<void> check_filled_fields(RemoteState& stated, RemoteState& proven, const v1::Event& completed,
+                                 const boost::json::object& typed, const ValueOpener& open) {
+  const auto check = [&](const StateReader& proofs) -> Result<void> {
+    TRY(guidance::check_filled_importer(proofs, completed, typed));
+    TRY_ASSIGN(auto price, stated.read([&](const StateReader& claims) {
+      return guidance::check_filled_price(claims, proofs, completed, typed, open);
+    }));
+    return price;
+  };
+  TRY_ASSIGN(auto checked, proven.read(check));
+  return checked;
 }
 
 }  // namespace kimberlite::cli

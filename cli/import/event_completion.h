@@ -20,6 +20,7 @@
 #include "cli/nodes/record_batch.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/submitter.h"
+#include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/concerns/advice.h"
 #include "node/guidance/on_ledger.h"
@@ -28,6 +29,7 @@
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/confidential/prices.h"
+#include "proto/confidential/value.h"
 
 namespace kimberlite::cli {
 
@@ -144,5 +146,10 @@ class EventCompletion {
   /// cache of each exporter's typical weight and price
   std::map<std::string, std::optional<tables::UsualFigures>> usual_;
 };
+
+/// Checks what completion took from the unverified records `stated`, before a price is encrypted.
+/// Fails as check_filled_importer() and check_filled_price() do, or if a record cannot be fetched.
+Result<void> check_filled_fields(RemoteState& stated, RemoteState& proven, const v1::Event& completed,
+                                 const boost::json::object& typed, const ValueOpener& open);
 
 }  // namespace kimberlite::cli
