@@ -70,6 +70,18 @@ v1::CertificateState state_after(const Context& context, const v1::CertificateRe
   }
 }
 
+/// Returns the history positions of the supplements, except those of a receipt that an older rules version cleared.
+std::vector<int> standing_supplements(const v1::CertificateRecord& certificate) {
+  std::vector<int> positions;
+  for (int index = 0; index < certificate.history_size(); ++index) {
+    const v1::HistoryLine& line = certificate.history(index);
+    if (line.event() == "receipt.supplement") positions.push_back(index);
+    if (line.correction().empty() && (line.event() == "receipt.withdraw" || line.event() == "cert.amend_record"))
+      positions.clear();
+  }
+  return positions;
+}
+
 }  // namespace
 
 Result<void> CertificateChange::require_latest(v1::StepKind kind, const std::vector<CertificateStep>& steps) const {
@@ -100,7 +112,7 @@ Result<void> CertificateChange::remove_receipt() {
                         " ct from it. If only its figures are wrong, change them (event correct.receipt). Otherwise "
                         "first give those re-exports their true sources (event correct.certificate)."}));
   undo_receipt(after_);
-  remove_lines_of("receipt.supplement");
+  remove_lines(standing_supplements(after_));
   return {};
 }
 

@@ -154,6 +154,18 @@ TEST_F(Undoing, TheArrivalThatAWithdrawalOfVersion4LeftBehind) {
   EXPECT_EQ(latest_correction(world, kNumber).undone_size(), 2);
 }
 
+TEST_F(Undoing, AReceiptLeavesTheSupplementsOfAWithdrawnOne) {
+  world = partial_world();
+  certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
+  by("EC", with(supplement(kNumber, 1), {{"id", "S1"}}));
+  by("EC", R"({"action":"receipt.withdraw","number":"BW-0000001","cause":"wrong number"})");
+  accept(world, root("EC"), R"({"action":"rules.begin","number":5})");
+  world.advance_days(1);
+  by("EC", confirm(kNumber, "EC"));
+  by("EC", undo("receipt"));
+  EXPECT_EQ(latest_correction(world, kNumber).undone_size(), 1);
+}
+
 TEST_F(Undoing, RepeatedCorrectionsNeverFillTheRecord) {
   world = world_under(5, make_confidential);
   ship_to("EC");
