@@ -42,7 +42,7 @@
 
 namespace kimberlite::cli {
 
-/// The warnings that leave a line out as a stop does, because it would publish a secret for good.
+/// The warnings that leave a line out as a stop does, because it would publish a secret permanently.
 inline constexpr std::array kStoppingWarnings{guidance::kPossibleName, guidance::kPriceInText};
 
 /// Maximum number of unfinished lines that are considered for scheduling.
