@@ -35,9 +35,9 @@ struct EarlierEvent {
 /// Compares the fields of `event` with its certificate's record. An omitted field is not compared, unless its default
 /// is the value that the exporter declared; that value is then compared. A figure that is 0 in `typed`, the JSON from
 /// which the event was parsed, is not omitted, nor is an empty text or list. Finds only cert.issue, cert.ship,
-/// cert.arrive, receipt.confirm and the events of kimberlite/v1/recording.proto. `party` is the signer's party, without
-/// which the printed number of a recorded certificate is not found. `state` must show only what the signer may read,
-/// because the result quotes it.
+/// cert.arrive, cert.void, cert.lost, cert.replace, receipt.confirm, receipt.refuse and the events of
+/// kimberlite/v1/recording.proto. `party` is the signer's party, without which the printed number of a recorded
+/// certificate is not found. `state` must show only what the signer may read, because the result quotes it.
 ///
 /// Confidential prices are compared only if both the event and `state` have them in plaintext. For a reader who cannot
 /// open a value, the result therefore does not depend on the price.

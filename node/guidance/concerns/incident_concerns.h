@@ -9,7 +9,7 @@
 
 namespace kimberlite::guidance {
 
-/// Appends a concern if a report of a duplicate of the certificate is open.
+/// Appends a concern if a report of a duplicate is open, for the certificate or for a lost one that it replaces.
 void find_duplicate_reports(const StateReader& state, const v1::CertificateRecord& certificate, Findings& findings);
 
 /// Appends a concern if a report about this printed number is open. It is only a check, because any participant can
