@@ -266,6 +266,20 @@ enum class RulesFeature : std::uint8_t {
   kFurtherOrigins,
   /// `receipt.supplement` must pass the importer's bans.
   kSupplementPassesBans,
+  /// A motion can impose an embargo, and lift or renew any measure of the Security Council.
+  kEmbargoByMotion,
+  /// A ban records when it was entered, because its start can be earlier.
+  kBansStateTheirStart,
+  /// The root key can register administrators, who manage office keys.
+  kAdministrators,
+  /// The network's limit on validity does not apply to a recorded certificate.
+  kValidityAsPrinted,
+  /// A recorded number can need more digits than its prefix has, and leading zeros do not make another number.
+  kDigitsAsPrinted,
+  /// A received weight can always differ by 0.01 carat.
+  kMinimumTolerance,
+  /// Goods that are dated before a participant's first provable quarter enter none of its totals.
+  kHistoryIsNotBooked,
 };
 
 /// One row of the feature table.
@@ -366,6 +380,13 @@ inline constexpr auto kRulesFeatures = std::to_array<RulesFeatureRow>({
     {RulesFeature::kTrueDatesAtAnyTime, "true_dates_at_any_time", 5},
     {RulesFeature::kFurtherOrigins, "further_origins", 5},
     {RulesFeature::kSupplementPassesBans, "supplement_passes_bans", 5},
+    {RulesFeature::kEmbargoByMotion, "embargo_by_motion", 5},
+    {RulesFeature::kBansStateTheirStart, "bans_state_their_start", 5},
+    {RulesFeature::kAdministrators, "administrators", 5},
+    {RulesFeature::kValidityAsPrinted, "validity_as_printed", 5},
+    {RulesFeature::kDigitsAsPrinted, "digits_as_printed", 5},
+    {RulesFeature::kMinimumTolerance, "minimum_tolerance", 5},
+    {RulesFeature::kHistoryIsNotBooked, "history_is_not_booked", 5},
 });
 
 static_assert(

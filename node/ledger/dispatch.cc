@@ -63,6 +63,8 @@ bool matches_key_kind(Signer::Signer signer, v1::KeyKind kind) {
       return kind == v1::KEY_KIND_NODE;
     case Signer::DELEGATE:
       return kind == v1::KEY_KIND_DELEGATE;
+    case Signer::ADMINISTRATOR:
+      return kind == v1::KEY_KIND_ADMINISTRATOR;
     default:
       return false;
   }

@@ -32,6 +32,7 @@
   SUBJECT(kContacts)                 \
   SUBJECT(kDocuments)                \
   SUBJECT(kRecording)                \
+  SUBJECT(kStock)                    \
   SUBJECT(kCorrections)              \
   SUBJECT(kCertificates)
 

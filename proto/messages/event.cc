@@ -144,6 +144,9 @@ std::uint32_t required_rules_version(const EventContent& event) {
   if (const std::string_view number = long_certificate_number(event); !number.empty())
     needed = std::max(needed, first_version_with(is_recorded_id(number) ? RulesFeature::kUnconnectedParticipants
                                                                         : RulesFeature::kPrefixDigits));
+  if (event.kind->type == v1::KeyRegister::descriptor() &&
+      static_cast<const v1::KeyRegister&>(*event.message).kind() == v1::KEY_KIND_ADMINISTRATOR)
+    needed = std::max(needed, first_version_with(RulesFeature::kAdministrators));
   for (const FieldDescriptor* field : event.kind->newer_fields) {
     const google::protobuf::Reflection& reflection = *event.message->GetReflection();
     const bool is_set = field->is_repeated() ? reflection.FieldSize(*event.message, field) > 0

@@ -79,8 +79,11 @@ Fault fault(Reason reason, std::string message, std::string field = {}) {
 // The following checks cover fields that depend on another field, or that allow only some values of an enum.
 Fault check_key_kind(const Message& message) {
   const v1::KeyKind kind = static_cast<const v1::KeyRegister&>(message).kind();
-  if (kind == v1::KEY_KIND_BODY || kind == v1::KEY_KIND_TRADER || kind == v1::KEY_KIND_DELEGATE) return {};
-  return fault(Reason::FIELD_OUT_OF_RANGE, "the kind of key must be body (an office), trader or delegate");
+  if (kind == v1::KEY_KIND_BODY || kind == v1::KEY_KIND_TRADER || kind == v1::KEY_KIND_DELEGATE ||
+      kind == v1::KEY_KIND_ADMINISTRATOR)
+    return {};
+  return fault(Reason::FIELD_OUT_OF_RANGE,
+               "the kind of key must be body (an office), trader, delegate or administrator");
 }
 
 Fault check_delegation_end(const Message& message) {

@@ -115,6 +115,13 @@ std::vector<int> signers_of(const EventKind& event, std::uint32_t rules_version)
   return signers;
 }
 
+std::vector<int> states_before(const EventKind& event, std::uint32_t rules_version) {
+  std::vector<int> states(event.option->from().begin(), event.option->from().end());
+  for (const v1::EventOption::LaterState& later : event.option->later_from())
+    if (later.since() <= rules_version) states.push_back(later.state());
+  return states;
+}
+
 std::span<const RecordKind> record_kinds() {
   static const std::vector<RecordKind> kKinds = find_record_kinds();
   return kKinds;

@@ -45,6 +45,9 @@ const EventKind* event_kind_of(const google::protobuf::Descriptor& type);
 /// Returns the kinds of key that may sign the event under a rules version, as values of v1::EventOption::Signer. The
 /// usual signer comes first.
 std::vector<int> signers_of(const EventKind& event, std::uint32_t rules_version);
+/// Returns the states of a certificate in which the event can be allowed under a rules version, as values of
+/// v1::CertificateState. The list is empty if the event does not depend on the state.
+std::vector<int> states_before(const EventKind& event, std::uint32_t rules_version);
 
 /// One kind of record in the state map.
 struct RecordKind {

@@ -30,7 +30,7 @@ std::int32_t late_entry_period(const Context& context) {
 }
 
 Result<void> require_dates(const Context& context, std::int32_t issue_day, std::int32_t expiry_day,
-                           std::int32_t late_days) {
+                           std::int32_t late_days, std::optional<std::int32_t> validity_days) {
   const v1::Parameters& parameters = context.network.parameters();
   const std::int64_t ledger_day = today(context);
   const std::int64_t issue = issue_day;
@@ -53,11 +53,23 @@ Result<void> require_dates(const Context& context, std::int32_t issue_day, std::
                 concat({"the issue date ", format_date(issue_day), " differs from the ledger's date (",
                         format_date(today(context)), ") by more than ", std::to_string(allowed),
                         allowed == 1 ? " day" : " days"}));
-  if (expiry - issue > parameters.validity_days())
+  if (const std::int32_t days = validity_days.value_or(parameters.validity_days()); expiry - issue > days)
     return fail(Reason::VALIDITY_TOO_LONG, "expiry_day",
-                concat({"the expiry date must be at most ", std::to_string(parameters.validity_days()),
-                        " days after the issue date, but is ", std::to_string(expiry - issue), " days after it"}));
+                concat({"the expiry date must be at most ", std::to_string(days), " days after the issue date, but is ",
+                        std::to_string(expiry - issue), " days after it",
+                        validity_days ? ". Check the years of both dates." : ""}));
   return {};
+}
+
+Result<void> require_past_day(const Context& context, std::int32_t day, std::string_view field) {
+  if (day > today(context) + context.network.parameters().issue_date_slack_days())
+    return fail(Reason::BAD_DATES, std::string(field),
+                concat({"the date ", format_date(day), " is after the ledger's date, ", format_date(today(context)),
+                        ". Check the date, or make the entry on that day."}));
+  if (year_of(TimeMs{std::max(day, 0) * kDayMs}) >= kFirstYear) return {};
+  return fail(Reason::BAD_DATES, std::string(field),
+              concat({"the date is before the Kimberley Process started in ", std::to_string(kFirstYear),
+                      ". Check the year."}));
 }
 
 Result<std::int32_t> local_day(const Context& context, const StatedDay& stated, std::int32_t earliest_day) {

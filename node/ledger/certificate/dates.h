@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string_view>
 
 #include "node/ledger/context.h"
@@ -19,9 +20,12 @@ std::int32_t today(const Context& context);
 ///   fails with BAD_DATES.
 /// - The expiry date must be after the issue date and, unless `late_days` is set, after today. Otherwise fails with
 ///   BAD_DATES.
-/// - The certificate may be valid for at most `validity_days`. Otherwise fails with VALIDITY_TOO_LONG.
+/// - The certificate may be valid for at most `validity_days`, by default the network's. Otherwise fails with
+///   VALIDITY_TOO_LONG.
 Result<void> require_dates(const Context& context, std::int32_t issue_day, std::int32_t expiry_day,
-                           std::int32_t late_days = 0);
+                           std::int32_t late_days = 0, std::optional<std::int32_t> validity_days = std::nullopt);
+/// Fails with BAD_DATES in `field` unless the local date lies between the start of the scheme and today.
+Result<void> require_past_day(const Context& context, std::int32_t day, std::string_view field);
 
 /// Returns the network's period for late entries, in days.
 std::int32_t late_entry_period(const Context& context);

@@ -21,4 +21,7 @@ std::vector<v1::CertificateRecord> certificates_in_use(const Context& context, c
 /// certificate that is new, has ended, or was attested, contested or amended.
 void update_duplicate_flags(Context& context, const std::string& number);
 
+/// Fails with DUPLICATE_NUMBER if a certificate was issued with this number, whatever its leading zeros.
+Result<void> require_unissued(const Context& context, const std::string& number);
+
 }  // namespace kimberlite::ledger

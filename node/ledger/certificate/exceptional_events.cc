@@ -37,6 +37,14 @@ Result<void> apply(Context& context, const v1::CertificateClose& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_certificate(context, event.number()));
   TRY(require_either_side(context, certificate));
   TRY(require_state(context, certificate));
+  const bool awaits_receipt = certificate.state() == v1::CERTIFICATE_STATE_SHIPPED ||
+                              certificate.state() == v1::CERTIFICATE_STATE_ARRIVED ||
+                              certificate.state() == v1::CERTIFICATE_STATE_HELD;
+  if (awaits_receipt && !is_unconnected(context, certificate.importer()))
+    return fail(
+        Reason::WRONG_STATE, "number",
+        concat({"the certificate is ", state_label(certificate.state()), ", and its importer, ", certificate.importer(),
+                ", uses this ledger. The goods must be refused, seized or reported as lost before it can be closed."}));
   const std::string& party = context.signer.party();
   auto& closing = *certificate.mutable_closing();
   const auto agrees = [&](const std::string& side) { return std::ranges::find(closing, side) != closing.end(); };

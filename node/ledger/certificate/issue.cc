@@ -45,9 +45,9 @@ Result<void> check_number(const Context& context, const v1::CertificateIssue& ev
   // document could give a lot a name that looks like an 8-digit certificate number.
   const bool is_lot =
       event.number().size() > kUsualNumberBytes && context.transaction.contains(key_of<v1::LotRecord>(event.number()));
-  if (is_lot || context.transaction.contains(key_of<v1::CertificateRecord>(event.number())))
+  if (is_lot)
     return fail(Reason::DUPLICATE_NUMBER, "number", concat({"the number ", event.number(), " has already been used"}));
-  return {};
+  return require_unissued(context, event.number());
 }
 
 /// Returns the origins that the event states, which are none for a mixed parcel without a list.
@@ -65,6 +65,9 @@ std::string origin_field(const v1::CertificateIssue& event) {
 }
 
 Result<void> prove_production(const Context& context, const v1::CertificateIssue& event, const OriginSet& stated) {
+  if (event.allocated())
+    return fail(Reason::ORIGIN_NOT_PROVEN, "allocated",
+                "only a re-export has sources to allocate. Omit this field, or set the basis to reexport.");
   if (event.sources_size() != 0)
     return fail(Reason::ORIGIN_NOT_PROVEN, "sources",
                 "a certificate for production (diamonds mined in your own territory) must not list sources. Remove the "
@@ -83,8 +86,13 @@ Result<void> prove_production(const Context& context, const v1::CertificateIssue
   return {};
 }
 
-Result<OriginSet> prove_reexport(Context& context, const v1::CertificateIssue& event) {
-  TRY_ASSIGN(OriginSet proven, draw_sources(context, event));
+Result<OriginSet> prove_reexport(Context& context, const v1::CertificateIssue& event, const OriginSet& stated) {
+  // Allocated sources say nothing about the stones, so they must not supply the origins.
+  if (event.allocated() && stated.empty())
+    return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
+                "a re-export with allocated sources must state its origins. Give those that the trader declared, or "
+                "state that they are unknown.");
+  TRY_ASSIGN(OriginSet proven, draw_sources(context, event.sources(), event.weight_centicarats(), StockUse::kReexport));
   if (OriginSet listed = listed_origins(event); !listed.empty()) {
     const bool may_add = context.has(RulesFeature::kFurtherOrigins);
     if (may_add ? proven.without(listed).empty() : listed == proven) return listed;
@@ -107,7 +115,7 @@ Result<OriginSet> prove_reexport(Context& context, const v1::CertificateIssue& e
 Result<OriginSet> prove_origins(Context& context, const v1::CertificateIssue& event) {
   TRY_ASSIGN(OriginSet stated, stated_origins(event));
   TRY(require_no_embargo(context, stated, origin_field(event)));
-  if (event.basis() == v1::BASIS_REEXPORT) return prove_reexport(context, event);
+  if (event.basis() == v1::BASIS_REEXPORT) return prove_reexport(context, event, stated);
   if (event.basis() != v1::BASIS_PRODUCTION)
     return fail(Reason::ORIGIN_NOT_PROVEN, "basis",
                 "the basis is missing or invalid. Set it to production or reexport.");
@@ -129,6 +137,7 @@ v1::CertificateRecord record_of(const Context& context, const v1::CertificateIss
   record.set_parcels(event.parcels());
   *record.mutable_hs_lines() = event.hs_lines();
   *record.mutable_sources() = event.sources();
+  record.set_allocated(event.allocated());
   record.set_issue_day(event.issue_day());
   record.set_expiry_day(event.expiry_day());
   record.set_exporter_trader(event.exporter_trader());

@@ -9,6 +9,8 @@
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/tolerance.h"
+#include "node/ledger/stock/balances.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "proto/base/assert.h"
 #include "proto/base/decimal.h"
@@ -55,13 +57,13 @@ Result<void> require_valid_figures(const Context& context, const ReceivedFigures
 }
 
 bool exceeds_declared(const Context& context, const v1::CertificateRecord& certificate, std::int64_t received) {
-  return exceeds_tolerance(received, certificate.weight_centicarats(),
-                           context.network.parameters().tolerance_basis_points());
+  return WeightTolerance(context.network.parameters(), context.rules_version)
+      .is_above(received, certificate.weight_centicarats());
 }
 
 bool short_of_declared(const Context& context, const v1::CertificateRecord& certificate, std::int64_t received) {
-  return below_tolerance(received, certificate.weight_centicarats(),
-                         context.network.parameters().tolerance_basis_points());
+  return WeightTolerance(context.network.parameters(), context.rules_version)
+      .is_below(received, certificate.weight_centicarats());
 }
 
 bool is_incomplete(const Context& context, const v1::CertificateRecord& certificate, const ReceivedFigures& figures) {
@@ -106,6 +108,8 @@ void clear_receipt(v1::CertificateRecord& certificate) {
   certificate.clear_received_parcels();
   certificate.clear_receipt_vouched_by();
   certificate.clear_receipt_digest();
+  certificate.clear_ban_exception();
+  certificate.clear_excepted_bans();
 }
 
 void undo_receipt(v1::CertificateRecord& certificate) {
@@ -115,12 +119,12 @@ void undo_receipt(v1::CertificateRecord& certificate) {
 }
 
 bool can_hold_unchecked(const v1::CertificateRecord& certificate) {
-  return certificate.unchecked() && certificate.drawn_centicarats() == 0;
+  return certificate.unchecked() && used_centicarats(certificate) == 0;
 }
 
 void hold_unchecked(v1::CertificateRecord& certificate) {
   KIMBERLITE_ASSERT(can_hold_unchecked(certificate),
-                    "a receipt is undone only if no office has checked it and no re-export draws on it");
+                    "a receipt is undone only if no office has checked it and none of it has left the stock");
   certificate.set_state(v1::CERTIFICATE_STATE_HELD);
   clear_receipt(certificate);
 }

@@ -55,7 +55,7 @@ void undo_receipt(v1::CertificateRecord& certificate);
 /// Undoes a receipt that only the importing trader confirmed, and puts the goods on hold. REQUIRES:
 /// can_hold_unchecked().
 void hold_unchecked(v1::CertificateRecord& certificate);
-/// Returns true if only the importing trader has confirmed the receipt and no carats have been re-exported from it.
+/// Returns true if only the importing trader has confirmed the receipt and none of it has left the stock.
 bool can_hold_unchecked(const v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

@@ -24,7 +24,9 @@ Result<void> retract_acknowledgement(const Context& context, v1::CertificateReco
   if (is_confirmed(certificate) && !certificate.unchecked())
     return refuse(", and an office has confirmed it. If you disagree, dispute the receipt (event receipt.dispute).");
   if (is_confirmed(certificate) && (!can_hold_unchecked(certificate) || !certificate.supplements().empty()))
-    return refuse(", and a re-export or a later delivery relies on it. Ask the importing office to check the receipt.");
+    return refuse(
+        ", and a re-export, a write-off or a later delivery relies on it. Ask the importing office to check the "
+        "receipt.");
   if (certificate.earlier_acknowledgements_size() >= kRestatementsMax)
     return refuse(concat({", and has corrected it ", std::to_string(kRestatementsMax),
                           " times, which is the maximum. Give the right figures to the importing office."}));
@@ -67,6 +69,9 @@ Result<void> apply(Context& context, const v1::ReceiptAcknowledge& event) {
   if (certificate.has_acknowledgement()) TRY(retract_acknowledgement(context, certificate));
   TRY(require_receivable(context, certificate));
   TRY(require_valid_figures(context, figures));
+  if (event.seals_intact() && event.seals_unreported())
+    return fail(Reason::FIELD_OUT_OF_RANGE, "seals_unreported",
+                "the seals cannot be both intact and unreported. Choose one.");
 
   v1::Acknowledgement& acknowledgement = *certificate.mutable_acknowledgement();
   acknowledgement.set_trader(context.signer.holder());
@@ -74,6 +79,7 @@ Result<void> apply(Context& context, const v1::ReceiptAcknowledge& event) {
   acknowledgement.set_value_cents(event.value_cents());
   acknowledgement.set_parcels(event.parcels());
   acknowledgement.set_seals_intact(event.seals_intact());
+  acknowledgement.set_seals_unreported(event.seals_unreported());
   acknowledgement.set_at_ms(context.now.value);
   apply_policy(context, certificate, figures);
   store_certificate(context, certificate);

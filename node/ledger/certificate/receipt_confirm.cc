@@ -11,6 +11,8 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
+#include "node/ledger/lookups/tolerance.h"
+#include "node/ledger/stock/balances.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "proto/base/decimal.h"
 
@@ -48,23 +50,22 @@ Result<void> require_acknowledgement(const Context& context, const v1::Certifica
 /// re-exported; the function then fails with WRONG_STATE.
 Result<void> check_importers_receipt(const Context& context, v1::CertificateRecord& certificate,
                                      const ReceivedFigures& figures, const std::string& office) {
-  const std::int32_t tolerance = context.network.parameters().tolerance_basis_points();
   const std::int64_t stated = certificate.received_centicarats();
-  const bool agrees = !exceeds_tolerance(figures.weight_centicarats, stated, tolerance) &&
-                      !below_tolerance(figures.weight_centicarats, stated, tolerance);
-  if (agrees && figures.weight_centicarats >= certificate.drawn_centicarats()) {
+  const bool agrees =
+      !WeightTolerance(context.network.parameters(), context.rules_version).differs(figures.weight_centicarats, stated);
+  if (agrees && figures.weight_centicarats >= used_centicarats(certificate)) {
     confirm_with(context, certificate, figures, office);
     certificate.set_unchecked(false);
     return {};
   }
   if (!can_hold_unchecked(certificate))
-    return fail(
-        Reason::WRONG_STATE, "weight_centicarats",
-        concat({"the weight does not agree with the trader's receipt of ", format_hundredths(stated),
-                " ct. Your figures cannot replace the trader's, because re-export certificates already use ",
-                format_hundredths(certificate.drawn_centicarats()),
-                " ct from this shipment. Check the weight. If it is correct and those re-exports have not been ",
-                "shipped, void their certificates and try again."}));
+    return fail(Reason::WRONG_STATE, "weight_centicarats",
+                concat({"the weight does not agree with the trader's receipt of ", format_hundredths(stated),
+                        " ct. Your figures cannot replace the trader's, because ", describe_use(certificate),
+                        " from this shipment. Check the weight. If it is correct",
+                        context.has(RulesFeature::kCorrections)
+                            ? ", change the receipt (event correct.receipt)."
+                            : " and those re-exports have not been shipped, void their certificates and try again."}));
   hold_unchecked(certificate);
   return {};
 }
@@ -92,7 +93,7 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
     return fail(Reason::DUPLICATE_NUMBER, "cause",
                 "another certificate with this number has been presented. Ask the exporter which one is genuine. If it "
                 "is this one, give the reason in the field \"cause\".");
-  TRY(require_no_ban(context, certificate));
+  TRY(pass_bans(context, certificate, event.ban_exception()));
   note_measures(context, certificate);
 
   if (is_confirmed(certificate))

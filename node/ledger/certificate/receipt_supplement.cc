@@ -39,7 +39,7 @@ Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
   TRY(require_received_value(*value));
   TRY(require_received_parcels(parcels));
   TRY(require_no_excess(context, certificate, *weight));
-  if (context.has(RulesFeature::kSupplementPassesBans)) TRY(require_no_ban(context, certificate));
+  if (context.has(RulesFeature::kSupplementPassesBans)) TRY(pass_bans(context, certificate, event.ban_exception()));
   TRY(add_received_value(context, certificate, event.encrypted_value()));
 
   if (!event.id().empty()) *supplements.Add() = event.id();
@@ -48,7 +48,7 @@ Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
   certificate.set_received_parcels(parcels);
   if (!is_incomplete(context, certificate, {*weight, *value, parcels}))
     certificate.set_state(v1::CERTIFICATE_STATE_CONFIRMED);
-  store_certificate(context, certificate);
+  store_certificate(context, certificate, event.ban_exception());
   return {};
 }
 

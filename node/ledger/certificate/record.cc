@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "kimberlite/v1/options.pb.h"
 #include "node/ledger/certificate/steps.h"
@@ -97,11 +98,11 @@ Result<void> require_either_side(const Context& context, const v1::CertificateRe
 }
 
 Result<void> require_state(const Context& context, const v1::CertificateRecord& certificate) {
-  const auto& states = event_kind_named(context.event_name)->option->from();
+  const std::vector<int> states = states_before(*event_kind_named(context.event_name), context.rules_version);
   if (std::ranges::find(states, static_cast<int>(certificate.state())) != states.end()) return {};
   std::string message =
       concat({"the certificate is ", state_label(certificate.state()), ", but this event requires the state "});
-  for (int index = 0; index < states.size(); ++index) {
+  for (std::size_t index = 0; index < states.size(); ++index) {
     if (index > 0) message += index + 1 < states.size() ? ", " : " or ";
     message += state_label(static_cast<v1::CertificateState>(states[index]));
   }
@@ -138,6 +139,10 @@ void add_history_line(const Context& context, v1::CertificateRecord& certificate
 void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause,
                        std::string_view on_behalf_of) {
   add_history_line(context, certificate, cause, on_behalf_of);
+  store_after_history_line(context, certificate);
+}
+
+void store_after_history_line(Context& context, v1::CertificateRecord& certificate) {
   if (certificate.has_proposals() && (step_entered_by(context.event_name) != v1::STEP_KIND_UNSPECIFIED ||
                                       certificate.state() == v1::CERTIFICATE_STATE_REPLACED))
     end_pending_corrections(context, *certificate.mutable_proposals(), v1::CORRECTION_STATE_LAPSED);

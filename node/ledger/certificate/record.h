@@ -29,7 +29,7 @@ Result<v1::CertificateRecord> load_as_importer(const Context& context, std::stri
 /// the destination.
 Result<void> require_either_side(const Context& context, const v1::CertificateRecord& certificate);
 
-/// Fails with WRONG_STATE unless the current event's schema lists the certificate's state in `EventOption.from`.
+/// Fails with WRONG_STATE unless the current event's schema lists the certificate's state. See states_before().
 Result<void> require_state(const Context& context, const v1::CertificateRecord& certificate);
 
 /// Returns the name of a state without its enum prefix, such as "SHIPPED".
@@ -49,5 +49,7 @@ void add_history_line(const Context& context, v1::CertificateRecord& certificate
 /// corrections lapse.
 void store_certificate(Context& context, v1::CertificateRecord& certificate, std::string_view cause = {},
                        std::string_view on_behalf_of = {});
+/// Like store_certificate(), for a caller that has added the history line itself.
+void store_after_history_line(Context& context, v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

@@ -26,8 +26,7 @@ Result<v1::CertificateRecord> load_lost(const Context& context, const v1::Certif
 
 Result<void> check_replacement(const Context& context, const v1::CertificateRecord& lost,
                                const v1::CertificateReplace& event) {
-  if (context.transaction.contains(key_of<v1::CertificateRecord>(event.number())))
-    return fail(Reason::DUPLICATE_NUMBER, "number", concat({"the number ", event.number(), " has already been used"}));
+  TRY(require_unissued(context, event.number()));
   if (event.weight_centicarats() != lost.weight_centicarats() || event.value_cents() != lost.value_cents() ||
       event.importer() != lost.importer())
     return fail(Reason::REPLACEMENT_DIFFERS, "replaces",

@@ -14,11 +14,23 @@
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/stock/balances.h"
 #include "proto/base/assert.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::ledger {
 namespace {
+
+template <typename Record>
+void add_use(Context& context, std::string_view name, Record& source, StockUse use, std::int64_t weight) {
+  if (use == StockUse::kReexport)
+    source.set_drawn_centicarats(source.drawn_centicarats() + weight);
+  else
+    source.set_written_off_centicarats(source.written_off_centicarats() + weight);
+  KIMBERLITE_ASSERT(source.drawn_centicarats() >= 0 && source.written_off_centicarats() >= 0,
+                    "no more carats are returned to a source than were taken from it");
+  context.transaction.store(key_of<Record>(name), source);
+}
 
 Result<void> require_drawable(const Context& context, std::string_view holder, std::int64_t balance,
                               const v1::Source& source) {
@@ -33,44 +45,46 @@ Result<void> require_drawable(const Context& context, std::string_view holder, s
   return {};
 }
 
-Result<OriginSet> draw_lot(Context& context, v1::LotRecord lot, const v1::Source& source) {
-  const std::int64_t balance = lot.weight_centicarats() - lot.drawn_centicarats();
-  TRY(require_drawable(context, lot.holder(), balance, source));
-  lot.set_drawn_centicarats(lot.drawn_centicarats() + source.weight_centicarats());
-  context.transaction.store(key_of<v1::LotRecord>(lot.lot()), lot);
+Result<OriginSet> draw_lot(Context& context, v1::LotRecord lot, const v1::Source& source, StockUse use) {
+  TRY(require_drawable(context, lot.holder(), remaining_centicarats(lot), source));
+  add_use(context, source.number(), lot, use, source.weight_centicarats());
   return origins_of(lot);
 }
 
-Result<OriginSet> draw_import(Context& context, v1::CertificateRecord import, const v1::Source& source) {
+Result<OriginSet> draw_import(Context& context, v1::CertificateRecord import, const v1::Source& source, StockUse use) {
   if (import.state() != v1::CERTIFICATE_STATE_CONFIRMED && import.state() != v1::CERTIFICATE_STATE_CONFIRMED_SHORT)
     return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
                 concat({"the source ", source.number(), " is ", state_label(import.state()),
-                        ", but its receipt must be confirmed before the goods can be re-exported. Use another source ",
+                        ", but its receipt must be confirmed before the goods can be ",
+                        use == StockUse::kReexport ? "re-exported" : "written off", ". Use another source ",
                         "or, if you have received and accepted these goods, confirm their receipt first."}));
-  const std::int64_t balance = import.received_centicarats() - import.drawn_centicarats();
+  const std::int64_t balance = remaining_centicarats(import);
   TRY(require_drawable(context, import.importer(), balance, source));
   if (import.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY)
     return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
                 concat({"the exporter recorded the receipt of ", source.number(), " before ", import.importer(),
-                        " connected, so it cannot be a source. Draw these goods from your opening stock."}));
-  if (import.has_contest())
+                        " connected, so it cannot be a source. Draw these goods from your opening stock.",
+                        context.has(RulesFeature::kCorrections)
+                            ? " If they are not part of it, a motion can add them (event stock.add)."
+                            : ""}));
+  if (use == StockUse::kReexport && import.has_contest())
     return fail(Reason::SOURCE_FROZEN, "number",
                 concat({"the exporter, ", import.exporter(), ", contests the source ", source.number()}));
-  if (const std::int64_t frozen = frozen_centicarats(import); source.weight_centicarats() > balance - frozen)
+  if (const std::int64_t frozen = frozen_centicarats(import);
+      use == StockUse::kReexport && source.weight_centicarats() > balance - frozen)
     return fail(Reason::SOURCE_FROZEN, "weight_centicarats",
                 concat({"only ", format_hundredths(balance - frozen), " ct of ", source.number(),
                         " can be drawn, because a correction added carats after ", import.exporter(),
                         " had connected. Ask it to attest the record (event cert.attest)."}));
-  import.set_drawn_centicarats(import.drawn_centicarats() + source.weight_centicarats());
-  context.transaction.store(key_of<v1::CertificateRecord>(import.number()), import);
+  add_use(context, source.number(), import, use, source.weight_centicarats());
   return origins_of(import);
 }
 
-Result<OriginSet> draw_any(Context& context, const v1::Source& source) {
+Result<OriginSet> draw_any(Context& context, const v1::Source& source, StockUse use) {
   if (auto lot = context.transaction.find<v1::LotRecord>(source.number()))
-    return draw_lot(context, *std::move(lot), source);
+    return draw_lot(context, *std::move(lot), source, use);
   if (auto import = context.transaction.find<v1::CertificateRecord>(source.number()))
-    return draw_import(context, *std::move(import), source);
+    return draw_import(context, *std::move(import), source, use);
   if (const auto id = own_recording_id(context, source.number()))
     return fail(Reason::SOURCE_UNKNOWN, "number",
                 concat({"the source ", source.number(), " was recorded from paper. Name it by its id, ", *id, "."}));
@@ -85,12 +99,13 @@ Result<OriginSet> draw_any(Context& context, const v1::Source& source) {
 std::int64_t frozen_centicarats(const v1::CertificateRecord& import) {
   if (import.unattested_centicarats() == 0) return 0;
   const std::int64_t usable = import.weight_centicarats() - import.unattested_centicarats();
-  return std::max<std::int64_t>(import.received_centicarats() - std::max(usable, import.drawn_centicarats()), 0);
+  return std::max<std::int64_t>(import.received_centicarats() - std::max(usable, used_centicarats(import)), 0);
 }
 
-Result<void> draw_source(Context& context, const v1::Source& source, OriginSet& origins) {
-  TRY_ASSIGN(const OriginSet drawn, draw_any(context, source));
+Result<void> draw_source(Context& context, const v1::Source& source, OriginSet& origins, StockUse use) {
+  TRY_ASSIGN(const OriginSet drawn, draw_any(context, source, use));
   for (const std::string& origin : drawn.known) {
+    if (use == StockUse::kWriteOff) break;
     // Older rules versions look up the embargo for every source, and lookups count towards the work limit.
     if (context.has(RulesFeature::kOriginSets) && origins.known.contains(origin)) continue;
     if (const auto embargo = origin_embargo(context, origin))
@@ -103,13 +118,13 @@ Result<void> draw_source(Context& context, const v1::Source& source, OriginSet& 
   return {};
 }
 
-Result<OriginSet> draw_sources(Context& context, const v1::CertificateIssue& event) {
+Result<OriginSet> draw_sources(Context& context, const Sources& sources, std::int64_t weight, StockUse use) {
   std::int64_t total = 0;
   OriginSet origins;
-  for (int index = 0; index < event.sources_size(); ++index) {
-    const v1::Source& source = event.sources(index);
+  for (int index = 0; index < sources.size(); ++index) {
+    const v1::Source& source = sources[index];
     TRY(context.transaction.check_work());
-    if (Result<void> drawn = draw_source(context, source, origins); !drawn) {
+    if (Result<void> drawn = draw_source(context, source, origins, use); !drawn) {
       Error& error = drawn.error();
       return fail(error.reason, concat({"sources[", std::to_string(index), "].", error.field}),
                   std::move(error.message));
@@ -118,11 +133,11 @@ Result<OriginSet> draw_sources(Context& context, const v1::CertificateIssue& eve
     if (!next) return fail(Reason::BAD_AMOUNT, "sources", "the total weight drawn from the sources is too large");
     total = *next;
   }
-  if (total != event.weight_centicarats())
-    return fail(
-        Reason::SOURCES_NOT_EQUAL, "sources",
-        concat({"the weights drawn from the sources add up to ", format_hundredths(total),
-                " ct, but the certificate's weight is ", format_hundredths(event.weight_centicarats()), " ct"}));
+  if (total != weight)
+    return fail(Reason::SOURCES_NOT_EQUAL, "sources",
+                concat({"the weights drawn from the sources add up to ", format_hundredths(total), " ct, but the ",
+                        use == StockUse::kReexport ? "certificate" : "write-off", "'s weight is ",
+                        format_hundredths(weight), " ct"}));
   return origins;
 }
 
@@ -133,19 +148,14 @@ void return_draws(Context& context, const v1::CertificateRecord& certificate) {
   for (const auto& [number, weight] : draws) return_draw(context, number, weight);
 }
 
-void return_draw(Context& context, std::string_view number, std::int64_t weight) {
+void return_draw(Context& context, std::string_view number, std::int64_t weight, StockUse use) {
   if (auto lot = context.transaction.find<v1::LotRecord>(number)) {
-    KIMBERLITE_ASSERT(lot->drawn_centicarats() >= weight,
-                      "no more carats are returned to a lot than were drawn from it");
-    lot->set_drawn_centicarats(lot->drawn_centicarats() - weight);
-    context.transaction.store(key_of<v1::LotRecord>(number), *lot);
+    add_use(context, number, *lot, use, -weight);
     return;
   }
   auto import = context.transaction.find<v1::CertificateRecord>(number);
-  KIMBERLITE_ASSERT(import && import->drawn_centicarats() >= weight,
-                    "no more carats are returned to an import than were drawn from it");
-  import->set_drawn_centicarats(import->drawn_centicarats() - weight);
-  context.transaction.store(key_of<v1::CertificateRecord>(number), *import);
+  KIMBERLITE_ASSERT(import, "a source is a lot or a certificate");
+  add_use(context, number, *import, use, -weight);
 }
 
 }  // namespace kimberlite::ledger

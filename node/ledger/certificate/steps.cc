@@ -94,4 +94,9 @@ std::vector<CertificateStep> steps_of(const v1::CertificateRecord& certificate) 
   return steps;
 }
 
+bool has_measurement(const v1::HistoryLine& line) {
+  return line.measured_centicarats() != 0 || line.counted_parcels() != 0 ||
+         line.seal_condition() != v1::SEAL_CONDITION_UNSPECIFIED;
+}
+
 }  // namespace kimberlite::ledger

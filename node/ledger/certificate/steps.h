@@ -26,4 +26,7 @@ v1::StepKind step_entered_by(std::string_view event_name);
 /// Returns the name of a step as users type it, such as "refusal".
 std::string step_label(v1::StepKind kind);
 
+/// Returns true if the line is a hold that states a weight, a number of parcels or the condition of the seals.
+bool has_measurement(const v1::HistoryLine& line);
+
 }  // namespace kimberlite::ledger

@@ -1,7 +1,9 @@
 #include "node/ledger/certificate/trade_restrictions.h"
 
 #include <algorithm>
+#include <optional>
 #include <string>
+#include <utility>
 
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
@@ -9,6 +11,16 @@
 #include "node/ledger/lookups/participants.h"
 
 namespace kimberlite::ledger {
+namespace {
+
+std::optional<ApplicableBan> importers_ban_on(const Context& context, const v1::CertificateRecord& certificate) {
+  // Only corrections and recorded supplements let another party than the importer get here.
+  const bool is_other = context.has(RulesFeature::kCorrections) && context.signer.party() != certificate.importer();
+  const std::string importer = is_other ? acting_participant(context, certificate.importer()) : context.signer.party();
+  return find_import_ban(context.transaction, context.rules_version, importer, certificate);
+}
+
+}  // namespace
 
 Result<void> require_no_embargo(const Context& context, const OriginSet& origins, std::string_view field) {
   for (const std::string& origin : origins.known)
@@ -48,12 +60,32 @@ void note_measures(const Context& context, v1::CertificateRecord& certificate) {
 }
 
 Result<void> require_no_ban(const Context& context, const v1::CertificateRecord& certificate) {
-  // Only corrections and recorded supplements let another party than the importer get here.
-  const bool is_other = context.has(RulesFeature::kCorrections) && context.signer.party() != certificate.importer();
-  const std::string importer = is_other ? acting_participant(context, certificate.importer()) : context.signer.party();
-  const auto ban = find_import_ban(context.transaction, context.rules_version, importer, certificate);
+  const auto ban = importers_ban_on(context, certificate);
   if (!ban) return {};
   return fail(Reason::IMPORTER_RULE, "number", ban->description);
+}
+
+Result<void> pass_bans(const Context& context, v1::CertificateRecord& certificate, const std::string& exception) {
+  // Each round exempts the goods from one of the importer's bans, of which it has at most one for each territory.
+  std::optional<ApplicableBan> first;
+  while (auto found = importers_ban_on(context, certificate)) {
+    if (!found->ban.allows_exceptions())
+      return fail(Reason::IMPORTER_RULE, "number",
+                  concat({found->description, exception.empty() ? "" : ", and that ban allows no exceptions"}));
+    TRY(context.transaction.check_work());
+    certificate.add_excepted_bans(found->ban.origin());
+    if (!first) first = std::move(found);
+  }
+  if (first && exception.empty())
+    return fail(Reason::IMPORTER_RULE, "ban_exception",
+                concat({first->description,
+                        ". Hold or refuse the goods. If the law exempts them, give the reason, which is published "
+                        "(ban_exception)."}));
+  if (certificate.excepted_bans().empty() && !exception.empty())
+    return fail(Reason::FIELD_OUT_OF_RANGE, "ban_exception",
+                "no ban covers these goods, so they need no exception. Check the number, or omit the exception.");
+  if (certificate.ban_exception().empty()) certificate.set_ban_exception(exception);
+  return {};
 }
 
 }  // namespace kimberlite::ledger

@@ -64,7 +64,7 @@ std::string correction_advice(const Context& context, const EventContent& event,
   if (name.starts_with("correct.")) return {};
   if (reason == Reason::SOURCE_OVERDRAWN && !proposes_correction(*event.message))
     return concat({"If the source's own weight is wrong, correct it first (event ",
-                   name == "cert.issue" ? "correct.receipt" : "correct.note", ")."});
+                   name == "cert.issue" || name == "stock.write_off" ? "correct.receipt" : "correct.note", ")."});
   const std::string key = required_record_key(event);
   if (!key.starts_with(key_of<v1::CertificateRecord>())) return {};
   const auto certificate = context.transaction.load<v1::CertificateRecord>(key);

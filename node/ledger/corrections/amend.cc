@@ -37,6 +37,7 @@ Result<void> check_applicable_fields(const v1::CertificateRecord& certificate, c
   const char* issued = is_production ? "a certificate for production" : "a re-export";
   const char* kind = is_recorded ? "a certificate that was recorded from paper" : issued;
   if (certificate.basis() != v1::BASIS_REEXPORT && !event.sources().empty()) return refuse_field("sources", kind);
+  if (certificate.basis() != v1::BASIS_REEXPORT && event.allocated()) return refuse_field("allocated", kind);
   if (!is_production && !event.notes().empty()) return refuse_field("notes", kind);
   if (!is_recorded) return event.scan_digest().empty() ? Result<void>() : refuse_field("scan_digest", kind);
   if (event.importer() != certificate.importer()) return refuse_field("importer", kind);
@@ -154,6 +155,7 @@ Result<void> CertificateChange::amend_provenance(const v1::CorrectCertificate& e
   if (origins.empty()) origins.has_unknown = true;
   if (origins != origins_of(before_)) set_origins(after_, origins);
   *after_.mutable_sources() = event.sources();
+  after_.set_allocated(event.allocated());
   after_.set_zone(event.zone());
   if (after_.basis() != v1::BASIS_PRODUCTION) return {};
 
@@ -179,9 +181,13 @@ Result<void> CertificateChange::amend_printed_dates() {
   if (after_.late_cause().empty() && after_.expiry_day() < today(at_entry()))
     after_.set_late_cause(change_.record.cause());
   change_.passes_deadline = !check_printed_dates(context_, after_, Deadline::kEnforced);
-  const Result<void> unbanned = require_no_ban(context_, after_);
+  // An exception ends with its receipt, so it must not let the date move either.
+  v1::CertificateRecord without_exception = after_;
+  without_exception.clear_excepted_bans();
+  const Result<void> unbanned = require_no_ban(context_, without_exception);
   set_printed_shipment(after_);
-  if (unbanned || !require_no_ban(context_, after_)) return {};
+  set_printed_shipment(without_exception);
+  if (unbanned || !require_no_ban(context_, without_exception)) return {};
   return fail(Reason::IMPORTER_RULE, "issue_day",
               concat({unbanned.error().message,
                       ", and the issue date cannot move before the start of that ban. Keep the recorded date, and "

@@ -19,6 +19,7 @@
 #include "node/ledger/recording/events.h"
 #include "node/ledger/recording/printed_certificates.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/stock/balances.h"
 #include "node/ledger/values/totals.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
@@ -159,12 +160,11 @@ Result<void> CertificateChange::settle_receipt() {
     return fail(Reason::BAD_DATES, is_recorded() ? "issue_day" : "ship_day",
                 concat({"the date is after the receipt on ", format_date(after_.receipt_day()),
                         ". If the receipt's date is wrong too, it must be changed first (event correct.receipt)."}));
-  if (received < after_.drawn_centicarats())
+  if (received < used_centicarats(after_))
     return fail(
         Reason::SOURCE_OVERDRAWN, "weight_centicarats",
-        concat({"re-exports draw ", format_hundredths(after_.drawn_centicarats()),
-                " ct from this receipt, so it cannot be lowered to ", format_hundredths(received),
-                " ct. Those re-exports must first get their true weights and sources (event correct.certificate)."}));
+        concat({describe_use(after_), " from this receipt, so it cannot be lowered to ", format_hundredths(received),
+                " ct. An office of ", actor(Side::kImporter), " must first ", advice_on_use(after_)}));
   const bool has_new_weight =
       received != before_.received_centicarats() || after_.weight_centicarats() != before_.weight_centicarats();
   if (Result<void> fits = require_no_excess(context_, after_, received); !fits && has_new_weight) {

@@ -10,9 +10,11 @@
 #include "node/ledger/corrections/restatement.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/recordings.h"
+#include "node/ledger/lookups/registries.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/recording/printed_certificates.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/stock/balances.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -103,7 +105,7 @@ Result<void> make_change(Context& context, const v1::CertificateAmendRecord& eve
   *amendment.mutable_origins() = event.origins();
   *amendment.mutable_seals() = event.seals();
   // Released programs confirm the receipt again after this event. A receipt that is drawn from cannot be removed.
-  amendment.set_with_receipt(certificate.drawn_centicarats() != 0);
+  amendment.set_with_receipt(used_centicarats(certificate) != 0);
   CertificateChange edit(context, certificate, change);
   if (!amendment.with_receipt()) TRY(edit.drop_receipt());
   TRY(edit.amend(amendment));
@@ -127,10 +129,12 @@ Result<void> make_change(Context& context, const v1::ReceiptWithdraw& event, Cha
 
 OriginSet origins_dropped_by(const Context& context, const v1::CertificateRecord& record) {
   OriginSet earlier;
-  const v1::RecordingsRecord recordings = recordings_of(context.transaction, record.printed_number());
-  for (const v1::Recording& entry : recordings.entries())
-    if (entry.voided() && entry.importer() == record.importer())
-      earlier.add(origins_of(context.transaction.find<v1::CertificateRecord>(entry.id()).value()));
+  for (const std::string& spelling : spellings_of(context, record.printed_number())) {
+    const v1::RecordingsRecord recordings = recordings_of(context.transaction, spelling);
+    for (const v1::Recording& entry : recordings.entries())
+      if (entry.voided() && entry.importer() == record.importer())
+        earlier.add(origins_of(context.transaction.find<v1::CertificateRecord>(entry.id()).value()));
+  }
   return earlier.without(origins_of(record));
 }
 

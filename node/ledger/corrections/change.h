@@ -41,7 +41,7 @@ Result<void> require_as_read(std::uint32_t corrections_read, std::uint32_t corre
 /// Returns the CORRECTION_NOT_ALLOWED error for an amendment that restates the record as it is.
 Result<void> refuse_unchanged();
 
-/// Counts the correction in the certificate, licence or note that it changes.
+/// Counts the correction in the record that it changes.
 template <typename Record>
 void count_correction(Record& record, Change& change) {
   change.record.set_previous(record.last_correction());
@@ -72,5 +72,8 @@ OriginSet origins_dropped_by(const Context& context, const v1::CertificateRecord
 /// SOURCE_OVERDRAWN (less than is drawn), or an error that a new note with the changed fields would have.
 Result<void> make_change(Context& context, const v1::CorrectLicence& event, Change& change);
 Result<void> make_change(Context& context, const v1::CorrectNote& event, Change& change);
+
+/// Fails with NOT_FOUND, WRONG_PARTY or WRONG_STATE (it is undone already).
+Result<void> make_change(Context& context, const v1::CorrectWriteOff& event, Change& change);
 
 }  // namespace kimberlite::ledger

@@ -14,8 +14,7 @@ Result<void> record_or_propose(Context& context, const google::protobuf::Message
   if (proposes_correction(event)) return propose_correction(context, event);
   TRY_ASSIGN(const v1::CertificateRecord record,
              record_printed(context, static_cast<const v1::CertificateRecordPrinted&>(event), Deadline::kEnforced));
-  // Only a further record of a number has an id that ends with a digit.
-  if (!context.has(RulesFeature::kCorrections) || record.number().ends_with(record.importer())) return {};
+  if (!context.has(RulesFeature::kCorrections)) return {};
   const OriginSet dropped = origins_dropped_by(context, record);
   if (dropped.empty()) return {};
   return fail(
@@ -36,6 +35,7 @@ constexpr std::array kCorrectionHandlers{
     Handler{&v1::ReceiptWithdraw::descriptor, propose_correction},
     Handler{&v1::CorrectLicence::descriptor, propose_correction},
     Handler{&v1::CorrectNote::descriptor, propose_correction},
+    Handler{&v1::CorrectWriteOff::descriptor, propose_correction},
     Handler{&v1::CertificateRecordPrinted::descriptor, record_or_propose},
     handlers_of<v1::CorrectSign>.front(),
     handlers_of<v1::CorrectReject>.front(),

@@ -70,6 +70,7 @@ constexpr std::array kProposalKinds{
     proposal_kind<v1::CertificateRecordPrinted, v1::RecordingsRecord>("-R", "correction_cause"),
     proposal_kind<v1::CorrectLicence, v1::LicenceRecord>("-L"),
     proposal_kind<v1::CorrectNote, v1::TradeNoteRecord>("-N"),
+    proposal_kind<v1::CorrectWriteOff, v1::WriteOffRecord>("-W"),
 };
 
 const ProposalKind* find_proposal_kind(const Message& event) {
@@ -124,6 +125,7 @@ void trim_copy(v1::CorrectedRecord& copy) {
   if (copy.has_certificate()) trim(*copy.mutable_certificate());
   if (copy.has_licence()) trim(*copy.mutable_licence());
   if (copy.has_note()) trim(*copy.mutable_note());
+  if (copy.has_write_off()) trim(*copy.mutable_write_off());
 }
 
 /// Makes the change in `transaction`, as if its proposer signed it now. REQUIRES: the proposer's key is valid.

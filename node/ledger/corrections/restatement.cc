@@ -24,6 +24,7 @@ v1::CorrectCertificate restatement_of(const v1::CertificateRecord& certificate) 
   event.set_scan_digest(certificate.scan_digest());
   *event.mutable_hs_lines() = certificate.hs_lines();
   *event.mutable_sources() = certificate.sources();
+  event.set_allocated(certificate.allocated());
   *event.mutable_seals() = certificate.seals();
   const OriginSet origins = origins_of(certificate);
   event.mutable_origins()->Assign(origins.known.begin(), origins.known.end());

@@ -13,8 +13,8 @@
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/recording/printed_certificates.h"
+#include "node/ledger/stock/balances.h"
 #include "proto/base/civil_time.h"
-#include "proto/base/decimal.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -105,12 +105,12 @@ Result<void> CertificateChange::require_latest(v1::StepKind kind, const std::vec
 }
 
 Result<void> CertificateChange::remove_receipt() {
-  if (after_.drawn_centicarats() != 0)
-    return fail(Reason::WRONG_STATE, "number",
-                concat({"the receipt cannot be removed, because re-exports draw ",
-                        format_hundredths(after_.drawn_centicarats()),
-                        " ct from it. If only its figures are wrong, change them (event correct.receipt). Otherwise "
-                        "first give those re-exports their true sources (event correct.certificate)."}));
+  if (used_centicarats(after_) != 0)
+    return fail(
+        Reason::WRONG_STATE, "number",
+        concat({"the receipt cannot be removed, because ", describe_use(after_),
+                " from it. If only its figures are wrong, change them (event correct.receipt). Otherwise first ",
+                advice_on_use(after_)}));
   undo_receipt(after_);
   remove_lines(standing_supplements(after_));
   return {};

@@ -15,6 +15,7 @@ std::optional<v1::BanRecord> ban_in_force(const Transaction& transaction, std::s
                                           std::string_view territory, const v1::CertificateRecord& certificate) {
   auto ban = transaction.find<v1::BanRecord>(concat({importer, "-", territory}));
   if (!ban || ban->to_ms() != 0) return std::nullopt;
+  if (ban->allows_exceptions() && std::ranges::count(certificate.excepted_bans(), territory) > 0) return std::nullopt;
   if (certificate.shipped_ms() != 0 && ban->from_ms() > certificate.shipped_ms()) return std::nullopt;
   const auto is_covered = [&](const v1::HsLine& line) { return std::ranges::count(ban->hs_codes(), line.code()) > 0; };
   if (!ban->hs_codes().empty() && std::ranges::none_of(certificate.hs_lines(), is_covered)) return std::nullopt;

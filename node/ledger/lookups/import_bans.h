@@ -19,7 +19,8 @@ struct ApplicableBan {
 };
 
 /// Returns a ban of `importer` that is in force and covers the certificate's origins, its exporter or its unknown part.
-/// Goods that were shipped before the ban began are exempt. Goods that have not been shipped yet are not.
+/// Goods that were shipped before the ban began are exempt. Goods that have not been shipped yet are not. A ban that
+/// allows exceptions does not cover a receipt that states one for it.
 std::optional<ApplicableBan> find_import_ban(const Transaction& transaction, std::uint32_t rules_version,
                                              std::string_view importer, const v1::CertificateRecord& certificate);
 

@@ -26,6 +26,8 @@ std::string_view kind_name(v1::KeyKind kind) {
       return "delegate key";
     case v1::KEY_KIND_SEALED:
       return "recovery key";
+    case v1::KEY_KIND_ADMINISTRATOR:
+      return "administrator key";
     default:
       return "key";
   }
@@ -44,7 +46,17 @@ bool is_importing_office(const v1::KeyRecord& key) {
 }
 
 bool is_registered_by_event(const v1::KeyRecord& key) {
-  return key.kind() == v1::KEY_KIND_BODY || key.kind() == v1::KEY_KIND_TRADER || key.kind() == v1::KEY_KIND_DELEGATE;
+  return key.kind() == v1::KEY_KIND_BODY || key.kind() == v1::KEY_KIND_TRADER || key.kind() == v1::KEY_KIND_DELEGATE ||
+         is_administrator(key);
+}
+
+bool is_administrator(const v1::KeyRecord& key) {
+  return key.kind() == v1::KEY_KIND_ADMINISTRATOR;
+}
+
+bool ends_with_root_key(const v1::KeyRecord& key) {
+  return key.kind() == v1::KEY_KIND_DELEGATE || is_administrator(key) ||
+         (key.kind() == v1::KEY_KIND_BODY && key.awaits_approval());
 }
 
 Result<void> require_exporting_office(const v1::KeyRecord& key) {

@@ -20,8 +20,14 @@ bool is_exporting_office(const v1::KeyRecord& key);
 /// Returns true for an office that may sign import events, such as confirming, holding and seizing.
 bool is_importing_office(const v1::KeyRecord& key);
 
-/// Returns true for the keys that a root key registers and revokes: those of offices, traders and delegates.
+/// Returns true for the keys that a root key registers and revokes: those of offices, traders, delegates and
+/// administrators.
 bool is_registered_by_event(const v1::KeyRecord& key);
+/// Returns true for a key that manages office keys.
+bool is_administrator(const v1::KeyRecord& key);
+/// Returns true for the keys that a replacement of the root key revokes: those of delegates and administrators, and
+/// office keys that await a second administrator.
+bool ends_with_root_key(const v1::KeyRecord& key);
 
 /// Fails with SIGNER_NOT_AUTHORISED unless the key belongs to an exporting office.
 Result<void> require_exporting_office(const v1::KeyRecord& key);

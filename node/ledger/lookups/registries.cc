@@ -1,5 +1,6 @@
 #include "node/ledger/lookups/registries.h"
 
+#include <algorithm>
 #include <optional>
 
 #include "node/ledger/concat.h"
@@ -20,29 +21,74 @@ std::optional<v1::DatedHolder> holder_now(const Context& context, std::string_vi
   return std::nullopt;
 }
 
+std::string_view prefix_in(std::string_view number) {
+  return number.substr(0, number.find('-'));
+}
+
+std::size_t digits_in(const v1::DatedHolder& holder) {
+  return holder.digits() == 0 ? kNumberDigits : holder.digits();
+}
+
+/// Adds or removes leading zeros until the number has `digits` digits, or as few more as possible.
+std::string padded_to(std::string_view number, std::size_t digits) {
+  const std::string_view prefix = prefix_in(number);
+  const std::string_view serial = number.substr(std::min(number.find_first_not_of("-0", prefix.size()), number.size()));
+  return concat({prefix, "-", std::string(digits - std::min(digits, serial.size()), '0'), serial});
+}
+
+Result<std::size_t> digits_of_own_prefix(const Context& context, const std::string& participant,
+                                         std::string_view number) {
+  const v1::DatedHolder holder = holder_now(context, prefix_key(prefix_in(number))).value_or(v1::DatedHolder());
+  if (holder.participant() == participant) return digits_in(holder);
+  return fail(Reason::PREFIX_MISMATCH, "number",
+              concat({"the prefix ", prefix_in(number), " is not assigned to ", participant,
+                      holder.participant().empty() ? "" : ", but to ", holder.participant()}));
+}
+
+Result<void> require_digits(const Context& context, std::string_view number, std::size_t digits) {
+  if (!context.has(RulesFeature::kPrefixDigits) || number.size() == prefix_in(number).size() + 1 + digits) return {};
+  return fail(Reason::MALFORMED_NUMBER, "number",
+              concat({"numbers with the prefix ", prefix_in(number), " must have ", std::to_string(digits),
+                      " digits. Check the number, including its leading zeros."}));
+}
+
 }  // namespace
 
 std::string prefix_holder(const Context& context, std::string_view number) {
-  return holder_now(context, prefix_key(number.substr(0, number.find('-')))).value_or(v1::DatedHolder()).participant();
+  return holder_now(context, prefix_key(prefix_in(number))).value_or(v1::DatedHolder()).participant();
 }
 
 Result<void> require_own_number(const Context& context, std::string_view number) {
-  return require_number_of(context, context.signer.party(), number);
+  TRY_ASSIGN(const std::size_t digits, digits_of_own_prefix(context, context.signer.party(), number));
+  return require_digits(context, number, digits);
 }
 
-Result<void> require_number_of(const Context& context, const std::string& participant, std::string_view number) {
-  const std::string_view prefix = number.substr(0, number.find('-'));
-  const v1::DatedHolder holder = holder_now(context, prefix_key(prefix)).value_or(v1::DatedHolder());
-  if (holder.participant() != participant)
-    return fail(Reason::PREFIX_MISMATCH, "number",
-                concat({"the prefix ", prefix, " is not assigned to ", participant,
-                        holder.participant().empty() ? "" : ", but to ", holder.participant()}));
-  if (!context.has(RulesFeature::kPrefixDigits)) return {};
-  const std::size_t digits = holder.digits() == 0 ? kNumberDigits : holder.digits();
-  if (number.size() == prefix.size() + 1 + digits) return {};
+Result<void> require_printed_number(const Context& context, const std::string& exporter, std::string_view number) {
+  TRY_ASSIGN(const std::size_t digits, digits_of_own_prefix(context, exporter, number));
+  if (!context.has(RulesFeature::kDigitsAsPrinted)) return require_digits(context, number, digits);
+  const std::string spelling = padded_to(number, digits);
+  if (spelling == number) return {};
   return fail(Reason::MALFORMED_NUMBER, "number",
-              concat({"numbers with the prefix ", prefix, " must have ", std::to_string(digits),
-                      " digits. Check the number, including its leading zeros."}));
+              concat({"leading zeros do not make another number, and the ledger writes this one as ", spelling,
+                      ". Enter it in that form."}));
+}
+
+std::string ledger_spelling(const Context& context, std::string_view number) {
+  return padded_to(number, digits_in(holder_now(context, prefix_key(prefix_in(number))).value_or(v1::DatedHolder())));
+}
+
+std::optional<std::string> other_spelling(const Context& context, std::string_view number) {
+  if (!context.has(RulesFeature::kDigitsAsPrinted)) return std::nullopt;
+  const auto dated = context.transaction.load<v1::DatedRegister>(prefix_key(prefix_in(number)));
+  if (!dated) return std::nullopt;
+  for (const v1::DatedHolder& holder : dated->holders())
+    if (std::string spelling = padded_to(number, digits_in(holder)); spelling != number) return spelling;
+  return std::nullopt;
+}
+
+std::vector<std::string> spellings_of(const Context& context, const std::string& number) {
+  if (const auto other = other_spelling(context, number)) return {number, *other};
+  return {number};
 }
 
 std::string territory_holder(const Context& context, std::string_view territory) {

@@ -3,8 +3,10 @@
 // European Community, not to Ecuador. Thread-safe: no state.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/context.h"
@@ -15,11 +17,21 @@ namespace kimberlite::ledger {
 /// Returns the participant that now holds the prefix of a certificate number, or "" if there is none.
 std::string prefix_holder(const Context& context, std::string_view number);
 
-/// Checks that `participant` may use this certificate number now. Fails with PREFIX_MISMATCH or
+/// Checks that the signer's participant may use this certificate number now. Fails with PREFIX_MISMATCH or
 /// MALFORMED_NUMBER (the wrong number of digits for the prefix).
-Result<void> require_number_of(const Context& context, const std::string& participant, std::string_view number);
-/// Runs require_number_of() for the signer's participant.
 Result<void> require_own_number(const Context& context, std::string_view number);
+/// Like require_own_number(), for the paper of `exporter`. Under RulesFeature::kDigitsAsPrinted, it accepts every
+/// number in its ledger_spelling().
+Result<void> require_printed_number(const Context& context, const std::string& exporter, std::string_view number);
+
+/// Returns a number such as AO-123 with as many leading zeros as its prefix now requires. Each number thus has one
+/// state key, so that one proof can show its absence.
+std::string ledger_spelling(const Context& context, std::string_view number);
+/// Returns the same number with other leading zeros, if its prefix requires or once required that form. Returns nullopt
+/// without RulesFeature::kDigitsAsPrinted.
+std::optional<std::string> other_spelling(const Context& context, std::string_view number);
+/// Returns `number`, and then its other_spelling() if it has one.
+std::vector<std::string> spellings_of(const Context& context, const std::string& number);
 
 /// Returns the participant that now holds the territory. If the registry has no entry, returns the territory's own
 /// code.

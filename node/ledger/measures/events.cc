@@ -6,7 +6,7 @@
 
 namespace kimberlite::ledger {
 
-const Subject kMeasures =
-    handlers_of<v1::MeasureImpose, v1::MeasureLift, v1::MeasureAmend, v1::MeasureRenew, v1::BanImpose, v1::BanLift>;
+const Subject kMeasures = handlers_of<v1::MeasureImpose, v1::MeasureLift, v1::MeasureAmend, v1::MeasureRenew,
+                                      v1::BanImpose, v1::BanAmend, v1::BanLift>;
 
 }  // namespace kimberlite::ledger

@@ -10,6 +10,7 @@
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/measures/events.h"
+#include "node/ledger/measures/lift_checks.h"
 #include "node/ledger/membership/departure.h"
 #include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/motions/motions.h"
@@ -37,10 +38,17 @@ bool is_voluntary_suspension(const Context& context, const v1::MeasureImpose& ev
 /// Checks that the signer may impose this kind of measure.
 Result<void> check_may_impose(const Context& context, const v1::MeasureImpose& event) {
   if (event.kind() == v1::MEASURE_KIND_EMBARGO_ORIGIN) {
+    const bool motion_suffices = context.has(RulesFeature::kEmbargoByMotion);
+    if (motion_suffices && context.decision != nullptr) {
+      if (!event.resolution().empty()) return {};
+      return fail(Reason::MISSING_FIELD, "resolution",
+                  "an embargo by motion must cite the resolution that it carries out. Give its number, such as "
+                  "S/RES/1643 (2005).");
+    }
     if (!signed_by_security_council(context))
       return fail(Reason::SIGNER_NOT_AUTHORISED, "kind",
                   concat({"an embargo on an origin must be signed by the UN Security Council's sanctions key, not by ",
-                          describe_signer(context.signer)}));
+                          describe_signer(context.signer), motion_suffices ? kProposeInstead : ""}));
     return check_imposer(event, kSecurityCouncil);
   }
   if (is_voluntary_suspension(context, event)) return check_imposer(event, event.target());
@@ -48,7 +56,8 @@ Result<void> check_may_impose(const Context& context, const v1::MeasureImpose& e
 }
 
 bool needs_motion(const Context& context, const v1::MeasureImpose& event) {
-  return event.kind() != v1::MEASURE_KIND_EMBARGO_ORIGIN && !is_voluntary_suspension(context, event);
+  if (event.kind() == v1::MEASURE_KIND_EMBARGO_ORIGIN) return !signed_by_security_council(context);
+  return !is_voluntary_suspension(context, event);
 }
 
 /// Checks that a measure adopted by motion names the Plenary or the Chair as its author, because `imposed_by`
@@ -93,6 +102,7 @@ void store_measure(Context& context, const std::string& id, const v1::MeasureImp
   record.set_from_ms(context.now.value);
   *record.mutable_zones() = event.zones();
   record.set_until_ms(event.until_ms());
+  record.set_resolution(event.resolution());
   context.transaction.store(key_of<v1::MeasureRecord>(id), record);
 
   std::string index_key = key_of<v1::MeasureIndex>(event.target());

@@ -9,11 +9,15 @@
 
 namespace kimberlite::ledger {
 
+/// The end of an error for an event that a motion can decide in place of the sanctions key.
+inline constexpr const char* kProposeInstead =
+    ". Without that key, open a motion that cites the resolution: run the command with `--propose`.";
+
 /// Loads a measure. Fails with NO_SUCH_MEASURE if it does not exist or has been lifted.
 Result<v1::MeasureRecord> load_unlifted_measure(const Context& context, const std::string& id);
 
 /// Fails with SIGNER_NOT_AUTHORISED unless the authority that imposed the measure signs: the Security Council, the
-/// Chair, or the participant that suspended itself.
+/// Chair, or the participant that suspended itself. Under RulesFeature::kEmbargoByMotion, a motion always suffices.
 Result<void> require_imposing_authority(const Context& context, const v1::MeasureRecord& measure);
 
 }  // namespace kimberlite::ledger

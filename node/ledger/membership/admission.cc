@@ -12,7 +12,6 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
-#include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/participants.h"
@@ -26,6 +25,7 @@
 #include "node/ledger/membership/removal.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/stock/lots.h"
 #include "proto/base/formats.h"
 
 namespace kimberlite::ledger {
@@ -110,27 +110,14 @@ Result<void> put_stock(Context& context, const v1::ParticipantAdmit& event) {
       return fail(Reason::NOT_FOUND, "stock_origins",
                   concat({"the admission has no lot ", entry.lot(), ". Check the name, or add the lot to the stock."}));
   for (const v1::OpeningStock& stock : event.stock()) {
-    if (context.has(RulesFeature::kUnconnectedParticipants) ? is_certificate_id(stock.lot())
-                                                            : is_certificate_number(stock.lot()))
-      return fail(Reason::FIELD_OUT_OF_RANGE, "stock",
-                  concat({"the lot name ", stock.lot(),
-                          " has the form of a certificate number. Choose another name for this lot of the new "
-                          "participant's existing diamonds."}));
-    const std::string key = key_of<v1::LotRecord>(stock.lot());
-    if (context.transaction.contains(key))
-      return fail(Reason::EXISTS_ALREADY, "stock",
-                  concat({"the lot ", stock.lot(),
-                          " is already on the ledger. Choose another name for this lot of the new participant's "
-                          "existing diamonds."}));
-    if (const Result<void> weight = require_weight(stock.weight_centicarats()); !weight)
-      return fail(weight.error().reason, "stock", weight.error().message);
     v1::LotRecord lot;
     lot.set_lot(stock.lot());
     lot.set_holder(event.code());
     lot.set_origin(stock.origin());
     if (context.has(RulesFeature::kOriginSets)) set_origins(lot, declared_origins(event, stock));
     lot.set_weight_centicarats(stock.weight_centicarats());
-    context.transaction.store(key, lot);
+    if (const Result<void> stored = store_new_lot(context, lot); !stored)
+      return fail(stored.error().reason, "stock", stored.error().message);
   }
   return {};
 }

@@ -19,17 +19,18 @@ class ParticipantWithdraw;
 
 namespace kimberlite::ledger {
 
-/// Handles `key.register`, by which a root key registers the key of an office, a trader or a delegate. An office can
-/// register the key of a trader; if the trader exists already, the key then waits for `key.approve`. Fails with
+/// Handles `key.register`, by which a root key registers the key of an office, a trader, a delegate or an
+/// administrator. An administrator can register an office key, which waits for `key.approve`. An office can register
+/// the key of a trader; if the trader exists already, the key then waits for `key.approve`. Fails with
 /// SIGNER_NOT_AUTHORISED, FIELD_OUT_OF_RANGE (invalid kind or roles), BAD_DATES (an empty validity period),
 /// NOT_A_PARTICIPANT, KEY_EXISTS (for any party, even if revoked) or an error of check_key_proofs().
 Result<void> apply(Context& context, const v1::KeyRegister& event);
 /// Handles `key.approve`. Fails with NOT_A_PARTICIPANT, UNKNOWN_KEY, WRONG_STATE (the key is not waiting),
 /// SIGNER_NOT_AUTHORISED (the signer registered the key) or KEY_REVOKED (the registering key was revoked).
 Result<void> apply(Context& context, const v1::KeyApprove& event);
-/// Handles `key.revoke`. Events that the key signed earlier stay valid. Fails with SIGNER_NOT_AUTHORISED (neither a
-/// root key nor an office), UNKNOWN_KEY, SIGNER_NOT_AUTHORISED (another party's key, a root or node key, or an office
-/// that revokes more than a trader's key) or KEY_REVOKED.
+/// Handles `key.revoke`. Events that the key signed earlier stay valid. Fails with SIGNER_NOT_AUTHORISED (another
+/// party's key, or a kind of key that the signer does not manage), UNKNOWN_KEY, KEY_REVOKED or BALANCE_SPENT (an
+/// administrator's daily limit).
 Result<void> apply(Context& context, const v1::KeyRevoke& event);
 /// Handles `node.register`. The participant's previous node key is revoked when the new node joins the validator set.
 /// Fails with SIGNER_NOT_AUTHORISED (not a root key, or one that is being replaced), NOT_A_PARTICIPANT, KEY_EXISTS,

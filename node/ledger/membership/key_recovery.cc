@@ -121,7 +121,8 @@ void end_recent_self_suspension(Context& context, const std::string& participant
 }
 
 /// Undoes what a thief of the root key `old` may have done: cancels a pending withdrawal, ends a recent self-suspension
-/// and revokes the delegates and a node that does not vote yet. Does nothing for other kinds of key.
+/// and revokes the delegates, the administrators and a node that does not vote yet. Does nothing for other kinds of
+/// key.
 void undo_recent_acts(Context& context, const v1::KeyRecord& old) {
   if (!context.has(RulesFeature::kRecoveryUndoesRecentActs) || !is_root_key(old)) return;
   auto participant = context.transaction.find<v1::ParticipantRecord>(old.party());

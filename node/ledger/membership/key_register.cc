@@ -8,6 +8,7 @@
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/traders.h"
+#include "node/ledger/membership/administrators.h"
 #include "node/ledger/membership/events.h"
 #include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/membership/new_key.h"
@@ -24,7 +25,7 @@ Result<void> check_kind_and_roles(const Context& context, const v1::KeyRegister&
     return fail(Reason::FIELD_OUT_OF_RANGE, "exporting",
                 "an office key needs a role. Set exporting, importing or both.");
   }
-  if (event.kind() != v1::KEY_KIND_TRADER && !is_delegate)
+  if (event.kind() != v1::KEY_KIND_TRADER && event.kind() != v1::KEY_KIND_ADMINISTRATOR && !is_delegate)
     return fail(Reason::FIELD_OUT_OF_RANGE, "kind",
                 "this kind of key cannot be registered with this event. Set the kind to body (an office), trader or, "
                 "from rules version 3, delegate.");
@@ -39,9 +40,11 @@ Result<void> check_kind_and_roles(const Context& context, const v1::KeyRegister&
 }
 
 Result<void> check_registrant(const Context& context, const v1::KeyRegister& event) {
+  if (is_administrator(context.signer)) return require_administered_kind(context, event.kind(), "kind");
   if (!signed_by_office_for_traders(context)) {
     TRY(require_root(context.signer));
-    return event.kind() == v1::KEY_KIND_DELEGATE ? require_key_not_being_replaced(context) : Result<void>();
+    const bool represents_root = event.kind() == v1::KEY_KIND_DELEGATE || event.kind() == v1::KEY_KIND_ADMINISTRATOR;
+    return represents_root ? require_key_not_being_replaced(context) : Result<void>();
   }
   if (event.kind() == v1::KEY_KIND_TRADER) return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "kind",
@@ -59,8 +62,8 @@ bool needs_second_approval(const Context& context, const v1::KeyRegister& event)
 void note_registrant(const Context& context, const v1::KeyRegister& event, v1::KeyRecord& record) {
   record.set_registered_by(context.signer.public_key());
   record.set_registered_ms(context.now.value);
-  record.set_awaits_approval(needs_second_approval(context, event));
-  if (event.kind() == v1::KEY_KIND_DELEGATE)
+  record.set_awaits_approval(is_administrator(context.signer) || needs_second_approval(context, event));
+  if (ends_with_root_key(record))
     record.set_root_replacements(
         context.transaction.find<v1::ParticipantRecord>(record.party()).value().root_replacements());
 }
@@ -71,6 +74,18 @@ void note_registrant(const Context& context, const v1::KeyRegister& event, v1::K
 bool may_replace_registration(const Context& context, const v1::KeyRecord& known, const v1::KeyRegister& event) {
   return !context.has(RulesFeature::kEveryKeyProvesPossession) && is_registered_by_event(known) && !known.proven() &&
          !event.proof().empty();
+}
+
+Result<void> check_trader_key_approval(const Context& context, const v1::KeyRecord& pending) {
+  if (pending.registered_by() == context.signer.public_key())
+    return fail(Reason::SIGNER_NOT_AUTHORISED, "public_key",
+                "the key that registered a trader's key cannot also approve it. Ask another office, or sign with the "
+                "participant's root key.");
+  if (context.transaction.load<v1::KeyRecord>(signing_key_key(pending.registered_by())).value().revoked_ms() != 0)
+    return fail(Reason::KEY_REVOKED, "public_key",
+                "the office key that registered this trader's key has been revoked, so the registration may be a "
+                "thief's. Have the trader create a new key, and register that.");
+  return {};
 }
 
 }  // namespace
@@ -118,18 +133,13 @@ Result<void> apply(Context& context, const v1::KeyApprove& event) {
     return fail(
         Reason::WRONG_STATE, "public_key",
         "this key is not waiting for approval: it is already in use, or has been revoked. Check the public key.");
-  if (record->registered_by() == context.signer.public_key())
-    return fail(Reason::SIGNER_NOT_AUTHORISED, "public_key",
-                "the key that registered a trader's key cannot also approve it. Ask another office, or sign with the "
-                "participant's root key.");
-  if (context.transaction.load<v1::KeyRecord>(signing_key_key(record->registered_by())).value().revoked_ms() != 0)
-    return fail(Reason::KEY_REVOKED, "public_key",
-                "the office key that registered this trader's key has been revoked, so the registration may be a "
-                "thief's. Have the trader create a new key, and register that.");
+  TRY(require_administered_kind(context, record->kind(), "public_key"));
+  const bool is_traders = record->kind() == v1::KEY_KIND_TRADER;
+  TRY(is_traders ? check_trader_key_approval(context, *record) : check_office_key_approval(context, *record));
   record->set_awaits_approval(false);
   record->set_approved_by(context.signer.public_key());
   context.transaction.store(std::move(key), *record);
-  count_trader_key(context, record->party(), record->holder(), 1);
+  if (is_traders) count_trader_key(context, record->party(), record->holder(), 1);
   return {};
 }
 

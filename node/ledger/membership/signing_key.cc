@@ -5,6 +5,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
@@ -12,10 +13,10 @@
 namespace kimberlite::ledger {
 namespace {
 
-/// Sets the revocation time of a delegate's key if its participant's root key was replaced after its registration. The
-/// state has no list of delegates, so the replacement itself cannot change their records.
+/// Sets the revocation time of a key that ended with a replacement of the root key. The state has no list of such keys,
+/// so the replacement itself cannot change their records.
 void revoke_if_root_was_replaced(const Transaction& transaction, v1::KeyRecord& key) {
-  if (key.kind() != v1::KEY_KIND_DELEGATE || key.revoked_ms() != 0) return;
+  if (!ends_with_root_key(key) || key.revoked_ms() != 0) return;
   const auto participant = transaction.find<v1::ParticipantRecord>(key.party());
   if (participant && participant->root_replacements() != key.root_replacements())
     key.set_revoked_ms(participant->root_replaced_ms());
@@ -38,8 +39,9 @@ Result<v1::KeyRecord> key_in_force(const Transaction& transaction, const PublicK
         concat({"the key of ", record->party(), " was revoked at ", format_time(TimeMs{record->revoked_ms()})}));
   if (record->awaits_approval())
     return fail(Reason::KEY_NOT_YET_VALID, "public_key",
-                concat({"this key of ", record->holder(), " still needs a second approval. Ask another office of ",
-                        record->party(), " to approve it (event key.approve)."}));
+                concat({"this key of ", record->holder(), " still needs a second approval. Ask another ",
+                        record->kind() == v1::KEY_KIND_BODY ? "administrator" : "office", " of ", record->party(),
+                        " to approve it (event key.approve)."}));
   if (now.value < record->from_ms())
     return fail(Reason::KEY_NOT_YET_VALID, "public_key",
                 concat({"the key is valid from ", format_time(TimeMs{record->from_ms()}), ", but the ledger's time is ",

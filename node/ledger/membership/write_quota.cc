@@ -37,7 +37,8 @@ std::int64_t remaining_in(const std::optional<v1::BalanceRecord>& record, std::i
 /// Deducts `bytes` from the reserve in `record`. Returns false if the signer may not use it, or too little is left.
 bool charge_reserve(const Context& context, v1::BalanceRecord& record, std::int64_t bytes) {
   const v1::KeyKind kind = context.signer.kind();
-  if (!context.has(RulesFeature::kQuotaSparesRemedies) || kind == v1::KEY_KIND_BODY || kind == v1::KEY_KIND_TRADER)
+  if (!context.has(RulesFeature::kQuotaSparesRemedies) || kind == v1::KEY_KIND_BODY || kind == v1::KEY_KIND_TRADER ||
+      kind == v1::KEY_KIND_ADMINISTRATOR)
     return false;
   const std::int64_t daily = daily_quota_bytes(context.network) * kReservePercent / 100;
   const std::int64_t left = record.reserve_at_ms() == 0 ? daily * kQuotaDaysMax

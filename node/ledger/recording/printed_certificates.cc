@@ -31,6 +31,9 @@
 namespace kimberlite::ledger {
 namespace {
 
+/// No government issues certificates that are valid for longer than ten years, so a later expiry is a typing error.
+constexpr std::int32_t kPrintedValidityDaysMax = 3653;
+
 std::string_view late_recording_advice(const Context& context) {
   return context.has(RulesFeature::kCorrections)
              ? " To record it after the deadline, with a second key, give a reason (correction_cause)."
@@ -65,7 +68,7 @@ Result<std::string> new_record_id(const Context& context, const v1::CertificateR
   const std::string& importer = context.signer.party();
   std::optional<std::string> own = own_recording(recordings, importer);
   for (const v1::CertificateRecord& other : in_use)
-    if (other.number() == event.number() && other.importer() == importer) own = event.number();
+    if (other.printed_number() != event.number() && other.importer() == importer) own = other.number();
   if (own && event.duplicate_cause().empty())
     return fail(
         Reason::DUPLICATE_NUMBER, "number",
@@ -96,7 +99,9 @@ void inherit_contest(const Context& context, const v1::RecordingsRecord& recordi
 Result<void> check_printed_dates(const Context& context, const v1::CertificateRecord& record, Deadline deadline) {
   Context then = context;
   then.now = TimeMs{record.issued_ms()};
-  TRY(require_dates(then, record.issue_day(), record.expiry_day(), std::numeric_limits<std::int32_t>::max()));
+  TRY(require_dates(
+      then, record.issue_day(), record.expiry_day(), std::numeric_limits<std::int32_t>::max(),
+      context.has(RulesFeature::kValidityAsPrinted) ? std::optional(kPrintedValidityDaysMax) : std::nullopt));
   if (const std::int32_t days_expired = today(then) - record.expiry_day();
       days_expired > 0 && deadline == Deadline::kEnforced) {
     const std::string expired = concat({"the certificate expired on ", format_date(record.expiry_day())});
@@ -129,7 +134,7 @@ Result<void> check_printed_fields(const Context& context, const v1::CertificateR
   };
   // The registry knows a listed participant's prefix only from the day of its listing, so today's holder counts too.
   const auto has_prefix = [&](const Context& at) {
-    return require_number_of(at, record.exporter(), record.printed_number());
+    return require_printed_number(at, record.exporter(), record.printed_number());
   };
   if (const Result<void> own = has_prefix(context); !own && !on_issue_day(has_prefix)) return own;
   TRY(on_issue_day([&](const Context& then) { return require_may_trade(then, record); }));
@@ -213,6 +218,8 @@ Result<v1::CertificateRecord> record_printed(Context& context, const v1::Certifi
   const std::vector<v1::CertificateRecord> in_use = certificates_in_use(context, event.number());
   TRY_ASSIGN(const std::string id, new_record_id(context, event, recordings, in_use));
   record.set_number(id);
+  if (const auto other = other_spelling(context, event.number()))
+    inherit_contest(context, recordings_of(context.transaction, *other), record);
   inherit_contest(context, recordings, record);
   record.set_presented_twice(!in_use.empty());
   v1::Recording& entry = *recordings.add_entries();

@@ -35,7 +35,7 @@ class SideBooks {
     for (auto booking = bookings.begin(); booking != bookings.end();) {
       if (booking->flow() != flow_ || !booking->reversed_period().empty() || take_match(*booking, values)) {
         ++booking;
-      } else if (is_open(booking->period())) {
+      } else if (is_open(booking->period()) || is_history(booking->period())) {
         post(*booking, booking->period(), Posting::kErase);
         booking = bookings.erase(booking);
       } else {
@@ -45,9 +45,10 @@ class SideBooks {
       }
     }
     for (const v1::ConfidentialValue* value : values) {
+      std::string stated = is_supplement(value) ? current_quarter() : stated_quarter();
+      if (is_history(stated)) continue;
       v1::Booking& booking = *bookings.Add();
       booking.set_flow(flow_);
-      std::string stated = is_supplement(value) ? current_quarter() : stated_quarter();
       booking.set_period(is_open(stated) ? std::move(stated) : current_quarter());
       booking.set_commitment(value->commitment());
       booking.set_omitted(lacks_box(*value));
@@ -75,8 +76,22 @@ class SideBooks {
     return !is_export() && value != &certificate_.received_values(0);
   }
   /// Returns the quarter in which the statistics count the goods.
-  [[nodiscard]] std::string stated_quarter() const {
-    return quarter_of(is_export() ? certificate_.ship_day() : certificate_.receipt_day());
+  [[nodiscard]] std::string stated_quarter() const { return quarter_in(certificate_); }
+  [[nodiscard]] std::string quarter_in(const v1::CertificateRecord& record) const {
+    return quarter_of(is_export() ? record.ship_day() : record.receipt_day());
+  }
+
+  /// Returns true if no proof covers the quarter, or ever can. A participant that rejoined may have proven it earlier.
+  [[nodiscard]] bool is_history(const std::string& quarter) const {
+    return context_.has(RulesFeature::kHistoryIsNotBooked) && quarter < current_quarter() &&
+           quarter < first_provable_quarter(context_, participant()) &&
+           !load_total(context_, participant(), flow_, quarter).proven();
+  }
+  /// Returns true if this event dates the goods back into history. What an older rules version booked otherwise stays.
+  [[nodiscard]] bool moves_into_history() const {
+    if (!is_history(stated_quarter())) return false;
+    const auto stored = context_.transaction.find<v1::CertificateRecord>(certificate_.number());
+    return stored && !is_history(quarter_in(*stored));
   }
 
   /// A motion can lengthen the time for late entries, which must not reopen a quarter that is proven.
@@ -92,7 +107,7 @@ class SideBooks {
     const auto match = std::ranges::find_if(values, [&](const v1::ConfidentialValue* value) {
       return value->commitment() == booking.commitment() && lacks_box(*value) == booking.omitted();
     });
-    if (match == values.end()) return false;
+    if (match == values.end() || (!is_supplement(*match) && moves_into_history())) return false;
     if (const std::string stated = stated_quarter();
         !is_supplement(*match) && stated != booking.period() && is_open(stated) && is_open(booking.period()))
       return false;
