@@ -28,8 +28,11 @@ std::string vouching_text(const google::protobuf::Message& record) {
   if (const auto* lot = dynamic_cast<const v1::LotRecord*>(&record)) return guidance::describe_voucher(*lot);
   const auto* certificate = dynamic_cast<const v1::CertificateRecord*>(&record);
   if (certificate == nullptr) return "";
-  const std::string receipt = guidance::describe_receipt_voucher(*certificate);
-  return absl::StrCat(guidance::describe_voucher(*certificate), receipt.empty() ? "" : " ", receipt);
+  std::string text = guidance::describe_voucher(*certificate);
+  for (const std::string& sentence :
+       {guidance::describe_allocation(*certificate), guidance::describe_receipt_voucher(*certificate)})
+    if (!sentence.empty()) absl::StrAppend(&text, " ", sentence);
+  return text;
 }
 
 json::value voucher_json(v1::Voucher voucher) {
@@ -39,6 +42,15 @@ json::value voucher_json(v1::Voucher voucher) {
 
 json::object origins_json(const ledger::OriginSet& origins) {
   return {{"known", json::array(origins.known.begin(), origins.known.end())}, {"unknown", origins.has_unknown}};
+}
+
+/// Returns the cause of a history line, followed by what the office found when it held the goods.
+std::string cause_with_measurement(const json::object& line) {
+  std::vector<std::string> found;
+  if (line.contains("measured_carats")) found.push_back("measured: " + text_at(line, "measured_carats") + " ct");
+  if (line.contains("counted_parcels")) found.push_back("parcels: " + json_text(line.at("counted_parcels")));
+  if (line.contains("seal_condition")) found.push_back("seals: " + text_at(line, "seal_condition"));
+  return text_at(line, "cause") + (found.empty() ? "" : " (" + absl::StrJoin(found, ", ") + ")");
 }
 
 }  // namespace
@@ -79,10 +91,11 @@ void print_history(std::ostream& out, const json::object& record) {
   Table table(std::move(headers));
   for (const json::value& line : history->get_array()) {
     const auto at = [&line](std::string_view key) { return text_at(line.get_object(), key); };
-    std::vector<std::string> cells{at("at"), at("event"), at("by"), at("holder"), at("cause")};
+    std::vector<std::string> cells{at("at"), at("event"), at("by"), at("holder"), cause_with_measurement(line.get_object())};
     const std::string absent = at("on_behalf_of");
+    const char* relation = at("event") == "cert.close" ? " only, without " : " only, on behalf of ";
     if (has_reported_step)
-      cells.insert(cells.end() - 1, absent.empty() ? at("by") : absl::StrCat(at("by"), " only, on behalf of ", absent));
+      cells.insert(cells.end() - 1, absent.empty() ? at("by") : absl::StrCat(at("by"), relation, absent));
     table.add(std::move(cells));
   }
   out << '\n';

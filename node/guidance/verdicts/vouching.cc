@@ -1,6 +1,7 @@
 #include "node/guidance/verdicts/vouching.h"
 
 #include "node/ledger/concat.h"
+#include "proto/base/civil_time.h"
 
 namespace kimberlite::guidance {
 
@@ -59,8 +60,21 @@ std::string describe_receipt_voucher(const v1::CertificateRecord& certificate) {
 }
 
 std::string describe_voucher(const v1::LotRecord& lot) {
+  if (lot.added_ms() != 0)
+    return ledger::concat({"Only the holder, ", lot.holder(), ", vouches for the lot. It is ",
+                           describe_added_stock(lot.motion(), format_time(TimeMs{lot.added_ms()}), lot.cause()), "."});
   return ledger::concat(
       {"Only the holder, ", lot.holder(), ", vouches for the lot, which it declared as opening stock."});
+}
+
+std::string describe_added_stock(std::string_view motion, std::string_view time, std::string_view cause) {
+  return ledger::concat(
+      {"declared stock, added by motion ", motion, " on ", time.substr(0, time.find('T')), " (", cause, ")"});
+}
+
+std::string describe_allocation(const v1::CertificateRecord& certificate) {
+  if (!certificate.allocated() || certificate.sources().empty()) return {};
+  return ledger::concat({"Its sources are ", kAllocatedMark, ", so its origins rest on the exporter's declaration."});
 }
 
 std::string describe_voucher(const v1::HistoryLine& line) {

@@ -9,6 +9,9 @@
 
 namespace kimberlite::guidance {
 
+/// Marks sources that were chosen to balance the stock, and whatever is derived from them.
+inline constexpr std::string_view kAllocatedMark = "allocated, not tracked";
+
 /// Returns VOUCHER_EXPORTER or VOUCHER_IMPORTER_ONLY.
 v1::Voucher certificate_voucher(const v1::CertificateRecord& certificate);
 /// Returns VOUCHER_IMPORTER or VOUCHER_EXPORTER_ONLY, or VOUCHER_UNSPECIFIED if there is no receipt.
@@ -23,6 +26,10 @@ std::string describe_voucher(const v1::CertificateRecord& certificate);
 std::string describe_receipt_voucher(const v1::CertificateRecord& certificate);
 /// Returns a sentence such as "Only the holder, IN, vouches for the lot, which it declared as opening stock."
 std::string describe_voucher(const v1::LotRecord& lot);
+/// Returns a clause such as "declared stock, added by motion M-1 on 2027-01-04 (REASON)". `time` is in RFC 3339.
+std::string describe_added_stock(std::string_view motion, std::string_view time, std::string_view cause);
+/// Returns a sentence if the certificate's sources are allocated, and otherwise "". It is not for anonymous readers.
+std::string describe_allocation(const v1::CertificateRecord& certificate);
 /// Returns a clause such as "recorded by BW on behalf of AO", or "" if the signer reports its own act.
 std::string describe_voucher(const v1::HistoryLine& line);
 
