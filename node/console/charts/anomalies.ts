@@ -85,6 +85,9 @@ const placeholderColumns: Partial<Record<string, string[]>> = {
   A39: ['first_number'],
   A41: ['first_number'],
   A42: ['baseline', 'observed'],
+  A43: ['observed', 'baseline'],
+  A45: ['first_number'],
+  A46: ['first_number'],
 };
 
 /// The indicators that measure several quantities, each of which has its own sentence.

@@ -68,6 +68,12 @@ export const anomalyTexts = {
   odd_A42:
       'The importing country raised the recorded weight from {first} to {second} carats after the exporting country' +
       ' had joined the ledger.',
+  odd_A43:
+      '{first} carats, or {value}% of the stock, have been unused for over a year. {second} carats were re-exported' +
+      ' in the last twelve months.',
+  odd_A44: 'The importing office accepted {value} carats as an exception to its import ban.',
+  odd_A45: 'A motion added {value} carats of declared stock, as lot {first}.',
+  odd_A46: 'Correction {first} undid a write-off, and returned {value} carats to stock.',
   odd_importer_vs_declared_pct: 'The importing trader reported {first} carats. The certificate states {second} carats.',
   odd_importer_vs_confirmed_pct: 'The importing trader reported {first} carats. The office confirmed {second} carats.',
   odd_confidential:
