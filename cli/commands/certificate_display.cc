@@ -91,7 +91,8 @@ void print_history(std::ostream& out, const json::object& record) {
   Table table(std::move(headers));
   for (const json::value& line : history->get_array()) {
     const auto at = [&line](std::string_view key) { return text_at(line.get_object(), key); };
-    std::vector<std::string> cells{at("at"), at("event"), at("by"), at("holder"), cause_with_measurement(line.get_object())};
+    std::vector<std::string> cells{at("at"), at("event"), at("by"), at("holder"),
+                                   cause_with_measurement(line.get_object())};
     const std::string absent = at("on_behalf_of");
     const char* relation = at("event") == "cert.close" ? " only, without " : " only, on behalf of ";
     if (has_reported_step)

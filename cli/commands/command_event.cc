@@ -286,9 +286,10 @@ void add_send_options(CLI::App& command, EventArguments& arguments, bool depends
 
 CLI::Option* add_revoke_since(CLI::App& command, std::string& time) {
   return command
-      .add_option("--revoke-since", time,
-                  "Revoke the keys that the old root key, or an office that it registered, has added since this date "
-                  "or time. Needs rules version 4 or later")
+      .add_option(
+          "--revoke-since", time,
+          "Revoke the keys that the old root key, or an office or administrator under it, has added since this date "
+          "or time. Needs rules version 4 or later")
       ->type_name("TIME");
 }
 
@@ -307,7 +308,9 @@ void add_holder_option(CLI::App& command, const EventVerb& verb, std::string& ho
     help =
         "Office that signs (default: the first key in the home folder that may sign, with offices before the root key)";
   else if (verb.group == "key")
-    help = "Office that signs instead of the root key, which is possible only for the key of a trader";
+    help =
+        "Office (for a trader's key) or administrator (for an office key) that signs (default: the root key, or else "
+        "the administrator whose key is in the home folder)";
   command.add_option(by_trader ? "--trader,--body" : "--office,--body", holder, help)->type_name("NAME");
 }
 
@@ -407,13 +410,16 @@ void share_with_corrections(CLI::App* command, Context& context, const EventArgu
   });
 }
 
-/// Adds --clear to a correction whose optional details are otherwise filled in.
+/// Adds --clear to a correction or an amendment whose optional details are otherwise filled in.
 void add_clear_option(CLI::App& command, const EventVerb& verb, EventArguments& arguments) {
   std::vector<std::string> names;
   for (const EventOption& option : verb.options) {
     const v1::FieldOption& field = field_option(*option.field);
     const bool is_detail = field.optional() && (field.asked() || field.default_() != v1::FieldOption::NOTHING);
-    if ((is_detail && shape_of(*option.field) != Shape::kDate) || option.flag == "--with-receipt")
+    // The form --flag=false would count as not given, and so keep the flag set.
+    if (is_kept_flag(verb, option)) command.get_option(option.flag)->disable_flag_override();
+    if ((is_detail && shape_of(*option.field) != Shape::kDate) || option.flag == "--with-receipt" ||
+        is_kept_flag(verb, option))
       names.push_back(option.flag.substr(2));
   }
   if (names.empty()) return;
@@ -454,7 +460,7 @@ void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
       ->required(named);
   add_holder_option(*command, verb, arguments->holder);
   for (const EventOption& option : verb.options) add_option(*command, option, *arguments);
-  if (verb.group == kCorrectionGroup) add_clear_option(*command, verb, *arguments);
+  if (verb.group == kCorrectionGroup || verb.event->name == "ban.amend") add_clear_option(*command, verb, *arguments);
   add_attach_options(*command, verb, arguments->attach);
   if (verb.event->name == "cert.record")
     command
@@ -474,6 +480,10 @@ void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
   if (std::ranges::count(event.also_signed_by(), v1::EventOption::SEALED_KEY) > 0)
     command->add_flag("--with-recovery-key", arguments->with_recovery_key,
                       "Sign with the recovery key, to refuse a root key that a motion has assigned to you");
+  if (verb.event->name == "receipt.acknowledge")
+    command->add_flag("--seals-broken", arguments->seals_broken, "State that a seal was broken or missing on arrival")
+        ->excludes("--seals-intact")
+        ->excludes("--seals-unreported");
   if (verb.first->is_repeated()) add_listing_arguments(*command, *arguments);
   if (!event.decides().empty()) add_proposal(*command, arguments->proposal);
   add_send_options(*command, *arguments, built_for_rules_version(*verb.event));

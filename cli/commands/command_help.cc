@@ -23,6 +23,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/reason.h"
 #include "proto/messages/schema.h"
+#include "proto/rules_features.h"
 #include "proto/text/message_json.h"
 #include "proto/text/schema_json.h"
 
@@ -151,8 +152,8 @@ void print_events(const Context& context, const CLI::App& /*app*/) {
                                 {"since_rules", event.since},
                                 {"signed_by", signing_key_kind(event)},
                                 {"signers", signers},
-                                {"from", states_to_json(event.option->from())},
-                                {"to", states_to_json(event.option->to())},
+                                {"from", states_to_json(states_before(event, kNewestRulesVersion))},
+                                {"to", states_to_json({event.option->to().begin(), event.option->to().end()})},
                                 {"help", help}});
   }
   show_table(context, table, list);
@@ -216,9 +217,10 @@ void print_event_fields(const Context& context, const EventKind& event) {
   }
   show_table(context, table, list);
   if (!event.option->from().empty() && !context.options.json)
-    context.out << "\nState of the certificate before the event: " << json_text(states_to_json(event.option->from()))
-                << "\nState of the certificate after the event: " << json_text(states_to_json(event.option->to()))
-                << '\n';
+    context.out << "\nState of the certificate before the event: "
+                << json_text(states_to_json(states_before(event, kNewestRulesVersion)))
+                << "\nState of the certificate after the event: "
+                << json_text(states_to_json({event.option->to().begin(), event.option->to().end()})) << '\n';
 }
 
 struct HelpTopic {

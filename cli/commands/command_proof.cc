@@ -25,6 +25,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/concerns/proven_records.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
@@ -64,8 +65,12 @@ std::string limits_of_absence(const ProvenState& proven, const GenesisDocument& 
   if (proven.value) return "";
   const std::string number = proven.key.substr(proven.key.find('/') + 1);
   const std::string caveat = " The proof does not show whether a printed certificate with this number is genuine.";
+  if (!proven.key.starts_with(kProvenRecordings) && !proven.key.starts_with(kProvenCertificate)) return "";
+  const auto spellings =
+      genesis_records(genesis).read([&](const StateReader& state) { return guidance::spellings_of_id(state, number); });
+  if (spellings && spellings->size() > 1)
+    return "The ledger may have this number as " + spellings->back() + "." + caveat;
   if (proven.key.starts_with(kProvenRecordings)) return "No importer had recorded " + number + " from paper." + caveat;
-  if (!proven.key.starts_with(kProvenCertificate)) return "";
   if (is_recorded_id(number))
     return "No importer's record had this id, but the number may have other records." + caveat;
   const auto is_unconnected = genesis_records(genesis).read(
@@ -255,16 +260,16 @@ std::string default_file(const std::string& key) {
 Result<std::string> key_to_prove(const Context& context, const ClientConfig& config, const std::string& key) {
   if (!key.starts_with(kProvenCertificate)) return key;
   const std::string number = key.substr(kProvenCertificate.size());
-  if (is_recorded_id(number)) return key;
   const auto found =
       state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& state) -> Result<std::string> {
         const std::vector<v1::CertificateRecord> records = certificates_named(state, number);
         if (const v1::CertificateRecord* meant = obvious_record(records))
           return std::string(kProvenCertificate) + meant->number();
         if (!records.empty()) return std::unexpected(ambiguous_number(number, records));
-        return is_listed_as_unconnected(state, prefix_holder_now(state, number))
-                   ? std::string(kProvenRecordings) + number
-                   : key;
+        if (is_recorded_id(number)) return key;
+        const bool is_printed = is_listed_as_unconnected(state, prefix_holder_now(state, number));
+        return std::string(is_printed ? kProvenRecordings : kProvenCertificate) +
+               guidance::spelling_to_record(state, number);
       });
   // If the lookup fails, the request for the proof reports the cause.
   return found ? *found : key;
@@ -277,7 +282,7 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   config->chain_id.reset();
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  const auto typed = state_key_of(options.key);
+  const auto typed = state_key_of(padded_if_recorded(*config, context.timeout_ms(), options.key));
   const auto key = typed ? key_to_prove(context, *config, *typed) : typed;
   if (!key) return context.report(key.error(), ExitCode::kUsage);
   const auto proof = call_any_node(*config, context.timeout_ms(),

@@ -209,7 +209,7 @@ ExitCode show(const Context& context, const std::string& typed) {
   if (!config) return context.report(config.error());
   auto values = ValueDisplay::create(context.options, *config);
   if (!values) return context.report(values.error(), ExitCode::kUsage);
-  auto key = state_key_of(typed);
+  auto key = state_key_of(padded_if_recorded(*config, context.timeout_ms(), typed));
   if (!key) return context.report(key.error(), ExitCode::kUsage);
   const auto fetch = [&] {
     return call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) -> Result<v1::GetStateResponse> {

@@ -39,7 +39,7 @@ Result<void> prefetch_certificate(NodeClient& node, const std::string& number) {
 Result<void> prefetch_draft(NodeClient& node, const std::string& number, const std::string& exporter,
                             const std::string& importer) {
   std::set<std::string> keys = keys_of_route(exporter, importer);
-  keys.insert({"incident/" + number, "network"});
+  keys.insert({"incident/" + number, "network", ledger::prefix_key(number.substr(0, number.find('-')))});
   return node.prefetch(keys);
 }
 
@@ -51,11 +51,25 @@ std::vector<v1::CertificateRecord> certificates_named(const StateReader& state, 
   };
   append(number);
   // A certificate from before the rules had vouchers has an exporter whose numbers were never recorded from paper.
-  if (is_recorded_id(number) || (!records.empty() && records.front().vouched_by() == v1::VOUCHER_UNSPECIFIED))
+  if (!records.empty() && (is_recorded_id(number) || records.front().vouched_by() == v1::VOUCHER_UNSPECIFIED))
     return records;
-  const v1::RecordingsRecord recordings = ledger::recordings_of(reader, number);
-  for (const v1::Recording& entry : recordings.entries()) append(entry.id());
+  const std::vector<std::string> spellings = guidance::spellings_of_id(state, number);
+  if (records.empty() && spellings.size() > 1) append(spellings.back());
+  if (is_recorded_id(number)) return records;
+  for (const std::string& spelling : spellings) {
+    const v1::RecordingsRecord recordings = ledger::recordings_of(reader, spelling);
+    for (const v1::Recording& entry : recordings.entries()) append(entry.id());
+  }
   return records;
+}
+
+std::string padded_if_recorded(const ClientConfig& config, std::int64_t timeout_ms, const std::string& typed) {
+  const TypedNumber parsed = parse_typed_id(typed);
+  if (!parsed.number.empty() || parsed.suggestion.empty()) return typed;
+  const auto records = state_of_any_node(config, timeout_ms).read([&](const StateReader& state) {
+    return certificates_named(state, parsed.suggestion);
+  });
+  return records && !records->empty() && is_recorded_id(records->front().number()) ? parsed.suggestion : typed;
 }
 
 RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms) {

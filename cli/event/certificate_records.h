@@ -18,6 +18,10 @@ namespace kimberlite::cli {
 /// importers' records, oldest first. Voided records are included. The result is empty if there is no record.
 std::vector<v1::CertificateRecord> certificates_named(const StateReader& state, const std::string& number);
 
+/// Adds the missing leading zeros to the number of a recorded certificate, whose paper can have fewer digits. Returns
+/// any other text unchanged, and also if no node responds.
+std::string padded_if_recorded(const ClientConfig& config, std::int64_t timeout_ms, const std::string& typed);
+
 /// Returns a reader that fetches each record from the first node that responds. REQUIRES: `config` outlives it.
 RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms);
 

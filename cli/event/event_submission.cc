@@ -535,6 +535,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   TRY(check_node_address(verb, arguments));
   TRY(attachments_.open(arguments.attach, document_arguments(verb, arguments)));
   const bool is_number = field_option(*verb.first).form() == v1::FieldOption::CERTIFICATE_NUMBER;
+  if (is_number) arguments.first = with_leading_zeros(*verb.event, arguments.first);
   const bool accepts_id = !field_option(*verb.first).as_printed();
   if (is_number && !(accepts_id ? is_certificate_id(arguments.first) : is_certificate_number(arguments.first)))
     return fail(Reason::MALFORMED_NUMBER, arguments.first, invalid_number_message(arguments.first));
@@ -550,7 +551,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   if (proposes) fields["motion"] = arguments.proposal.motion;
   TRY_ASSIGN(auto event, event_from_json(fields));
   TRY(prepare_correction(arguments, event, party));
-  ask_about_seals(event);
+  if (!arguments.seals_broken) ask_about_seals(event, fields);
   TRY(add_key_proofs(party, sources, proposes, event));
   if (proposes) {
     auto motion = make_motion_for(event, arguments.proposal, context_, config_, rules_version_, ledger_time_);
@@ -581,6 +582,7 @@ Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
     if (const auto signer = certificate_signer(kind, event_certificate_number(event), party))
       acts_for_ = signer->acts_for;
   TRY(prepare_correction(arguments, event, party));
+  ask_about_seals(event, object);
   const auto envelope = sign(party, event, object, arguments.holder);
   return envelope ? submit_signed(party, event, *envelope) : outcome_without_signature(envelope.error());
 }

@@ -42,6 +42,7 @@ struct EventArguments {
   std::map<std::string, std::vector<std::string>> lists;  ///< repeated options, by flag
   std::map<std::string, bool> switches;                   ///< boolean options, by flag
   std::string raw;                                        ///< for `send`: the whole event as JSON
+  bool seals_broken = false;                              ///< --seals-broken
   bool yes = false;                                       ///< --yes
   bool dry_run = false;                                   ///< --dry-run
   bool quorum_checked = false;     ///< whether the caller has already checked that the event leaves a quorum online
@@ -153,8 +154,12 @@ class EventSubmission {
   /// which fields the user has set.
   Result<SignedBytes> sign(const std::string& party, v1::Event& event, const boost::json::object& typed,
                            std::string holder);
-  /// If the user will be asked to confirm an acknowledgement that says nothing about the seals, asks about them.
-  void ask_about_seals(v1::Event& event) const;
+  /// Returns the typed certificate number with the leading zeros that the ledger needs. For a new record, it tells the
+  /// user if they differ. A malformed number stays unchanged.
+  [[nodiscard]] std::string with_leading_zeros(const EventKind& event, const std::string& typed) const;
+  /// If an acknowledgement says nothing about the seals, asks about them on a terminal. Without an answer, leaves them
+  /// unreported if the rules allow that.
+  void ask_about_seals(v1::Event& event, const boost::json::object& typed) const;
   /// Sets `advice_` for a completed event that `party_` signs.
   void fetch_advice(const v1::Event& event);
   /// On a network with confidential values, lets completion read the signer's prices, and replaces unpublished text in

@@ -1,19 +1,48 @@
 // The part of EventSubmission that shows the signer the event, its warnings and the concerns of its certificate.
+#include <absl/strings/ascii.h>
+
+#include <iostream>
+#include <string>
 #include <utility>
 
+#include "cli/event/certificate_records.h"
 #include "cli/event/confirmation.h"
 #include "cli/event/event_submission.h"
 #include "cli/event/offline_completion.h"
 #include "cli/import/validator_change.h"
+#include "node/guidance/seals.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/guidance/warnings/repeat_finder.h"
+#include "proto/base/formats.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
 
 namespace kimberlite::cli {
 
-void EventSubmission::ask_about_seals(v1::Event& event) const {
-  if (prompts_user_ && event.has_receipt_acknowledge() && !event.receipt_acknowledge().seals_intact())
-    event.mutable_receipt_acknowledge()->set_seals_intact(prompt_yes_no(context_, "Were all seals intact on arrival?"));
+std::string EventSubmission::with_leading_zeros(const EventKind& event, const std::string& typed) const {
+  if (!field_option(*event.type->field(0)).as_printed())
+    return padded_if_recorded(config_, context_.timeout_ms(), typed);
+  const std::string padded = is_certificate_number(typed) ? typed : parse_typed_number(typed).suggestion;
+  if (event.name != "cert.record" || padded.empty()) return typed;
+  const auto respell = [&](const StateReader& state) { return guidance::spelling_to_record(state, padded); };
+  auto number = state_of_any_node(config_, context_.timeout_ms()).read(respell);
+  if (!number) number = genesis_records(genesis_).read(respell);
+  if (number.value() != typed) context_.err << "The ledger writes " << printable(typed) << " as " << *number << ".\n";
+  return *number;
+}
+
+void EventSubmission::ask_about_seals(v1::Event& event, const boost::json::object& typed) const {
+  if (prompts_user_ && guidance::omits_seals(event, typed)) {
+    const bool may_omit = guidance::can_leave_seals_unreported(rules_version_);
+    context_.err << "Were all seals intact on arrival? "
+                 << (may_omit ? "[y/n, or Enter if you did not see them] " : "[y/N] ") << std::flush;
+    std::string reply;
+    std::getline(std::cin, reply);
+    absl::AsciiStrToLower(&reply);
+    if (reply == "n" || reply == "no") return;
+    event.mutable_receipt_acknowledge()->set_seals_intact(reply == "y" || reply == "yes");
+  }
+  guidance::mark_omitted_seals(event, typed, rules_version_);
 }
 
 void EventSubmission::fetch_advice(const v1::Event& event) {
@@ -44,11 +73,13 @@ void EventSubmission::show_to_signer(const std::string& party, const v1::Event& 
   if (context_.options.json || (!prompts_user_ && is_routine_event(event))) return;
   // review_correction() shows the record.
   if (status_ && is_correction()) return print_for_signer(context_, party, event, {}, {}, values_.has_value());
-  const auto referenced =
-      records_referenced_by(event, [&](const std::string& key) -> Result<std::optional<std::string>> {
+  const auto referenced = records_referenced_by(
+      event,
+      [&](const std::string& key) -> Result<std::optional<std::string>> {
         if (!status_) return fail(Reason::UNAVAILABLE, key, "no node responded");
         return submitter_.record(key, party);
-      });
+      },
+      party);
   if (referenced && values_)
     for (const ReferencedRecord& other : *referenced)
       if (auto* certificate = dynamic_cast<v1::CertificateRecord*>(other.record.get())) values_->reveal(*certificate);

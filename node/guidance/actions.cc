@@ -23,6 +23,7 @@
 #include "proto/confidential/prices.h"
 #include "proto/messages/envelope.h"
 #include "proto/messages/event.h"
+#include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::guidance {
@@ -38,9 +39,9 @@ std::optional<Record> load(const StateReader& state, std::string_view key) {
   return record;
 }
 
-/// Returns true if the schema allows the event in the certificate's state, or does not restrict it to any state.
+/// Returns true if any rules version allows the event in the certificate's state, or does not restrict it to a state.
 bool fits_state(const EventKind& event, const std::optional<v1::CertificateRecord>& certificate) {
-  const auto& from = event.option->from();
+  const std::vector<int> from = states_before(event, kNewestRulesVersion);
   if (from.empty()) return true;
   return certificate && std::ranges::find(from, static_cast<int>(certificate->state())) != from.end();
 }
@@ -114,6 +115,12 @@ class ActionFinder {
     const std::unique_ptr<google::protobuf::Message> tried(event.message->New());
     tried->CopyFrom(*event.message);
     fill_with_placeholders(*tried, now_);
+    // Goods that are on hold can be held again only with a measurement.
+    if (auto* hold = dynamic_cast<v1::ReceiptHold*>(tried.get())) {
+      hold->set_counted_parcels(1);
+      if (dry_run(make_event(*hold))) return true;
+      hold->clear_counted_parcels();
+    }
     const auto outcome = dry_run(
         is_confidential_ ? with_confidential_placeholders(state_, now_, signer_.party(), *tried) : make_event(*tried));
     if (outcome) return true;

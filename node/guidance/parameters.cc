@@ -16,6 +16,10 @@ v1::Parameters parameters_in_force(const StateReader& state, TimeMs ledger_time)
   return std::move(*network.mutable_parameters());
 }
 
+ledger::WeightTolerance tolerance_in_force(const StateReader& state, TimeMs ledger_time) {
+  return {parameters_in_force(state, ledger_time), ledger::load_network(ledger::Transaction(state)).rules().number()};
+}
+
 v1::ReceiptPolicy receipt_policy_in_force(const StateReader& state, std::string_view importer, TimeMs ledger_time) {
   return ledger::receipt_policy(ledger::Transaction(state), importer, ledger_time);
 }

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "kimberlite/v1/genesis.pb.h"
+#include "node/ledger/lookups/tolerance.h"
 #include "proto/base/types.h"
 #include "proto/state/state_reader.h"
 
@@ -12,6 +13,10 @@ namespace kimberlite::guidance {
 
 /// Returns the network's parameters at `ledger_time`. REQUIRES: the genesis state is applied.
 v1::Parameters parameters_in_force(const StateReader& state, TimeMs ledger_time);
+
+/// Returns the tolerance with the parameter at `ledger_time`, and the minimum of the current rules version. REQUIRES:
+/// the genesis state is applied.
+ledger::WeightTolerance tolerance_in_force(const StateReader& state, TimeMs ledger_time);
 
 /// Returns the policy that determines which parties confirm the receipts of `importer`.
 v1::ReceiptPolicy receipt_policy_in_force(const StateReader& state, std::string_view importer, TimeMs ledger_time);

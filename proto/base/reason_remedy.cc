@@ -83,7 +83,8 @@ std::string_view reason_remedy(Reason reason) {
     case Reason::BAD_DATES:
       return "Correct the date, time or period.";
     case Reason::VALIDITY_TOO_LONG:
-      return "Choose an earlier expiry date.";
+      return "If you issue the certificate, choose an earlier expiry date. If you record a printed one, keep its "
+             "dates, and ask the Chair about raising the network's limit.";
     case Reason::ORIGIN_EMBARGOED:
       return "Diamonds of this origin cannot be certified or shipped until the embargo is lifted.";
     case Reason::ORIGIN_NOT_PROVEN:

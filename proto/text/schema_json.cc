@@ -5,6 +5,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/messages/schema.h"
+#include "proto/rules_features.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite {
@@ -115,7 +116,7 @@ json::array verdicts_to_json() {
 
 }  // namespace
 
-json::array states_to_json(const google::protobuf::RepeatedField<int>& states) {
+json::array states_to_json(const std::vector<int>& states) {
   json::array names;
   for (const int state : states)
     names.emplace_back(value_name(*v1::CertificateState_descriptor()->FindValueByNumber(state)));
@@ -147,8 +148,8 @@ json::object schema_to_json() {
     if (kind.encrypted_value_field != nullptr) event["encrypted_value"] = true;
     if (!option.decides().empty()) event["decides"] = option.decides();
     if (!option.on().empty()) event["on"] = option.on();
-    if (!option.from().empty()) event["from"] = states_to_json(option.from());
-    if (!option.to().empty()) event["to"] = states_to_json(option.to());
+    if (const auto from = states_before(kind, kNewestRulesVersion); !from.empty()) event["from"] = states_to_json(from);
+    if (!option.to().empty()) event["to"] = states_to_json({option.to().begin(), option.to().end()});
     // Events of rules version 1 have their own field in v1::Event. Later events are packed into an Any
     // (proto/messages/event.h).
     const Descriptor& all = *v1::Event::descriptor();

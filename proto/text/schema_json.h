@@ -2,9 +2,8 @@
 // names, forms, help texts and protobuf field numbers. Thread-safe: pure.
 #pragma once
 
-#include <google/protobuf/repeated_field.h>
-
 #include <boost/json.hpp>
+#include <vector>
 
 namespace kimberlite {
 
@@ -25,6 +24,6 @@ namespace kimberlite {
 boost::json::object schema_to_json();
 
 /// Converts a list of certificate states to their names, such as ["shipped", "lost"].
-boost::json::array states_to_json(const google::protobuf::RepeatedField<int>& states);
+boost::json::array states_to_json(const std::vector<int>& states);
 
 }  // namespace kimberlite

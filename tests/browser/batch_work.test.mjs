@@ -118,9 +118,9 @@ test('the officer holds goods with broken seals and records a shortfall from the
   assert.deepEqual([record(broken).state, record(short).state], ['held', 'confirmed_short']);
   assert.deepEqual([record(short).received_carats, record(short).received_parcels], ['150.00', 1]);
   await browser.visit(`http://${nodes.AE}/certificate/${broken}`);
-  await browser.find('#hold-reason');
+  await browser.see('Weighed by the office: 1,500.00 ct. Parcels counted: 2. Seals broken.');
   assert.deepEqual(
-      await texts('#hold-reason q'), ['Weighed by the office: 1,500.00 ct. Parcels counted: 2. Seals broken.']);
+      (await texts('.compare tbody td:last-child')).map((text) => text.trim()), ['1,500.00', 'Broken', '2']);
 });
 
 test('shipments and arrivals are signed in batches, and a reason goes only where it is needed', async () => {

@@ -4,6 +4,7 @@
 
 #include "kimberlite/v1/recording.pb.h"
 #include "node/guidance/rows/corrected_lines.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
@@ -12,7 +13,8 @@ namespace kimberlite::cli {
 
 std::optional<Error> pending_record(const StateReader& state, TimeMs ledger_time, const std::string& number,
                                     const std::vector<std::string>& parties) {
-  const v1::RecordingsRecord recordings = ledger::recordings_of(ledger::Transaction(state), printed_number_of(number));
+  const std::string printed = guidance::spelling_to_record(state, std::string(printed_number_of(number)));
+  const v1::RecordingsRecord recordings = ledger::recordings_of(ledger::Transaction(state), printed);
   for (const v1::PendingCorrection& entry : recordings.proposals().pending()) {
     if (std::ranges::count(parties, entry.participant()) == 0) continue;
     if (const auto plan = guidance::unfinished_correction(state, ledger_time, entry.id());

@@ -4,6 +4,7 @@ import {parameterDefaults} from '../api/parameter_defaults';
 import {Assessment, concernText, concernTitle, Names, withCompanies} from '../concerns/concern';
 import {loadConcerns} from '../concerns/load';
 import {Fields} from '../proof/wire';
+import {actionsOn} from '../signing/actions';
 import {carats, count, percent, translate} from '../words/words';
 
 import {Batch, Entry, numberOf} from './batch_form';
@@ -26,7 +27,8 @@ export interface Omission {
 }
 
 export interface Checked extends Entry {
-  row?: Row;  ///< the dry run of an entry that will be signed
+  canHoldAgain?: boolean;  ///< true if the goods are on hold, and the office can still state what it found
+  row?: Row;               ///< the dry run of an entry that will be signed
   omission?: Omission;
   assessment: Assessment;
   warnings: string[];  ///< includes the texts of the stops and checks
@@ -134,13 +136,22 @@ export async function checkEntries(batch: Batch, entries: Entry[], {cause, ...sh
   const refused = first.filter(([, row]) => needsReason(row)).map(([entry]) => entry);
   const rows = new Map([...first, ...cause ? await dryRun(refused, {...shared, cause}) : []]);
   const tolerance = Number(parameters?.['tolerance_basis_points'] ?? parameterDefaults.tolerance_basis_points);
+  // From rules version 5, a weight can always differ by 0.01 carat.
+  const toleranceOf = (entry: Entry) =>
+      Math.max(tolerance, ledger.supports({since: 5}) ? 10_000 / declaredOf(entry) : 0);
   const checked = entries.map((entry): Checked => {
     const row = rows.get(entry);
-    const omission = row ? refusalOf(entry, row, tolerance, names) : omissionOf(entry, batch);
+    const omission = row ? refusalOf(entry, row, toleranceOf(entry), names) : omissionOf(entry, batch);
     const assessment = row?.assessment ?? assessments(numberOf(entry));
     if (omission) return {...entry, omission, assessment, warnings: []};
     return {...entry, row: row as Row, assessment, warnings: warningsOf(row as Row, names)};
   });
+  const held =
+      checked.filter(({parcel, omission}) => parcel['state'] === 'held' && omission?.remedies?.includes('hold'));
+  await Promise.all(held.map(async (entry) => {
+    const {actions} = await actionsOn(ledger, `certificate/${numberOf(entry)}`);
+    entry.canHoldAgain = actions.some(({event}) => event === 'receipt.hold');
+  }));
   const rank = ({omission, warnings}: Checked) => omission ? 0 : warnings.length > 0 ? 1 : 2;
   return checked.sort((one, other) => rank(one) - rank(other));
 }

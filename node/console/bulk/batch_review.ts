@@ -2,9 +2,11 @@
 import {isConfidential} from '../api/confidentiality';
 import {concernsColumn} from '../concerns/chips';
 import {concernTitle} from '../concerns/concern';
+import {hasDetailedFindings} from '../forms/receipts';
 import {isUnset} from '../proof/prices';
 import {Fields, hundredths, Json} from '../proof/wire';
 import {papersLink} from '../records/certificate_link';
+import {measurementText} from '../records/comparison';
 import {fieldLabel} from '../records/labels';
 import {uncorrectableNote} from '../signing/correction_review';
 import {startEvent} from '../signing/event_workflow';
@@ -36,15 +38,17 @@ export interface Exits {
 const button = (text: Child, click: () => void, style?: string) =>
     h('button', {type: 'button', class: style, click}, text);
 
-/// Returns the reason for holding an entry's goods. A hold has no fields for figures, so its reason carries them.
-function holdReason({centicarats, parcels, sealsIntact, assessment: {concerns: [worst]}}: Checked): string {
-  const sentences = [
-    worst?.level === 'stop' && `${concernTitle(worst)}.`,
-    centicarats !== undefined && translate('hold_weight', {weight: carats(centicarats)}),
-    parcels !== undefined && translate('hold_parcels', {count: count(parcels)}),
-    sealsIntact !== undefined && translate(sealsIntact ? 'hold_seals_intact' : 'hold_seals_broken')
-  ];
-  return sentences.filter(Boolean).join(' ');
+/// Returns the fields of the hold of an entry's goods. If a hold has no fields for figures, its reason carries them.
+function holdValues(entry: Checked, hasFields: boolean): Fields {
+  const {centicarats, parcels, sealsIntact, omission, assessment: {concerns: [worst]}} = entry;
+  const stop = worst?.level === 'stop' ? `${concernTitle(worst)}.` : '';
+  if (!hasFields) return {cause: `${stop} ${measurementText(entry)}`.trim()};
+  return {
+    cause: stop || (omission?.title ?? ''),
+    ...centicarats === undefined ? {} : {measured_carats: (centicarats / 100).toFixed(2)},
+    ...parcels === undefined ? {} : {counted_parcels: parcels},
+    ...sealsIntact === undefined ? {} : {seal_condition: sealsIntact ? 'intact' : 'broken'}
+  };
 }
 
 function omittedRow({ledger, kind}: Batch, entry: Checked, exits: Exits): OmittedRow[] {
@@ -60,9 +64,11 @@ function omittedRow({ledger, kind}: Batch, entry: Checked, exits: Exits): Omitte
   const remedies: Record<Remedy, () => Child> = {
     shortfall: () => start('batch_shortfall', kind.event, entry.event ?? {}, translate('batch_shortfall')),
     single: () => start('batch_single', kind.event, entry.event ?? {}),
-    hold: () => entry.parcel['state'] === 'held' ?
-        null :
-        start('batch_hold', 'receipt.hold', {cause: holdReason(entry)}, translate('batch_hold')),
+    hold: () => {
+      if (entry.parcel['state'] === 'held' && !entry.canHoldAgain) return null;
+      const text = entry.canHoldAgain ? 'do_state_measurement' : 'batch_hold';
+      return start(text, 'receipt.hold', holdValues(entry, hasDetailedFindings(ledger)), translate(text));
+    },
     reason: () => changeReason && button(translate('batch_enter_reason'), changeReason),
   };
   const {input} = omission;

@@ -12,7 +12,8 @@ import {moment, translate} from '../words/words';
 import {Contents} from './contents';
 
 /// Returns the worst concern and the action that holds the goods, if that concern is a stop and the user can hold them.
-export function holdOffer({assessment: {concerns: [worst]}, actions: {actions}}: Contents) {
+export function holdOffer({certificate, assessment: {concerns: [worst]}, actions: {actions}}: Contents) {
+  if (certificate['state'] === 'held') return undefined;
   const hold = actions.find(({event}) => event === 'receipt.hold');
   return worst?.level === 'stop' && hold ? {stop: worst, hold} : undefined;
 }

@@ -1,6 +1,7 @@
 // The card with a certificate's events, corrections and undone steps, newest first.
 import {Correction} from '../api/corrections';
 import {Row} from '../api/ledger';
+import {measurementIn, measurementText} from '../records/comparison';
 import {appliedDetails, appliedLabel, olderCorrections} from '../records/correction_status';
 import {territoryName} from '../records/origins';
 import {Child, h, link} from '../ui/dom';
@@ -40,12 +41,15 @@ function correctionEntries(contents: Contents, correction: Correction): Entry[] 
 }
 
 function entry(contents: Contents, {step, label, details, isUndone}: Entry): HTMLElement {
-  const {centicarats, cause, on_behalf_of: other, holder = ''} = step;
+  const {centicarats, cause, holder = ''} = step;
+  // A side that is not connected has no part in closing a certificate.
+  const other = step['event'] === 'cert.close' ? undefined : step['on_behalf_of'];
+  const measured = measurementIn(step);
   return h(
       'li', {class: isUndone && 'undone'}, h('b', {}, capitalized(label)),
       isUndone ? [' ', tag('waiting', translate('correct_undone'), 'back')] : null,
       centicarats ? h('p', {}, carats(centicarats)) : null, cause ? h('p', {}, h('q', {dir: 'auto'}, cause)) : null,
-      details, h('small', {}, signer(contents, step)),
+      measured ? h('p', {}, measurementText(measured)) : null, details, h('small', {}, signer(contents, step)),
       other ? h('small', {},
                 translate(
                     'history_on_behalf', {who: territoryName(String(other), contents.participants), office: holder})) :

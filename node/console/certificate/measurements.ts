@@ -1,6 +1,6 @@
 // The card that shows the declared weight, seals and parcels beside those that the importer and its office stated.
 import {Row} from '../api/ledger';
-import {comparison, confirmedIn, Measured} from '../records/comparison';
+import {comparison, confirmedIn, Measured, measurementIn} from '../records/comparison';
 import {h} from '../ui/dom';
 import {card, padded} from '../ui/layout';
 import {carats, count, moment, translate} from '../words/words';
@@ -14,11 +14,13 @@ function holdingStep({certificate, steps}: Contents): Row|undefined {
       .pop();
 }
 
-/// Returns what the office stated. Of goods on hold, the history has a weight, or else only the reason for the hold.
-function statedByOffice(certificate: Row, hold: Row|undefined): Measured|undefined {
-  if (hold?.['centicarats']) return {centicarats: Number(hold['centicarats']), at: hold['at']};
-  return confirmedIn(certificate) ??
-      (hold?.['cause'] ? {missing: translate('compare_see_hold'), at: hold['at']} : undefined);
+/// Returns what the office stated last. Only a hold states the condition of the seals, and some have only a reason.
+function statedByOffice({certificate, steps}: Contents, hold: Row|undefined): Measured|undefined {
+  const measured = steps.flatMap((step) => measurementIn(step) ?? []).pop();
+  const later =
+      hold?.['centicarats'] ? {centicarats: Number(hold['centicarats']), at: hold['at']} : confirmedIn(certificate);
+  if (later) return {...later, sealsIntact: measured?.sealsIntact};
+  return measured ?? (hold?.['cause'] ? {missing: translate('compare_see_hold'), at: hold['at']} : undefined);
 }
 
 function earlierReport({at, centicarats, parcels, sealsIntact}: Measured): HTMLElement {
@@ -27,13 +29,14 @@ function earlierReport({at, centicarats, parcels, sealsIntact}: Measured): HTMLE
     weight: carats(centicarats),
     parcels: parcels ? count(parcels) : translate('not_reported')
   };
+  if (sealsIntact === undefined) return h('li', {}, translate('earlier_report', values));
   return h('li', {}, translate(sealsIntact ? 'earlier_report_intact' : 'earlier_report_unconfirmed', values));
 }
 
 export function measurementsCard(contents: Contents): HTMLElement {
   const {certificate, earlierReports} = contents;
   const hold = holdingStep(contents);
-  const office = statedByOffice(certificate, hold);
+  const office = statedByOffice(contents, hold);
   return card(translate('measurements_title'), [
     comparison(certificate, office),
     office?.missing ? h('footer', {id: 'hold-reason'}, h('b', {}, translate('hold_reason')), ' ',

@@ -37,6 +37,8 @@ export function withRecording(
       const [who, label] = [unconnected.get(String(certificate[side])), labelsOnBehalf[side][event]];
       if (who && label) return {...action, label: translate(label), notice: translate('on_behalf_notice', {who})};
     }
+    if (event === 'receipt.hold' && certificate['state'] === 'held')
+      return {...action, label: translate('do_state_measurement')};
     if (event === 'receipt.confirm' && certificate['presented_twice'])
       return {...action, required: ['cause'], notice: translate('twice_cause')};
     if (event === 'cert.amend_record')

@@ -34,7 +34,7 @@ export function recordList(checked: Row): HTMLElement|null {
 /// For an importing office, renders the link to the form that records the checked certificate. Returns null if the
 /// exporter issued it on the ledger.
 export function recordButton({key}: Ledger, checked: Row): HTMLElement|null {
-  const number = printedNumberOf(String(checked['number']));
+  const number = printedNumberOf(String(checked['id'] ?? checked['number']));
   const records = idsOf(checked).filter((id) => id !== number);
   if (!key?.importing || (checked['verdict'] !== 'not_connected' && records.length === 0)) return null;
   const isOwn = records.some((id) => id.startsWith(`${number}-${key.party}`));

@@ -1,6 +1,7 @@
 // The labelled control for a single value of a generated form, and the parsing of what the user typed into it.
 import {isConfidential} from '../api/confidentiality';
 import {isUnconnected} from '../api/unconnected';
+import {certificateNumber} from '../formats/codes';
 import {countryField, countryName} from '../formats/countries';
 import {plainAmount, plainCode, plainCount, typedList} from '../formats/values';
 import {isUnset} from '../proof/prices';
@@ -26,16 +27,23 @@ const forbiddenChoices: Partial<Record<string, string[]>> = {
   'indication.weigh state': ['raised'],
 };
 
+/// The rules version from which key.register accepts each later kind of key.
+const laterKeyKinds: Partial<Record<string, number>> = {
+  delegate: 3,
+  administrator: 5
+};
+
 /// Returns true if the ledger would refuse the event without this field.
 export function isMandatory(field: Field): boolean {
   return !field.optional && !field.default && Boolean(field.form || field.asked || field.choices?.length);
 }
 
-function choicesOf({event}: FormContext, field: Field): string[] {
+function choicesOf({ledger, event}: FormContext, field: Field): string[] {
   if (field.list) return [];
   if (field.form === 'hs_code') return hsCodes;
   const all = (field.choices ?? []).map((choice) => Array.isArray(choice) ? choice[1] : choice);
-  return all.filter((value) => !forbiddenChoices[`${event} ${field.json}`]?.includes(value));
+  const isInForce = (value: string) => event !== 'key.register' || ledger.supports({since: laterKeyKinds[value] ?? 0});
+  return all.filter((value) => isInForce(value) && !forbiddenChoices[`${event} ${field.json}`]?.includes(value));
 }
 
 /// A number prefix has the format of a country's code, but is not one: the prefix EU must not become the code EC.
@@ -52,6 +60,11 @@ function valueOf(context: FormContext, field: Field, typed: string): Json {
   if (isCountry(field)) return countryField(field.name, typed, namesOf(context)).code;
   if ((field.form === 'digest' || field.form === 'public_key') && !/^[\da-f]{64}$/i.test(typed))
     throw new Error(translate('hexadecimal_wanted'));
+  // Another government's paper can have fewer digits than the ledger's numbers.
+  if (context.event === 'cert.record' && field.form === 'certificate_number') {
+    const {number, meant} = certificateNumber(typed);
+    if (meant && !number) return meant;
+  }
   return field.kind === 'text' ? plainCode(field.form, typed) : typed;
 }
 
@@ -106,7 +119,9 @@ function presetText({ledger}: FormContext, {field, preset}: Slot): string {
 function decorations({field, scope, isRequired}: Slot, text: string): {hint: string, isOptional: boolean} {
   const hints = [
     fieldHint(scope, field.json), field.list ? translate('separate_with_semicolons') : undefined,
-    field.default && !isRequired && !text ? optionalText(`default_${field.json}`) ?? translate('default_value') : ''
+    field.default && !isRequired && !text && scope !== 'ban.amend' ?
+        optionalText(`default_${field.json}`) ?? translate('default_value') :
+        ''
   ];
   const isNestedFigure = !scope.includes('.') && !field.optional;
   return {

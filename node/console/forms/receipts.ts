@@ -1,7 +1,7 @@
 // The parts of generated forms that concern the goods as they arrived.
 import {Ledger} from '../api/ledger';
 import {Fields, hundredths, Json} from '../proof/wire';
-import {comparison} from '../records/comparison';
+import {areSealsIntact, comparison} from '../records/comparison';
 import {card} from '../ui/layout';
 import {translate} from '../words/words';
 
@@ -13,10 +13,15 @@ const measuringEvents = ['receipt.acknowledge', 'receipt.confirm', 'receipt.reco
 const confirmingEvents = ['receipt.confirm', 'receipt.record'];
 const comparingEvents = [...confirmingEvents, 'receipt.hold', 'receipt.refuse', 'receipt.supplement'];
 
+/// Returns true if a hold can state what the office measured, and a trader can leave the seals unreported.
+export const hasDetailedFindings = (ledger: Ledger) => ledger.supports({since: 5});
+
 /// Makes the user enter the measured weight, the number of parcels and an answer about seals. A prefilled value would
 /// be signed unread, and the node would fill an empty figure with the declared one. A draft keeps what was measured.
 export function withoutMeasurements(event: string, presets: Presets): Presets {
   if (!measuringEvents.includes(event)) return presets;
+  // The generated form insists on yes or no, which a further flag could only contradict.
+  if (event === 'receipt.acknowledge') presets = {...presets, hidden: [...presets.hidden ?? [], 'seals_unreported']};
   const values = presets.draft ? presets.values : {...presets.values, carats: null, parcels: null, seals_intact: null};
   return {...presets, values, required: [...presets.required ?? [], 'carats', 'parcels']};
 }
@@ -30,13 +35,16 @@ export async function loadFigures(
   const [[certificate], [parcel]] =
       await Promise.all([ledger.query('certificates', query), ledger.query('parcels', query)]);
   if (!certificate) return undefined;
-  const measured = ({carats, parcels}: Fields) => ({
+  const measured = (carats?: Json, parcels?: Json, seals?: Json) => ({
     centicarats: carats ? Number(hundredths(String(carats))) : undefined,
-    parcels: parcels ? Number(parcels) : undefined
+    parcels: parcels ? Number(parcels) : undefined,
+    sealsIntact: areSealsIntact(seals)
   });
+  const byOffice = (typed: Fields) => {
+    if (event === 'receipt.hold')
+      return measured(typed['measured_carats'], typed['counted_parcels'], typed['seal_condition']);
+    return confirmingEvents.includes(event) ? measured(typed['carats'], typed['parcels']) : undefined;
+  };
   return (typed) => card(
-             translate('figures_compared'),
-             comparison(
-                 {...certificate, seals: parcel?.['seals']},
-                 confirmingEvents.includes(event) ? measured(typed) : undefined));
+             translate('figures_compared'), comparison({...certificate, seals: parcel?.['seals']}, byOffice(typed)));
 }

@@ -43,8 +43,11 @@ export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode): HTMLE
         },
                   meant) :
                 null);
+  // Only another government's paper can have too few digits. For any other number, the user must confirm the zeros.
+  const ifRecorded = (number: string) => opening.then((ledger) => ledger.query('check', {number}))
+                                             .then(([row]) => /\d-/.test(String(row?.['id'])) ? number : '', () => '');
   const check = async(): Promise<void> => {
-    const {number, meant} = certificateId(input.value);
+    const {meant, number = meant && await ifRecorded(meant)} = certificateId(input.value);
     if (!number) return replace(verdict, notANumber(meant));
     const code = number === scanned.number ? scanned : {number, envelope: '', seed: ''};
     const cache = loadOfflineCache();

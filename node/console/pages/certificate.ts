@@ -56,12 +56,14 @@ function openConfirmation(page: HTMLElement, certificate: Row): void {
   if (certificate['state'] === 'arrived') page.querySelector<HTMLElement>('[data-event="receipt.confirm"]')?.click();
 }
 
+const withoutZeros = (id: string) => id.replace(/-0+/, '-');
+
 /// Shows the public check of a number that has no readable certificate of its own. If it is the printed number of
-/// exactly one recorded certificate, opens that certificate instead.
+/// exactly one certificate, whatever its leading zeros, opens that certificate instead.
 async function showPublicCheck(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
   const [checked = {}] = await ledger.query('check', {number});
   const [id, ...others] = idsOf(checked);
-  if (id?.startsWith(`${number}-`) && others.length === 0) {
+  if (id && id !== number && `${withoutZeros(id)}-`.startsWith(`${withoutZeros(number)}-`) && others.length === 0) {
     window.history.replaceState(null, '', `/certificate/${id}${location.search}`);
     return redraw();
   }

@@ -41,6 +41,7 @@ const acknowledgement: Shape = {
   4: ['parcels', integer],
   5: ['sealsIntact', integer],
   6: ['atMs', integer],
+  7: ['sealsUnreported', integer],
 };
 const historyLine: Shape = {
   1: ['event', 'text'],
@@ -49,6 +50,9 @@ const historyLine: Shape = {
   4: ['atMs', integer],
   5: ['cause', 'text'],
   8: ['correction', 'text'],
+  9: ['measuredCenticarats', integer],
+  10: ['countedParcels', integer],
+  11: ['sealCondition', integer],
 };
 const certificate: Shape = {
   ...certificateFields,
@@ -76,6 +80,8 @@ const certificate: Shape = {
   67: ['removedOrigins', ['text']],
   68: ['formerImporters', ['text']],
   69: ['unattestedCenticarats', integer],
+  73: ['banException', 'text'],
+  74: ['exceptedBans', ['text']],
 };
 const incidentReport: Shape = {
   1: ['reporter', 'text'],
@@ -126,6 +132,7 @@ const shapes = {
     6: ['fromMs', integer],
     7: ['toMs', integer],
     9: ['zones', ['text']],
+    11: ['resolution', 'text'],
   } as Shape,
   'ban': {
     1: ['importer', 'text'],
@@ -136,6 +143,7 @@ const shapes = {
     6: ['hsCodes', ['text']],
     7: ['coversExports', integer],
     8: ['coversUnknown', integer],
+    9: ['allowsExceptions', integer],
   } as Shape,
   'unknown-origin-bans': {1: ['origins', ['text']]} as Shape,
   'closed-areas': {

@@ -17,6 +17,9 @@ const levels = ['stop', 'check', 'note'];
 const wholeBasisPoints = 10_000n;
 /// The first rules version in which an answered report is only a check, and parameter changes apply by their dates.
 const answersVersion = 4;
+/// The first rules version in which two weights can always differ by 0.01 carat.
+const minimumToleranceVersion = 5;
+const sealConditionBroken = 2;
 /// The most lost certificates that are read for one replacement.
 const lostCertificatesMax = 10;
 
@@ -42,6 +45,7 @@ const stateConcerns: Partial<Record<string, StateConcern>> = {
 
 const caratsText = (centicarats: number) => amountOf(BigInt(centicarats));
 const dayOf = (timeMs: number) => Math.floor(timeMs / dayMs);
+const doubtsSeals = ({sealsIntact, sealsUnreported}: Message) => !sealsIntact && !sealsUnreported;
 const newestFirst = (lines: Message[]) => [...lines].reverse();
 /// Returns the history without the line of a correction, unless that recorded the certificate.
 const eventsIn = (history: Message[]) => history.filter(({correction}, at) => !correction || at === 0);
@@ -63,6 +67,21 @@ function findInState(certificate: Message, found: ProvenConcern[]): void {
   found.push(concernOfEvent(code, level, cause ?? lines[0]));
 }
 
+function findInMeasurement(certificate: Message, found: ProvenConcern[]): void {
+  const {history, parcels, centicarats} = certificate;
+  const hold = newestFirst(history).find(
+      (line) => line['measuredCenticarats'] || line['countedParcels'] || line['sealCondition']);
+  if (!hold) return;
+  const {by, atMs, measuredCenticarats: measured, countedParcels: counted, sealCondition} = hold;
+  const isOpen = isUnderWay(certificate);
+  const add = (code: string, values = {}) => found.push(concern(code, isOpen ? 'check' : 'note', by, atMs, values));
+  if (sealCondition === sealConditionBroken) add('office_seals');
+  if (!isOpen) return;
+  if (counted !== 0 && counted !== parcels) add('office_parcels', {counted, declared: parcels});
+  if (measured !== 0 && measured !== centicarats)
+    add('office_weight', {measured: caratsText(measured), declared: caratsText(centicarats)});
+}
+
 function findInDates(certificate: Message, nowMs: number, found: ProvenConcern[]): void {
   const {expiryDay, history, printedNumber, lateCause, exporter, importer, issuedMs} = certificate;
   const add = (code: string, level: ProvenConcern['level']) => found.push(concern(
@@ -79,9 +98,12 @@ function findInDates(certificate: Message, nowMs: number, found: ProvenConcern[]
 function findInRecord(certificate: Message, nowMs: number, found: ProvenConcern[]): void {
   const {exporter, importer, contest, dispute, presentedTwice} = certificate;
   if (contest) found.push(concern('contested', 'stop', exporter, contest.atMs, {exporter, cause: contest.cause}));
+  for (const origin of certificate['exceptedBans'] as string[])
+    found.push(concern('ban_exception', 'note', importer, 0, {importer, origin, cause: certificate['banException']}));
   if (!isInUse(certificate)) return;
   if (presentedTwice) found.push(concern('presented_twice', 'stop'));
   findInState(certificate, found);
+  findInMeasurement(certificate, found);
   findInDates(certificate, nowMs, found);
   if (dispute?.closedMs === 0) found.push(concern('disputed', 'check', importer, dispute.atMs, {cause: dispute.cause}));
 }
@@ -144,8 +166,7 @@ class Search {
   }
 
   private lot(lot: Message): void {
-    this.attempt(
-        'restrictions', () => this.restrictions().ofOrigins(lot, lot['centicarats'] > lot['drawnCenticarats']));
+    this.attempt('restrictions', () => this.restrictions().ofOrigins(lot, lot['centicarats']));
   }
 
   private licence(licence: Message): void {
@@ -241,7 +262,7 @@ class Search {
       this.found.push(concern(
           'report_corrected', 'note', importer, report.atMs,
           {importer: caratsText(other['centicarats']), parcels: other['parcels']}));
-    if (report.sealsIntact && earlier.some(({sealsIntact}) => !sealsIntact))
+    if (!doubtsSeals(report) && earlier.some(doubtsSeals))
       this.found.push(concern('seals_corrected', 'note', importer, report.atMs));
   }
 
@@ -252,10 +273,11 @@ class Search {
         this.found.push(concern(code, level, certificate['importer'], report.atMs, values));
     const differsFrom = (weight: number) => {
       const difference = BigInt(Math.abs(report.centicarats - weight));
+      if (difference === 1n && this.records.rulesVersion() >= minimumToleranceVersion) return false;
       return difference > 0n && difference * wholeBasisPoints > BigInt(weight) * this.toleranceAt(report.atMs);
     };
     this.earlierAcknowledgements(certificate);
-    if (!report.sealsIntact) add('seals');
+    if (doubtsSeals(report)) add('seals');
     if (report.parcels !== 0 && report.parcels !== parcels)
       add('importer_parcels', {importer: report.parcels, declared: parcels});
     const importer = caratsText(report.centicarats);

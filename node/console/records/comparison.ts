@@ -2,7 +2,7 @@
 import {Row} from '../api/ledger';
 import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
-import {amount, count, day, TextKey, translate} from '../words/words';
+import {amount, carats, count, day, TextKey, translate} from '../words/words';
 
 /// What one party found. Missing figures read "Not reported".
 export interface Measured {
@@ -20,8 +20,32 @@ export function acknowledgementIn(row: Row, prefix = 'acknowledgement_'): Measur
     at: row[`${prefix}at`],
     centicarats: Number(row[`${prefix}weight_centicarats`] ?? 0),
     parcels: Number(row[`${prefix}parcels`]) || undefined,
-    sealsIntact: Boolean(row[`${prefix}seals_intact`])
+    sealsIntact: row[`${prefix}seals_unreported`] ? undefined : Boolean(row[`${prefix}seals_intact`])
   };
+}
+
+/// Returns what an office found when it held the goods, or undefined if this row of `history` states nothing.
+export function measurementIn(step: Row): Measured|undefined {
+  const centicarats = Number(step['measured_centicarats']) || undefined;
+  const parcels = Number(step['counted_parcels']) || undefined;
+  const sealsIntact = areSealsIntact(step['seal_condition']);
+  return (centicarats ?? parcels ?? sealsIntact) === undefined ? undefined :
+                                                                 {at: step['at'], centicarats, parcels, sealsIntact};
+}
+
+/// Reads the `seal_condition` of a hold.
+export function areSealsIntact(condition: unknown): boolean|undefined {
+  return condition === 'intact' || condition === 'broken' ? condition === 'intact' : undefined;
+}
+
+/// Returns one sentence for each finding of an office.
+export function measurementText({centicarats, parcels, sealsIntact}: Measured): string {
+  const sentences = [
+    centicarats !== undefined && translate('hold_weight', {weight: carats(centicarats)}),
+    parcels !== undefined && translate('hold_parcels', {count: count(parcels)}),
+    sealsIntact !== undefined && translate(sealsIntact ? 'hold_seals_intact' : 'hold_seals_broken')
+  ];
+  return sentences.filter(Boolean).join(' ');
 }
 
 /// Returns the figures that an office has confirmed. A receipt that only the trader confirmed has none.
@@ -46,10 +70,11 @@ function figure(found: number|undefined, declared: number, format: (value: numbe
   return [flagged(format(found)), h('small', {}, difference)];
 }
 
-/// The ledger cannot tell a trader who found a broken seal from one who left the question unanswered.
-function sealsCell(isIntact: boolean|undefined): Child {
+/// Before rules version 5, a trader who left the question unanswered signed the same as one who found a broken seal.
+function sealsCell(isIntact: boolean|undefined, isOffice: boolean): Child {
   if (isIntact === undefined) return null;
-  return isIntact ? translate('compare_intact') : flagged(translate('compare_unconfirmed'));
+  return isIntact ? translate('compare_intact') :
+                    flagged(translate(isOffice ? 'compare_broken' : 'compare_unconfirmed'));
 }
 
 /// Renders the comparison for a row of the table `certificates`. The row may list its `seals` as text. `office` and
@@ -72,6 +97,7 @@ export function comparison(
       h('tbody', {},
         row(translate('compare_weight'), amount(weight), (found) => figure(found.centicarats, weight, amount)),
         row([translate('compare_seals'), seals ? h('small', {}, seals) : null],
-            seals ? translate('compare_applied') : notReported(), (found) => sealsCell(found.sealsIntact)),
+            seals ? translate('compare_applied') : notReported(),
+            (found) => sealsCell(found.sealsIntact, found === office)),
         row(translate('compare_parcels'), count(parcels), (found) => figure(found.parcels, parcels, count))));
 }

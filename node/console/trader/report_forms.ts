@@ -5,6 +5,7 @@ import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
 import {addRemark, Remark} from '../api/office';
 import {plainAmount, plainCount} from '../formats/values';
+import {hasDetailedFindings} from '../forms/receipts';
 import {fieldErrorOf} from '../forms/refusals';
 import {Fields, hundredths} from '../proof/wire';
 import {acknowledgementIn, comparison, confirmedIn} from '../records/comparison';
@@ -42,8 +43,10 @@ function readValue(
   }
 }
 
-function yesOrNo(legend: TextKey, name: string, hint?: string): ReturnType<typeof choiceField> {
-  return choiceField(translate(legend), name, [['yes', translate('my_yes')], ['no', translate('my_no')]], {hint});
+function yesOrNo(
+    legend: TextKey, name: string, hint?: string, others: [string, string][] = []): ReturnType<typeof choiceField> {
+  return choiceField(
+      translate(legend), name, [['yes', translate('my_yes')], ['no', translate('my_no')], ...others], {hint});
 }
 
 /// The fields for what the trader found. They never start with the declared figures.
@@ -61,7 +64,9 @@ class Findings {
     const weightHint =
         earlier ? translate('my_weight_earlier', {weight: carats(earlier.centicarats)}) : translate('my_weight_hint');
     this.parcels.value = String(earlier?.parcels ?? '');
-    this.seals = yesOrNo('my_seals_question', 'seals', seals ? translate('my_seals_hint', {seals}) : undefined);
+    this.seals = yesOrNo(
+        'my_seals_question', 'seals', seals ? translate('my_seals_hint', {seals}) : undefined,
+        hasDetailedFindings(shipment.ledger) ? [['unseen', translate('field_seals_unreported')]] : []);
     this.element = h(
         'div', {class: 'stack trader-findings'},
         field(translate('my_weight_label'), this.weight, {hint: weightHint, unit: translate('carats')}),
@@ -96,6 +101,7 @@ class Findings {
       carats: weight,
       parcels: Number(parcels),
       seals_intact: this.seals.value() === 'yes',
+      ...this.seals.value() === 'unseen' ? {seals_unreported: true} : {},
       ...usd ? {usd} : {}
     };
   }
@@ -118,7 +124,7 @@ async function reviewFindings(
   const measured = {
     centicarats: Number(hundredths(String(event['carats']))),
     parcels: Number(event['parcels']),
-    sealsIntact: event['seals_intact'] === true
+    sealsIntact: event['seals_unreported'] ? undefined : event['seals_intact'] === true
   };
   const content = [
     card(

@@ -9,14 +9,16 @@
 namespace kimberlite::guidance {
 namespace {
 
-bool is_among(const google::protobuf::RepeatedField<int>& states, v1::CertificateState state) {
+template <typename States>
+bool is_among(const States& states, v1::CertificateState state) {
   return std::ranges::find(states, static_cast<int>(state)) != states.end();
 }
 
 }  // namespace
 
 bool may_follow(std::string_view event, v1::CertificateState state) {
-  return is_among(event_kind_named(event)->option->from(), state);
+  const EventKind& kind = *event_kind_named(event);
+  return is_among(states_before(kind, kind.since), state);
 }
 
 bool is_under_way(const v1::CertificateRecord& certificate) {

@@ -7,7 +7,8 @@
 
 namespace kimberlite::guidance {
 
-/// Returns true if the schema allows the named event on a certificate in `state`. REQUIRES: the event exists.
+/// Returns true if every rules version that has the named event allows it on a certificate in `state`. An office's hold
+/// of held goods thus counts as a step into that state. REQUIRES: the event exists.
 bool may_follow(std::string_view event, v1::CertificateState state);
 
 /// Returns true if the goods are shipped, and the importer has not decided on them yet.

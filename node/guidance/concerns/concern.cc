@@ -10,6 +10,7 @@
 
 #include "node/ledger/concat.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/json_object.h"
 
 namespace kimberlite::guidance {
 namespace {
@@ -50,6 +51,11 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
     {"number_reported", "Number reported as false",
      "{reporter} reported a false printed certificate with this number. Make sure that this is not the same document."},
     {"held", "Goods on hold", "The goods are on hold.", true},
+    {"office_seals", "Office found broken seals", "The importing office found the seals broken."},
+    {"office_parcels", "Counted parcels differ",
+     "The importing office counted {counted} as the number of parcels, but the certificate declares {declared}."},
+    {"office_weight", "Measured weight differs",
+     "The importing office measured {measured} ct, but {declared} ct were declared."},
     {"measure", "Measure in force", "The measure {measure} restricts trade in diamonds from {target}."},
     {"hidden_origin", "Mixed goods of a restricted origin",
      "The certificate does not list the origin {origin}, but its sources do. A ban or embargo covers that origin "
@@ -90,6 +96,7 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
      true},
     {"arrived_under_measure", "Arrived under a measure",
      "The measure {measure} applied to the exporter or the origin when the goods arrived."},
+    {"ban_exception", "Exception to an import ban", "{importer} excepted these goods from its ban on {origin}."},
     {"corrected", "Details corrected", "{office} corrected the certificate, so a printed copy may show other details.",
      true},
     {"receipt_corrected", "Receipt corrected",
@@ -100,6 +107,15 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
     {"seals_corrected", "Seals first not confirmed",
      "The importing trader did not confirm intact seals at first, and has corrected that report."},
     {"entered_late", "Entered late", "The certificate was entered on the ledger late."},
+});
+
+/// The sentences that follow a concern's text if it has the named value.
+constexpr auto kOptionalSentences = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"exceptions",
+     " Exceptions are possible: if the law exempts these goods, the importing office can confirm them with a published "
+     "reason."},
+    {"resolution", " Resolution: {resolution}"},
+    {"cause", " Reason: {cause}"},
 });
 
 struct FactsName {
@@ -129,10 +145,11 @@ std::string own_text(const Concern& concern) {
   for (const auto& [name, value] : concern.values)
     replacements.emplace_back(concat({"{", name, "}"}),
                               value.is_string() ? std::string(value.get_string()) : json::serialize(value));
+  std::string text(concern.kind->text);
+  for (const auto& [name, sentence] : kOptionalSentences)
+    if (!text_at(concern.values, name).empty()) text += sentence;
   // One pass replaces all names, so braces in a user's text stay as they are.
-  const json::value* cause = concern.values.if_contains("cause");
-  const bool has_cause = cause != nullptr && !cause->as_string().empty();
-  return absl::StrReplaceAll(concat({concern.kind->text, has_cause ? " Reason: {cause}" : ""}), replacements);
+  return absl::StrReplaceAll(text, replacements);
 }
 
 }  // namespace

@@ -6,9 +6,10 @@
 
 #include "node/guidance/concerns/certificate_steps.h"
 #include "node/guidance/parameters.h"
-#include "node/guidance/warnings/warnings.h"
+#include "node/guidance/seals.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
+#include "node/ledger/certificate/steps.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 
@@ -50,6 +51,24 @@ void find_in_state(const v1::CertificateRecord& certificate, Findings& findings)
   }
 }
 
+/// The goods are on hold anyway, so no tolerance applies. A receipt replaces the figures, but says nothing about seals.
+void find_in_measurement(const v1::CertificateRecord& certificate, Findings& findings) {
+  const auto newest_first = std::views::reverse(certificate.history());
+  const auto hold = std::ranges::find_if(newest_first, ledger::has_measurement);
+  if (hold == newest_first.end()) return;
+  const bool is_open = is_under_way(certificate);
+  const auto add = [&](std::string_view code, boost::json::object values) {
+    findings.push_back({make_concern(code, is_open ? kCheck : kNote, hold->by(), hold->at_ms(), std::move(values))});
+  };
+  if (hold->seal_condition() == v1::SEAL_CONDITION_BROKEN) add("office_seals", {});
+  if (!is_open) return;
+  if (hold->counted_parcels() != 0 && hold->counted_parcels() != certificate.parcels())
+    add("office_parcels", {{"counted", hold->counted_parcels()}, {"declared", certificate.parcels()}});
+  if (hold->measured_centicarats() != 0 && hold->measured_centicarats() != certificate.weight_centicarats())
+    add("office_weight", {{"measured", format_hundredths(hold->measured_centicarats())},
+                          {"declared", format_hundredths(certificate.weight_centicarats())}});
+}
+
 /// Returns when the importing side first reported the goods, or `now` if it has not.
 TimeMs first_seen_on_arrival(const v1::CertificateRecord& certificate, TimeMs now) {
   const auto first = std::ranges::find_if(certificate.history(), [](const v1::HistoryLine& line) {
@@ -85,7 +104,7 @@ void find_in_earlier_reports(const v1::CertificateRecord& certificate, Findings&
     findings.push_back({make_concern("report_corrected", kNote, certificate.importer(), report.at_ms(),
                                      {{"importer", format_hundredths(other_figures->weight_centicarats())},
                                       {"parcels", other_figures->parcels()}})});
-  if (report.seals_intact() && !std::ranges::all_of(earlier, &v1::Acknowledgement::seals_intact))
+  if (!doubts_seals(report) && std::ranges::any_of(earlier, doubts_seals<v1::Acknowledgement>))
     findings.push_back({make_concern("seals_corrected", kNote, certificate.importer(), report.at_ms())});
 }
 
@@ -100,6 +119,7 @@ void find_in_record(const v1::CertificateRecord& certificate, TimeMs now, Findin
   if (!ledger::is_in_use(certificate)) return;
   if (certificate.presented_twice()) findings.push_back({make_concern("presented_twice", kStop, "", 0)});
   find_in_state(certificate, findings);
+  find_in_measurement(certificate, findings);
   find_in_dates(certificate, now, findings);
   if (certificate.has_dispute() && certificate.dispute().closed_ms() == 0)
     findings.push_back({make_concern("disputed", kCheck, certificate.importer(), certificate.dispute().at_ms(),
@@ -118,16 +138,14 @@ void find_in_acknowledgement(const StateReader& state, const v1::CertificateReco
         {make_concern(code, is_checked ? kNote : kCheck, certificate.importer(), report.at_ms(), std::move(values))});
   };
   find_in_earlier_reports(certificate, findings);
-  if (!report.seals_intact()) add("seals", {});
+  if (doubts_seals(report)) add("seals", {});
   // Rules version 1 accepts an acknowledgement that states no parcels.
   if (report.parcels() != 0 && report.parcels() != certificate.parcels())
     add("importer_parcels", {{"importer", report.parcels()}, {"declared", certificate.parcels()}});
 
   const std::int64_t reported = report.weight_centicarats();
   const auto differs_from = [&](std::int64_t weight) {
-    return reported != weight &&
-           weights_differ(reported, weight,
-                          parameters_in_force(state, TimeMs{report.at_ms()}).tolerance_basis_points());
+    return reported != weight && tolerance_in_force(state, TimeMs{report.at_ms()}).differs(reported, weight);
   };
   if (differs_from(certificate.weight_centicarats()))
     add("importer_declared",

@@ -80,7 +80,9 @@ SpanSum sum_of_span(const std::vector<TotalShare>& shares, const std::vector<std
   for (const TotalShare& share : shares) {
     const std::optional<std::int64_t> cents = add_share(share, quarters.front(), quarters.back(), sum);
     if (!cents) continue;
-    if (std::ranges::all_of(share.values, [&](const auto& value) { return value.quarter >= quarters.front(); })) {
+    // A receipt from before the first provable quarter has no booking, but its supplement is no new certificate.
+    if (!std::ranges::all_of(share.values, &ledger::BookedValue::is_supplement) &&
+        std::ranges::all_of(share.values, [&](const auto& value) { return value.quarter >= quarters.front(); })) {
       added.emplace_back(&share, *cents);
       continue;
     }

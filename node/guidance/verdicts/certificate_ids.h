@@ -12,6 +12,13 @@
 
 namespace kimberlite::guidance {
 
+/// Returns a number or an id, and then its form with other leading zeros, if the ledger can have that form too.
+std::vector<std::string> spellings_of_id(const StateReader& state, std::string_view id);
+/// Returns the first of spellings_of_id() that is the id of a certificate, or else `id`.
+std::string stored_spelling(const StateReader& state, std::string_view id);
+/// Returns a printed number with the leading zeros that a new record of it needs. Other text stays unchanged.
+std::string spelling_to_record(const StateReader& state, const std::string& number);
+
 /// Returns the ids of the certificates that a reader of `party` can mean by `number`. `party` is empty for an anonymous
 /// reader. The first of these groups that has a member is the result:
 ///
@@ -19,7 +26,7 @@ namespace kimberlite::guidance {
 /// 2. the records of `party` that are not voided;
 /// 3. all certificates in use, the issued one first;
 /// 4. the newest voided record, unless the number was issued;
-/// 5. `number` itself, whether or not it is on the ledger. An id is always returned unchanged.
+/// 5. `number` itself, whether or not it is on the ledger. For an id, the result is its stored_spelling().
 std::vector<std::string> resolve_number(const StateReader& state, std::string_view number, std::string_view party);
 
 /// Returns the message for a number that fits several certificates. It lists the ids, and ends with the fix.
@@ -38,7 +45,8 @@ struct ResolvedEvent {
 };
 
 /// Replaces the printed numbers in the event's `number` and `sources` with the ids that a signer of `party` means. An
-/// importer's events and sources can mean only its own certificates. Reads nothing if `party` is empty.
+/// importer's events and sources can mean only its own certificates. A new record or incident report gets its
+/// spelling_to_record(). Reads nothing if `party` is empty.
 ResolvedEvent resolve_numbers_in(const StateReader& state, const v1::Event& event, std::string_view party);
 
 }  // namespace kimberlite::guidance

@@ -39,7 +39,8 @@ CertificateAssessment make_assessment(v1::PaperVerdict verdict, const v1::Histor
   // The importer's policy can put goods on hold after a trader's report, and only the importer's offices can end that.
   if (verdict == v1::PAPER_VERDICT_HELD && step->event() == "receipt.acknowledge") result.signer = result.party;
   // `cert.record` reports the exporter's issue, but the arrival or hold that it leads to is the importer's own act.
-  if (!step->on_behalf_of().empty() && step->event() != "cert.record") {
+  // `cert.close` needs no word from the side that is not connected.
+  if (!step->on_behalf_of().empty() && step->event() != "cert.record" && step->event() != "cert.close") {
     result.recorded_by = std::exchange(result.signer, step->on_behalf_of());
     result.party = step->on_behalf_of();
   }
@@ -171,7 +172,8 @@ CertificateAssessment assess_found(const StateReader& state, TimeMs block_time, 
   if (!found) {
     CertificateAssessment result =
         printed.is_state_current ? assess_unknown_number(state, now, printed.number) : inconclusive;
-    result.concerns = Assessor(state, now, printed.audience).of_id(std::string(printed.number));
+    for (const std::string& spelling : spellings_of_id(state, printed.number))
+      if (result.concerns.list.empty()) result.concerns = Assessor(state, now, printed.audience).of_id(spelling);
     return result;
   }
   CertificateAssessment worst = assess_current_print(state, now, *found, printed.audience);
@@ -219,7 +221,7 @@ std::optional<v1::CertificateRecord> find_checked_certificate(const StateReader&
                                                               std::optional<std::int64_t> stated_centicarats) {
   const ledger::Transaction records(state);
   if (is_recorded_id(number))
-    if (auto record = records.find<v1::CertificateRecord>(number)) return record;
+    if (auto record = records.find<v1::CertificateRecord>(stored_spelling(state, number))) return record;
   const auto rank = [&](const v1::CertificateRecord& certificate) {
     return std::pair(certificate.weight_centicarats() == stated_centicarats, !certificate.has_contest());
   };

@@ -10,6 +10,7 @@
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/parameters.h"
+#include "node/guidance/seals.h"
 #include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/transaction.h"
@@ -40,8 +41,8 @@ Received received_in(const Receipt& receipt) {
 bool compare_weight(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
                     const Received& received, std::vector<EventWarning>& warnings) {
   const std::int64_t less = certificate.weight_centicarats() - received.weight_centicarats;
-  if (less == 0 || !weights_differ(received.weight_centicarats, certificate.weight_centicarats(),
-                                   parameters_in_force(state, now).tolerance_basis_points()))
+  if (less == 0 ||
+      !tolerance_in_force(state, now).differs(received.weight_centicarats, certificate.weight_centicarats()))
     return false;
   const std::string_view name = less > 0 ? "less" : "more";
   const std::string carats = format_hundredths(less > 0 ? less : -less);
@@ -119,8 +120,8 @@ void compare_with_report(const StateReader& state, const v1::CertificateRecord& 
                          const v1::ReceiptConfirm& receipt, std::vector<EventWarning>& warnings) {
   if (!certificate.has_acknowledgement()) return;
   const v1::Acknowledgement& report = certificate.acknowledgement();
-  const std::int32_t tolerance = parameters_in_force(state, TimeMs{report.at_ms()}).tolerance_basis_points();
-  if (weights_differ(report.weight_centicarats(), receipt.weight_centicarats(), tolerance)) {
+  const ledger::WeightTolerance tolerance = tolerance_in_force(state, TimeMs{report.at_ms()});
+  if (tolerance.differs(report.weight_centicarats(), receipt.weight_centicarats())) {
     const std::string reported = format_hundredths(report.weight_centicarats());
     const std::string carats = format_hundredths(receipt.weight_centicarats());
     warnings.push_back(
@@ -197,7 +198,7 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
     const v1::ReceiptAcknowledge& report = event.receipt_acknowledge();
     if (const auto certificate = certificate_of(report))
       check_acknowledgement(state, now, *certificate, report, warnings);
-    if (!report.seals_intact())
+    if (doubts_seals(report))
       warnings.push_back({"seals_unconfirmed",
                           {},
                           "You are not confirming that the seals were intact. Both offices and the observers will see "

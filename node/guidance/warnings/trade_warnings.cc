@@ -33,6 +33,22 @@ namespace {
 
 using ledger::concat;
 
+/// Governments issue certificates for two or three months, so more than six suggests a mistyped date.
+constexpr std::int32_t kUsualValidityDaysMax = 184;
+
+void warn_of_long_validity(const ledger::Context& context, const v1::CertificateRecord& record,
+                           std::vector<EventWarning>& warnings) {
+  const std::int64_t days = std::int64_t{record.expiry_day()} - record.issue_day();
+  if (record.printed_number().empty() ||
+      days <= std::max(kUsualValidityDaysMax, context.network.parameters().validity_days()))
+    return;
+  warnings.push_back({"long_validity",
+                      {{"days", days}},
+                      concat({"The certificate is valid for ", std::to_string(days),
+                              " days, which is unusually long. Compare both dates with the printed certificate, and "
+                              "keep them if they match."})});
+}
+
 void warn_of_unknown_origin(const v1::CertificateRecord& certificate, std::vector<EventWarning>& warnings) {
   if (!certificate.unknown_origin()) return;
   warnings.push_back({"unknown_origin",
@@ -105,6 +121,7 @@ void warn_before_record(ledger::Context& context, const v1::CertificateRecordPri
   warn_of_duplicates(others, warnings);
   warn_of_hold(context, *record, warnings);
   warn_of_unknown_origin(*record, warnings);
+  warn_of_long_validity(context, *record, warnings);
 }
 
 void warn_of_removed_receipt(const v1::CertificateRecord& record, std::vector<EventWarning>& warnings) {
@@ -122,6 +139,8 @@ void warn_before_correction(const StateReader& state, const ledger::Context& con
                             std::vector<EventWarning>& warnings) {
   const ledger::OriginSet earlier = ledger::origins_of(draft.before);
   if (!earlier.has_unknown) warn_of_unknown_origin(draft.after, warnings);
+  if (draft.after.issue_day() != draft.before.issue_day() || draft.after.expiry_day() != draft.before.expiry_day())
+    warn_of_long_validity(context, draft.after, warnings);
   const bool keeps_sources =
       std::ranges::equal(draft.before.sources(), draft.after.sources(), {}, &v1::Source::number, &v1::Source::number);
   warn_of_further_origins(state, draft.after, keeps_sources ? earlier : ledger::OriginSet(), warnings);
@@ -143,10 +162,12 @@ void warn_before_amendment(const StateReader& state, const ledger::Context& cont
   if (!before || !ledger::require_recorded(*before) || before->importer() != context.signer.party()) return;
   AmendmentDraft draft{*before, *before};
   ledger::copy_printed_fields(event, draft.after);
-  // A receipt that re-exports draw from stays, and its goods cannot be put on hold.
-  if (before->drawn_centicarats() != 0) return warn_before_correction(state, context, draft, warnings);
+  // A receipt that re-exports or write-offs draw from stays, and its goods cannot be put on hold.
+  if (before->drawn_centicarats() != 0 || before->written_off_centicarats() != 0)
+    return warn_before_correction(state, context, draft, warnings);
   warn_of_removed_receipt(*before, warnings);
   warn_of_hold(context, draft.after, warnings);
+  warn_of_long_validity(context, draft.after, warnings);
 }
 
 /// Only a drafted report holds back a total that could reveal a price, and its dollars always equal a proven total.

@@ -8,6 +8,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/warnings/amendment_draft.h"
+#include "node/guidance/warnings/ban_warnings.h"
 #include "node/guidance/warnings/finality_warnings.h"
 #include "node/guidance/warnings/membership_warnings.h"
 #include "node/guidance/warnings/party_warnings.h"
@@ -127,11 +128,6 @@ void add_proposal_warnings(const StateReader& state, const std::string& id, cons
 
 }  // namespace
 
-bool weights_differ(std::int64_t weight, std::int64_t reference, std::int32_t tolerance_basis_points) {
-  return exceeds_tolerance(weight, reference, tolerance_basis_points) ||
-         below_tolerance(weight, reference, tolerance_basis_points);
-}
-
 Usual usual_among(const std::vector<const v1::Event*>& events) {
   constexpr std::size_t kFewest = 5;
   std::vector<std::int64_t> prices;
@@ -181,6 +177,7 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
   add_price_warnings(state, event, *signer, warnings);
   add_party_warnings(state, event, *signer, warnings);
   add_finality_warnings(state, event, *signer, warnings);
+  add_ban_warnings(state, event, *signer, warnings);
   add_membership_warnings(state, event, *signer, warnings);
   return warnings;
 }

@@ -26,9 +26,6 @@ struct Usual {
 /// Returns the medians of the certificates that `events` issue or record, or zeros if there are fewer than five.
 Usual usual_among(const std::vector<const v1::Event*>& events);
 
-/// Returns true if `weight` is above or below `reference` by more than the tolerance. Both have the same unit.
-bool weights_differ(std::int64_t weight, std::int64_t reference, std::int32_t tolerance_basis_points);
-
 struct EventWarning {
   std::string_view name;       ///< The kind of warning, such as "price".
   boost::json::object values;  ///< The figures and names that appear in `text`, by name.

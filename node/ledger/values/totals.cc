@@ -102,14 +102,15 @@ class SideBooks {
   }
 
   /// Removes the booking's value from `values` and returns true, if the booking can stay as it is. A booking moves if
-  /// the date of the goods has moved between two open quarters.
+  /// the date of the goods has moved between two open quarters, or into or out of history.
   bool take_match(const v1::Booking& booking, std::vector<const v1::ConfidentialValue*>& values) const {
     const auto match = std::ranges::find_if(values, [&](const v1::ConfidentialValue* value) {
       return value->commitment() == booking.commitment() && lacks_box(*value) == booking.omitted();
     });
     if (match == values.end() || (!is_supplement(*match) && moves_into_history())) return false;
     if (const std::string stated = stated_quarter();
-        !is_supplement(*match) && stated != booking.period() && is_open(stated) && is_open(booking.period()))
+        !is_supplement(*match) && stated != booking.period() &&
+        (is_history(booking.period()) ? !is_history(stated) : is_open(stated) && is_open(booking.period())))
       return false;
     values.erase(match);
     return true;

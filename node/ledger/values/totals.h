@@ -34,7 +34,8 @@ Result<std::vector<std::string>> provable_quarters(const Context& context, const
 
 /// Brings the certificate's bookings and the totals in line with its values. The exporter's total contains the declared
 /// value of a shipped certificate, and the importer's contains the received values. Does nothing if the certificate's
-/// values are plaintext.
+/// values are plaintext. Under RulesFeature::kHistoryIsNotBooked, goods that are dated before first_provable_quarter()
+/// get no booking, but their supplements do.
 void book_values(Context& context, v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

@@ -26,6 +26,15 @@ class TotalsTest : public testing::Test {
  protected:
   using Lines = std::vector<std::string>;
 
+  explicit TotalsTest(std::uint32_t rules = kNewestRulesVersion)
+      : played_(genesis_under(rules), std::make_shared<const Keyring>(keyring_of({"EC"}, world_chain_id()))) {}
+
+  static v1::Genesis genesis_under(std::uint32_t rules) {
+    v1::Genesis genesis = confidential_genesis();
+    genesis.set_rules(rules);
+    return genesis;
+  }
+
   void export_to(const Lines& importers) {
     for (const std::string& importer : importers) {
       const std::string number = certificate_number("BW", ++serial_);
@@ -59,6 +68,22 @@ class TotalsTest : public testing::Test {
     guidance::TradeDraft draft = trade_draft_for(world_, request);
     for (const v1::Event& event : draft.events) accept(world_, root(participant), event);
     return draft;
+  }
+
+  /// Publishes EC's first quarter, in which it recorded one current import and one of the previous June.
+  void publish_with_history() {
+    go_to("2007-01-11");
+    const std::int32_t june = day_of(*parse_time("2006-06-01T00:00:00Z"));
+    accept(
+        world_, office_key("EC"),
+        with(ledger::record_printed(world_, "RU-0000009", "EC"),
+             {{"issue_date", format_date(june)}, {"expiry_date", format_date(june + 30)}, {"late_cause", "history"}}),
+        with(ledger::confirm_alone("RU-0000009-EC", "EC"),
+             {{"receipt_date", format_date(june + 4)}, {"late_cause", "history"}}));
+    accept(world_, office_key("EC"), ledger::record_printed(world_, "AO-0000001", "EC"),
+           ledger::confirm_alone("AO-0000001-EC", "EC"));
+    go_to("2007-05-15");
+    publish_from_tables("EC", "2007Q1", true);
   }
 
   /// Lowers the first certificate, which went to EC, by 8 carats and 10 cents.
@@ -96,8 +121,7 @@ class TotalsTest : public testing::Test {
   }
 
   const Lines enough_{"EC", "EC", "EC", "IN", "IN", "AE"};
-  LedgerWithTables played_{confidential_genesis(),
-                           std::make_shared<const Keyring>(keyring_of({"EC"}, world_chain_id()))};
+  LedgerWithTables played_;
   World& world_ = played_.world;
   std::int64_t serial_{};
 };
@@ -205,18 +229,25 @@ TEST_F(TotalsTest, AValueForAnUnconnectedPartnerIsCountedWhereverItsTotalAppears
             Lines{"2"});
 }
 
-TEST_F(TotalsTest, HistoryDoesNotInflateTheFirstQuarter) {
-  go_to("2007-01-11");
-  const std::int32_t june = day_of(*parse_time("2006-06-01T00:00:00Z"));
-  accept(world_, office_key("EC"),
-         with(ledger::record_printed(world_, "RU-0000009", "EC"),
-              {{"issue_date", format_date(june)}, {"expiry_date", format_date(june + 30)}, {"late_cause", "history"}}),
-         with(ledger::confirm_alone("RU-0000009-EC", "EC"),
-              {{"receipt_date", format_date(june + 4)}, {"late_cause", "history"}}));
-  accept(world_, office_key("EC"), ledger::record_printed(world_, "AO-0000001", "EC"),
-         ledger::confirm_alone("AO-0000001-EC", "EC"));
-  go_to("2007-05-15");
-  publish_from_tables("EC", "2007Q1", true);
+TEST_F(TotalsTest, HistoryIsInNoTotal) {
+  publish_with_history();
+  EXPECT_EQ(played_.rows("SELECT imported_centicarats, imported_cents FROM vintages"), Lines{"1000000 100000000"});
+  go_to("2007-12-01");
+  EXPECT_EQ(published_goods("EC", "import"), Lines{"2007 1 1000000 100000000 NULL NULL NULL"});
+  EXPECT_EQ(duties("report to restate"), Lines{});
+  accept_signed(world_, "EC", amend_receipt(world_, "RU-0000009-EC", {{"receipt_date", "2007-01-05"}}));
+  EXPECT_EQ(duties("report to restate"), Lines{"EC EC-2007Q1 imports"});
+  accept_signed(world_, "EC", amend_receipt(world_, "RU-0000009-EC", {{"receipt_date", "2006-06-05"}}));
+  EXPECT_EQ(duties("report to restate"), Lines{});
+}
+
+class TotalsUnderVersion4 : public TotalsTest {
+ protected:
+  TotalsUnderVersion4() : TotalsTest(4) {}
+};
+
+TEST_F(TotalsUnderVersion4, HistoryDoesNotInflateTheFirstQuarter) {
+  publish_with_history();
   EXPECT_EQ(played_.rows("SELECT imported_centicarats, quote(imported_cents) FROM vintages"), Lines{"1000000 NULL"});
   EXPECT_EQ(played_.rows("SELECT centicarats, quote(cents), proven_centicarats, proven_cents FROM totals "
                          "WHERE participant = 'EC' AND flow = 'import' AND quarter = '2007Q1'"),

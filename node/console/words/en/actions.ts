@@ -11,6 +11,7 @@ export const actionTexts = {
   do_cert_deny: 'Deny the export',
   do_cert_note: 'Record evidence on the ledger',
   do_cert_second_paper: 'Report a duplicate certificate',
+  do_state_measurement: 'Record what you measured',
   do_cert_close: 'Close the certificate as undelivered',
   do_cert_replace: 'Issue a replacement certificate',
   do_cert_seize: 'Seize the goods',

@@ -42,6 +42,7 @@ export const certificateTexts = {
   compare_see_hold: 'See below',
   hold_reason: 'The office’s reason for the hold:',
   earlier_reports: 'Earlier versions of the importer’s report',
+  earlier_report: 'Reported on {time}: {weight} (number of parcels: {parcels})',
   earlier_report_intact: 'Reported on {time}: {weight} with seals intact (number of parcels: {parcels})',
   earlier_report_unconfirmed:
       'Reported on {time}: {weight}, and did not confirm intact seals (number of parcels: {parcels})',

@@ -111,7 +111,7 @@ export const evidenceTexts = {
   evidence_surplus: 'Rejected: a record was added',
   evidence_surplus_text: 'This record does not belong in the file, or it appears twice: {record}',
   evidence_record_certificate: 'certificate {name}',
-  evidence_record_lot: 'opening stock {name}',
+  evidence_record_lot: 'declared stock {name}',
   evidence_record_export_note: 'export note of certificate {name}',
   evidence_record_trade_note: 'production or purchase note {name}',
   evidence_record_licence: 'licence {name}',
@@ -139,5 +139,5 @@ export const evidenceTexts = {
   name_seized: 'seized',
   name_forfeited: 'forfeited',
   name_pending_coapproval: 'awaiting expert approval',
-  name_closed_by_review: 'closed as undelivered, by agreement',
+  name_closed_by_review: 'closed as undelivered',
 };

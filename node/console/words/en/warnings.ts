@@ -9,6 +9,30 @@ export const warningTexts = {
   doubt_price_changed:
       'The price changes from {before} to {price} US dollars per carat. Check the new figures against the invoice.',
   doubt_weight_changed: 'The weight changes from {before} to {carats} carats. Check the decimal point.',
+  doubt_ban_lifted:
+      'Once the ban is lifted, the goods that are under way or held under it will pass. To change the ban, amend ' +
+      'it instead.',
+  doubt_ban_lifted_final:
+      'Once the ban is lifted, the goods that are under way or held under it will pass. Imposing it again stops ' +
+      'neither those goods nor any that are shipped in between. Refuse them first, or keep the ban.',
+  doubt_ban_gap:
+      'This ban starts later than the lifted one ({date}). Goods that were shipped in between will pass, even if ' +
+      'they are held. To cover them, give that date as the start date.',
+  doubt_ban_gap_final:
+      'This ban starts later than the lifted one ({date}). Goods that were shipped in between will pass, even if ' +
+      'they are held. This network cannot backdate a ban, so tell your offices to refuse them.',
+  doubt_ban_starts_later:
+      'The ban will start later than before ({date}). Goods that were shipped in between will pass, even if they ' +
+      'are held.',
+  doubt_ban_narrowed:
+      'This amendment narrows the ban. The goods that it no longer covers will pass, even if they are held.',
+  doubt_ban_exceptions: 'Each of your importing offices will be able to confirm banned goods, with a published reason.',
+  doubt_office_key:
+      '{administrator} registered this key, which will sign for the office {office} and read prices. Confirm the ' +
+      'public key with its owner, and not with that administrator.',
+  doubt_administrator:
+      'Any two administrators can give themselves office keys, which sign certificates and read prices. Never ' +
+      'give one person two administrator keys.',
   doubt_less: 'The weight is {less} carats less than declared.',
   doubt_more: 'The weight is {more} carats more than declared.',
   doubt_value: 'The weight differs, but the value received is still the same as the declared value ({usd} US dollars).',
@@ -104,6 +128,8 @@ export const warningTexts = {
   doubt_first_draw:
       'Once this re-export is shipped, this network cannot correct the record {number}. Compare its weight ' +
       '({carats} ct) and origins with the printed certificate first.',
+  doubt_long_validity:
+      'The certificate is valid for {days} days, which is unusually long. Compare both dates with the printed certificate, and keep them if they match.',
   doubt_receipt_withdrawn:
       'An earlier receipt was withdrawn ({cause}). Check that this one does not repeat the mistake.',
   doubt_further_origins:
