@@ -34,6 +34,7 @@ import {registerTexts} from './en/registers';
 import {shipmentTexts} from './en/shipments';
 import {signingTexts} from './en/signing';
 import {statisticsTexts} from './en/statistics';
+import {stockTexts} from './en/stock';
 import {tableTexts} from './en/tables';
 import {traderTexts} from './en/trader';
 import {warningTexts} from './en/warnings';
@@ -62,6 +63,7 @@ export const english = {
   ...fieldTexts,
   ...queueTexts,
   ...issuingTexts,
+  ...stockTexts,
   ...traderTexts,
   ...enrolmentTexts,
   ...certificateTexts,

@@ -118,10 +118,6 @@ export const issuingTexts = {
       'reason is recorded on the ledger.',
 
   // Stock
-  stock_lead:
-      'These diamonds have not been re-exported yet. They come from confirmed imports or from the opening stock ' +
-      '(diamonds in stock before the participant started using this ledger).',
-  stock_lead_trader: 'Your confirmed imports that have not been re-exported yet.',
   stock_empty: 'There are no diamonds in stock. Imported goods appear here once their receipt is confirmed.',
   stock_available: 'Available for re-export',
   stock_stopped_least: 'At least {weight}',
