@@ -93,6 +93,8 @@ constexpr std::string_view kImportExample =
     "(Production, Export or Import), Partner, HS code and Certificates.\n"
     "\nA register of imports confirms receipts. If the exporter does not use this ledger, a row first records the\n"
     "printed certificate. It then needs Date of issue, Carats, Value, Parcels, HS code and Countries of origin.\n"
+    "\nA sheet of write-offs needs Date or Month, Reason and Rough carats. It may also have Company, Origin, Source,\n"
+    "Reference and Remark. A row without a source takes the oldest lots, as a re-export does if you agree.\n"
     "\nA row about an existing certificate may repeat its details, such as origin, issue_date, hs, seals and the\n"
     "traders. They are compared with the ledger, and a row that differs is not sent.\n"
     "\n`kimberlite import --check FILE` shows every field that would be signed, and marks each value that does not\n"
