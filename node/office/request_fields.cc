@@ -18,9 +18,9 @@ namespace kimberlite::office {
 namespace {
 
 /// The JSON names of the fields of `cert.issue` that a trader may propose.
-constexpr std::array<std::string_view, 13> kProposedFields{
-    "importer", "basis", "origin",  "origins", "unknown_origin",  "carats",         "usd",
-    "parcels",  "hs",    "sources", "zone",    "exporter_trader", "importer_trader"};
+constexpr std::array<std::string_view, 14> kProposedFields{
+    "importer", "basis", "origin",  "origins", "unknown_origin",  "carats",          "usd",
+    "parcels",  "hs",    "sources", "zone",    "exporter_trader", "importer_trader", "allocated"};
 
 Result<void> check_proposed_names(const boost::json::object& event) {
   for (const auto& entry : event) {
@@ -64,6 +64,10 @@ Result<std::string> read_proposed_event(boost::json::object event, const std::st
     return fail(Reason::UNKNOWN_TRADER, "importer_trader",
                 "this may be a company's name, which must never go on the ledger. Give the name in \"consignee\", and "
                 "here only a registered pseudonym.");
+  if (issue.allocated() && !issue.sources().empty())
+    return fail(
+        Reason::BAD_REQUEST, "allocated",
+        "the office allocates the sources when it approves the application. Remove either the sources or this field.");
   if (issue.weight_centicarats() <= 0)
     return fail(Reason::BAD_AMOUNT, "carats", "the weight must be greater than 0. Enter the weight in carats.");
   if (issue.value_cents() <= 0)

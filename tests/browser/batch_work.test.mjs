@@ -170,6 +170,7 @@ test('one click adds an import as the source of a re-export', async () => {
   await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
   await browser.visit(`http://${nodes.AE}/new`);
   await browser.choose('basis', 'reexport');
+  await browser.choose('source_method', 'named');
   await browser.type('[name="hs_lines[0].weight_centicarats"]', '2000');
   await browser.click(`#stock-picker button[data-source="${arrivals[3]}"]`);
   const taken =

@@ -217,7 +217,7 @@ test('the review of one receipt, in which a stop needs a decision', async () => 
 });
 
 test('the stock, the picker and the form of a re-export', async () => {
-  await open('/stock', '#stock tbody');
+  await open('/stock?list=lots', '#stock tbody');
   for (const one of casesExcept(notInStock)) {
     const row = await shownIn('#stock tbody tr', one.number);
     assertShown(one, row);
@@ -230,6 +230,7 @@ test('the stock, the picker and the form of a re-export', async () => {
   }
   await open('/new', '[name=basis]');
   await browser.choose('basis', 'reexport');
+  await browser.choose('source_method', 'named');
   for (const one of casesExcept(notInStock)) {
     await browser.type('[name=stock_filter]', one.number);
     const row = await shownIn('#stock-picker tbody tr', one.number);
@@ -274,7 +275,7 @@ test('the decision on an application to re-export', async () => {
 test('a failed request reads “Not checked”, and never “None” or “Confirmed”', async () => {
   await browser.run(`window.realFetch = fetch;
       window.fetch = (path, request) => path.startsWith('/v1/concerns') ? Promise.reject(new TypeError()) : realFetch(path, request);`);
-  const lists = {'/today?list=arrivals': clean, '/certificates?limit=100': clean, '/stock': 'OPEN-EC-BW'};
+  const lists = {'/today?list=arrivals': clean, '/certificates?limit=100': clean, '/stock?list=lots': 'OPEN-EC-BW'};
   for (const [path, number] of Object.entries(lists)) {
     await open(path, 'main tbody');
     const {text} = await shownIn('main tbody tr', number);

@@ -97,3 +97,15 @@ test('correcting an address ends the failing e-mail, the old link and its key, a
   await correctTo('owner@example.org');
   assert.doesNotMatch(await officer.text(), /Approve key/);
 });
+
+test('the stock is an upper bound, and neither write-offs nor allocation are offered', async () => {
+  await officer.signIn(node, office.keyFile('IN', 'body-IN-AUTHORITY'));
+  await officer.visit(`http://${node}/stock`);
+  assert.match(await officer.text(), /an upper bound[^]*Remaining, at most\s+20,000\.00 ct/);
+  assert.doesNotMatch(await officer.text(), /Record polishing|Polishing and losses|written off/);
+  await officer.press('New re-export');
+  await officer.find('#stock-picker tbody');
+  assert.doesNotMatch(await officer.text(), /Allocate/);
+  await officer.visit(`http://${node}/stock/write-off`);
+  await officer.see('cannot record polishing or losses');
+});

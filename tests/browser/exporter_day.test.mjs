@@ -204,7 +204,7 @@ test('a copy of an application is rejected, and another is withdrawn', async () 
 });
 
 test('a trader re-exports from its own stock, and the officer corrects what the ledger would refuse', async () => {
-  await open(phone, 'stock');
+  await open(phone, 'stock?list=lots');
   await phone.click(`#stock [value="${ownLot}"]`);
   assert.deepEqual(await textsOf(phone, '#stock tbody a'), [ownLot, smallLot]);
   assert.match(await textOf(phone, '.stats'), /1,540\.00 ct/);
@@ -237,7 +237,7 @@ test('a trader re-exports from its own stock, and the officer corrects what the 
 
 test('the stock is filtered by text, owner and origin, and downloaded', async () => {
   const total = async () => (await textOf(officer, '#stock tfoot')).trim().replace(/\s+/g, ' ');
-  await open(officer, 'stock');
+  await open(officer, 'stock?list=lots');
   assert.equal(await total(), 'Total of 23 lots 21,720.00');
   await officer.choose('origin', 'BW');
   assert.equal(await total(), 'Total of 3 lots 1,720.00');
@@ -256,8 +256,14 @@ test('the stock is filtered by text, owner and origin, and downloaded', async ()
 test('an officer draws a re-export with two HS codes partly from filtered stock', async () => {
   await open(officer, 'new');
   await officer.type('[name=consignee_name]', consignee.consignee_name);
-  await fillCertificate(
-      officer, {basis: 'reexport', exporter_trader: exporter.toUpperCase(), carats: '70', usd: '4200', parcels: '1'});
+  await fillCertificate(officer, {
+    basis: 'reexport',
+    sources: 'named',
+    exporter_trader: exporter.toUpperCase(),
+    carats: '70',
+    usd: '4200',
+    parcels: '1'
+  });
   assert.deepEqual(
       await valuesOf(officer, 'importer', 'consignee_address'), ['European Community', consignee.consignee_address],
       'a recent consignee fills in its details');

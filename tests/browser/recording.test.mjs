@@ -200,9 +200,15 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
   await browser.see('Signed and recorded');
   await signIn('IN');
   await open('new');
-  await fillCertificate(
-      browser,
-      {importer: 'EC', basis: 'reexport', carats: '100', usd: '9000', parcels: '1', exporter_trader: 'IN-TRADER-01'});
+  await fillCertificate(browser, {
+    importer: 'EC',
+    basis: 'reexport',
+    sources: 'named',
+    carats: '100',
+    usd: '9000',
+    parcels: '1',
+    exporter_trader: 'IN-TRADER-01'
+  });
   for (const [at, [source, carats]] of [[number, '75'], ['OPEN-IN-01', '25']].entries()) {
     await browser.click('#add-source');
     await fill({[`sources[${at}].number`]: source, [`sources[${at}].weight_centicarats`]: carats});
@@ -359,6 +365,7 @@ test('an exporter that has connected contests a record, and later attests it', a
   await open('new');
   await browser.find('[name=basis]');
   await browser.choose('basis', 'reexport');
+  await browser.choose('source_method', 'named');
   await fill({stock_filter: ours});
   assert.match(await textOf('#stock-picker tbody'), /AO-0000123-IN[^]*Blocked from re-export/);
 
@@ -375,7 +382,7 @@ test('an exporter that has connected contests a record, and later attests it', a
 test('carats that a correction adds after the exporter has connected cannot be re-exported', async () => {
   office.send('IN', {action: 'correct.certificate', number: ours, carats: '400.00', cause: 'misread'});
   await signIn('IN');
-  await open('stock');
+  await open('stock?list=lots');
   await browser.see('100.00 ct cannot be re-exported until the exporting country confirms');
   assert.match(await browser.text(), /Blocked from re-export/);
   await open(`new?source=${ours}`);

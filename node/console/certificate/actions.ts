@@ -1,12 +1,14 @@
 // The actions on a certificate's page: the events that the user may sign, and printing, copying and the proof.
 import {fetchBytes, Ledger, Row} from '../api/ledger';
+import {mayWriteOff, writeOffFormPage} from '../records/write_offs';
 import {actionButtons, Actions, correctionLink} from '../signing/actions';
 import {Child, h, link} from '../ui/dom';
 import {saveFile} from '../ui/save_file';
-import {translate} from '../words/words';
+import {actionLabel, translate} from '../words/words';
 
 import {holdOffer} from './concerns_card';
 import {Contents} from './contents';
+import {remainingOf} from './details';
 import {recordAgain} from './record_again';
 
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
@@ -24,14 +26,15 @@ function printLinks({number, printed_number: printed, received}: Row): Child[] {
   ];
 }
 
-function issuingLinks({key}: Ledger, certificate: Row): Child[] {
-  if (!key?.exporting) return [];
+function issuingLinks(ledger: Ledger, certificate: Row): Child[] {
+  const {party, exporting} = ledger.key ?? {};
   const {number, exporter, importer, state, printed_number: printed} = certificate;
-  const isInStock = importer === key.party && String(state).startsWith('confirmed') &&
-      Number(certificate['received_centicarats']) > Number(certificate['drawn_centicarats'] ?? 0);
+  const isInStock = importer === party && String(state).startsWith('confirmed') && remainingOf(certificate) > 0;
   return [
-    exporter === key.party && !printed ? link(`/new?copy=${number}`, translate('copy_certificate')) : null,
-    isInStock ? link(`/new?source=${number}`, translate('reexport_goods')) : null
+    exporting && exporter === party && !printed ? link(`/new?copy=${number}`, translate('copy_certificate')) : null,
+    exporting && isInStock ? link(`/new?source=${number}`, translate('reexport_goods')) : null,
+    isInStock && mayWriteOff(ledger) ? link(`${writeOffFormPage}?source=${number}`, actionLabel('stock.write_off')) :
+                                       null
   ];
 }
 
@@ -40,6 +43,16 @@ function withCorrectionLabel({next, actions}: Actions, certificate: Row): Action
   if (!certificate['acknowledgement_at']) return {next, actions};
   const label = translate('do_correct_acknowledgement');
   return {next, actions: actions.map((action) => action.event === 'receipt.acknowledge' ? {...action, label} : action)};
+}
+
+/// Makes the receipt's form ask for the reason, if the goods are banned and all those bans allow an exception.
+function withBanException({next, actions}: Actions, {assessment}: Contents): Actions {
+  const isPossible = assessment.concerns.some(({values, source}) => values['exceptions'] && !source);
+  const asked = {required: ['ban_exception'], notice: translate('ban_exception_needed')};
+  return {
+    next,
+    actions: actions.map((one) => isPossible && one.event === 'receipt.confirm' ? {...one, ...asked} : one)
+  };
 }
 
 /// Calls `done` once an event is on the ledger.
@@ -52,7 +65,7 @@ export function certificateActions(
   const download = () => void saveProof(ledger, certificate);
   const canRecordAgain = actions.actions.some(({event}) => event === 'cert.void_record');
   const again = () => void recordAgain(ledger, contents);
-  return actionButtons(ledger, withCorrectionLabel(actions, certificate), done, {
+  return actionButtons(ledger, withCorrectionLabel(withBanException(actions, contents), certificate), done, {
     addresses: {
       'receipt.acknowledge': `/my/${number}${certificate['acknowledgement_at'] ? '?form=correct' : ''}`,
       'receipt.dispute': `/my/${number}?form=dispute`

@@ -36,6 +36,23 @@ function goodsLine(row: Row): HTMLElement {
   return h('li', {}, translateName(String(row['hs'])), h('small', {}, carats(row['weight_centicarats'])));
 }
 
+/// Returns what is left of a confirmed import, in hundredths of a carat.
+export function remainingOf(certificate: Row): number {
+  const weight = (name: string) => Number(certificate[`${name}_centicarats`] ?? 0);
+  return weight('received') - weight('drawn') - weight('written_off');
+}
+
+/// Accounts for the carats of an import if some were written off.
+function writeOffFacts(certificate: Row): [string, Child][] {
+  const {drawn_centicarats: drawn = 0, written_off_centicarats: writtenOff} = certificate;
+  if (!writtenOff) return [];
+  return [
+    [translate('stock_reexported'), carats(drawn)],
+    [translate('stock_written_off'), carats(writtenOff)],
+    [translate('stock_remaining'), carats(remainingOf(certificate))],
+  ];
+}
+
 export function detailsCard(contents: Contents): HTMLElement {
   const {certificate, goods, participants, assessment} = contents;
   const isSound = !hasStop(assessment) && !cancelledStates.includes(String(certificate['state']));
@@ -47,6 +64,7 @@ export function detailsCard(contents: Contents): HTMLElement {
       [translate('details_importer'), party(contents, 'importer')],
       [translate('details_type'), certificate['basis'] && capitalized(translateName(String(certificate['basis'])))],
       [translate('details_origin'), originsText(originsIn(certificate), (code) => territoryName(code, participants))],
+      [translate('field_sources'), certificate['allocated'] ? translate('allocated_mark') : null],
       [translate('details_goods'), goods.length > 0 ? h('ul', {}, goods.map(goodsLine)) : null],
       [
         translate('details_value'),
@@ -65,6 +83,7 @@ export function detailsCard(contents: Contents): HTMLElement {
       [translate('details_printed_number'), certificate['printed_number']],
       [translate('details_replaces'), related(certificate['replaces'])],
       [translate('details_replaced_by'), related(certificate['replaced_by'])],
+      ...writeOffFacts(certificate),
     ]),
     h('footer', {}, vouchingNotes(isSound, voucher, received && receiptVoucher))
   ]);

@@ -21,6 +21,8 @@ const shownFields: ShownField[] = [
   ['importer', 'importer', 'paper_importer'],
   ['weight_centicarats', 'carats', 'carats'],
   ['received_centicarats', 'received_carats', 'received'],
+  ['written_off_centicarats', 'written_off_carats', 'carats'],
+  ['allocated', 'allocated', 'name_sources'],
   ['state', 'state', 'state'],
   ['printed_number', 'printed_number', 'name_printed_number'],
   ['origin', 'origin', 'name_origin'],

@@ -17,7 +17,8 @@ import {besideSummary, Subject} from './subject';
 
 /// Returns the text PREFIX_KIND, in its wording for this kind of record if it has one.
 function textFor({record, certificate}: Subject, prefix: string, kind: string): string {
-  const variant = certificate?.['printed_number'] ? 'recorded' : record.split('/')[0]?.replace('trade-', '');
+  const variant =
+      certificate?.['printed_number'] ? 'recorded' : record.split('/')[0]?.replace('trade-', '').replace('-', '_');
   return optionalText(`${prefix}_${kind}_${variant}`) ?? optionalText(`${prefix}_${kind}`) ?? '';
 }
 

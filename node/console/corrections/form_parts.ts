@@ -8,6 +8,7 @@ import {amountIn, announceInput, Answers, entriesOf, Section, sectionOf, textInp
 import {countryText, FormContext, parseCountry, traderText} from '../issuing/form_context';
 import {goodsSection} from '../issuing/goods_section';
 import {destinationIn, partiesSection} from '../issuing/parties_section';
+import {sourceMethodField} from '../issuing/source_choice';
 import {Sources} from '../issuing/sources';
 import {isUnset, withoutPrices} from '../proof/prices';
 import {Fields} from '../proof/wire';
@@ -33,6 +34,8 @@ export function shownValues(context: FormContext, {names, id}: Subject, offer: O
     consignee_name: consignee?.name ?? '',
     consignee_address: consignee?.address ?? '',
     with_receipt: null,
+    // In the lines for named sources, allocated ones would pass as tracked.
+    ...values['allocated'] ? {source_method: 'allocated', sources: []} : {},
   };
 }
 
@@ -132,14 +135,26 @@ export class FormParts {
     // A voided certificate has returned its carats to the stock.
     const drawn = kind === 'revive' ? [] : entriesOf(values['sources']);
     const held = new Map(drawn.map(({number, carats}) => [textOf(number), Number(amountIn(carats) ?? 0)]));
-    const sources = new Sources(this.context, this.values, goods.weight, held);
-    goods.element.addEventListener('input', () => sources.followWeight());
-    sources.element.addEventListener('input', () => sources.update());
-    sources.update();
+    const sources = new Sources(this.context, this.values, goods.weight, 'reexport', held);
+    const method = sourceMethodField(this.values);
+    const isAllocated = () => method.value() === 'allocated';
+    const note = h('p', {class: 'soft'}, translate('correct_allocated_hint'));
+    const element = h('div', {class: 'stack'}, method.element, note, sources.element);
+    const update = () => {
+      [sources.element.hidden, note.hidden] = [isAllocated(), !isAllocated()];
+      if (!isAllocated()) sources.update();
+    };
+    goods.element.addEventListener('input', () => isAllocated() || sources.followWeight());
+    element.addEventListener('input', update);
+    update();
+    const read = async (answers: Answers) => {
+      if (!isAllocated()) return {allocated: false, sources: await sources.read(answers)};
+      return {allocated: true, sources: []};
+    };
     return this.add({
-      element: sources.element,
-      read: async (answers) => ({sources: await sources.read(answers)}),
-      typed: () => ({sources: sources.typed()})
+      element,
+      read,
+      typed: () => ({source_method: method.value() ?? '', sources: isAllocated() ? [] : sources.typed()})
     });
   }
 
@@ -151,7 +166,7 @@ export class FormParts {
         (text: string) => [...new Set(typedList(text).map((one) => parseCountry(context, 'origin', one)))].sort();
     const hint = [
       translate('separate_with_semicolons'),
-      offer.fields.includes('sources') ? [' ', translate('correct_origins_hint')] : null
+      offer.fields.includes('sources') && !offer.values['allocated'] ? [' ', translate('correct_origins_hint')] : null
     ];
     return this.add({
       element:

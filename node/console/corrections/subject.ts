@@ -6,6 +6,7 @@ import {Fields} from '../proof/wire';
 import {stateTag} from '../records/certificate_link';
 import {loadNames, Names} from '../records/correction_changes';
 import {partyName, signerText} from '../records/correction_status';
+import {loadWriteOff, writeOffCard} from '../records/write_offs';
 import {actionsOn} from '../signing/actions';
 import {Child, h} from '../ui/dom';
 import {card, facts} from '../ui/layout';
@@ -17,7 +18,8 @@ export interface Subject {
   id: string;
   corrections: Corrections;
   names: Names;
-  certificate: Row|undefined;  ///< undefined for a licence or a note
+  certificate: Row|undefined;  ///< undefined for any other record
+  writeOff: Row|undefined;
   lastEntry: Row|undefined;
 }
 
@@ -37,15 +39,16 @@ export async function loadSubject(ledger: Ledger, record: string): Promise<Subje
   const {corrections} = await actionsOn(ledger, record);
   if (!corrections) return undefined;
   const isCertificate = isOfCertificate(record);
-  const [names, [certificate], [lastEntry]] = await Promise.all([
+  const [names, [certificate], [lastEntry], writeOff] = await Promise.all([
     loadNames(ledger, ...isCertificate ? [id] : []), isCertificate ? ledger.query('certificates', {number: id}) : [],
-    isCertificate ? ledger.query('history', {number: id, order: '-step', limit: 1}) : []
+    isCertificate ? ledger.query('history', {number: id, order: '-step', limit: 1}) : [], loadWriteOff(ledger, record)
   ]);
-  return {ledger, record, id, corrections, names, certificate, lastEntry};
+  return {ledger, record, id, corrections, names, certificate, writeOff, lastEntry};
 }
 
-/// Renders the certificate as it is now, or null for any other record.
-export function summaryCard({certificate, names, lastEntry}: Subject): Child {
+/// Renders the certificate or write-off as it is now, or null for any other record.
+export function summaryCard({certificate, writeOff, names, lastEntry}: Subject): Child {
+  if (writeOff) return writeOffCard(writeOff, names);
   if (!certificate) return null;
   const party = (side: Side) => h(
       'bdi', {},

@@ -14,6 +14,7 @@ const referredKinds: Record<string, string> = {
 /// kind on which the other events of its family act, as "motion" for motion.open.
 function kindOfId(schema: Schema, event: EventKind): string|undefined {
   if (event.name === 'production.note') return 'trade-note';
+  if (event.name === 'stock.write_off') return 'write-off';
   const family = `${event.name.split('.')[0]}.`;
   const acting = [event, ...schema.events].find(({name, on}) => name.startsWith(family) && on?.endsWith('/{id}'));
   return acting?.on?.split('/')[0];
@@ -21,6 +22,7 @@ function kindOfId(schema: Schema, event: EventKind): string|undefined {
 
 function kindOf(schema: Schema, event: EventKind, {json, form}: Field, value: string): string|undefined {
   if (form === 'source_number') return isCertificateId(value) ? 'certificate' : 'lot';
+  if (event.name === 'stock.add' && json === 'lot') return 'lot';
   // The number on a suspicious paper need not be a certificate's.
   if (form === 'certificate_number') return event.name === 'incident.report' ? 'incident' : 'certificate';
   // A viewing key has no record under its public key.

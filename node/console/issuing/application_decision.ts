@@ -1,10 +1,10 @@
 // The officer's side of an application: its check against the ledger, and the steps to approve, edit or decline it.
 import {SavedInput} from '../account/saved_input';
-import {refusalFrom} from '../api/ledger';
 import {Application, ApplicationContent, declineApplication} from '../api/office';
 import {Assessment, notChecked} from '../concerns/concern';
 import {fieldErrorOf} from '../forms/refusals';
 import {Fields} from '../proof/wire';
+import {Allocation, refusalWith} from '../signing/allocation';
 import {complete} from '../signing/completion';
 import {reviewEvent} from '../signing/event_review';
 import {h, replace} from '../ui/dom';
@@ -27,6 +27,16 @@ export interface ApplicationCheck {
   problem: FieldError|undefined;  ///< why the ledger would refuse the certificate
   warnings: string[];
   assessment: Assessment;
+  allocation: Allocation|undefined;
+}
+
+/// Returns the application, marked as allocated if it is for a re-export and names no sources. A program that submits
+/// an application may leave out that mark.
+export function withImpliedAllocation({fields}: FormContext, application: Application): Application {
+  const {event} = application;
+  const isImplied =
+      fields.has('allocated') && event['basis'] === 'reexport' && entriesOf(event['sources']).length === 0;
+  return isImplied ? {...application, event: {...event, allocated: true}} : application;
 }
 
 /// Returns the number that an officer has reserved, unless another certificate has taken it, or else the next one.
@@ -58,9 +68,10 @@ export async function checkApplication(context: FormContext, application: Applic
   const [completed] =
       await complete(context.ledger, [event], {isDryRun: true, hasConsigneeName: application.consignee.name !== ''});
   return {
-    event: completed?.event ?? event,
+    event: completed?.allocation ? event : completed?.event ?? event,
+    allocation: completed?.allocation,
     assessment: completed?.assessment ?? notChecked,
-    problem: completed?.refusal && fieldErrorOf(refusalFrom(completed.refusal), {}),
+    problem: completed?.refusal && fieldErrorOf(refusalWith(completed.refusal, completed.allocation), {}),
     warnings: completed?.warnings.map(({text}) => text) ?? []
   };
 }

@@ -36,11 +36,13 @@ function partyFacts({countries, names}: FormContext, {event, consignee}: Applica
 function originFacts({countries}: FormContext, event: Fields): [string, string][] {
   const codes = textsOf([event['origin'] ?? '', ...textsOf(event['origins'])]);
   const origins = {codes, hasUnknown: event['unknown_origin'] === true};
+  const unstated = event['allocated'] ? translate('declared_none') : '';
   const isStated = codes.length > 0 || origins.hasUnknown;
   return [
     [translate('basis_label'), translate(event['basis'] === 'reexport' ? 'basis_reexport' : 'basis_production')],
-    [translate('origin_country'), isStated ? originsText(origins, (code) => territoryName(code, countries)) : ''],
+    [translate('origin_country'), isStated ? originsText(origins, (code) => territoryName(code, countries)) : unstated],
     [translate('origin_zone'), textOf(event['zone'])],
+    [translate('field_sources'), event['allocated'] ? translate('allocated_mark') : ''],
   ];
 }
 
@@ -95,7 +97,7 @@ export async function applicationSummary(
   ];
 }
 
-/// Returns every answer as a label and a text. The origin of a re-export is left out, because its sources decide it.
+/// Returns every answer as a label and a text. The origin is left out if named sources decide it.
 function answersOf(context: FormContext, content: ApplicationContent): [string, string][] {
   const {event} = content;
   const goods = entriesOf(event['hs'])
@@ -108,7 +110,7 @@ function answersOf(context: FormContext, content: ApplicationContent): [string, 
   return [
     ...partyFacts(context, content), [translate('section_goods'), listed(goods)],
     [translate('goods_parcels'), textOf(event['parcels'])],
-    ...originFacts(context, event['basis'] === 'reexport' ? {basis: 'reexport', zone: event['zone'] ?? ''} : event),
+    ...originFacts(context, sources.length > 0 ? {basis: 'reexport', zone: event['zone'] ?? ''} : event),
     [translate('sources_title'), listed(sources)]
   ];
 }

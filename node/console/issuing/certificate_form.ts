@@ -12,6 +12,7 @@ import {countryText, FormContext, traderText} from './form_context';
 import {goodsSection} from './goods_section';
 import {originSection} from './origin_section';
 import {partiesSection} from './parties_section';
+import {sourceValues} from './source_choice';
 
 export interface FormOptions {
   /// Fields of `cert.issue` with codes and pseudonyms, and optionally `consignee_name` and `consignee_address`.
@@ -39,6 +40,7 @@ function withNames(context: FormContext, values: Fields): Fields {
   const originText = (code: string) => countryText(context, 'origin', code);
   return {
     ...values,
+    ...sourceValues(context, values),
     importer: countryText(context, 'importer', textOf(values['importer'])),
     exporter_trader: traderText(context, textOf(values['exporter_trader'])),
     origin: originText(origin),
@@ -54,7 +56,7 @@ export function controlsByPath(
       [...form.querySelectorAll<HTMLElement>('[name],[data-field]')].filter((control) => !control.closest('[hidden]'));
   const named: Record<string, HTMLElement> = Object.fromEntries(visible.map(
       (one) => [kind && jsonPath(schema, kind, one.getAttribute('name') ?? one.dataset['field'] ?? ''), one]));
-  const origin = named['origin'] ?? named['sources'];
+  const origin = named['origin'] ?? named['sources'] ?? named['declared_origins'];
   return {
     carats: named['hs[0].carats'],
     usd: named['hs[0].usd'],

@@ -15,13 +15,15 @@ import {FormContext} from './form_context';
 export const copiesMax = 5;
 
 /// The fields that usually stay the same from one shipment to the next.
-const repeatedFields = ['importer', 'basis', 'origin', 'origins', 'zone', 'exporter_trader', 'importer_trader'];
+const repeatedFields = [
+  'importer', 'basis', 'origin', 'origins', 'unknown_origin', 'allocated', 'zone', 'exporter_trader', 'importer_trader'
+];
 
-/// Returns a copy without weights, values, parcels, and the sources from which nothing can be drawn any more.
-/// Throws Refusal.
+/// Returns a copy without weights, values, parcels, and the sources from which nothing can be drawn any more. Of an
+/// allocated re-export, it keeps the origins and no source. Throws Refusal.
 export async function copyOf(
     {stock}: FormContext, {event, consignee}: Omit<ApplicationContent, 'remark'>): Promise<Fields> {
-  const earlier = entriesOf(event['sources']).map(({number}) => textOf(number));
+  const earlier = event['allocated'] ? [] : entriesOf(event['sources']).map(({number}) => textOf(number));
   await stock.load(earlier);
   const sources = earlier.filter((source) => stock.lot(source)?.isFrozen === false);
   const copy = {
@@ -49,11 +51,9 @@ export async function copyOfCertificate(context: FormContext, number: string): P
 /// Returns the start of a re-export from these sources. If one trader owns them all, that trader is the exporter.
 /// Throws Refusal.
 export async function reexportOf({stock}: FormContext, sources: string[]): Promise<Fields> {
-  await stock.load(sources);
-  const [owner = '', ...others] = new Set(sources.map((one) => stock.lot(one)?.owner));
   return {
     basis: 'reexport',
-    exporter_trader: others.length === 0 ? owner : '',
+    exporter_trader: await stock.sharedOwner(sources),
     sources: sources.map((number) => ({number}))
   };
 }

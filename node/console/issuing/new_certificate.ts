@@ -46,9 +46,10 @@ async function startFromDraft(ledger: Ledger, id: number): Promise<Start> {
   return {values: draft.event, draftId: id, note: alertBox('progress', translate('certificate_draft_opened'))};
 }
 
-/// Returns the start that the address asks for with `copy` or `source`, if any. Throws Refusal.
+/// Returns the start that the address asks for with `copy`, `source` or `reexport`, if any. Throws Refusal.
 export async function startFromLink(context: FormContext, query: URLSearchParams): Promise<Start|undefined> {
   const [number, sources] = [query.get('copy'), query.getAll('source')];
+  if (query.has('reexport')) return {values: {basis: 'reexport', exporter_trader: query.get('reexport')}};
   if (!number) return sources.length > 0 ? {values: await reexportOf(context, sources)} : undefined;
   const values = await copyOfCertificate(context, number);
   return values ? {values, note: alertBox('progress', translate('copied_from_certificate', {number}))} :

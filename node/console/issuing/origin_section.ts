@@ -7,9 +7,9 @@ import {translate} from '../words/words';
 
 import {Answers, entriesOf, Section, sectionOf, textInput, textOf, textsOf} from './controls';
 import {FormContext, parseCountry} from './form_context';
-import {destinationIn} from './parties_section';
+import {destinationIn, traderIn} from './parties_section';
+import {SourceChoice} from './source_choice';
 import {sourceOrigins} from './source_origins';
-import {Sources} from './sources';
 
 /// The fields for the participant's own production. Several origins occur only if it has several territories.
 function productionFields(context: FormContext, values: Fields): Section {
@@ -54,7 +54,7 @@ export function originSection(context: FormContext, values: Fields, goodsWeight:
       [['production', translate('basis_production')], ['reexport', translate('basis_reexport')]],
       {value: textOf(values['basis'])});
   const production = productionFields(context, values);
-  const sources = new Sources(context, values, goodsWeight);
+  const sources = new SourceChoice(context, values, goodsWeight, 'reexport');
   const origins = sourceOrigins(context);
   const reexport = h('div', {class: 'stack'}, sources.element, origins.element);
 
@@ -62,12 +62,18 @@ export function originSection(context: FormContext, values: Fields, goodsWeight:
     production.element.hidden = basis.value() !== 'production';
     reexport.hidden = basis.value() !== 'reexport';
     if (reexport.hidden) return;
-    sources.update();
-    origins.update({
-      importer: destinationIn(context, textOf(typed['importer'])),
-      sources: sources.numbers(),
-      hsCodes: entriesOf(typed['hs']).map(({hs}) => textOf(hs)).filter(Boolean)
+    const importer = destinationIn(context, textOf(typed['importer']));
+    const hsCodes = entriesOf(typed['hs']).map(({hs}) => textOf(hs)).filter(Boolean);
+    sources.update({
+      action: 'cert.issue',
+      basis: 'reexport',
+      importer: importer ?? '',
+      // The form has no field for the exporter of an application.
+      exporter_trader: traderIn(context, textOf(typed['exporter_trader'] ?? values['exporter_trader'])),
+      issue_date: textOf(typed['issue_date']),
+      hs: hsCodes.map((hs) => ({hs}))
     });
+    origins.update({importer, sources: sources.numbers(), hsCodes});
   };
   const read = async (answers: Answers) => {
     switch (basis.value()) {
@@ -76,7 +82,7 @@ export function originSection(context: FormContext, values: Fields, goodsWeight:
       case 'reexport':
         return {
           basis: 'reexport',
-          sources: await sources.read(answers),
+          ...await sources.read(answers),
           origin: await context.stock.sharedOrigin(sources.numbers())
         };
       default:
@@ -87,6 +93,6 @@ export function originSection(context: FormContext, values: Fields, goodsWeight:
     element: sectionOf('section_origin', basis.element, production.element, reexport),
     read,
     update,
-    typed: () => ({basis: basis.value() ?? '', ...production.typed(), sources: sources.typed()})
+    typed: () => ({basis: basis.value() ?? '', ...production.typed(), ...sources.typed()})
   };
 }

@@ -8,7 +8,7 @@ import {Fields} from '../proof/wire';
 import {complete, Warning} from '../signing/completion';
 import {h, replace} from '../ui/dom';
 import {field} from '../ui/fields';
-import {participantName, translate} from '../words/words';
+import {participantName, TextKey, translate} from '../words/words';
 
 import {announceInput, Answers, Section, sectionOf, textInput} from './controls';
 import {countryText, FormContext, parseCountry, traderText} from './form_context';
@@ -55,18 +55,28 @@ function destinationNotice(context: FormContext, text: string): string {
   return signsFor ? translate('country_signs', {who, country: participantName(signsFor, countryName(signsFor))}) : '';
 }
 
-/// Returns the pseudonym of the exporter whose name or pseudonym was typed. Throws if there is no such trader.
-function parseExporter(context: FormContext, text: string): string {
+/// Returns the pseudonym of the own trader whose name or pseudonym was typed. Throws `unknown` if there is none.
+export function parseTrader(context: FormContext, text: string, unknown: TextKey = 'exporter_unknown'): string {
   const {traders} = context;
   const pseudonym = plainCode('holder', text);
   // Without the list of traders, the ledger checks the pseudonym.
   if (traders.length === 0 || traders.includes(pseudonym)) return pseudonym;
   const named = traders.find((trader) => traderText(context, trader).toLowerCase() === text.toLowerCase());
-  if (!named) throw new Error(translate('exporter_unknown', {text}));
+  if (!named) throw new Error(translate(unknown, {text}));
   return named;
 }
 
-function exporters(context: FormContext): Suggestion[] {
+/// Like parseTrader(), but returns an empty text while the trader is unknown.
+export function traderIn(context: FormContext, text: string): string {
+  try {
+    return parseTrader(context, text.trim());
+  } catch {
+    return '';
+  }
+}
+
+/// Returns the participant's traders, with the recent exporters first.
+export function ownTraders(context: FormContext): Suggestion[] {
   return recentFirst(context.recent.map((row) => row['exporter_trader']), context.traders)
       .map((trader) => [traderText(context, trader), context.names.ofTrader(trader) === trader ? '' : trader]);
 }
@@ -136,14 +146,14 @@ export function partiesSection(context: FormContext, values: Fields, asksExporte
           ] :
           h('small', {}, translate('consignee_not_stored')),
       field(translate('consignee_trader_id'), importer, {hint: translate('consignee_trader_hint'), isOptional: true}),
-      suggest(exporter, async () => exporters(context)), suggest(destination, async () => destinations(context)),
+      suggest(exporter, async () => ownTraders(context)), suggest(destination, async () => destinations(context)),
       suggest(importer, () => importers(context, destination.value)),
       suggest(name, async () => [...consignees].map(([one, known]) => [one, known['importer'] ?? ''])));
   followDestination();
 
   const given = (control: HTMLInputElement) => control.value.trim() !== '';
   const readExporter = (answers: Answers) =>
-      asksExporter ? answers.optional(exporter, (text) => parseExporter(context, text)) : undefined;
+      asksExporter ? answers.optional(exporter, (text) => parseTrader(context, text)) : undefined;
   const readImporter = (answers: Answers) => answers.optional(importer, (text) => plainCode('holder', text));
   const read = async (answers: Answers) => {
     // The errors of this first reading are dropped, so that all errors appear in the order of their fields.

@@ -23,6 +23,15 @@ export interface Outline {
   hsCodes: string[];
 }
 
+/// Says which origins a completed certificate will state.
+export function derivedOrigins(
+    {origin, origins, unknown_origin: unknown}: Fields, countries: Map<string, string>): Child {
+  const derived = {codes: (origin ? [origin] : origins ?? []) as string[], hasUnknown: unknown === true};
+  const list = originsText(derived, (code) => territoryName(code, countries));
+  return derived.codes.length > 0 || derived.hasUnknown ? alertBox('progress', translate('origin_derived', {list})) :
+                                                          null;
+}
+
 async function describe({ledger, countries, stock}: FormContext, outline: Outline): Promise<Child> {
   const shared = await stock.sharedOrigin(outline.sources);
   const event: Fields = {
@@ -35,12 +44,8 @@ async function describe({ledger, countries, stock}: FormContext, outline: Outlin
   };
   const [completed] = await complete(ledger, [event]);
   if (!completed) return null;
-  const {origin, origins, unknown_origin: unknown} = completed.event;
-  const derived = {codes: (origin ? [origin] : origins ?? []) as string[], hasUnknown: unknown === true};
-  const list = originsText(derived, (code) => territoryName(code, countries));
   return [
-    derived.codes.length > 0 || derived.hasUnknown ? alertBox('progress', translate('origin_derived', {list})) : null,
-    concernPanel(completed.assessment, countries),
+    derivedOrigins(completed.event, countries), concernPanel(completed.assessment, countries),
     completed.warnings.filter(({code}) => sourceWarnings.includes(code)).map(({text}) => alertBox('attention', text))
   ];
 }

@@ -1,4 +1,4 @@
-// The sources of a re-export in the certificate form: the lots of stock, and the weight that is drawn from each.
+// The named sources of a re-export or a write-off: the lots of stock, and the weight that is drawn from each.
 import {plainCode} from '../formats/values';
 import {Fields, hundredths} from '../proof/wire';
 import {h, replace} from '../ui/dom';
@@ -10,7 +10,7 @@ import {carats, translate} from '../words/words';
 
 import {amountIn, announceInput, Answers, decimalText, entriesOf, Lines, parseWeight, sumOf, textInput} from './controls';
 import {FormContext} from './form_context';
-import {Lot} from './stock';
+import {Lot, StockUse} from './stock';
 import {stockPicker} from './stock_picker';
 
 function sourceLine(values: Fields) {
@@ -50,18 +50,18 @@ export class Sources {
   /// certificate that is being corrected already draws from each source, in the same unit.
   constructor(
       private readonly context: FormContext, values: Fields, private readonly goodsWeight: () => bigint,
-      private readonly held = new Map<string, number>()) {
+      private readonly use: StockUse, private readonly held = new Map<string, number>()) {
     for (const entry of entriesOf(values['sources'])) this.addLine(entry);
-    this.picker = stockPicker(context, () => this.numbers(), (lot) => this.addLot(lot));
+    this.picker = stockPicker(context, use, () => this.numbers(), (lot) => this.addLot(lot));
     const addTyped = () => this.addLine({}).controls.number.focus();
     // Most corrections keep their sources.
-    const picker = held.size > 0 ?
+    const picker = held.size > 0 && this.lines.all.length > 0 ?
         h('details', {class: 'stack'}, h('summary', {}, translate('correct_other_lot')), this.picker.element) :
         this.picker.element;
     this.element =
         h('fieldset', {class: 'field stack', name: 'sources'}, h('legend', {}, translate('sources_title')),
-          h('small', {}, translate('sources_hint')), h('p', {class: 'error'}), picker, this.lines.element,
-          this.loadProblem,
+          use === 'reexport' ? h('small', {}, translate('sources_hint')) : null, h('p', {class: 'error'}), picker,
+          this.lines.element, this.loadProblem,
           h('div', {class: 'row'},
             h('button', {type: 'button', class: 'link', id: 'add-source', click: addTyped},
               translate('source_add_by_number')),
@@ -178,7 +178,8 @@ export class Sources {
   /// Returns the most that a line can draw, in hundredths of a carat, or undefined if its source is not in stock.
   private availableFrom(line: SourceLine): number|undefined {
     const [lot, held] = [this.context.stock.lot(sourceOf(line)), this.held.get(sourceOf(line))];
-    return lot ? lot.leftCenticarats - lot.frozenCenticarats + (held ?? 0) : held;
+    if (!lot) return held;
+    return lot.leftCenticarats - (this.use === 'reexport' ? lot.frozenCenticarats : 0) + (held ?? 0);
   }
 
   private drawn(): bigint {

@@ -1,4 +1,4 @@
-// The stock that is available for re-export: what is left of each confirmed import and each lot of opening stock.
+// The stock that is available for re-export: what is left of each confirmed import and each lot of declared stock.
 // It grows with history, so the node searches it and adds it up.
 import {batches, forEachConcurrently} from '../api/batches';
 import {CompanyNames} from '../api/company_names';
@@ -12,19 +12,23 @@ import {originNames, Origins, originsIn, territoryName} from '../records/origins
 import {isOneSided} from '../records/vouching';
 import {Child, h} from '../ui/dom';
 import {tag} from '../ui/status';
-import {amount, carats, translate} from '../words/words';
+import {amount, carats, day, translate} from '../words/words';
+
+/// What carats are taken for. A write-off may also take frozen carats, and lots that have a stop.
+export type StockUse = 'reexport'|'write_off';
 
 export interface Lot {
-  source: string;  ///< the import's certificate, or the name of a lot of opening stock
+  source: string;  ///< the import's certificate, or the name of a lot of declared stock
   owner: string;   ///< the importing trader's pseudonym; empty if there is none
   ownerName: string;
-  partnerName: string;  ///< the exporting participant; empty for opening stock
+  partnerName: string;  ///< the exporting participant; empty for declared stock
   origins: Origins;
   originNames: string[];
   since: string;
   leftCenticarats: number;
   frozenCenticarats: number;  ///< the part of what is left that cannot be drawn until the exporter attests it
   vouchedBy: string;
+  motion: string;     ///< the motion that added this declared stock, if any
   isFrozen: boolean;  ///< true if nothing can be drawn
 }
 
@@ -42,15 +46,17 @@ function lotOf(row: Row, countries: Map<string, string>, companies: CompanyNames
     // The local console may relay to an older node, which freezes only whole lots.
     frozenCenticarats: Number(row[row['frozen'] ? 'left_centicarats' : 'frozen_centicarats'] ?? 0),
     vouchedBy: String(row['vouched_by'] ?? ''),
+    motion: String(row['motion'] ?? ''),
     isFrozen: Boolean(row['frozen']),
   };
 }
 
 /// An empty or missing value selects all lots.
 export interface StockFilter {
-  text?: string;    ///< words, each of which must occur in a lot's number, owner, partner or origins
-  owner?: string;   ///< a pseudonym
-  origin?: string;  ///< a territory's code, or "unknown"
+  text?: string;     ///< words, each of which must occur in a lot's number, owner, partner or origins
+  owner?: string;    ///< a pseudonym
+  origin?: string;   ///< a territory's code, or "unknown"
+  origins?: string;  ///< all of a lot's origins, as the tables write them
   omitsFrozen?: boolean;
 }
 
@@ -91,8 +97,8 @@ const lacksCondition = (error: unknown) => error instanceof Refusal && error.fie
 export class Stock {
   /// The sources that were loaded. Those that are not in stock have no lot.
   private readonly known = new Map<string, Lot|undefined>();
-  private wholeStock: Lot[]|undefined;  ///< only for searchInBrowser()
-  private readonly own: Record<string, string>;
+  private wholeStock: Lot[]|undefined;   ///< only for searchInBrowser()
+  readonly own: Record<string, string>;  ///< the conditions that select this stock in a table
 
   constructor(
       private readonly ledger: Ledger, readonly countries: Map<string, string>, readonly companies: CompanyNames) {
@@ -141,10 +147,12 @@ export class Stock {
   }
 
   /// Returns undefined for a filter with a text, because the node would have to search the whole stock.
-  async totals({text, owner, origin}: StockFilter): Promise<StockTotals|undefined> {
+  async totals({text, owner, origin, origins}: StockFilter): Promise<StockTotals|undefined> {
     if (text?.trim()) return undefined;
-    const conditions = {...owner ? {owner} : {}, ...this.own, origin: origin || allOrigins};
-    return unlessRefused(this.ledger.sums('stock_totals', conditions).then(totalsOf), undefined);
+    const conditions = {...owner ? {owner} : {}, ...this.own};
+    const sums = origins ? this.ledger.sums('stock_balances', {...conditions, origins}) :
+                           this.ledger.sums('stock_totals', {...conditions, origin: origin || allOrigins});
+    return unlessRefused(sums.then(totalsOf), undefined);
   }
 
   isLoaded(source: string): boolean {
@@ -183,6 +191,13 @@ export class Stock {
     return isShared ? first : undefined;
   }
 
+  /// Returns the trader that owns all of these sources, or else an empty text.
+  async sharedOwner(sources: string[]): Promise<string> {
+    await this.load(sources);
+    const [owner = '', ...others] = new Set(sources.map((source) => this.lot(source)?.owner));
+    return others.length === 0 ? owner : '';
+  }
+
   /// Returns the localised name of an origin in a filter or a summary.
   originName(origin: string): string {
     return origin === 'unknown' ? translate('origin_unknown') : territoryName(origin, this.countries);
@@ -210,11 +225,12 @@ export class Stock {
     return lots;
   }
 
-  private conditionsOf({text = '', owner, origin, omitsFrozen}: StockFilter): Conditions {
+  private conditionsOf({text = '', owner, origin, origins, omitsFrozen}: StockFilter): Conditions {
     return {
       ...owner ? {owner} : {},
       ...this.own,
       ...origin ? {mined_in: origin} : {},
+      ...origins ? {origins} : {},
       ...omitsFrozen ? {frozen: 0} : {},
       text: wordsOf(text).flatMap((word) => this.searchFor(word))
     };
@@ -232,11 +248,17 @@ export class Stock {
   }
 }
 
+/// Says how a lot that was not imported entered the stock.
+export function declarationOf({motion, since}: Lot): string {
+  return motion ? translate('stock_added', {motion, day: day(since)}) : translate('stock_opening');
+}
+
 /// Renders a lot's name and where it came from.
-export function lotName({source, partnerName, vouchedBy, frozenCenticarats: frozen}: Lot, isLink: boolean): Child {
+export function lotName(lot: Lot, isLink: boolean): Child {
+  const {source, partnerName, vouchedBy, frozenCenticarats: frozen} = lot;
   return [
     partnerName && isLink ? certificateLink(source) : h('b', {class: 'whole'}, source),
-    h('small', {}, partnerName ? translate('stock_imported_from', {who: partnerName}) : translate('stock_opening')),
+    h('small', {}, partnerName ? translate('stock_imported_from', {who: partnerName}) : declarationOf(lot)),
     isOneSided(vouchedBy) ? h('small', {class: 'warn'}, translate('stock_recorded_by_importer')) : null,
     frozen > 0 ? h('small', {class: 'warn'}, translate('stock_part_frozen', {weight: carats(frozen)})) : null
   ];

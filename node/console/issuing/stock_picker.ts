@@ -1,4 +1,4 @@
-// The list of stock within the certificate form, from which the user adds the sources of a re-export.
+// The list of stock within a form, from which the user adds the sources of a re-export or a write-off.
 import {responseRowsMax} from '../api/ledger';
 import {chipsIfAny} from '../concerns/chips';
 import {Assessments, loadConcerns} from '../concerns/load';
@@ -10,15 +10,16 @@ import {afterTyping} from '../ui/typing';
 import {count, day, translate} from '../words/words';
 
 import {FormContext} from './form_context';
-import {blockedTag, caratsLeft, isBlocked, isStopped, Lot, lotName} from './stock';
+import {blockedTag, caratsLeft, isBlocked, isStopped, Lot, lotName, StockUse} from './stock';
 
 /// The picker shows this many lots, oldest first. The filter finds the others.
 const shownMax = 6;
 
 /// `chosen` returns the sources that the form already has. `add` is called with the lot that the user picks. Call
 /// `update` to load the list, and again after the sources have changed.
-export function stockPicker({ledger, stock, isTrader}: FormContext, chosen: () => string[], add: (lot: Lot) => void):
-    {element: HTMLElement, update: () => void} {
+export function stockPicker(
+    {ledger, stock, isTrader}: FormContext, use: StockUse, chosen: () => string[],
+    add: (lot: Lot) => void): {element: HTMLElement, update: () => void} {
   const label = translate('stock_filter');
   const filter = h('input', {type: 'search', name: 'stock_filter', 'aria-label': label, placeholder: label});
   const list = h('div', {}, h('p', {class: 'pad soft'}, translate('loading')));
@@ -30,6 +31,11 @@ export function stockPicker({ledger, stock, isTrader}: FormContext, chosen: () =
         click: () => add(lot)
       },
         translate('source_add'));
+  const action = (lot: Lot, assessments: Assessments) => {
+    if (use === 'write_off') return addButton(lot);
+    if (isBlocked(lot, assessments)) return blockedTag();
+    return isStopped(lot, assessments) ? null : addButton(lot);
+  };
   const owner = (lot: Lot) => isTrader || !lot.ownerName ? null : h('small', {}, h('bdi', {}, lot.ownerName));
   const columns = (assessments: Assessments): Column<Lot>[] =>
       [{
@@ -43,17 +49,15 @@ export function stockPicker({ledger, stock, isTrader}: FormContext, chosen: () =
        {
          label: translate('source_add'),
          header: h('span', {class: 'sr'}, translate('source_add')),
-         cell: (lot) => isBlocked(lot, assessments) ? blockedTag() :
-             isStopped(lot, assessments)            ? null :
-                                                      addButton(lot),
+         cell: (lot) => action(lot, assessments),
          isUnlabelled: true
        },
   ];
   const load = async () => {
     const [text, sources] = [filter.value, chosen()];
     // A search also finds frozen lots, so that the user learns why a lot cannot be added.
-    const page =
-        await stock.page({text, omitsFrozen: text.trim() === ''}, Math.min(shownMax + sources.length, responseRowsMax));
+    const omitsFrozen = use === 'reexport' && text.trim() === '';
+    const page = await stock.page({text, omitsFrozen}, Math.min(shownMax + sources.length, responseRowsMax));
     const lots = page.lots.filter(({source}) => !sources.includes(source));
     if (lots.length === 0) return emptyState(translate(text ? 'stock_no_match' : 'stock_none_to_add'));
     const shown = lots.slice(0, shownMax);
@@ -78,6 +82,7 @@ export function stockPicker({ledger, stock, isTrader}: FormContext, chosen: () =
   filter.addEventListener('input', update);
   // Enter in the filter must not submit the certificate form.
   filter.addEventListener('keydown', (event) => event.key === 'Enter' && event.preventDefault());
-  const header = h('header', {class: 'row'}, h('h3', {}, translate('stock_available')), filter);
+  const title = use === 'reexport' ? h('h3', {}, translate('stock_available')) : h('h2', {}, translate('nav_stock'));
+  const header = h('header', {class: 'row'}, title, filter);
   return {element: h('div', {id: 'stock-picker', class: 'card'}, header, list), update};
 }

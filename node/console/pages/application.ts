@@ -3,12 +3,13 @@ import {Ledger, Refusal, Row} from '../api/ledger';
 import {Application, applications} from '../api/office';
 import {isClear} from '../concerns/concern';
 import {concernPanel} from '../concerns/panel';
-import {ApplicationCheck, approveApplication, askReason, checkApplication, editApplication} from '../issuing/application_decision';
+import {ApplicationCheck, approveApplication, askReason, checkApplication, editApplication, withImpliedAllocation} from '../issuing/application_decision';
 import {confirmWithdrawal, reviseApplication, whyNoApplications} from '../issuing/application_form';
 import {applicationSummary} from '../issuing/application_summary';
 import {FormContext, loadFormContext} from '../issuing/form_context';
 import {applicationTag, isOutOfUse, lostRevisionNote} from '../records/applications';
 import {certificateLink, stateTag} from '../records/certificate_link';
+import {allocationCard} from '../signing/allocation';
 import {certificateStates} from '../trader/shipments';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
@@ -128,7 +129,8 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
   const title = translate('application_title', {id});
   const unavailable = await whyNoApplications(ledger);
   if (unavailable) return replace(page, back, pageHead(title), unavailable);
-  const [context, application] = await Promise.all([loadFormContext(ledger), findApplication(ledger, id)]);
+  const [context, found] = await Promise.all([loadFormContext(ledger), findApplication(ledger, id)]);
+  const application = found && withImpliedAllocation(context, found);
   if (!application)
     return replace(
         page, back, pageHead(title), h('div', {class: 'card'}, emptyState(translate('application_unknown'))));
@@ -150,5 +152,7 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
       problem, stateNote(application, isTrader, certificateState), await amendmentNote(ledger, application),
       lostRevisionNote(application), check && checkNotes(context, check),
       isToDecide && !check ? alertBox('progress', translate('new_needs_exporting_office')) : null,
-      await applicationSummary(context, {...application, event}, isOpen(application)));
+      await applicationSummary(context, {...application, event}, isOpen(application)),
+      check?.allocation &&
+          allocationCard(check.allocation, {participants: context.countries, companies: context.names}));
 }

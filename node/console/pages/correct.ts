@@ -1,4 +1,4 @@
-// Corrections. /correct?record=KEY offers those of a certificate, licence or note, and `&kind=` opens the form of one.
+// Corrections. /correct?record=KEY offers those of a record, and `&kind=` opens the form of one.
 // /correct?id=ID shows a correction that was proposed.
 import {Ledger, Refusal} from '../api/ledger';
 import {showChoices} from '../corrections/choices';

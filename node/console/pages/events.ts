@@ -5,6 +5,7 @@ import {Ledger} from '../api/ledger';
 import {contextOf} from '../governance/context';
 import {openFormAbout} from '../governance/event_forms';
 import {placeOfEvent} from '../governance/places';
+import {writeOffFormPage} from '../records/write_offs';
 import {navigate, redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
@@ -16,7 +17,8 @@ const eventPages: Record<string, string> = {
   'contact.publish': '/contacts',
   'contact.withdraw': '/contacts',
   'document.add': '/library?add',
-  'document.withdraw': '/library?list=own'
+  'document.withdraw': '/library?list=own',
+  'stock.write_off': writeOffFormPage
 };
 /// Where /events leads without an event, by kind of key. All other keys go to the page Decisions.
 const startPages: Record<string, string> = {

@@ -1,5 +1,5 @@
 // The page on which an officer issues a certificate. `?copy=NUMBER` copies a certificate, each `?source=ID` adds a
-// source to a re-export, and `?draft=ID` opens a colleague's draft.
+// source to a re-export, `?reexport=TRADER` starts one without sources, and `?draft=ID` opens a colleague's draft.
 import {Ledger} from '../api/ledger';
 import {copyLastCard} from '../issuing/copies';
 import {FormContext, loadFormContext} from '../issuing/form_context';
@@ -18,7 +18,7 @@ function otherWays({ledger, schema}: FormContext): HTMLElement {
   return card(
       translate('other_ways'),
       h('ul', {class: 'list'}, item('/import', 'other_way_spreadsheet', 'other_way_spreadsheet_hint'),
-        item('/stock', 'other_way_stock', 'other_way_stock_hint'),
+        item('/stock?list=lots', 'other_way_stock', 'other_way_stock_hint'),
         canRecord ? item('/import?record', 'do_cert_record', 'other_way_record_hint') : null));
 }
 

@@ -100,6 +100,7 @@ export function certificateSheet(sheet: Sheet): HTMLElement {
       revisionOnPaper(sheet), openConcerns(sheet),
       h('dl', {}, party(sheet, 'exporter'), party(sheet, 'importer'), origins,
         field('parcels', wholeNumber(certificate['parcels']))),
+      certificate['allocated'] ? h('p', {}, translateBilingual('paper_allocated')) : null,
       goodsTable(
           sheet, [...kinds.map(goods), {...declared(translateBilingual('paper_total'), certificate), isMain: true}]),
       h('p', {}, translateBilingual('paper_text')), footOf(sheet, 'paper_check', ''));

@@ -9,6 +9,7 @@ import {loadConcerns} from '../concerns/load';
 import {showPendingCount} from '../frame/navigation';
 import {certificatesPage} from '../frame/search';
 import {Key} from '../keys/keys';
+import {writeOffFormPage} from '../records/write_offs';
 import {Draft, dropDraft} from '../signing/drafts';
 import {openDraft} from '../signing/event_workflow';
 import {Child, h, link, replace} from '../ui/dom';
@@ -292,6 +293,7 @@ export class QueuePage {
 
   private review(draft: Draft): void {
     if (draft.event['action'] === 'cert.issue') return navigate(`/new?draft=${draft.id}`);
+    if (draft.event['action'] === 'stock.write_off') return navigate(`${writeOffFormPage}?draft=${draft.id}`);
     void openDraft(this.ledger, openStep(), draft.event, redraw, draft.id);
   }
 

@@ -39,7 +39,7 @@ function amountFormat(field: string): ((hundredths: number) => string)|undefined
 }
 
 function valueOf({participants, companies}: Names, field: string, text: string): Child {
-  if (field === 'cancelled') return choiceLabel(text ? 'yes' : 'no');
+  if (['cancelled', 'allocated'].includes(field)) return choiceLabel(text ? 'yes' : 'no');
   if (text === '') return h('span', {class: 'soft'}, translate('correct_none'));
   const format = amountFormat(field);
   if (format) return isAmount(text) ? format(Number(hundredths(text))) : translate('correct_confidential');

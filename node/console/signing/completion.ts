@@ -11,6 +11,8 @@ import {Fields, Json} from '../proof/wire';
 import {changeLabel} from '../records/labels';
 import {amount, day, language, participantName, translate, translateMessage} from '../words/words';
 
+import {Allocation} from './allocation';
+
 interface WarningJson {
   doubt: string;
   values: Fields;  ///< the text's placeholders; amounts in carats or dollars have two decimal places
@@ -69,11 +71,13 @@ export interface Completed {
   assessment: Assessment;  ///< of the certificate that the event creates or acts on; empty for other events
   stops: string[];         ///< the codes of the concerns that keep the event out of a batch
   /// Set by a dry run if the ledger would refuse the event. If the ledger already has the event, `onLedger` is set
-  /// instead. It is also set without a dry run if the event's price cannot be encrypted.
+  /// instead. It is also set without a dry run if the event's price cannot be encrypted, or its sources cannot be
+  /// allocated.
   refusal?: RefusalJson|undefined;
   onLedger: boolean;
   correction?: Correction|undefined;  ///< set by a dry run: the event's correction as it would be afterwards
   encrypted?: {value: Fields, seed: string}|undefined;  ///< not checked yet; see encryption.ts
+  allocation?: Allocation|undefined;                    ///< set if the node chose the sources, or tried to
   plan?: RowPlan|undefined;                             ///< set for a row of a register
   record?: Completed|undefined;  ///< the event that must record the row's printed certificate first
 }
@@ -89,6 +93,7 @@ interface CompletedJson extends Partial<Assessment> {
   refusal?: RefusalJson;
   on_ledger?: boolean;
   correction?: Correction;
+  allocation?: Allocation;
   plan?: RowPlan;
   record?: CompletedJson;
 }
@@ -150,6 +155,7 @@ function completedFrom(typed: Fields, response: CompletedJson, row?: RowDetails)
     onLedger: response.on_ledger ?? false,
     encrypted: value && seed ? {value, seed} : undefined,
     correction: response.correction,
+    allocation: response.allocation,
     plan: response.plan,
     record: response.record && completedFrom(row?.record ?? {}, response.record),
   };

@@ -5,6 +5,7 @@ import {Ledger} from '../api/ledger';
 import {Fields} from '../proof/wire';
 import {changesCard, loadNames} from '../records/correction_changes';
 import {missingSignatures, partyName} from '../records/correction_status';
+import {loadWriteOff, writeOffCard} from '../records/write_offs';
 import {Child, h} from '../ui/dom';
 import {card, facts, padded} from '../ui/layout';
 import {alertBox} from '../ui/status';
@@ -57,7 +58,7 @@ function consequences(correction: Correction): Child {
 /// of the form. Throws Refusal.
 export async function correctionCards(
     ledger: Ledger, correction: Correction, editButton?: (field: Pick<Change, 'field'>) => Child): Promise<Child> {
-  const names = await loadNames(ledger);
+  const [names, writeOff] = await Promise.all([loadNames(ledger), loadWriteOff(ledger, correction.record)]);
   const reason = padded(
       h('p', {class: 'remark'}, h('q', {dir: 'auto'}, correction.cause)),
       correction.signatures.length > 1 ? null : h('p', {class: 'soft'}, translate('hint_correct_cause')));
@@ -67,6 +68,6 @@ export async function correctionCards(
         null,
     consequences(correction), changesCard(correction, names, editButton),
     h('div', {class: 'cols'}, card(translate('field_cause'), reason, editButton?.({field: 'cause'})),
-      await audienceCard(ledger, correction, names, translate('told_title')))
+      writeOff && writeOffCard(writeOff, names), await audienceCard(ledger, correction, names, translate('told_title')))
   ];
 }

@@ -7,6 +7,7 @@ import {Ledger, refusalMessage} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {expiryMsOf} from '../proof/envelope';
 import {hundredths} from '../proof/wire';
+import {writeOffsPage} from '../records/write_offs';
 import {Child, h, link, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {navigationSignal, redirect, redraw} from '../ui/router';
@@ -37,8 +38,9 @@ const timeOf = (ms: number) => moment(new Date(ms).toISOString());
 const isNewRecord = ({signature, outcomes}: Settlement) =>
     !signature.isFinal && !!outcomes?.some(({outcome}) => outcome === 'final');
 
-/// Returns the page of the entry's certificate, if it has one.
-function certificatePage({key}: Ledger, {action, subject}: Entry): string|undefined {
+/// Returns the page that shows the entry's certificate or write-off, if it has one.
+function pageOfEntry({key}: Ledger, {action, subject}: Entry): string|undefined {
+  if (action === 'stock.write_off') return writeOffsPage;
   if (!/^(cert|receipt)\./.test(action) || action === 'cert.close_incident' || !subject) return undefined;
   return `/${key?.kind === 'trader' ? 'my' : 'certificate'}/${subject}`;
 }
@@ -59,7 +61,7 @@ async function goodsOf(
 function entryList(ledger: Ledger, signature: Signature, entries: [Entry, Outcome?][]): HTMLElement {
   const countries = localizedNames(ledger).catch(() => new Map<string, string>());
   const item = ([entry, outcome]: [Entry, Outcome?]) => {
-    const page = outcome?.outcome === 'final' ? certificatePage(ledger, entry) : undefined;
+    const page = outcome?.outcome === 'final' ? pageOfEntry(ledger, entry) : undefined;
     const subject = h('bdi', {}, page ? link(page, entry.subject) : entry.subject);
     const why = refusalMessage(outcome?.refusal);
     const goods = h('span');
@@ -143,9 +145,9 @@ function draw(ledger: Ledger, unanswered: Settlement[]): void {
           unanswered.map(({signature}) => unansweredBox(ledger, signature)))));
 }
 
-/// Replaces the form of a recorded signature with its correction or certificate, or else draws its page again.
+/// Replaces the form of a recorded signature with what it recorded, or else draws its page again.
 function leaveForm(ledger: Ledger, {entries: [entry], followUp: {correction}}: Signature): void {
-  const page = correction ? correctionPage(correction) : entry && certificatePage(ledger, entry);
+  const page = correction ? correctionPage(correction) : entry && pageOfEntry(ledger, entry);
   if (page)
     redirect(page);
   else

@@ -5,7 +5,7 @@ import {isConfidential} from '../api/confidentiality';
 import {Change, Correction} from '../api/corrections';
 import {dryRunEnvelope} from '../api/envelopes';
 import {isDrastic, isIrreversible} from '../api/irreversible';
-import {Ledger, Refusal, refusalFrom} from '../api/ledger';
+import {Ledger, Refusal} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {withCompanies} from '../concerns/concern';
 import {concernPanel} from '../concerns/panel';
@@ -23,6 +23,7 @@ import {alertBox} from '../ui/status';
 import {closeStep, extendNotice, openStep, showNotice} from '../ui/step';
 import {actionLabel, optionalText, translate} from '../words/words';
 
+import {allocationCard, drawsOf, refusalWith, withoutAllocation} from './allocation';
 import {complete, warningId} from './completion';
 import {correctionCards, finalPartiesCard, mayCorrect, uncorrectableNote} from './correction_review';
 import {shareDraft} from './drafts';
@@ -63,12 +64,13 @@ export interface ReviewOptions {
 /// An event that is ready to be signed.
 interface Prepared {
   kind: EventKind;
-  event: Fields;   ///< the event in plaintext
-  signed: Fields;  ///< the event as it goes into the envelope
-  shown?: Fields;  ///< the fields to show, if they differ from `event`
-  card?: Child;    ///< replaces the table of the event's fields
+  event: Fields;             ///< the event in plaintext
+  signed: Fields;            ///< the event as it goes into the envelope
+  shown?: Fields;            ///< the fields to show, if they differ from `event`
+  draft?: Fields|undefined;  ///< the fields to save for a colleague, if they differ from `event`
+  card?: Child;              ///< replaces the table of the event's fields
   warnings: Child[];
-  reviewed?: Reviewed|undefined;  ///< absent if the event names no certificate and corrects nothing
+  reviewed?: Reviewed|undefined;  ///< absent if the event has no certificate, correction or allocation
   hasStop?: boolean;              ///< true if the event releases goods that have a stop
   text?: PrivateText|undefined;   ///< a text that is saved as a file when the user signs
 }
@@ -97,11 +99,12 @@ async function prepare(
   if (all.length !== typed.length) throw new Refusal('UNAVAILABLE', '', translate('no_answer'));
   const check = new EncryptionCheck(ledger);
   return Promise.all(all.map(async(completed, at): Promise<Prepared> => {
-    const {correction, onLedger, refusal} = completed;
+    const {correction, allocation, onLedger, refusal} = completed;
     // The refusal of a completed event names the field, but not the event.
     if (refusal)
-      throw refusalFrom(
-          {...refusal, field: `events[${at}].event.${refusal.field.replace(/^events\[\d+\]\.\w+\.?/, '')}`});
+      throw refusalWith(
+          {...refusal, field: `events[${at}].event.${refusal.field.replace(/^events\[\d+\]\.\w+\.?/, '')}`},
+          allocation);
     if (correction && onLedger)
       throw new Refusal('EXISTS_ALREADY', '', translate('correct_repeated', {id: correction.id}));
     const signed = await check.eventToSign(completed);
@@ -114,11 +117,17 @@ async function prepare(
       kind: eventKind(schema, event),
       event,
       signed,
+      draft: allocation && withoutAllocation(event, completed.filled),
       shown: {...plain, ...text?.fields},
       warnings: completed.warnings.map(({text}) => text),
-      reviewed: plain['number'] || correction ?
-          {event: completed.typed, assessment: completed.assessment, warnings: completed.warnings, correction} :
-          undefined,
+      reviewed: plain['number'] || correction || allocation ? {
+        event: completed.typed,
+        assessment: completed.assessment,
+        warnings: completed.warnings,
+        correction,
+        allocation
+      } :
+                                                              undefined,
       hasStop: completed.stops.length > 0,
       text
     };
@@ -161,7 +170,9 @@ async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}
                                             h('summary', {class: 'pad'}, translate('correct_all_fields')), table) :
                                           card(action ?? actionLabel(kind.name), table, after);
     return [
-      hidesFields ? null : fields, valueField in signed ? alertBox('done', translate('encryption_checked')) : null
+      hidesFields ? null : fields,
+      reviewed?.allocation && allocationCard(reviewed.allocation, {participants: known, companies}),
+      valueField in signed ? alertBox('done', translate('encryption_checked')) : null
     ];
   });
 }
@@ -230,8 +241,10 @@ async function reviewPrepared(
   const send = async (progress: Progress) => {
     if (prepareAgain && !submission.isUnanswered &&
         await hasNewConcerns(ledger, reviewed, {hasConsigneeName, isDryRun})) {
-      await reviewPrepared(ledger, await prepareAgain(), options, step, prepareAgain);
-      return reportNewConcern(step);
+      const again = await prepareAgain();
+      await reviewPrepared(ledger, again, options, step, prepareAgain);
+      const hasSameLots = drawsOf(first.reviewed?.allocation) === drawsOf(again[0]?.reviewed?.allocation);
+      return reportNewConcern(step, hasSameLots ? 'concerns_arose' : 'allocation_changed');
     }
     if (!submission.isUnanswered) await options.beforeSigning?.();
     await uploadAll(ledger, attachments, progress);
@@ -247,7 +260,7 @@ async function reviewPrepared(
     if (!await options.recover?.(placed, step)) throw placed;
   };
   const saveDraft = async () => {
-    if (!await shareDraft(ledger, {...first.event, ...options.draftFields})) return;
+    if (!await shareDraft(ledger, {...first.draft ?? first.event, ...options.draftFields})) return;
     for (const id of options.saved?.ids ?? []) discardSavedInput(id);
     leave(translate('draft_shared'));
   };

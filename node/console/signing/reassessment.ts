@@ -5,6 +5,7 @@ import {Ledger} from '../api/ledger';
 import {Assessment, Concern} from '../concerns/concern';
 import {Fields} from '../proof/wire';
 
+import {Allocation, drawsOf} from './allocation';
 import {complete, CompletionOptions, hasNewWarning, Warning} from './completion';
 
 /// Limits for one request to /v1/complete, which accepts 128 KiB.
@@ -17,6 +18,7 @@ export interface Reviewed {
   assessment: Assessment;
   warnings: Warning[];
   correction?: Correction|undefined;
+  allocation?: Allocation|undefined;
 }
 
 const identity = ({code, level, source, at}: Concern) => JSON.stringify([code, level, source, at]);
@@ -24,14 +26,15 @@ const effectOf = (one?: Correction) => JSON.stringify(one && [one.id, one.state,
 const bytesOf = ({event}: Reviewed) => new TextEncoder().encode(JSON.stringify(event)).length;
 
 /// Returns true if the node now finds a stop, a check or a warning that the review did not show, or another effect of a
-/// correction. The caller must then
+/// correction, or if it now allocates other lots. The caller must then
 /// show a new review, and sign nothing. Do not call it before resending signed events, because they may have caused the
 /// concern themselves. `options` must be those of the review. Throws Refusal.
 export async function hasNewConcerns(
     ledger: Ledger, all: Reviewed[], options: CompletionOptions = {}): Promise<boolean> {
   for (const some of batches(all, bytesOf, requestBytesMax, requestEventsMax)) {
     const completed = await complete(ledger, some.map(({event}) => event), options);
-    const hasNew = ({assessment, warnings, correction}: Reviewed, at: number) => {
+    const hasNew = ({assessment, warnings, correction, allocation}: Reviewed, at: number) => {
+      if (allocation && drawsOf(allocation) !== drawsOf(completed[at]?.allocation)) return true;
       if (correction && effectOf(correction) !== effectOf(completed[at]?.correction)) return true;
       if (hasNewWarning(completed[at]?.warnings ?? [], warnings)) return true;
       const shown = assessment.concerns.map(identity);

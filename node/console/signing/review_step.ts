@@ -11,7 +11,7 @@ import {pageHead} from '../ui/layout';
 import {Progress, progressBar} from '../ui/progress';
 import {alertBox} from '../ui/status';
 import {onStepClosed} from '../ui/step';
-import {translate, translateCount} from '../words/words';
+import {TextKey, translate, translateCount} from '../words/words';
 
 import {reportAfterReview, reportEarlierSignatures} from './earlier_signatures';
 import {RepeatFound} from './resend_check';
@@ -200,7 +200,7 @@ export function showReview(ledger: Ledger, place: HTMLElement, review: Review): 
 }
 
 /// Tells the user why the review in `place` has replaced the one that the user tried to sign.
-export function reportNewConcern(place: HTMLElement): void {
+export function reportNewConcern(place: HTMLElement, text: TextKey = 'concerns_arose'): void {
   place.querySelector('.head')?.after(
-      h('div', {id: 'new-concern', role: 'alert'}, alertBox('attention', translate('concerns_arose'))));
+      h('div', {id: 'new-concern', role: 'alert'}, alertBox('attention', translate(text))));
 }

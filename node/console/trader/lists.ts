@@ -163,7 +163,8 @@ export function stoppedList(context: ListContext, rows: Row[], hasMoreEmbargoed:
   const stopped = rows.filter((row) => hasStop(context.assessments(String(row['number']))));
   return [
     hasMoreEmbargoed ?
-        alertBox('attention', translate('my_more_embargoed'), ' ', link('/stock', translate('nav_my_stock'))) :
+        alertBox(
+            'attention', translate('my_more_embargoed'), ' ', link('/stock?list=lots', translate('nav_my_stock'))) :
         null,
     listCard('stopped', 'my_stopped', plainColumns(context), stopped, stopped.length)
   ];

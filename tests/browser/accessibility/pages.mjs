@@ -16,8 +16,8 @@ export const ofAnybody = [
 ];
 export const ofOffices = [
   'today', 'new', 'import', 'events', 'scheme', `certificate/${shipped}`, `paper/${number}`, 'form',
-  'several/cert.ship', 'certificates', 'table/certificates', 'table/yearbook', 'stock', 'traders', 'reports',
-  'indicators', `correct?record=certificate/${shipped}`
+  'several/cert.ship', 'certificates', 'table/certificates', 'table/yearbook', 'stock', 'stock?list=lots',
+  'stock/write-off', 'traders', 'reports', 'indicators', `correct?record=certificate/${shipped}`
 ];
 export const ofTraders = ['my', `my/${shipped}`, 'company', 'apply', 'application/1'];
 export const reexported = 'IN-0000021';

@@ -79,7 +79,8 @@ after(() => browser?.close());
 const fullRunOnly = (...paths) => process.env.KIMBERLITE_FULL ? paths : [];
 const pages = {
   'body-IN-AUTHORITY': [
-    'today', `new?source=${inStock}`, 'stock', `certificate/${arriving}`,
+    'today', `new?source=${inStock}`, 'stock',
+    ...fullRunOnly('stock?list=lots', 'stock?list=write-offs', 'stock/write-off'), `certificate/${arriving}`,
     ...fullRunOnly(
         'certificates', 'several/receipt.confirm', 'traders', 'import', `paper/${sent}`, `custody/${inStock}`,
         'library', 'reports', 'scheme', 'measures', 'participants', 'participant/IN', 'reviews', 'figures',
@@ -128,6 +129,7 @@ test('the form keeps its input while the stock fails, and loads it on request', 
   await open('new', '/v1/stock');
   await browser.type('[name=consignee_name]', 'Sample Gems');
   await browser.choose('basis', 'reexport');
+  await browser.choose('source_method', 'named');
   await browser.find('#stock-picker .retry');
   await browser.run('window.failing = undefined');
   await browser.press('Try again');
@@ -163,7 +165,7 @@ test('the form asks for the consignee although the companies could not be loaded
 
 test('a search that still runs for the previous page does not make the notice disappear', async () => {
   await browser.run('localStorage.clear()');
-  await open('stock');
+  await open('stock?list=lots');
   await browser.run('window.stalled = "/v1/stock"');
   await browser.type('#stock [name=text]', 'botswana');
   await browser.find('#stock [data-loading]');
@@ -187,7 +189,7 @@ test('the notice leaves an open step alone, and loads the page once the step is 
 });
 
 test('the page Stock keeps its search and selection when it is loaded again', async () => {
-  await open('stock', '/v1/concerns');
+  await open('stock?list=lots', '/v1/concerns');
   await browser.type('#stock [name=text]', 'botswana');
   await browser.click(`#stock [value="${inStock}"]`);
   await recoverAndRetry();

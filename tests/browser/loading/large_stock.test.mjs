@@ -38,6 +38,7 @@ test('the form loads no stock until it is needed, and checks a typed source agai
   await fillCertificate(browser, {importer: 'India', carats: '12', usd: '600', parcels: '1'});
   assert.equal(loadedLots, 0);
   await browser.choose('basis', 'reexport');
+  await browser.choose('source_method', 'named');
   await browser.see('Showing the 6 oldest lots');
   await browser.type('[name=stock_filter]', 'angola 022');
   assert.deepEqual(
@@ -55,9 +56,10 @@ test('the form loads no stock until it is needed, and checks a typed source agai
 
 test('the page Stock has the totals of all lots, and shows them page by page', async () => {
   loadedLots = 0;
-  await browser.visit(`${proxy.address}/stock`);
+  await browser.visit(`${proxy.address}/stock?list=lots`);
   assert.deepEqual(
-      (await textsOf('.stats dd')).slice(0, 3), ['2,300.00 ct', 'Not countedCheck each lot in the list.', '230']);
+      (await textsOf('#stock .stats dd')).slice(0, 3),
+      ['2,300.00 ct', 'Not countedCheck each lot in the list.', '230']);
   assert.equal(loadedLots, 100);
   await browser.click(`#stock [value="${nameOf(0)}"]`);
   await browser.choose('origin', 'AO');
@@ -69,19 +71,28 @@ test('the page Stock has the totals of all lots, and shows them page by page', a
   assert.equal((await browser.savedBy('Download CSV')).trim().split('\r\n').length, 1 + 115);
 });
 
-test('the page Stock counts the stops once it has loaded all lots', async () => {
+test('the balances cover all lots, and say which were not checked', async () => {
+  loadedLots = 0;
   await browser.visit(`${proxy.address}/stock`);
+  assert.match(await browser.text(), /only for the 100 oldest lots[^]*Angola\s+1,150\.00[^]*65 lots not checked/);
+  assert.equal(loadedLots, 100);
+  await browser.press('View lots');
+  await browser.see('Total of 115 lots');
+});
+
+test('the page Stock counts the stops once it has loaded all lots', async () => {
+  await browser.visit(`${proxy.address}/stock?list=lots`);
   await browser.press('Show more lots');
   await browser.see('Not counted');
   await browser.press('Show more lots');
   await browser.see('Available for re-export');
-  assert.deepEqual((await textsOf('.stats dd')).slice(0, 3), ['2,300.00 ct', '0.00 ct', '230']);
+  assert.deepEqual((await textsOf('#stock .stats dd')).slice(0, 3), ['2,300.00 ct', '0.00 ct', '230']);
 });
 
 test('the page Stock shows that it is searching, names ignored words, and keeps its rows after a failure', async () => {
   const companies = Array.from({length: 101}, (_, at) => ({trader: `BW-T-${at}`, name: `Gems ${at}`, address: ''}));
   proxy.change = (path) => path.startsWith('/v1/office/companies') ? JSON.stringify({companies}) : undefined;
-  await browser.visit(`${proxy.address}/stock`);
+  await browser.visit(`${proxy.address}/stock?list=lots`);
   await browser.find('#stock tbody');
   const held = new Promise((resolve) => proxy.intercept = (path, sent, content, response) => {
     if (path.startsWith('/v1/stock?')) resolve(() => response.end(content));

@@ -78,7 +78,8 @@ function stepsFor(lots) {
   const search = (value) => ({input: '[name=stock_filter]', value, shows: '#stock-picker tbody'});
   return {
     'the form': {path: '/new', shows: 'form.certificate'},
-    'its list of lots': {input: '[name=basis][value=reexport]', shows: '#stock-picker tbody'},
+    'its choice of sources': {input: '[name=basis][value=reexport]', shows: '[name=source_method]'},
+    'its list of lots': {input: '[name=source_method][value=named]', shows: '#stock-picker tbody'},
     'a search for an origin': search('Namibia'),
     'a search for a whole number': search(`AE-${firstNumber + lots}`),
     'a search for digits that only the newest lot has': search(String(firstNumber + lots)),

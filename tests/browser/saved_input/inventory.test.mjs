@@ -27,12 +27,12 @@ const unsavedForms = {
 const others = {
   'parts of a form whose saved input another file creates': [
     'documents/audience', 'enrolment/company_form', 'forms/inputs', 'issuing/controls', 'issuing/goods_section',
-    'issuing/application_form', 'trader/report_forms', 'ui/fields', 'corrections/form_parts'
+    'issuing/application_form', 'trader/report_forms', 'ui/fields', 'corrections/form_parts', 'issuing/declared_origins'
   ],
   'searches, filters and checks, which record nothing': [
     'bulk/register_overview', 'checking/public_check', 'enrolment/trader_list', 'evidence/result_view',
     'explorer/search_page', 'frame/search', 'front/check_form', 'governance/lists', 'governance/selection',
-    'issuing/stock_list', 'issuing/stock_picker', 'library/library_page', 'queue/certificate_filters',
+    'stock/lots', 'stock/view', 'issuing/stock_picker', 'library/library_page', 'queue/certificate_filters',
     'queue/task_list', 'trader/receipt_form'
   ],
   'settings, which are stored at each change':

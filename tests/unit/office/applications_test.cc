@@ -265,6 +265,9 @@ TEST_F(Applications, TakeOnlyValidFieldsThatATraderMayPropose) {
   EXPECT_EQ(applied(kTrader, submission({{"event", complete}})).at("event"), complete);
   const std::vector<std::pair<json::object, std::string>> cases{
       {{{"action", "cert.issue"}}, "ok"},
+      {{{"basis", "reexport"}, {"allocated", true}}, "ok"},
+      {{{"allocated", true}, {"sources", json::parse(R"([{"number": "IN-0000001", "carats": "1.00"}])")}},
+       "BAD_REQUEST allocated"},
       {{{"action", "cert.void"}}, "UNKNOWN_FIELD event"},
       {{{"number", "BW-0000001"}}, "UNKNOWN_FIELD event"},
       {{{"body", "BW-AUTHORITY"}}, "UNKNOWN_FIELD event"},

@@ -129,7 +129,7 @@ CONSOLE_LAYERS = [
     {"frame", "signing"},
     {"bulk", "charts", "confidential", "custody", "front", "printing"},
     {"certificate", "enrolment", "evidence", "explorer", "governance", "issuing", "library", "queue", "trader"},
-    {"corrections"},
+    {"corrections", "stock"},
     {"pages"},
     {""},
 ]

@@ -1,31 +1,22 @@
-// The list on the stock page, with its filters, totals, download and the selection of lots for a re-export.
-import {Ledger} from '../api/ledger';
+// The list of lots, with its filters, totals, download and the selection of lots for a re-export.
 import {concernsColumn, concernSummary} from '../concerns/chips';
 import {Assessments, loadConcerns} from '../concerns/load';
+import {decimalText} from '../issuing/controls';
+import {blockedTag, caratsLeft, declarationOf, isBlocked, isStopped, Lot, lotName, StockFilter, StockSummary, StockTotals} from '../issuing/stock';
+import {hasWriteOffs, mayWriteOff, originsOfRow, writeOffFormPage} from '../records/write_offs';
 import {downloadButton, saveCsv} from '../tables/table_view';
 import {Child, h, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
 import {emptyState} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
 import {afterTyping} from '../ui/typing';
-import {amount, carats, count, day, translate, translateCount, translateName} from '../words/words';
+import {actionLabel, amount, carats, count, day, translate, translateCount, translateName} from '../words/words';
 
-import {decimalText} from './controls';
-import {blockedTag, caratsLeft, isBlocked, isStopped, Lot, lotName, Stock, StockFilter, StockSummary, StockTotals} from './stock';
+import {filterList, isFiltered, moreButton, pageRows, StockInput, StockView} from './view';
 
-/// The list shows this many lots at first, and this many more on each request.
-const pageRows = 100;
 /// The most lots that can be selected, because their names go into the address of the form.
 const selectedMax = 100;
 const dayMs = 86_400_000;
-
-export interface StockView {
-  ledger: Ledger;
-  stock: Stock;
-  nowMs: number;  ///< the ledger's time
-  showsOwner: boolean;
-  formPath: string|undefined;  ///< the page that starts a re-export; undefined if the key cannot export
-}
 
 /// The pages of one filter's lots that are loaded.
 export interface Listing {
@@ -36,29 +27,8 @@ export interface Listing {
   totals: Pick<StockTotals, 'lots'|'leftCenticarats'>|undefined;  ///< of all pages; undefined if unknown
 }
 
-/// What the user has entered on the page.
-export interface StockInput {
-  filter: StockFilter;
-  selected: string[];
-}
-
-/// The input of the latest visit, for a redraw and for the browser's Back button. It may name companies, so the
-/// browser's history gets only the visit's id.
-let kept: {visit: number, publicKey: string|undefined, input: StockInput}|undefined;
-
-/// Returns the input of this entry in the browser's history. The page updates the returned object.
-export function keptInput({key}: Ledger): StockInput {
-  const {visit} = (history.state ?? {}) as {visit?: number};
-  if (kept && kept.visit === visit && kept.publicKey === key?.publicKey) return kept.input;
-  kept = {visit: Math.random(), publicKey: key?.publicKey, input: {filter: {}, selected: []}};
-  history.replaceState({visit: kept.visit}, '');
-  return kept.input;
-}
-
-export const isFiltered = (filter: StockFilter) => Object.values(filter).some(Boolean);
-
 const frozenOf = (lots: Lot[]) => lots.reduce((sum, {frozenCenticarats}) => sum + frozenCenticarats, 0);
-const totalOf = (lots: Lot[]) => lots.reduce((sum, {leftCenticarats}) => sum + leftCenticarats, 0);
+export const totalOf = (lots: Lot[]) => lots.reduce((sum, {leftCenticarats}) => sum + leftCenticarats, 0);
 
 /// Loads the first page of a filter's lots, or the page that follows `before`. Throws Refusal.
 export async function loadListing({ledger, stock}: StockView, filter: StockFilter, before?: Listing): Promise<Listing> {
@@ -80,14 +50,6 @@ function ageInDays({since}: Lot, nowMs: number): number {
   return Math.max(0, Math.floor((nowMs - Date.parse(since)) / dayMs) || 0);
 }
 
-/// Renders a list whose first choice selects everything. `choices` are pairs of a value and a label.
-function filterList(name: string, all: string, choices: [string, string][]): HTMLSelectElement {
-  const sorted = [...new Map(choices)].sort(([, one], [, other]) => one.localeCompare(other));
-  return h(
-      'select', {name, 'aria-label': all}, h('option', {value: ''}, all),
-      sorted.map(([value, label]) => h('option', {value}, label)));
-}
-
 async function download({ledger, stock, showsOwner, nowMs}: StockView, filter: StockFilter): Promise<void> {
   const lots = await stock.lotsToDownload(filter);
   const assessments = await loadConcerns(ledger, lots.map(({source}) => source));
@@ -104,10 +66,11 @@ async function download({ledger, stock, showsOwner, nowMs}: StockView, filter: S
     [translate('stock_since'), (lot) => lot.since.slice(0, 10)],
     [translate('stock_age_days'), (lot) => String(ageInDays(lot, nowMs))],
     [translate('stock_left'), (lot) => decimalText(BigInt(lot.leftCenticarats))],
-    [translateName('vouched_by'), (lot) => translateName(lot.vouchedBy)],
+    [translateName('vouched_by'), (lot) => lot.motion ? declarationOf(lot) : translateName(lot.vouchedBy)],
     [translate('stock_frozen'), blocked],
     [translate('concerns'), (lot) => concernSummary(assessments(lot.source))],
   ];
+  if (!hasWriteOffs(ledger)) columns.push([translate('stock_is_upper_bound'), () => translate('yes')]);
   const shown = columns.filter(([label]) => showsOwner || label !== translate('stock_owner'));
   saveCsv('stock.csv', [shown.map(([label]) => label), ...lots.map((lot) => shown.map(([, cell]) => cell(lot)))]);
 }
@@ -119,9 +82,8 @@ class Selection {
 
   /// The lots of `input.selected` must be loaded.
   constructor(
-      stock: Stock, private readonly input: StockInput, private readonly formPath: string,
-      private readonly untickAll: () => void) {
-    for (const lot of input.selected.flatMap((source) => stock.lot(source) ?? [])) this.lots.set(lot.source, lot);
+      private readonly view: StockView, private readonly input: StockInput, private readonly untickAll: () => void) {
+    for (const lot of input.selected.flatMap((source) => view.stock.lot(source) ?? [])) this.lots.set(lot.source, lot);
   }
 
   /// Also deselects the lots that have got a stop, because they have no box to untick.
@@ -158,13 +120,16 @@ class Selection {
     };
     const sources = new URLSearchParams(lots.map(({source}) => ['source', source]));
     const summary = translate('stock_selected', {count: count(lots.length), weight: carats(totalOf(lots))});
+    const {ledger, formPath} = this.view;
+    const start = (path: string, text: string) => h('a', {class: 'btn', href: `${path}?${sources}`}, text);
     this.input.selected = [...this.lots.keys()];
     this.bar.hidden = lots.length === 0;
     replace(
         this.bar, h('b', {role: 'status'}, summary),
         h('button', {type: 'button', class: 'link', click: clear}, translate('stock_clear_selection')),
-        h('a', {class: 'btn primary end', href: `${this.formPath}?${sources}`},
-          translateCount('stock_reexport', lots.length)));
+        h('div', {class: 'end row'},
+          mayWriteOff(ledger) ? start(writeOffFormPage, actionLabel('stock.write_off')) : null,
+          formPath && start(formPath, translateCount('stock_reexport', lots.length))));
   }
 }
 
@@ -190,8 +155,7 @@ function lotColumns({showsOwner, nowMs}: StockView, {assessments, totals}: Listi
 
 /// Renders the totals of all lots. The listing must have no filter. What is available is known only if the listing
 /// has all lots, because the node assesses lots one by one. Otherwise the stops are only a lower bound.
-export function stockTotals(
-    {nowMs}: StockView, summary: StockSummary, {lots, more, assessments}: Listing): HTMLElement {
+function lotTotals({nowMs}: StockView, summary: StockSummary, {lots, more, assessments}: Listing): HTMLElement {
   const isAssessed = !more && lots.every(({source}) => !assessments(source).failed);
   const frozen = more ? summary.frozenCenticarats : frozenOf(lots);
   const withStop = lots.filter((lot) => isStopped(lot, assessments));
@@ -203,7 +167,7 @@ export function stockTotals(
   const oldest = lots.reduce((days, lot) => Math.max(days, ageInDays(lot, nowMs)), 0);
   const stat = (label: string, ...value: Child[]) => h('div', {}, h('dt', {}, label), h('dd', {}, value));
   return h(
-      'dl', {class: 'card stats'},
+      'dl', {class: 'stats'},
       isAssessed ? stat(translate('stock_available'), carats(totalOf(lots) - stopped)) :
                    stat(translate('stock_total'), carats(summary.leftCenticarats)),
       isAssessed && (stopped > 0 || lots.length > pageRows) ? stat(stoppedLabel, carats(stopped)) : null,
@@ -212,59 +176,64 @@ export function stockTotals(
       stat(translate('stock_oldest'), translateCount('stock_age', oldest)));
 }
 
-/// `first` is the first page of `input.filter`. The lots of `input.selected` must be loaded. `showTotals` gets
-/// each longer listing that has no filter.
-export function stockList(
-    view: StockView, summary: StockSummary|undefined, first: Listing, input: StockInput,
-    showTotals: (listing: Listing) => void): HTMLElement {
-  const {stock, showsOwner, formPath} = view;
-  // A kept filter stays in its list even if its last lot has left the stock, so that the user can see and clear it.
-  const withChosen = (all: string[] = [], chosen?: string) => chosen ? [...all, chosen] : all;
-  const owners = withChosen(summary?.owners, input.filter.owner);
-  const origins = withChosen(summary?.origins, input.filter.origin);
+/// The value in the list of origins that stands for the exact origins in the page's address.
+const exactOrigins = 'exact';
+
+/// Renders the filters, which update `input` and then call `search`.
+function filters(
+    {stock, names, showsOwner}: StockView, summary: StockSummary|undefined, input: StockInput,
+    search: () => void): Child {
+  const {filter} = input;
+  const {origins = ''} = filter;
   const label = translate('stock_filter');
   const text = h('input', {type: 'search', name: 'text', class: 'grow', 'aria-label': label, placeholder: label});
-  const owner =
-      filterList('owner', translate('stock_all_owners'), owners.map((one) => [one, stock.companies.ofTrader(one)]));
-  const origin =
-      filterList('origin', translate('stock_all_origins'), origins.map((one) => [one, stock.originName(one)]));
-  [text.value, owner.value, origin.value] =
-      [input.filter.text ?? '', input.filter.owner ?? '', input.filter.origin ?? ''];
-  const list = h('div');
-  const untick = () => list.querySelectorAll('input').forEach((box) => box.checked = false);
-  const selection = formPath ? new Selection(stock, input, formPath, untick) : undefined;
-
-  const search = afterTyping(() => void showLoaded(list, async () => render(await loadListing(view, input.filter))));
-  const changeFilter = () => {
-    input.filter = {text: text.value, owner: owner.value, origin: origin.value};
+  text.value = filter.text ?? '';
+  const owner = filterList(
+      'owner', translate('stock_all_owners'), summary?.owners ?? [], (one) => names.companies.ofTrader(one),
+      filter.owner);
+  const originName = (one: string) => one === exactOrigins ?
+      translate('stock_only_origins', {list: originsOfRow({origins}, names)}) :
+      stock.originName(one);
+  const origin = filterList(
+      'origin', translate('stock_all_origins'), summary?.origins ?? [], originName,
+      origins ? exactOrigins : filter.origin);
+  const change = () => {
+    const mined = origin.value === exactOrigins ? {origins} : {origin: origin.value};
+    input.filter = {text: text.value, owner: owner.value, ...mined};
     search();
   };
-  // The button has a place of its own, so that a failure leaves the loaded rows alone.
-  const moreButton = (listing: Listing) => {
-    const load = async () => {
-      const longer = await loadListing(view, listing.filter, listing);
-      if (place.isConnected) replace(list, render(longer));
-      if (!isFiltered(longer.filter)) showTotals(longer);
-      return null;
-    };
-    const button =
-        h('button', {type: 'button', click: () => void showLoaded(place, load)}, translate('stock_show_more'));
-    const place: HTMLElement = h('div', {class: 'pad'}, button);
-    return place;
+  for (const control of [text, owner, origin]) control.addEventListener('input', change);
+  return [text, summary && [showsOwner ? owner : null, origin]];
+}
+
+/// `oldest` is the first page of all lots. Throws Refusal.
+export async function lotList(view: StockView, oldest: Listing, input: StockInput): Promise<Child> {
+  const {ledger, stock, formPath} = view;
+  if (oldest.lots.length === 0) return emptyState(translate('stock_empty'));
+  const [summary, first] = await Promise.all([
+    stock.summary(), isFiltered(input.filter) ? loadListing(view, input.filter) : oldest, stock.load(input.selected)
+  ]);
+  const totals = h('div', {}, summary && lotTotals(view, summary, oldest));
+  const list = h('div');
+  const untick = () => list.querySelectorAll('input').forEach((box) => box.checked = false);
+  const selection = formPath || mayWriteOff(ledger) ? new Selection(view, input, untick) : undefined;
+  const search = afterTyping(() => void showLoaded(list, async () => render(await loadListing(view, input.filter))));
+  const loadLonger = async (listing: Listing) => {
+    const longer = await loadListing(view, listing.filter, listing);
+    if (summary && !isFiltered(longer.filter)) replace(totals, lotTotals(view, summary, longer));
+    return render(longer);
   };
   const render = (listing: Listing): Child => {
     if (listing.lots.length === 0) return emptyState(translate('stock_no_match'));
     const columns = [...selection ? [selection.column(listing)] : [], ...lotColumns(view, listing)];
     return [
       stock.ignoredWordsNote(listing.filter.text), dataTable(columns, listing.lots),
-      listing.more ? moreButton(listing) : null
+      listing.more ? moreButton(list, translate('stock_show_more'), () => loadLonger(listing)) : null
     ];
   };
   replace(list, render(first));
   const csv = h('div', {class: 'end'}, downloadButton(() => download(view, input.filter)));
-  return h(
-      'section', {id: 'stock', class: 'card', 'data-restored': true},
-      h('div', {class: 'pad row noprint', input: changeFilter}, text,
-        summary ? [showsOwner ? owner : null, origin] : null, csv),
-      selection?.bar, list);
+  return [
+    totals, h('div', {class: 'pad row noprint'}, filters(view, summary, input, search), csv), selection?.bar, list
+  ];
 }

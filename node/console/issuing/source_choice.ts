@@ -1,0 +1,127 @@
+// The choice between naming the sources of a re-export or a write-off, and letting the node allocate them.
+import {unlessRefused} from '../api/ledger';
+import {concernPanel} from '../concerns/panel';
+import {Fields} from '../proof/wire';
+import {allocationCard, refusalWith} from '../signing/allocation';
+import {complete} from '../signing/completion';
+import {Child, h} from '../ui/dom';
+import {showLoaded} from '../ui/failures';
+import {choiceField} from '../ui/fields';
+import {alertBox} from '../ui/status';
+import {afterTyping} from '../ui/typing';
+import {translate} from '../words/words';
+
+import {Answers, decimalText, entriesOf, textOf} from './controls';
+import {DeclaredOrigins, declaredOrigins, declaredValues} from './declared_origins';
+import {FormContext} from './form_context';
+import {derivedOrigins} from './source_origins';
+import {Sources} from './sources';
+import {StockUse} from './stock';
+
+/// The warnings that add to the table of an allocation. Most others concern the fields that a preview omits.
+const previewWarnings = ['other_traders_lots', 'small_lots_skipped'];
+
+/// Returns the form's initial values for an event's sources. Allocated sources are dropped, because in the lines for
+/// named ones they would pass as tracked.
+export function sourceValues(context: FormContext, event: Fields): Fields {
+  return event['allocated'] === true ? {source_method: 'allocated', sources: [], ...declaredValues(context, event)} :
+                                       {};
+}
+
+/// Renders the choice, whose values are "named" and "allocated". Nothing is selected unless `values` decide it.
+export function sourceMethodField(values: Fields): ReturnType<typeof choiceField> {
+  const choice = (method: 'named'|'allocated'): [string, Child] => {
+    const hint = h('span', {class: 'soft'}, translate(`sources_${method}_hint`));
+    return [method, h('span', {}, h('b', {}, translate(`sources_${method}`)), hint)];
+  };
+  const value = textOf(values['source_method']) || (entriesOf(values['sources']).length > 0 ? 'named' : '');
+  const method = choiceField(
+      translate('sources_question'), 'source_method', [choice('named'), choice('allocated')],
+      {hint: translate('sources_question_hint'), value});
+  method.element.classList.add('options', 'offers');
+  return method;
+}
+
+async function previewOf({ledger, countries, names}: FormContext, event: Fields): Promise<Child> {
+  const [completed] = await complete(ledger, [event]);
+  if (!completed) return null;
+  const {allocation, refusal, warnings, assessment} = completed;
+  const lots = allocation && allocationCard(allocation, {participants: countries, companies: names});
+  if (refusal) return [alertBox('blocked', h('p', {class: 'remark'}, refusalWith(refusal, allocation).message)), lots];
+  return [
+    lots, warnings.filter(({code}) => previewWarnings.includes(code)).map(({text}) => alertBox('attention', text)),
+    event['action'] === 'cert.issue' ?
+        [derivedOrigins(completed.event, countries), concernPanel(assessment, countries)] :
+        null
+  ];
+}
+
+/// Before rules version 5, it has only the lines for named sources.
+export class SourceChoice {
+  readonly element: HTMLElement;
+  private readonly method: ReturnType<typeof choiceField>|undefined;
+  private readonly named: Sources;
+  private readonly declared: DeclaredOrigins;
+  private readonly allocated: HTMLElement;
+  private readonly preview = h('div', {id: 'allocation-preview', class: 'stack', 'aria-live': 'polite'});
+  private readonly showPreview = afterTyping((load: () => Promise<Child>) => void showLoaded(this.preview, load));
+  private previewed = '';
+  private trader: string|undefined;
+
+  /// `weight` returns the weight typed so far, in hundredths of a carat.
+  constructor(
+      private readonly context: FormContext, values: Fields, private readonly weight: () => bigint, use: StockUse) {
+    this.method = context.fields.has('allocated') ? sourceMethodField(values) : undefined;
+    this.named = new Sources(context, values, weight, use);
+    this.declared = declaredOrigins(context, values, () => this.trader);
+    // An allocation can include the lots of other traders, so only an officer sees it.
+    const result = context.isTrader ? alertBox('progress', translate('allocation_by_office')) : this.preview;
+    this.allocated = h('div', {class: 'stack reveal'}, this.declared.element, result);
+    this.element = h('div', {class: 'stack'}, this.method?.element, this.named.element, this.method && this.allocated);
+  }
+
+  /// Returns the sources that the user names, and none if they are allocated.
+  numbers(): string[] {
+    return this.chosen() === 'named' ? this.named.numbers() : [];
+  }
+
+  typed(): Fields {
+    const choice = this.method && {source_method: this.method.value() ?? '', ...this.declared.typed()};
+    return {sources: this.named.typed(), ...choice};
+  }
+
+  /// Call it when the section appears, and after any input in the form. `outline` has the event's action, trader and
+  /// date, where an empty text means none. It must have no price.
+  update(outline: Fields): void {
+    this.trader = textOf(outline['trader'] ?? outline['exporter_trader']);
+    this.named.element.hidden = this.chosen() !== 'named';
+    this.allocated.hidden = this.chosen() !== 'allocated';
+    if (!this.named.element.hidden) this.named.update();
+    if (!this.allocated.hidden && !this.context.isTrader) this.updatePreview(outline);
+  }
+
+  /// Throws Refusal if the lots cannot be loaded.
+  async read(answers: Answers): Promise<Fields> {
+    if (this.chosen() === 'allocated') return {allocated: true, ...this.declared.read(answers)};
+    if (!this.method || this.chosen()) return {sources: await this.named.read(answers)};
+    answers.reject(this.method.element, translate('sources_method_missing'));
+    return {};
+  }
+
+  private chosen(): string|undefined {
+    return this.method ? this.method.value() : 'named';
+  }
+
+  private updatePreview(outline: Fields): void {
+    const origins = this.declared.read(new Answers());
+    const given = Object.fromEntries(Object.entries(outline).filter(([, value]) => value !== ''));
+    const event = origins && this.weight() > 0n ?
+        {...given, ...origins, allocated: true, carats: decimalText(this.weight())} :
+        null;
+    if (JSON.stringify(event) === this.previewed) return;
+    this.previewed = JSON.stringify(event);
+    const advice = h('p', {class: 'soft'}, translate('allocation_needs_input'));
+    // The node may refuse the input because it is incomplete. The form reports that when it is submitted.
+    this.showPreview(async () => event ? unlessRefused(previewOf(this.context, event), null) : advice);
+  }
+}

@@ -1,0 +1,107 @@
+// Shows the lots that /v1/complete chose for an event that names no sources. The console never chooses lots itself.
+import {Refusal, refusalFrom, RefusalJson} from '../api/ledger';
+import {concernChips} from '../concerns/chips';
+import {Concern} from '../concerns/concern';
+import {Fields, hundredths} from '../proof/wire';
+import {Names} from '../records/correction_changes';
+import {originsText, territoryName} from '../records/origins';
+import {Child, h} from '../ui/dom';
+import {card} from '../ui/layout';
+import {Column, dataTable} from '../ui/table';
+import {amount, carats, day, translate, translateCount} from '../words/words';
+
+interface AllocatedLot {
+  source: string;
+  date?: string;  ///< of the receipt; absent for declared stock
+  owner?: string;
+  origins: string[];
+  unknown_origin: boolean;
+  remaining_carats: string;
+  taken_carats: string;
+  frozen_carats: string;
+  left_out?: string;
+  stop?: Concern;
+}
+
+export interface Allocation {
+  lots: AllocatedLot[];  ///< in the order in which they were taken or left out
+  taken_carats: string;
+  shortfall_carats: string;
+  matching_carats: string;
+  matching_lots: number;
+  excluded_carats: string;
+  more: boolean;  ///< true if further lots may match
+}
+
+const centicarats = (text: string) => Number(hundredths(text));
+const weightOf = (text: string) => carats(centicarats(text));
+
+/// Returns a text that is equal for two allocations if they take the same carats from the same lots.
+export function drawsOf(allocation: Allocation|undefined): string {
+  return JSON.stringify(allocation?.lots.filter((lot) => !lot.left_out).map((lot) => [lot.source, lot.taken_carats]));
+}
+
+/// Returns a completed event without what its allocation `filled` in, so that the node allocates it again.
+export function withoutAllocation(event: Fields, filled: string[]): Fields {
+  const derived = ['sources', 'origin', 'origins', 'unknown_origin'].filter((name) => filled.includes(name));
+  return Object.fromEntries(Object.entries(event).filter(([name]) => !derived.includes(name)));
+}
+
+/// Like refusalFrom(), but states the weights in the user's language if the allocation has failed.
+export function refusalWith(refusal: RefusalJson, allocation: Allocation|undefined): Refusal {
+  if (!allocation) return refusalFrom(refusal);
+  const {reason, field} = refusal;
+  const weights = {missing: weightOf(allocation.shortfall_carats), weight: weightOf(allocation.taken_carats)};
+  if (reason === 'TOO_COSTLY') return new Refusal(reason, field, translate('allocation_too_many', weights));
+  const isShort = reason === 'SOURCE_OVERDRAWN' && centicarats(allocation.shortfall_carats) > 0;
+  return isShort ? new Refusal(reason, field, translate('allocation_short', weights)) : refusalFrom(refusal);
+}
+
+function lotCell(lot: AllocatedLot, {participants, companies}: Names): Child {
+  const {source, date, owner, origins: codes, unknown_origin: hasUnknown, frozen_carats: frozen, stop} = lot;
+  const origins = originsText({codes, hasUnknown}, (code) => territoryName(code, participants));
+  return [
+    h('b', {class: 'whole'}, source),
+    h('small', {}, date ? translate('allocation_received', {day: day(date)}) : translate('stock_declared')),
+    h('small', {}, owner ? [h('bdi', {}, companies.ofTrader(owner)), ' · '] : null, origins),
+    stop ? concernChips({concerns: [stop], unchecked: []}) : null,
+    centicarats(frozen) > 0 ? h('small', {class: 'warn'}, translate('stock_part_frozen', {weight: weightOf(frozen)})) :
+                              null
+  ];
+}
+
+function matchingText(allocation: Allocation): string {
+  const {matching_carats: matching, matching_lots: lots, excluded_carats: excluded, more} = allocation;
+  const stock = translateCount('stock_in_lots', lots, {weight: weightOf(matching)});
+  return [
+    translate(more ? 'allocation_matching_least' : 'allocation_matching', {stock}),
+    centicarats(excluded) > 0 ? translate('allocation_excluded', {weight: weightOf(excluded)}) : ''
+  ].join(' ');
+}
+
+/// Returns null if no lot matched.
+export function allocationCard(allocation: Allocation, names: Names): HTMLElement|null {
+  if (allocation.lots.length === 0) return null;
+  const before = (lot: AllocatedLot) => centicarats(lot.remaining_carats);
+  const taken = (lot: AllocatedLot) => centicarats(lot.taken_carats);
+  const columns: Column<AllocatedLot>[] = [
+    {
+      label: translate('stock_lot'),
+      cell: (lot) => lotCell(lot, names),
+      total: translate('stock_total'),
+      isUnlabelled: true
+    },
+    {label: translate('stock_left'), cell: (lot) => amount(before(lot)), isNumber: true},
+    {
+      label: translate('allocation_taken'),
+      cell: (lot) => lot.left_out ? translate('allocation_left_out') : h('b', {}, amount(taken(lot))),
+      total: amount(centicarats(allocation.taken_carats)),
+      isNumber: true
+    },
+    {label: translate('allocation_after'), cell: (lot) => amount(before(lot) - taken(lot)), isNumber: true},
+  ];
+  const footer = h('footer', {}, h('p', {}, translate('allocated_text')), h('small', {}, matchingText(allocation)));
+  const element = card(translate('allocated_mark'), [dataTable(columns, allocation.lots), footer]);
+  element.classList.add('allocation');
+  return element;
+}
