@@ -1,12 +1,14 @@
 // The commands `today`, `trace`, `search`, `history`, `trade`, `summary`, `anomalies` and `query`. They query the
 // tables of a node, or a file written by `audit --sqlite`.
 #include <absl/strings/ascii.h>
+#include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json.hpp>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -24,6 +26,7 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/display_names.h"
 #include "cli/terminal/table.h"
+#include "kimberlite/v1/options.pb.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/tables/anomaly_figures.h"
 #include "node/tables/csv.h"
@@ -31,10 +34,12 @@
 #include "node/tables/dollars/unknown_dollars.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
+#include "node/tables/readable_stock.h"
 #include "proto/base/files.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
+#include "proto/messages/schema.h"
 
 namespace kimberlite::cli {
 
@@ -176,6 +181,11 @@ Result<void> check_certificate_visible(const Context& context, const TableOption
               "participant, or of a trader named on the certificate.");
 }
 
+std::string in_fewest_digits(std::string_view number) {
+  const TypedNumber parsed = parse_typed_number(number);
+  return parsed.suggestion.empty() ? parsed.number : parsed.suggestion;
+}
+
 /// Returns the id of the recorded certificate that has the printed number `options.subject`. Returns the subject itself
 /// if it was issued on the ledger, or if the reader sees no such record. Fails with BAD_REQUEST if several records fit.
 Result<std::string> history_subject(const Context& context, const TableOptions& options) {
@@ -190,7 +200,7 @@ Result<std::string> history_subject(const Context& context, const TableOptions& 
   for (const auto& row : found->rows) {
     const std::string& id = row.at(number).text;
     if (id == options.subject) return id;
-    if (printed_number_of(id) != options.subject) continue;
+    if (in_fewest_digits(printed_number_of(id)) != in_fewest_digits(options.subject)) continue;
     if (newest.empty()) newest = id;
     if (row.at(state).text != "voided") in_use.push_back(id);
   }
@@ -200,7 +210,7 @@ Result<std::string> history_subject(const Context& context, const TableOptions& 
   return newest.empty() ? options.subject : newest;
 }
 
-/// Removes the columns that only trade with unconnected participants or confidential values fill, if they are empty in
+/// Removes the columns that only rare cases fill, such as trade with unconnected participants, if they are empty in
 /// all rows. Also removes the page of a duty, which serves programs, and the id beside its name.
 QueryResult without_unused_columns(QueryResult result) {
   constexpr std::string_view kRareSuffixes[] = {"coverage",
@@ -218,6 +228,10 @@ QueryResult without_unused_columns(QueryResult result) {
                                                 "reported_imports",
                                                 "reported_import_centicarats",
                                                 "outdated",
+                                                "motion",
+                                                "measured_centicarats",
+                                                "counted_parcels",
+                                                "seal_condition",
                                                 tables::kUncheckedEntries};
   const bool lists_open_duties = std::ranges::count(result.columns, "about") > 0;
   for (std::size_t column = result.columns.size(); column-- > 0;) {
@@ -241,18 +255,29 @@ QueryResult without_search_details(QueryResult result) {
   return result;
 }
 
-/// Returns false also if the query fails, because the answer only changes how a result is explained.
+/// Returns a cell of a table with one row. Returns "" if the query fails, because the answer only changes how a result
+/// is explained.
+std::string network_setting(const Context& context, const TableOptions& options, const char* table, const char* name) {
+  const auto found = query_tables(context, {.table = table}, options.file);
+  if (!found || found->rows.empty()) return "";
+  const auto column = std::ranges::find(found->columns, name);
+  return column == found->columns.end() ? "" : found->rows.front().at(column - found->columns.begin()).text;
+}
+
 bool values_are_confidential(const Context& context, const TableOptions& options) {
-  const auto found = query_tables(context, {.table = "parameters_now"}, options.file);
-  if (!found || found->rows.empty()) return false;
-  const auto column = std::ranges::find(found->columns, "confidential_values");
-  return column != found->columns.end() && found->rows.front().at(column - found->columns.begin()).text == "1";
+  return network_setting(context, options, "parameters_now", "confidential_values") == "1";
+}
+
+bool rules_lack_write_offs(const Context& context, const TableOptions& options) {
+  std::uint32_t version = 0;
+  return !absl::SimpleAtoi(network_setting(context, options, "network", "rules_number"), &version) ||
+         version < event_kind_named("stock.write_off")->option->since();
 }
 
 /// Prints a result as text. On a network with confidential values, it explains the dollars that are missing.
 void print_explained(const Context& context, const TableOptions& options, const std::string& table,
                      const QueryResult& result, std::string_view empty_message) {
-  QueryResult shown = tables::without_anomaly_figures(result);
+  QueryResult shown = tables::with_readable_stock(table, tables::without_anomaly_figures(result));
   QueryResult named = shown;
   std::vector<std::string_view> footnotes = tables::name_unknown_dollars(table, named);
   if (table == "anomalies")
@@ -269,6 +294,8 @@ void print_explained(const Context& context, const TableOptions& options, const 
   else
     footnotes.clear();
   if (tables::make_totals_readable(table, shown)) footnotes.push_back(tables::kUncheckedFootnote);
+  if (tables::shows_remaining_stock(table) && rules_lack_write_offs(context, options))
+    footnotes.push_back(tables::kStockUpperBoundNote);
   print(context, table, without_unused_columns(std::move(shown)), empty_message);
   for (const std::string_view footnote : footnotes) context.out << footnote << '\n';
   if (table == "proven_totals" && !result.rows.empty()) print_unchecked_totals(context, kProvenTotalKey, options.file);

@@ -133,10 +133,10 @@ test('an importer who has only a link enrols, is notified, and confirms a receip
                    document.querySelector('input:checked')]`),
       ['', '', null]);
   await phone.type('[name=carats]', '1499.90');
-  await phone.click('[name=seals][value=yes]');
+  await phone.click('[name=seals][value=unseen]');
   await phone.type('[name=parcels]', '2');
   await phone.press('Continue');
-  assert.match(await textOf(phone, '.review .compare'), /1,500\.00\s+1,499\.90/);
+  assert.match(await textOf(phone, '.review .compare'), /1,500\.00\s+1,499\.90[^]*Sealed\s+Not reported/);
   await sign();
   context.diagnostic(`from the link to the signed confirmation: ${phone.clicks} taps`);
   assert.ok(phone.clicks <= tapsMax, `${phone.clicks} taps`);
@@ -145,6 +145,7 @@ test('an importer who has only a link enrols, is notified, and confirms a receip
 
 test('the importer corrects the report, with a comment for the office', async () => {
   await phone.press('View your report');
+  assert.match(await textOf(phone, '.compare'), /Sealed\s+Not reported/);
   await phone.press('Correct my delivery report');
   await phone.see('You previously reported 1,499.90 ct');
   await phone.press('Continue');

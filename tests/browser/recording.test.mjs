@@ -84,7 +84,9 @@ test('an importing officer goes from the check to the record, and on to the rece
   assert.deepEqual(
       await suggestions('exporter'), ['AO Angola: does not use this ledger', 'NA Namibia: does not use this ledger']);
   await fillRecord();
+  await fill({number: 'AO 00123'});
   assert.match(await preview(), /Record printed certificate\s+New status\s+Arrived/);
+  await browser.see(number);
   await sign();
   await browser.find('[name=receipt_day]');
   await fill({weight_centicarats: '300', parcels: '1'});
@@ -387,6 +389,16 @@ test('carats that a correction adds after the exporter has connected cannot be r
   assert.match(await browser.text(), /Blocked from re-export/);
   await open(`new?source=${ours}`);
   await browser.see('225.00 ct in stock');
+});
+
+test('a record is found with any number of leading zeros', async () => {
+  await open('certificate/AO-00000123-IN');
+  await browser.waitFor('the record opens', `return location.pathname === '/certificate/${ours}'`);
+  for (const typed of ['AO-123', 'AO-00000123']) {
+    await open('today');
+    await open(`#${typed}`);
+    assert.doesNotMatch(await textOf('.verdict'), /NOT ON THIS LEDGER|NEVER ISSUED/);
+  }
 });
 
 test('the console and the command line give every row of a register the same verdict', async () => {

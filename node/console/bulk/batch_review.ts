@@ -17,7 +17,7 @@ import {card, facts} from '../ui/layout';
 import {tag} from '../ui/status';
 import {openStep} from '../ui/step';
 import {Column, dataTable} from '../ui/table';
-import {amount, carats, count, day, language, TextKey, translate, translateCount} from '../words/words';
+import {amount, count, day, language, TextKey, translate, translateCount} from '../words/words';
 
 import {Checked, differenceOf, Remedy} from './batch_checks';
 import {Batch, declaredColumn, identityColumn, numberOf, reportedColumn} from './batch_form';

@@ -62,8 +62,9 @@ const withoutZeros = (id: string) => id.replace(/-0+/, '-');
 /// exactly one certificate, whatever its leading zeros, opens that certificate instead.
 async function showPublicCheck(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
   const [checked = {}] = await ledger.query('check', {number});
-  const [id, ...others] = idsOf(checked);
-  if (id && id !== number && `${withoutZeros(id)}-`.startsWith(`${withoutZeros(number)}-`) && others.length === 0) {
+  const [id, ...others] =
+      idsOf(checked).filter((one) => `${withoutZeros(one)}-`.startsWith(`${withoutZeros(number)}-`));
+  if (id && id !== number && others.length === 0) {
     window.history.replaceState(null, '', `/certificate/${id}${location.search}`);
     return redraw();
   }
