@@ -48,7 +48,7 @@ add_test(NAME localnet COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/localnet_test" "${CM
 add_test(NAME peers COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/peers_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME connect COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/connect_test" "${CMAKE_BINARY_DIR}")
 # Its sandbox takes the default ports, as those of the manual's tests do.
-set_tests_properties(connect cutting_centre PROPERTIES RESOURCE_LOCK sandbox)
+set_tests_properties(connect PROPERTIES RESOURCE_LOCK sandbox)
 add_test(NAME founding COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/founding_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME few_governments COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/few_governments_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME line_ends COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/line_ends_test" "${CMAKE_BINARY_DIR}")
@@ -91,7 +91,7 @@ endforeach()
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 300)
 set_tests_properties(few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)
-set_tests_properties(connect PROPERTIES LABELS cluster TIMEOUT 300)
+set_tests_properties(connect cutting_centre PROPERTIES LABELS cluster TIMEOUT 300)
 
 # The agreement test must notice a client whose reviews ignore one kind of concern.
 add_executable(kimberlite_ignoring_parcels $<TARGET_OBJECTS:kimberlite>)
