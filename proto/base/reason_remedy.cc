@@ -89,14 +89,13 @@ std::string_view reason_remedy(Reason reason) {
       return "Diamonds of this origin cannot be certified or shipped until the embargo is lifted.";
     case Reason::ORIGIN_NOT_PROVEN:
       return "For diamonds that the exporter mined, give one of its territories as the origin, and list no sources. "
-             "For a re-export, give the origin that all sources share, or no origin if they differ.";
+             "For a re-export, give every origin of its sources.";
     case Reason::SOURCE_UNKNOWN:
-      return "Check the source's number. A source must be a certificate on the ledger, or recorded opening stock "
-             "(diamonds that a participant held when it joined).";
+      return "Check the source's number. A source must be a certificate on the ledger, or a lot of declared stock.";
     case Reason::SOURCE_NOT_CONFIRMED:
       return "Confirm the receipt of that import first, or use another source.";
     case Reason::SOURCE_NOT_HELD:
-      return "Use only the exporter's own imports or opening stock as sources.";
+      return "Use only your participant's own imports or declared stock as sources.";
     case Reason::SOURCE_OVERDRAWN:
       return "Use a weight that is above zero and does not exceed the carats that remain in the source.";
     case Reason::SOURCE_FROZEN:
@@ -106,7 +105,7 @@ std::string_view reason_remedy(Reason reason) {
     case Reason::ALREADY_CONNECTED:
       return "This participant uses the ledger, so it must sign its own events.";
     case Reason::SOURCES_NOT_EQUAL:
-      return "Correct the sources so that their carats add up to the certificate's weight.";
+      return "Correct the sources so that their carats add up to the total weight.";
     case Reason::UNKNOWN_CERTIFICATE:
       return "Check the number. If it appears on a printed certificate, report that certificate as an incident.";
     case Reason::KNOWN_CERTIFICATE:
@@ -210,7 +209,7 @@ std::string_view reason_remedy(Reason reason) {
     case Reason::UNKNOWN_TRADER:
       return "Correct the trader's pseudonym, or ask the trader's participant to register the trader.";
     case Reason::IMPORTER_RULE:
-      return "Refuse the goods, or wait until the importing participant lifts its ban.";
+      return "Hold or refuse the goods. Only the importing participant's root key can change or lift its ban.";
     case Reason::ZONE_NOT_ALLOWED:
       return "Give the mining zone of the goods. Production can be exported only from a zone that is open and "
              "permitted.";
