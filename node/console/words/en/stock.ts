@@ -74,9 +74,9 @@ export const stockTexts = {
       'The stock has changed, so the lots were allocated again. Nothing was signed. Check this page before you ' +
       'sign.',
   correct_allocated_hint:
-      'If you change the weight, the origins or the date of issue, the lots are allocated again. You see them ' +
+      'The certificate keeps the lots that still match, and any further weight is allocated. You see the changes ' +
       'before you sign.',
-  paper_allocated: 'Origin as declared by the exporter. Sources allocated, not tracked.',
+  paper_allocated: 'Sources allocated, not tracked',
   doubt_lots_left_out: 'The allocation leaves out {carats} ct that are stopped or blocked: {lots}.',
   doubt_small_lots_skipped: 'A certificate can list at most {limit} lots, so the smallest lots were skipped.',
   doubt_other_traders_lots:
@@ -125,6 +125,7 @@ export const stockTexts = {
   doubt_written_off_before_receipt:
       '{source} was received on {date}, after the date of this write-off. Check the date and the lot.',
   record_written_off_carats: 'Carats polished or written off',
+  record_body: 'Office',
   record_entered: 'Entered on',
 
   // Stock that a motion adds
