@@ -220,7 +220,8 @@ void add_import_command(CLI::App& app, Context& context) {
       ->type_name("N");
   command->footer(
       "Run `kimberlite help import` for a description of the columns. A sheet without an \"event\" column is read as a "
-      "register (an office's own spreadsheet, with one row per certificate) or as statistics. The first time that you "
+      "register (an office's own spreadsheet, with one row per certificate), as write-offs or as statistics. The first "
+      "time that you "
       "import such a sheet, the command proposes a meaning for each column, and saves that layout in imports/ in the "
       "home folder. It asks about any column, note or sheet that it would not import, and you answer in that "
       "file.\nA line is left out if a concern says to stop its goods, unless --despite names that concern. Such lines "

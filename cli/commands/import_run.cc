@@ -36,6 +36,7 @@
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/registers/assigned_ids.h"
 #include "node/registers/failed_rows.h"
+#include "node/registers/stock/allocated_rows.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
@@ -148,6 +149,7 @@ Result<ImportCheck> check_without_ledger(const Context& context, const ImportArg
   Wallet wallet(keys_folder(context));
   std::optional<SignerChoice> choice;
   if (genesis) choice.emplace(wallet, *genesis);
+  registers::assign_ids(prepared.file, arguments.options.default_actor, kFirstRulesVersion);
   ImportCheck checked = check_lines_offline(prepared.file, arguments.options, choice ? &*choice : nullptr);
   TRY(check_no_pin_rejected());
   return checked;
@@ -246,8 +248,12 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
     print_dropped_prices(context, file, options);
   }
   print_documents_notice(context, file);
+  if (const auto rows = std::ranges::count_if(file.lines, registers::awaits_sources); rows > 0)
+    context.err << "Rows without sources: " << format_count(static_cast<std::uint64_t>(rows))
+                << ". They take the oldest lots of their origins, and are marked as allocated, not tracked.\n";
   const guidance::TableLookup lookup = make_table_lookup(config);
   options.tables = lookup;
+  options.stock = make_table_lookup(config, context.timeout_ms());
   options.list_records = record_lister(config, context.timeout_ms());
   Importer importer(genesis, wallet, backend, make_usual_figures_lookup(lookup), journal, ledger_time,
                     std::move(options));
@@ -284,6 +290,7 @@ Result<ImportCheck> run_check(const Context& context, ImportArguments arguments,
   NodeClient node(*responding_node, context.timeout_ms());
   DryRunLedger dry_run(node, *genesis, *status);
   arguments.options.pace = 0;
+  arguments.options.height = status->final_height();
   ImportOutcome outcome = run_import(context, arguments, prepared.file, *genesis, dry_run, *config, *journal,
                                      TimeMs{status->ledger_time_ms()});
   if (outcome.stopped_by) return std::unexpected(*outcome.stopped_by);
@@ -347,6 +354,7 @@ ExitCode send_import(const Context& context, const ImportArguments& arguments, L
   Submitter submitter(*config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err);
   ImportedNames names;
   ImportArguments sending = arguments;
+  sending.options.height = status->final_height();
   sending.options.on_certificate_known = [&names](const registers::ImportLine& line, const std::string& party) {
     names.add(line, party);
   };

@@ -63,6 +63,9 @@ Result<Verdict> DryRunLedger::apply_rules(const SignedBytes& envelope) {
   TRY(applied);
   if (*applied) {
     state_.apply((*applied)->changes);
+    for (const auto& [key, value] : (*applied)->changes)
+      if (key.starts_with(ledger::key_of<v1::CertificateRecord>()) || key.starts_with(ledger::key_of<v1::LotRecord>()))
+        changed_sources_.push_back(key);
   } else {
     TRY(records_current_);
     const ledger::Refusal& refusal = applied->error();
@@ -73,6 +76,13 @@ Result<Verdict> DryRunLedger::apply_rules(const SignedBytes& envelope) {
 
 Result<std::optional<std::string>> DryRunLedger::record(const std::string& key, std::string_view /*party*/) {
   return state_.read([&](const StateReader& records) { return records.get(key); });
+}
+
+StateChanges DryRunLedger::take_predicted_changes() {
+  StateChanges changes;
+  for (const std::string& key : std::exchange(changed_sources_, {}))
+    if (auto value = record(key, {}).value_or(std::nullopt)) changes.emplace(key, *std::move(value));
+  return changes;
 }
 
 }  // namespace kimberlite::cli

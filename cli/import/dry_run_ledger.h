@@ -32,6 +32,7 @@ class DryRunLedger : public LedgerBackend {
   /// UNAVAILABLE.
   std::vector<SubmitResult> wait_for_results() override;
   Result<std::optional<std::string>> record(const std::string& key, std::string_view party) override;
+  StateChanges take_predicted_changes() override;
   bool set_upcoming(const UpcomingIds& upcoming) override {
     read_ahead_.set_upcoming(upcoming);
     return true;
@@ -50,6 +51,7 @@ class DryRunLedger : public LedgerBackend {
   ledger::BlockInfo next_block_;
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   std::vector<SubmitResult> results_;
+  std::vector<std::string> changed_sources_;  ///< keys; `state_` has their values
 };
 
 }  // namespace kimberlite::cli

@@ -9,6 +9,7 @@
 #include "cli/import/event_identity.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
+#include "node/guidance/rows/write_off_lines.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/formats.h"
 #include "proto/confidential/prices.h"
@@ -21,9 +22,10 @@ namespace {
 /// are searched for it, newest first. Offices keep journals for years.
 constexpr std::size_t kOtherNamesMax = 100;
 
-/// Returns whether the line is a well-formed event that is expected to be accepted.
-bool expects_acceptance(const registers::ImportLine& line) {
-  return line.event && !line.fault && line.expect != "refused";
+/// Returns whether the line is a well-formed event that is expected to be accepted. A write-off does not count, because
+/// only its id tells it from an equal one in another file.
+bool can_carry_over(const registers::ImportLine& line) {
+  return line.event && !line.fault && line.expect != "refused" && !guidance::is_write_off_line(*line.event);
 }
 
 /// Returns a digest that identifies the party's event. It ignores the fields that an import can fill in, so that a
@@ -126,7 +128,7 @@ Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile
   };
   std::map<Digest, std::uint64_t> line_counts;
   for (const registers::ImportLine& line : file.lines)
-    if (expects_acceptance(line)) ++line_counts[identity_of(party_of(line), form.of(*line.event))];
+    if (can_carry_over(line)) ++line_counts[identity_of(party_of(line), form.of(*line.event))];
   AcceptedEventIndex accepted;
   std::size_t other_names = 0;
   for (const auto& path : journal.other_journals()) {
@@ -144,7 +146,7 @@ Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile
   }
   CarriedOver carried_over;
   for (const registers::ImportLine& line : file.lines) {
-    if (!expects_acceptance(line) || journal.find(line.number, ImportStep::kEvent) != nullptr) continue;
+    if (!can_carry_over(line) || journal.find(line.number, ImportStep::kEvent) != nullptr) continue;
     const v1::Event stated = form.of(*line.event);
     const auto event = accepted.claim_match(stated, *line.filled_fields, identity_of(party_of(line), stated));
     // The journal does not show whether the row's printed details have changed, so the ledger must be asked.

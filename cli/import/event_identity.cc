@@ -46,14 +46,16 @@ v1::Event with_printed_numbers(const v1::Event& event) {
 
 /// Completion takes the origin of a re-export from its sources.
 v1::Event without_derived_origin(v1::Event event) {
-  if (!event.certificate_issue().sources().empty()) event.mutable_certificate_issue()->clear_origin();
+  if (!event.certificate_issue().sources().empty() || event.certificate_issue().allocated())
+    event.mutable_certificate_issue()->clear_origin();
   return event;
 }
 
 }  // namespace
 
 v1::Event without_defaults(const v1::Event& event) {
-  const v1::Event printed = without_derived_origin(with_printed_numbers(event));
+  v1::Event printed = without_derived_origin(with_printed_numbers(event));
+  if (printed.certificate_issue().allocated()) printed.mutable_certificate_issue()->clear_sources();
   return clear_defaulted_fields(registers::without_assigned_id(printed), [](const auto&) { return true; });
 }
 
@@ -67,6 +69,8 @@ bool matches_line(const v1::Event& accepted, const v1::Event& line, const boost:
   };
   v1::Event written = registers::has_assigned_id(line) ? accepted : registers::without_assigned_id(accepted);
   if (!has_origin) written = without_derived_origin(std::move(written));
+  if (written.certificate_issue().allocated() && line.certificate_issue().sources().empty())
+    written.mutable_certificate_issue()->clear_sources();
   // An id stays only if the line names it too.
   std::set<std::string> named;
   guidance::with_references(line, [&](const std::string& number) { return *named.insert(number).first; });

@@ -16,6 +16,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/corrections/review.h"
 #include "node/guidance/on_ledger.h"
+#include "node/guidance/seals.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/civil_time.h"
@@ -102,7 +103,9 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
     if (!line.event) continue;
     recorded_.announce(*line.event);
     corrected_.announce(*line.event);
+    write_offs_.announce(*line.event);
   }
+  allocator_.require_height(options_.height);
   completion_.set_usual_in_file(usual_by_party(file, options_.default_actor));
   completion_.set_repeat_finder(guidance::RepeatFinder(options_.tables, file.lines.size()));
   completion_.set_trader_directory(guidance::TraderDirectory(options_.list_records));
@@ -295,6 +298,12 @@ Result<void> Importer::start_event(ActiveLine active) {
   // The line's time is the default for a certificate's issue date.
   const auto written = line.time.transform(day_of);
   TRY_ASSIGN(auto event, completion_.complete(signer, ledger_now(), *line.event, *line.filled_fields, written));
+  TRY_ASSIGN(const bool has_sources, allocate_sources(active, event));
+  if (!has_sources) return {};
+  if (guidance::omits_seals(event, *line.filled_fields)) {
+    TRY_ASSIGN(const auto version, completion_.rules_version(result.party));
+    guidance::mark_omitted_seals(event, *line.filled_fields, version);
+  }
   if (confidential_) TRY(confidential_->check_completed(result.party, event, *line.filled_fields));
   TRY_ASSIGN(const bool is_skipped, skip_repeated_acknowledgement(active, event));
   if (is_skipped) return {};
@@ -342,9 +351,9 @@ Result<void> Importer::sign_new_envelope(ActiveLine active, const std::string& r
     if (plaintext.has_certificate_replace() && !hidden->dropped_field.empty()) active.result.is_price_unchecked = true;
     if (concerns_review_text(plaintext) && !concerns_review_text(hidden->event)) ++report_.confidential->hidden_texts;
   }
-  SignedBytes envelope =
-      sign_event(genesis_.chain_id, active.current.signer, hidden ? hidden->event : plaintext,
-                 TimeMs{ledger_now().value + kNotAfterMs}, nonce(active.line->number, name + refused));
+  SignedBytes envelope = sign_event(genesis_.chain_id, active.current.signer, hidden ? hidden->event : plaintext,
+                                    TimeMs{ledger_now().value + kNotAfterMs},
+                                    nonce(active.line->number, name + refused + active.replaced));
   TRY(journal_.record_envelope(active.line->number, active.current.step, envelope.bytes, hidden ? hidden->seed : ""));
   active.signed_before = active.refused_before = false;
   queue_envelope(std::move(envelope), std::move(active));
@@ -418,7 +427,10 @@ Result<void> Importer::handle_result(SubmitResult submitted) {
   const std::string replaced = active.refused_before ? submitted.id.hex() : "";
   if (verdict.refusal && (active.refused_before || (active.signed_before && expired)))
     return sign_new_envelope(std::move(active), replaced);
-  if (!verdict.refusal) add_to_review(active);
+  if (!verdict.refusal) {
+    add_to_review(active);
+    allocator_.require_height(verdict.height);
+  }
   TRY(journal_.record_verdict(active.line->number, active.current.step, verdict));
   return continue_line(std::move(active), verdict);
 }

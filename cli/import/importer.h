@@ -34,6 +34,8 @@
 #include "node/guidance/rows/corrected_lines.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rows/row_plan.h"
+#include "node/guidance/rows/write_off_lines.h"
+#include "node/guidance/stock/allocator.h"
 #include "node/guidance/warnings/price_warnings.h"
 #include "node/guidance/warnings/repeat_finder.h"
 #include "node/guidance/warnings/trader_directory.h"
@@ -60,7 +62,7 @@ struct ImportOptions {
   std::function<guidance::Audience(const Signer&)> audience_of = {};
   /// Optional. Finds the certificates on the ledger that a line may repeat.
   guidance::TableLookup tables = {};
-  /// Optional. Finds the registered traders.
+  /// Optional. Finds the registered traders and the earlier write-offs.
   guidance::RecordLister list_records = {};
   /// Optional. Called for each finished line that the ledger has, or whose printed certificate it has.
   std::function<void(const registers::ImportLine&, const std::string& party)> on_certificate_known = {};
@@ -74,6 +76,8 @@ struct ImportOptions {
   std::size_t reviewed_rows = 0;                         ///< the most rows that ImportReport::review keeps
   std::optional<ConfidentialOptions> confidential = {};  ///< required on a network with confidential values
   SteadyClock now = std::chrono::steady_clock::now;      ///< measures the age of cached records and of unsent envelopes
+  guidance::TableLookup stock = {};                      ///< finds the lots to allocate; optional
+  std::uint64_t height = 0;  ///< the last final block before the import, which an allocation must see
 };
 
 class Importer {
@@ -106,6 +110,7 @@ class Importer {
     bool signed_before = false;          ///< whether an earlier run signed `current`
     bool refused_before = false;         ///< whether `current` was refused in an earlier run
     std::string reviewed_envelope = {};  ///< the envelope of `current`, if the review may have room for it
+    std::string replaced = {};           ///< identifies an earlier run's envelope with other allocated sources
   };
 
   /// Adds lines to the schedule, starting at index `next` and advancing it. Lines with nothing to send are reported
@@ -121,8 +126,8 @@ class Importer {
   Result<bool> claim_recording(const ActiveLine& active);
   /// Notes the record or the correction that an accepted line has made.
   Result<void> claim_accepted(ActiveLine& active);
-  /// Finishes a line without sending it, if it repeats a correction or an entry that was corrected. Returns whether it
-  /// did.
+  /// Finishes a line without sending it, if it repeats a correction, a write-off or an entry that was corrected.
+  /// Returns whether it did.
   Result<bool> skip_if_corrected(ActiveLine& active);
   /// Reports the lines that proposed or signed a correction. This runs last, because a later line may add a signature.
   Result<void> report_corrections();
@@ -137,6 +142,8 @@ class Importer {
   /// Finishes a line without sending it, if the ledger would accept `event` as a correction of an acknowledgement and
   /// the line does not ask for that. Returns whether it did.
   Result<bool> skip_repeated_acknowledgement(ActiveLine& active, const v1::Event& event);
+  /// Gives a completed event its sources, if it asks for them. Returns false after finishing a line that gets none.
+  Result<bool> allocate_sources(ActiveLine& active, v1::Event& event);
   /// Adds the warnings about a completed event to the line's result, and replaces its concerns and stops.
   Result<void> add_advice(ActiveLine& active, const v1::Event& event);
   /// Calls sign(), unless the line has a stop. Such a line is not sent, but counts as refused if the rules refuse it.
@@ -208,6 +215,8 @@ class Importer {
   LineOrder order_;
   guidance::RecordedLines recorded_;
   guidance::CorrectedLines corrected_;
+  guidance::WriteOffLines write_offs_{options_.list_records};
+  guidance::Allocator allocator_{options_.stock};
   std::vector<std::pair<const registers::ImportLine*, LineResult>> corrections_;  ///< lines for report_corrections()
   std::map<std::string, guidance::Audience> audiences_;                           ///< by party
   /// signed envelopes that are not sent yet, each with its party

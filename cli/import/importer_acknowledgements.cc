@@ -5,6 +5,7 @@
 
 #include "cli/import/importer.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/seals.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::cli {
@@ -24,7 +25,8 @@ bool has_acknowledged(const v1::CertificateRecord& certificate, const v1::Receip
     // An acknowledgement has no dollars if the certificate's value is confidential.
     return given.weight_centicarats() == event.weight_centicarats() &&
            (certificate.has_declared_value() || given.value_cents() == event.value_cents()) &&
-           given.parcels() == event.parcels() && given.seals_intact() == event.seals_intact();
+           given.parcels() == event.parcels() && given.seals_intact() == event.seals_intact() &&
+           (!given.seals_unreported() || event.seals_unreported());
   };
   return is_same(certificate.acknowledgement()) || std::ranges::any_of(certificate.earlier_acknowledgements(), is_same);
 }
@@ -82,6 +84,8 @@ Result<std::optional<Importer::Submission>> Importer::acknowledgement_before(con
   receipt.set_parcels(confirm.parcels());
   // No row states anything about the seals. Only a test file, which has expected results, plays the trader too.
   receipt.set_seals_intact(!line.expect.empty());
+  TRY_ASSIGN(const auto version, completion_.rules_version(party));
+  guidance::mark_omitted_seals(acknowledgement, {}, version);
   return Submission{ImportStep::kAcknowledgement, *trader, std::move(acknowledgement)};
 }
 

@@ -54,7 +54,8 @@ Result<guidance::RowPlan> Importer::plan_for(ActiveLine& active) {
   const registers::ImportLine& line = *active.line;
   LineResult& result = active.result;
   // A line with an expected result tests the rules, so only they judge its event.
-  const bool compares_event = line.expect.empty() && guidance::states_unchecked_detail(*line.event);
+  const bool compares_event =
+      line.expect.empty() && (guidance::states_unchecked_detail(*line.event) || guidance::lacks_sources(*line.event));
   if (!line.printed && line.stated.empty() && !compares_event) return guidance::RowPlan();
   guidance::RowFacts facts = facts_of(line);
   facts.has_made_record = result.has_recorded;

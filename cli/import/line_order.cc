@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"
+#include "node/guidance/stock/allocator.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 
@@ -45,8 +46,10 @@ void add_records(const Message& message, std::vector<std::string>& records) {
 
 std::vector<std::string> records_concerned(const v1::Event& event) {
   std::vector<std::string> records;
-  // A correction can change sources and notes that it does not name.
-  if (event_certificate_number(event).empty() || event_name(event).starts_with("correct.")) return records;
+  // A correction can change sources and notes that it does not name, and an allocation depends on all stock.
+  if (event_certificate_number(event).empty() || event_name(event).starts_with("correct.") ||
+      guidance::asks_for_allocation(event))
+    return records;
   add_records(*open_event(event)->message, records);
   std::ranges::sort(records);
   const auto twice = std::ranges::unique(records);

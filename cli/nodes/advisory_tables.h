@@ -17,7 +17,8 @@ namespace kimberlite::cli {
 inline constexpr std::int64_t kAdvisoryQueryTimeoutMs = 2'000;
 
 /// Returns a lookup whose copies share one connection. A node that has just failed to respond is not queried.
-guidance::TableLookup make_table_lookup(const ClientConfig& config);
+/// An allocation cannot go on without the result, so it passes the user's timeout.
+guidance::TableLookup make_table_lookup(const ClientConfig& config, std::int64_t timeout_ms = kAdvisoryQueryTimeoutMs);
 
 /// Returns an exporter's typical figures, or nullopt if they are unavailable.
 using UsualFiguresLookup = std::function<std::optional<tables::UsualFigures>(const std::string& exporter)>;

@@ -88,6 +88,8 @@ class LedgerBackend {
     TRY_ASSIGN(auto value, record(keys.front(), party));
     return RecordBatch{{keys.front(), std::move(value)}};
   }
+  /// Returns the certificates and lots that a dry run has changed since the last call. No node's tables have them.
+  virtual StateChanges take_predicted_changes() { return {}; }
   /// Tells a backend that reads records for its own use which ones to read ahead. An empty function stops that.
   /// Returns true if record() gains from that too, so that the caller need not read ahead itself.
   virtual bool set_upcoming(const UpcomingIds& /*upcoming*/) { return false; }

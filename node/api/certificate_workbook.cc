@@ -78,6 +78,7 @@ std::vector<WorkbookColumn> workbook_columns() {
        "coalesce((SELECT min(hs) FROM certificates_hs l WHERE l.key = c.key HAVING count(*) = 1), " +
            list_sql("hs", "l.hs || " + carats + " || " + amount_part_sql("l.value_cents")) + ")"},
       {"Drawn from", kText, list_sql("sources", "l.number || " + carats)},
+      {"Sources allocated", kText, "iif(allocated, 'yes', NULL)"},
       {"Exporter", kText, "exporter_trader"},
       {"Importer", kText, "importer_trader"},
       {"Why entered late", kText, "late_cause"},

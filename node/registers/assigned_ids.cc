@@ -8,6 +8,11 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/stock.pb.h"
+#include "node/registers/stock/write_off_map.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/row_id.h"
+#include "proto/base/text_normalization.h"
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
 #include "proto/messages/strict.h"
@@ -41,6 +46,25 @@ v1::Event with_id(const v1::Event& event, const std::string& id) {
   return make_event(*message);
 }
 
+/// The id does not depend on the remark, so that a reworded row is still the same write-off.
+void assign_write_off_id(ImportLine& line, const std::string& actor, std::map<Digest, std::uint64_t>& occurrences) {
+  v1::StockWriteOff event;
+  if (!line.event->other().UnpackTo(&event) || !event.id().empty() || actor.empty()) return;
+  if (event.write_off_day() == 0 && line.time) event.set_write_off_day(day_of(*line.time));
+  if (event.write_off_day() == 0)
+    return reject_line(line,
+                       {Reason::BAD_DATES, std::string(kWriteOffDateKey),
+                        "without a date or an id, a later import would write the goods off again. Add the date."});
+  const std::string party = actor.substr(0, actor.find('-'));
+  const std::string reference = line.reference ? to_upper_ascii(sha256(to_upper_ascii(*line.reference)).hex()) : "";
+  v1::StockWriteOff content = event;
+  content.clear_cause();
+  const Digest same = event_identity(party + reference, make_event(content));
+  const Digest own = sha256(same.view(), std::to_string(++occurrences[same]));
+  event.set_id(make_row_id(party, event.write_off_day(), to_upper_ascii(own.hex()), reference));
+  *line.event = make_event(event);
+}
+
 }  // namespace
 
 Digest event_identity(const std::string& party, const v1::Event& event) {
@@ -60,6 +84,10 @@ void assign_ids(ImportFile& file, const std::string& default_actor, std::uint32_
   std::map<Digest, std::uint64_t> occurrences;  // number of lines so far with each identity
   for (ImportLine& line : file.lines) {
     if (!line.event || line.fault) continue;
+    if (line.action == kWriteOffEvent) {
+      assign_write_off_id(line, line.actor.empty() ? default_actor : line.actor, occurrences);
+      continue;
+    }
     const auto content = open_event(*line.event);
     const auto* field = content ? optional_id(*content) : nullptr;
     if (field == nullptr || field_option(*field).since() > rules_version || !id_of(*line.event).empty()) continue;

@@ -12,6 +12,7 @@
 #include "node/registers/sheet/file_text.h"
 #include "node/registers/statistics/row_periods.h"
 #include "node/registers/statistics/statistics_keys.h"
+#include "node/registers/stock/write_off_map.h"
 #include "proto/base/assert.h"
 #include "proto/base/json_object.h"
 #include "proto/text/csv_writer.h"
@@ -163,6 +164,13 @@ std::string failed_rows(std::string_view bytes, const ReadingOptions& options, c
                         const std::vector<Problem>& problems) {
   Problems by_line;
   for (const Problem& problem : problems) by_line[problem.line] = problem.text;
+  // A write-off that is alone in a file would pass for a repeat or an edit of a similar one that was accepted.
+  const auto is_failed_write_off = [&](const ImportLine& line) {
+    return line.action == kWriteOffEvent && by_line.contains(line.number);
+  };
+  if (std::ranges::any_of(file.lines, is_failed_write_off))
+    for (const ImportLine& line : file.lines)
+      if (line.action == kWriteOffEvent) by_line.try_emplace(line.number);
   if (options.format == ImportFormat::kSheet) {
     // Use the map of the import itself, because the saved maps may have changed since.
     ReadingOptions same = options;

@@ -11,6 +11,9 @@
 #include "node/registers/sheet/csv.h"
 #include "node/registers/sheet/file_text.h"
 #include "node/registers/statistics/statistics_rows.h"
+#include "node/registers/stock/allocated_rows.h"
+#include "node/registers/stock/write_off_map.h"
+#include "node/registers/stock/write_off_rows.h"
 #include "node/registers/workbook.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/json_object.h"
@@ -32,6 +35,9 @@ constexpr std::size_t kFormatSniffBytes = 4096;  // format detection looks at th
 /// HS code without amounts.
 void read_event(ImportLine& line, const Notations& notations, bool of_sheet, FilledFieldSets& field_sets) {
   if (line.fault || event_kind_named(line.action) == nullptr || line.actor == kGenesisActor) return;
+  // An event sheet ignores unknown columns, one of which could have the sources.
+  if (line.action == kWriteOffEvent && !of_sheet && line.expect.empty() && !line.fields.contains("sources"))
+    line.fields.emplace(kAllocatedKey, true);
   auto event = event_from_json(line.fields, notations);
   if (!event) {
     line.fault = event.error();
@@ -125,6 +131,8 @@ Result<void> read_sheet(ImportFile& file, std::string_view bytes, const ReadingO
   SheetReading& reading = file.reading.emplace(std::move(sheet.reading));
   if (reading.kind == SheetKind::kRegister) {
     file.lines = read_register_rows(std::move(sheet.table), options, reading);
+  } else if (reading.kind == SheetKind::kWriteOffs) {
+    file.lines = read_write_off_rows(std::move(sheet.table), options, reading);
   } else if (reading.kind == SheetKind::kStatistics) {
     file.lines = read_statistics_rows(sheet.table, options, reading);
   } else {
@@ -176,6 +184,7 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
       file.reading && (file.reading->has_blocking_questions() || std::ranges::any_of(file.reading->skipped, is_data));
   if (file.lines.empty() && !may_be_empty)
     return fail(Reason::BAD_REQUEST, "file", "the file has no rows to import. Check that it is the right file.");
+  order_for_allocation(file.lines);
   return file;
 }
 

@@ -1,5 +1,6 @@
 // The entry point for reading an import file. It accepts registers (one row per certificate), tables of statistics,
-// event sheets (one row per event) and NDJSON (one JSON object per line, as in scenario files). Thread-safe: pure.
+// sheets of write-offs, event sheets (one row per event) and NDJSON (one JSON object per line, as in scenario files).
+// Thread-safe: pure.
 #pragma once
 
 #include <optional>
@@ -23,7 +24,7 @@ struct ImportFile {
   /// SHA-256 of the file and of the column mapping that determines its events. Envelope nonces derive from this digest
   /// and the line number.
   Digest digest;
-  std::vector<ImportLine> lines;
+  std::vector<ImportLine> lines;        ///< in file order, except as order_for_allocation() moves them
   std::set<std::string> notices;        ///< notes for the user, such as the detected encoding
   std::optional<SheetReading> reading;  ///< set unless the file is NDJSON
   std::string sheet;                    ///< workbooks only: name of the sheet that was read

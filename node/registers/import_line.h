@@ -54,6 +54,7 @@ struct ImportLine {
   std::shared_ptr<const ValueMarks> marks;
   /// The consignee of an export or the consignor of an import, or null if the row names none.
   std::shared_ptr<const CompanyDetails> foreign_party;
+  std::shared_ptr<const std::string> reference;  ///< the office's own reference for a write-off, or null
   /// What the row states about an existing certificate besides `event`, as a serialized v1::CertificateRecord with only
   /// those fields. It is compared with the ledger, and is never signed. Empty if the row states nothing more.
   std::string stated;

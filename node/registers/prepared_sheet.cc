@@ -17,6 +17,8 @@
 #include "node/registers/statistics/flow_sections.h"
 #include "node/registers/statistics/statistics_keys.h"
 #include "node/registers/statistics/statistics_map.h"
+#include "node/registers/stock/write_off_dates.h"
+#include "node/registers/stock/write_off_map.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -44,8 +46,9 @@ Result<SavedMaps> settle_header(Table& table, const ReadingOptions& options, She
   return table.header.size() == 1 ? saved : load_layout(table, options, reading);
 }
 
-SheetKind kind_of_sheet(const Table& table, const std::string& event) {
+SheetKind kind_of_sheet(const Table& table, const std::string& event, bool is_new_layout) {
   if (has_event_column(table.names)) return SheetKind::kEvents;
+  if (event.empty() ? is_new_layout && lists_write_offs(table) : event == kWriteOffEvent) return SheetKind::kWriteOffs;
   const bool has_statistics = event.empty() ? is_statistics(table) : is_statistics_event(event);
   return has_statistics ? SheetKind::kStatistics : SheetKind::kRegister;
 }
@@ -53,7 +56,7 @@ SheetKind kind_of_sheet(const Table& table, const std::string& event) {
 /// Maps the columns of an event sheet that name no field. The headings of such a sheet are a fixed format, so these
 /// columns need no answer unless they mention a cancellation or a unit.
 Result<void> map_event_sheet(const Table& table, RegisterMap& known, SheetReading& reading) {
-  TRY_ASSIGN(const auto keys, event_columns(table.names, reading.rules_version));
+  TRY_ASSIGN(const auto keys, event_columns(table, reading.rules_version));
   const std::vector<std::string> labels = column_labels(table.names);
   reading.map = known;
   reading.map.event.clear();
@@ -71,7 +74,12 @@ Result<void> map_event_sheet(const Table& table, RegisterMap& known, SheetReadin
 /// Sets `reading.map`. Returns the earlier answers that were applied.
 Result<RegisterMap> map_columns(Table& table, const RegisterMap& answers, const ReadingOptions& options,
                                 SheetReading& reading) {
+  if (reading.kind == SheetKind::kWriteOffs) {
+    TRY(map_write_offs(table, answers, reading));
+    return answers;
+  }
   if (reading.kind == SheetKind::kRegister) {
+    pad_short_numbers(table, answers, options);
     add_number_prefixes(table, answers, options.participants, reading);
     const std::string& event =
         options.event.empty() && !is_statistics_event(answers.event) ? answers.event : options.event;
@@ -138,7 +146,8 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
   if (reading.is_download) answers.event = kIssueEvent;
   if (!options.event.empty()) answers.event = options.event;
   const bool is_saved_register = saved.own && !saved.own->event.empty() && !is_statistics_event(saved.own->event);
-  reading.kind = kind_of_sheet(table, options.event.empty() && is_saved_register ? saved.own->event : options.event);
+  reading.kind =
+      kind_of_sheet(table, options.event.empty() && is_saved_register ? saved.own->event : options.event, !saved.own);
   const bool has_fixed_format =
       reading.kind == SheetKind::kEvents || (reading.kind == SheetKind::kStatistics && has_fixed_headings(table));
   if (has_fixed_format) {
@@ -154,6 +163,7 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
   resolve_ditto_marks(table, reading);
   reading.is_reviewed = has_fixed_format || saved.own;
   review_unread_columns(table, known, options.participants, reading);
+  if (reading.kind == SheetKind::kWriteOffs) date_monthly_rows(table, reading);
   review_other_dollars(table, reading);
   if (!saved.own && options.event.empty()) TRY(check_is_about_diamonds(table, reading));
   add_examples(table, reading);

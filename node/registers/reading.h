@@ -27,6 +27,7 @@ enum class SheetKind {
   kRegister,    ///< one row for each certificate
   kStatistics,  ///< production or trade by period
   kEvents,      ///< each row names its own event
+  kWriteOffs,   ///< one row for each write-off
 };
 
 /// A row that produces no event. `why` is one of:
@@ -53,7 +54,7 @@ struct ListedText {
 
 /// A summary of the parsed events, which the user checks before signing.
 struct Totals {
-  std::uint64_t events{};  ///< number of certificates or reports
+  std::uint64_t events{};  ///< number of certificates, reports or write-offs
   /// by key of the column mapping: total carats and dollars, in hundredths, and total parcels
   std::map<std::string, std::int64_t> sums;
   /// The earliest and latest value of the events' first date field, such as the issue date, in days since 1970.

@@ -3,10 +3,14 @@
 // register's map must survive a round trip.
 #include "cli/import/import_file.h"
 
+#include <algorithm>
+
 #include "edits.h"
 #include "kimberlite/v1/event.pb.h"
+#include "node/registers/assigned_ids.h"
 #include "node/registers/failed_rows.h"
 #include "node/registers/process/reader_request.h"
+#include "node/registers/stock/allocated_rows.h"
 #include "proto/base/assert.h"
 #include "proto/base/json_object.h"
 #include "proto/text/event_json.h"
@@ -34,6 +38,10 @@ constexpr const char* kAnnotated =
 constexpr const char* kReexports =
     "KPC No.,Origin,Origin 2,7102.31 ct,7102.31 USD,Import KPC No.,Carats drawn,Importer,Importer address\n"
     "BW-0002601,Mixed (BW / NA),,3,50,AO-0000123,1,Fictive Ltd,Surat\n,,Russia,,,,,,\n,,,,,AO-0000124 (2 ct),,,\n";
+constexpr const char* kWriteOffs =
+    "Write-offs, March 2027\nRef,Company,Month,Reason,Rough ct,Polished ct,Origin,Lot,Remarks\n"
+    "7,BW-TRADER-01,Mar-27,Cut and "
+    "polished,10.50,4.10,mixed,,\n8,,02/2027,Vol,1,,,AO-0000123,reported\nTotal,,,,11.50,,,,\n";
 constexpr const char* kStatistics =
     "Country,Year,Quarter,Flow,Partner,HS code,Certificates,Carats,Value\nBW,2026,1,Export,India,710231,1,2.50,30\n"
     "BW,2026,1,Import,World,,1,2,3\nBW,2026,2,Production,,,,4,50\n";
@@ -47,7 +55,7 @@ void check_map(const registers::SheetReading& reading) {
 }
 
 void check(const std::string& text, const registers::ReadingOptions& options) {
-  const auto file = registers::read_import(text, options);
+  auto file = registers::read_import(text, options);
   if (!file) {
     KIMBERLITE_ASSERT(!file.error().message.empty() && !file.error().field.empty(),
                       "an error has a field and a message");
@@ -56,6 +64,9 @@ void check(const std::string& text, const registers::ReadingOptions& options) {
   if (file->reading) check_map(*file->reading);
   if (!file->reading || file->reading->kind == registers::SheetKind::kEvents)
     KIMBERLITE_ASSERT(file->digest == sha256(text), "the digest of a file is the hash of its bytes");
+  if (std::ranges::any_of(file->lines, registers::awaits_sources))
+    std::ranges::sort(file->lines, {}, &registers::ImportLine::number);
+  registers::assign_ids(*file, "BW", options.rules_version);
   std::uint64_t last = 0;
   std::vector<registers::Problem> failed;
   for (const registers::ImportLine& line : file->lines) {
@@ -85,6 +96,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const registers::ReadingOptions ndjson{.format = registers::ImportFormat::kNdjson};
   check(text, ndjson);
   check(text, {});
+  for (const std::string& sheet : {text, fuzz::apply_edits(kWriteOffs, data, size)})
+    check(sheet, {.party = "BW", .rules_version = kNewestRulesVersion});
   check(fuzz::apply_edits(kRegister, data, size), {.party = "BW"});
   check(fuzz::apply_edits(kAnnotated, data, size), {.party = "BW"});
   for (const char* party : {"BW", "IN"})

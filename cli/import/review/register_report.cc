@@ -109,7 +109,10 @@ void print_ignored(const registers::SheetReading& reading, std::ostream& out) {
 
 void print_totals(const registers::SheetReading& reading, std::ostream& out) {
   const registers::Totals& totals = reading.totals;
-  out << format_count(totals.events) << (reading.kind == SheetKind::kStatistics ? " report" : " certificate")
+  out << format_count(totals.events)
+      << (reading.kind == SheetKind::kStatistics  ? " report"
+          : reading.kind == SheetKind::kWriteOffs ? " write-off"
+                                                  : " certificate")
       << (totals.events == 1 ? "" : "s");
   for (const auto& [key, sum] : totals.sums) {
     // A list of receipts may lack a column, whose figures are then taken from the certificates.

@@ -15,6 +15,7 @@ import {actionLabel, carats, count, day, dollars, translate} from '../words/word
 import {paged} from './register_lists';
 import {isStatistics, Mark, markNames} from './register_reading';
 import {Row} from './register_rows';
+import {isWriteOff} from './register_stock';
 import {hasPassed, markTag, ReviewedRow, rowTable} from './register_table';
 import {eventsOf, originsOf, Vocabulary} from './register_values';
 
@@ -31,12 +32,13 @@ function originsIn({events}: ReviewedRow, {countries}: Vocabulary): string[] {
 
 function totalsOf(ledger: Ledger, rows: ReviewedRow[], vocabulary: Vocabulary): HTMLElement {
   const sum = (field: string) => Number(rows.reduce((all, row) => all + hundredths(textIn(row, field) || '0'), 0n));
-  const lacksPrices = isConfidential(ledger) && rows.some((row) => isUnset(textIn(row, 'usd')));
+  const areWriteOffs = rows.every(({row}) => isWriteOff(row));
+  const lacksPrices = !areWriteOffs && isConfidential(ledger) && rows.some((row) => isUnset(textIn(row, 'usd')));
   const given = (field: string, shown: string) => rows.some((row) => textIn(row, field)) ? shown : '';
   const days = rows.map((row) => textIn(row, 'issue_date')).filter(Boolean).sort();
   const parcels = rows.reduce((all, row) => all + Number(textIn(row, 'parcels')), 0);
   return facts([
-    [translate('nav_certificates'), count(rows.length)],
+    [translate(areWriteOffs ? 'register_write_offs' : 'nav_certificates'), count(rows.length)],
     [translate('register_total_weight'), given('carats', carats(sum('carats')))],
     [
       translate('register_total_value'),

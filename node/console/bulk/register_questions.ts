@@ -152,7 +152,9 @@ function lacking({missing, questions}: TableReading, fields: FieldsByName): stri
 /// Returns the fields that caused the ledger to refuse some of `rows`, and that have neither a column nor a default
 /// value.
 export function refusedFields({columns, fields, map}: TableReading, rows: {field: string}[]): string[] {
-  const known = [...columns.map(({field}) => field), ...Object.keys(map['default'] as Fields)];
+  // No one value of these can be right for all rows.
+  const ofEachRow = ['sources', 'allocated', 'write_off_date', 'carats'];
+  const known = [...ofEachRow, ...columns.map(({field}) => field), ...Object.keys(map['default'] as Fields)];
   return fields.filter((name) => !known.includes(name) && rows.some(({field}) => field === name));
 }
 

@@ -6,6 +6,9 @@ import {ForeignParty} from '../api/office';
 import {Fields} from '../proof/wire';
 import {RowDetails} from '../signing/completion';
 import {ListedNames} from '../signing/listed_names';
+import {count, translate} from '../words/words';
+
+import {isWriteOff, writeOffRowsMax} from './register_stock';
 
 /// Timeout for parsing a file.
 const parseTimeoutMs = 180_000;
@@ -48,6 +51,7 @@ export interface Line extends RowDetails {
   record_marks?: Record<string, Mark>;
   foreign_party?: ForeignParty;
   companies?: ListedNames['companies'];  ///< those of the reading's companies that this line names
+  writeOffIds?: string[];                ///< those of the whole file, if this line is a write-off
 }
 
 export interface Reading {
@@ -94,11 +98,19 @@ export interface Request {
 function addCompaniesToLines({lines, companies = {}}: Reading): void {
   const listed = new Map(Object.entries(companies).map(([trader, details]) => [trader, {trader, ...details}]));
   for (const line of lines) {
-    const {exporter_trader: exporter, importer_trader: importer}:
+    const {exporter_trader: exporter, importer_trader: importer, trader: owner}:
         Fields = {...line.stated, ...line.record, ...line.event};
-    const named = [exporter, importer].flatMap((trader) => listed.get(String(trader)) ?? []);
+    const named = [exporter, importer, owner].flatMap((trader) => listed.get(String(trader)) ?? []);
     if (named.length > 0) line.companies = named;
   }
+}
+
+function addWriteOffIds({lines}: Reading): void {
+  const writeOffs = lines.filter(isWriteOff);
+  if (writeOffs.length > writeOffRowsMax)
+    throw new Error(translate('register_many_write_offs', {count: count(writeOffRowsMax)}));
+  const ids = writeOffs.flatMap(({event: {id}}) => id ? [String(id)] : []);
+  for (const line of writeOffs) line.writeOffIds = ids;
 }
 
 /// An uploaded register. It holds a copy of the bytes, so later edits to the file have no effect.
@@ -116,6 +128,7 @@ export class Register {
   async read(request: Request): Promise<Reading> {
     const response = await this.post({...request}) as Reading & TableReading;
     addCompaniesToLines(response);
+    addWriteOffIds(response);
     return response.layout ? {...response, table: response} : response;
   }
 

@@ -18,8 +18,9 @@ import {lineRanges, shortened, shownMax} from './register_lists';
 import {namesCard, saveNames} from './register_names';
 import {rowsOverview} from './register_overview';
 import {isStatistics, Reading, TableReading} from './register_reading';
-import {openRows, reassessRegister, Row, stopsOf} from './register_rows';
+import {checkNextPart, openRows, reassessRegister, Row, stopsOf} from './register_rows';
 import {signRows} from './register_signing';
+import {awaitsSources, isWriteOff} from './register_stock';
 import {rowName} from './register_table';
 import {Vocabulary} from './register_values';
 
@@ -37,6 +38,7 @@ export interface CheckedRegister {
 }
 
 const areReports = (rows: Row[]) => isStatistics(rows[0]?.event['action']);
+const areWriteOffs = (rows: Row[]) => rows.every(isWriteOff);
 const isStopped = ({stops}: Row) => stops.length > 0;
 const faultyRows = (rows: Row[]) => rows.filter(({fault}) => fault);
 
@@ -45,7 +47,9 @@ function fileTotals({totals}: TableReading, rows: Row[]): HTMLElement {
   const amounts = ['carats', 'usd'].map((name) => [name, amount(Number(totals[name] ?? 0) * 100)]);
   const unread = rows.length - Number(totals['certificates']);
   const found = [
-    translate('register_found', {...Object.fromEntries(amounts), count: count(rows.length)}),
+    translate(
+        areWriteOffs(rows) ? 'register_found_write_offs' : 'register_found',
+        {...Object.fromEntries(amounts), count: count(rows.length)}),
     unread > 0 ? ` ${translate('register_found_unread', {count: count(unread)})}` : null
   ];
   return h('p', {}, found, ' ', totals['agrees'] ? h('span', {class: 'ok'}, translate('register_agrees')) : '');
@@ -96,6 +100,8 @@ export function fileSummary({reading, rows}: CheckedRegister): HTMLElement {
   const {table, notices} = reading;
   const recordsFirst = openRows(rows).some(({record, isOnlyRecorded}) => record && !isOnlyRecorded);
   const known = rows.filter(({onLedger}) => onLedger);
+  const allocated = openRows(rows).filter(({source}) => awaitsSources(source)).length;
+  const waiting = rows.filter(({waits}) => waits).length;
   const isAllSkipped = rows.length === 0 && Boolean(table?.left_out.length);
   return h(
       'div', {class: 'file-summary'}, isAllSkipped ? h('p', {}, h('b', {}, translate('register_all_skipped'))) : null,
@@ -103,6 +109,8 @@ export function fileSummary({reading, rows}: CheckedRegister): HTMLElement {
       known.length > 0 ? h('p', {}, translate('register_known', {count: count(known.length)}), ' ', printLink(known)) :
                          null,
       notices.map((notice) => h('p', {}, notice)), table ? notImported(table) : null, uncomparedColumns(reading, rows),
+      allocated > 0 ? h('p', {}, h('b', {}, translate('register_allocated', {count: count(allocated)}))) : null,
+      waiting > 0 ? h('p', {}, h('b', {}, translate('register_waiting', {count: count(waiting)}))) : null,
       recordsFirst ? h('p', {}, translate('register_records')) : null,
       openRows(rows).length === 0 && !isAllSkipped ? h('p', {}, h('b', {}, translate('register_nothing_to_sign'))) :
                                                      null);
@@ -118,6 +126,7 @@ function faultText(row: Row, {reading, vocabulary: {countries}}: CheckedRegister
   return [
     stops.length > 0 ? stops : [h('bdi', {}, advice), details.map((detail) => h('small', {}, h('bdi', {}, detail)))],
     differenceTexts(row, reading, countries).map((text) => h('span', {class: 'difference'}, text)),
+    row.warnings.filter(({code}) => code === 'lots_left_out').map(({text}) => h('small', {}, text)),
     row.wasRecorded ? h('small', {}, translate('register_recorded_only')) : null
   ];
 }
@@ -166,34 +175,46 @@ function warningsOfRows(rows: Row[]): Child[] {
   ];
 }
 
-/// Shows the review in `place`. `notice` says why it is shown again.
+function signingTexts(rows: Row[]) {
+  if (areReports(rows)) return ['register_sign_reports', 'register_reports_done'] as const;
+  if (areWriteOffs(rows)) return ['register_sign_write_offs', 'register_write_offs_done'] as const;
+  return ['register_sign', 'register_done'] as const;
+}
+
+/// Shows the review in `place`. `notice` says why it is shown again, and `earlier` has the rows of the signed parts.
 function showRows(
-    ledger: Ledger, place: HTMLElement, register: CheckedRegister, done: (result: Child) => void,
-    notice?: Child): void {
+    ledger: Ledger, place: HTMLElement, register: CheckedRegister, done: (result: Child) => void, notice?: Child,
+    earlier: Row[] = []): void {
   const {fileName, rows, vocabulary} = register;
   const open = openRows(rows);
   const faulty = faultyRows(rows);
-  const isReport = areReports(rows);
+  const [signText, doneText] = signingTexts(rows);
   const cancellations = register.cancellations.map(({number, text}) => [certificateLink(number), ': ', text]);
   const send = async (progress: Progress) => {
     if (await reassessRegister(ledger, rows)) {
       const changed = h('div', {role: 'alert'}, alertBox('attention', translate('register_changed')));
-      return place.isConnected ? showRows(ledger, place, register, done, changed) : undefined;
+      return place.isConnected ? showRows(ledger, place, register, done, changed, earlier) : undefined;
     }
     // Rows that are on the ledger already get no signature, whose follow-up would save their names after a reload.
     await saveNames(ledger, rows);
     await signRows(ledger, open, progress);
+    await checkNextPart(ledger, rows);
+    const sent = [...earlier, ...open.filter(({onLedger}) => onLedger)];
     // This repeats whatever has failed so far, and gives one outcome for the whole file.
     const names = await saveNames(ledger, rows);
-    const recorded = open.filter(({onLedger, signed}) => onLedger && signed).length;
+    const recorded = sent.filter(({signed}) => signed).length;
     if (!place.isConnected) return;
     closeStep(place);
-    done([names, cancellations.map((one) => alertBox('attention', one)), signingResult(register, open)]);
-    if (recorded > 0) showNotice(translateCount(isReport ? 'register_reports_done' : 'register_done', recorded));
+    if (openRows(rows).length > 0) return showRows(ledger, openStep(), register, done, null, sent);
+    done([names, cancellations.map((one) => alertBox('attention', one)), signingResult(register, sent)]);
+    if (recorded > 0) showNotice(translateCount(doneText, recorded));
   };
-  const label = translateCount(isReport ? 'register_sign_reports' : 'register_sign', open.length);
+  const label = translateCount(signText, open.length);
   const mayBeRecorded = () => open.some(({signed, record, wasRecorded}) => signed ?? record?.signed ?? wasRecorded);
   showReview(ledger, place, {
+    lead: earlier.length > 0 ?
+        h('b', {}, translateCount(doneText, earlier.length), ' ', translate('register_next_part')) :
+        undefined,
     omitted: {
       title: translateCount(faulty.some(isStopped) ? 'register_stopped' : 'register_omitted', faulty.length),
       rows: omittedRows(register)
@@ -213,7 +234,7 @@ export function reviewRegister(ledger: Ledger, register: CheckedRegister, done: 
   showRows(ledger, openStep(), register, done);
 }
 
-/// Renders the rows that are still not on the ledger, and links to the certificates of the rows in `sent` that are.
+/// Renders the rows that are still not on the ledger, and links to the certificates of the rows in `sent`, which are.
 function signingResult(register: CheckedRegister, sent: Row[]): Child {
   const {rows, saveFaults} = register;
   const faulty = faultyRows(rows);
@@ -223,10 +244,9 @@ function signingResult(register: CheckedRegister, sent: Row[]): Child {
           faulty.some(({wasRecorded}) => wasRecorded) ? 'register_unfinished' : 'register_refused', faulty.length),
       shortened(faulty, (some) => h('ul', {class: 'list'}, some.map(fault))), saveFaults());
   faults.classList.add('blocked', 'omitted');
-  const numbers =
-      areReports(rows) ? [] : sent.filter(({onLedger}) => onLedger).map(({event}) => String(event['number']));
+  const numbers = sent.flatMap(({event: {number}}) => number ? [String(number)] : []);
   const links = shortened(numbers, (some) => h('p', {class: 'pad row'}, some.map(certificateLink)));
-  const papers = printLink(sent.filter(({onLedger}) => onLedger));
+  const papers = printLink(sent);
   return [
     faulty.length > 0 ? faults : null, numbers.length > 0 ? card(translate('register_recorded'), links, papers) : null
   ];

@@ -5,6 +5,7 @@ import {isUnavailable, Ledger, Refusal, refusalMessage} from '../api/ledger';
 import {isOwnOfficer} from '../api/office';
 import {Assessment, Concern, concernText, notChecked} from '../concerns/concern';
 import {Fields} from '../proof/wire';
+import {refusalWith} from '../signing/allocation';
 import {complete, Completed, Difference, hasNewWarning, RowDetails, Warning} from '../signing/completion';
 import {EncryptionCheck} from '../signing/encryption';
 import {ListedNames} from '../signing/listed_names';
@@ -12,6 +13,7 @@ import {optionalText, translate} from '../words/words';
 
 import {rowBatches} from './register_batches';
 import {Line} from './register_reading';
+import {allocationParts} from './register_stock';
 
 /// Batch limits for /v1/complete. A node accepts 128 KiB and 1,000 events, but smaller batches update the progress bar
 /// more often.
@@ -34,6 +36,7 @@ export interface Row {
   assessment: Assessment;
   stops: string[];  ///< the codes of the concerns that stop a row which the ledger would accept
   onLedger: boolean;
+  waits: boolean;           ///< true if the row is unchecked, because an earlier part of the file must be signed first
   signed?: Uint8Array;      ///< the signed envelope, which may already have been sent
   savedInput?: string[];    ///< the ids of the row's saved input, if it was typed into a form
   record?: Row|undefined;   ///< the event that must record the row's printed certificate first
@@ -67,6 +70,7 @@ function uncheckedRow(ledger: Ledger, source: Line): Row {
     assessment: notChecked,
     stops: [],
     onLedger: false,
+    waits: false,
     record: undefined,
     isOnlyRecorded: false
   };
@@ -91,6 +95,7 @@ async function applyResult(check: EncryptionCheck, row: Row, completed: Complete
 function obstacleTo(completed: Completed): string {
   const {plan, refusal, onLedger} = completed;
   if (!refusal) return onLedger ? '' : stopsOf(completed).map((stop) => concernText(stop, new Map())).join(' ');
+  if (completed.allocation) return refusalWith(refusal, completed.allocation).message;
   if (plan?.values?.['remedy']) return translate('register_correctable', plan.values);
   return (plan?.why && optionalText(`register_${plan.why}`, plan.values)) || refusalMessage(refusal);
 }
@@ -146,13 +151,21 @@ async function dryRun(
   const apply = isRegister ? applyPlan : applyResult;
   const sizeOf = (row: Row) => bytesOf([row.event, detailsOf(ledger, row)]);
   let done = 0;
-  await forEachConcurrently(rowBatches(open, sizeOf, requestBytesMax, requestRowsMax), async (some) => {
-    const completed = await complete(
-        ledger, some.map(({event}) => event),
-        {isDryRun: true, rows: isRegister ? some.map((row) => detailsOf(ledger, row)) : undefined});
+  const ofFile = {write_off_ids: lines.find(({writeOffIds}) => writeOffIds)?.writeOffIds};
+  const bytesMax = requestBytesMax - bytesOf(ofFile);
+  const request = async (some: Row[]) => {
+    const details = some.map((row, at) => ({...detailsOf(ledger, row), ...at === 0 ? ofFile : {}}));
+    const completed =
+        await complete(ledger, some.map(({event}) => event), {isDryRun: true, rows: isRegister ? details : undefined});
     await forEachConcurrently([...completed.entries()], ([at, one]) => apply(check, some[at] as Row, one));
     onProgress(done += some.length);
-  });
+  };
+  let hasUnsigned = false;
+  for (const part of allocationParts(open, sizeOf, bytesMax, requestRowsMax)) {
+    for (const row of part) row.waits = hasUnsigned;
+    if (!hasUnsigned) await forEachConcurrently(rowBatches(part, sizeOf, bytesMax, requestRowsMax), request);
+    hasUnsigned ||= openRows(part).length > 0;
+  }
   return rows;
 }
 
@@ -172,7 +185,14 @@ export const isRecorded = ({onLedger, wasRecorded = false}: Row) => onLedger || 
 
 /// Returns the rows that can be signed.
 export function openRows(rows: Row[]): Row[] {
-  return rows.filter((row) => !row.fault && !row.onLedger);
+  return rows.filter((row) => !row.fault && !row.onLedger && !row.waits);
+}
+
+/// Dry-runs the rows that have waited for an earlier part of the file, and updates them.
+export async function checkNextPart(ledger: Ledger, rows: Row[]): Promise<void> {
+  const waiting = rows.filter(({waits}) => waits);
+  const current = await dryRunRegister(ledger, waiting.map(({source}) => source), () => undefined);
+  waiting.forEach((row, at) => Object.assign(row, current[at]));
 }
 
 /// Returns true if the row would now be signed with other contents, or has a stop, check or warning that `reviewed`
@@ -189,7 +209,7 @@ function needsReview(row: Row, reviewed: Row): boolean {
 /// Dry-runs the valid rows of a register again, unless they are signed already, and updates them. A row that is now
 /// refused or stopped becomes faulty. Returns true if the user must review the others again.
 export async function reassessRegister(ledger: Ledger, rows: Row[]): Promise<boolean> {
-  const unsigned = rows.filter(({fault, signed, record}) => !fault && !signed && !record?.signed);
+  const unsigned = rows.filter(({fault, waits, signed, record}) => !fault && !waits && !signed && !record?.signed);
   const current = await dryRunRegister(ledger, unsigned.map(({source}) => source), () => undefined);
   const changed = unsigned.filter((row, at) => {
     const now = current[at] as Row;

@@ -24,9 +24,9 @@ interface EventLine extends ReviewedEvent {
 }
 
 /// The values that can name a row, and those that have a column if an event on the page has them.
-const subjectKeys = ['number', 'period'];
+const subjectKeys = ['number', 'period', 'write_off_date'];
 const amountKeys = ['carats', 'usd'];
-const columnKeys = ['exporter', 'importer', 'origins', ...amountKeys, 'exports', 'imports'];
+const columnKeys = ['exporter', 'importer', 'trader', 'kind', 'origins', ...amountKeys, 'exports', 'imports'];
 
 /// Returns the certificate number or the period that a row is about, with its line in the file.
 export function rowName(row: Row): string {

@@ -17,7 +17,6 @@
 #include "node/guidance/rules_view.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/corrections/signatures.h"
-#include "node/ledger/lookups/recordings.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
@@ -200,7 +199,7 @@ LineMatch CorrectedLines::match(const StateReader& state, const std::string& par
     if (match_proposal(earlier, party, resolved, typed).is_on_ledger) return {.is_on_ledger = true};
   }
   // A printed number may have meant a record that has been voided, and recorded again, since the line was written.
-  const v1::RecordingsRecord recordings = ledger::recordings_of(ledger::Transaction(state), subject_of_line(event));
+  const v1::RecordingsRecord recordings = recordings_of_row(state, subject_of_line(event));
   for (const v1::Recording& entry : recordings.entries()) {
     if (!entry.voided() || entry.importer() != party) continue;
     const v1::Event earlier = with_references(event, [&](const std::string&) { return entry.id(); });
@@ -263,7 +262,7 @@ LineMatch CorrectedLines::match_recording(const StateReader& state, const std::s
   v1::CertificateRecordPrinted printed;
   if (!event.other().UnpackTo(&printed) || !is_certificate_number(printed.number())) return {};
   const ledger::Transaction records(state);
-  const v1::RecordingsRecord recordings = ledger::recordings_of(records, printed.number());
+  const v1::RecordingsRecord recordings = recordings_of_row(state, printed.number());
   LineMatch found;
   for (const v1::Recording& entry : recordings.entries()) {
     const auto record = entry.importer() == party ? records.find<v1::CertificateRecord>(entry.id()) : std::nullopt;

@@ -41,6 +41,13 @@ std::string first_difference(Event event, const v1::CertificateRecord& record) {
 
 }  // namespace
 
+v1::RecordingsRecord recordings_of_row(const StateReader& state, const std::string& number) {
+  v1::RecordingsRecord recordings;
+  for (const std::string& spelling : spellings_of_id(state, number))
+    recordings.MergeFrom(ledger::recordings_of(ledger::Transaction(state), spelling));
+  return recordings;
+}
+
 bool changes_recording(const v1::Event& event) {
   return event.other().Is<v1::CertificateRecordPrinted>() || event.other().Is<v1::CertificateAmendRecord>() ||
          event.other().Is<v1::CertificateVoidRecord>() || event.other().Is<v1::CorrectCancel>();
@@ -86,7 +93,7 @@ bool RecordedLines::claim(const StateReader& state, const std::string& party, co
 bool RecordedLines::claim_record(const StateReader& state, const std::string& party,
                                  const v1::CertificateRecordPrinted& event) {
   const ledger::Transaction records(state);
-  const v1::RecordingsRecord recordings = ledger::recordings_of(records, event.number());
+  const v1::RecordingsRecord recordings = recordings_of_row(state, event.number());
   for (const v1::Recording& entry : recordings.entries()) {
     if (entry.importer() != party || claimed_.contains(entry.id())) continue;
     const auto record = records.find<v1::CertificateRecord>(entry.id());

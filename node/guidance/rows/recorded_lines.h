@@ -23,6 +23,9 @@ class CertificateRecord;
 
 namespace guidance {
 
+/// Returns the recordings of a printed number, whatever its leading zeros.
+v1::RecordingsRecord recordings_of_row(const StateReader& state, const std::string& number);
+
 /// Returns true for cert.record, cert.amend_record, cert.void_record and correct.cancel.
 bool changes_recording(const v1::Event& event);
 

@@ -193,6 +193,18 @@ std::optional<v1::CertificateRecord> certificate_of_row(const StateReader& state
   return ledger::Transaction(state).load<v1::CertificateRecord>(key);
 }
 
+RowPlan plan_without_sources(const StateReader& state) {
+  const bool can_allocate = is_in_force(state, RulesFeature::kCorrections);
+  return {RowStep::kReject,
+          {Reason::SOURCES_NOT_EQUAL, "sources",
+           absl::StrCat("the re-export names no sources. List them with their weights, as in AO-0000123 (10.50 ct). ",
+                        can_allocate ? "To take the oldest lots instead, answer \"allocate\" for a register's rows "
+                                       "without sources, or set \"allocated\" in a list of events."
+                                     : "Taking the oldest lots instead (allocation) needs rules version 5, which this "
+                                       "network does not use yet.")},
+          can_allocate ? "no_sources" : "no_allocation"};
+}
+
 }  // namespace
 
 RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string& party, const v1::Event& event,
@@ -200,14 +212,16 @@ RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string
   const auto plan_for = [&](const std::optional<v1::CertificateRecord>& record) {
     return record ? plan_for_record(state, *record, party, event, row) : RowPlan();
   };
+  if (lacks_sources(event) && !state.get(ledger::key_of<v1::CertificateRecord>(event.certificate_issue().number())))
+    return plan_without_sources(state);
   if (!row.printed)
     return row.stated || states_unchecked_detail(event) ? plan_for(certificate_of_row(state, party, event)) : RowPlan();
   const ledger::Transaction records(state);
   const v1::ReceiptConfirm& receipt = event.receipt_confirm();
-  const std::string& number = receipt.number();
+  const std::string number = stored_spelling(state, receipt.number());
   const auto named = records.find<v1::CertificateRecord>(number);
   if (is_recorded_id(number)) return plan_for(named);
-  const v1::RecordingsRecord recordings = ledger::recordings_of(records, number);
+  const v1::RecordingsRecord recordings = recordings_of_row(state, number);
   if (ledger::own_recording(recordings, party)) {
     const std::vector<std::string> ids = resolve_number(state, number, party);
     if (ids.size() > 1)

@@ -40,7 +40,8 @@ struct RowPlan {
   Step step{};
   Error cause = {};  ///< Set for kHold and kReject.
   /// The stable name of a cause that involves a record: "held", "voided", "contradicts" for the signer's own record
-  /// from paper, "contradicts_certificate", EarlierEvent::why, or a name from corrected_lines.h. Otherwise it is empty.
+  /// from paper, "contradicts_certificate", "no_sources", "no_allocation", EarlierEvent::why, or a name from
+  /// corrected_lines.h. Otherwise it is empty.
   std::string_view why = {};
   /// The record's "id", the "cause" of a hold, the id of a "correction", and as "remedy" the event with which the
   /// signer can correct the ledger.
@@ -52,6 +53,12 @@ struct RowPlan {
 /// needs a plan even without RowFacts.
 inline bool states_unchecked_detail(const v1::Event& event) {
   return !event.receipt_confirm().exporter().empty();
+}
+
+/// Returns true for a re-export that neither names sources nor asks for them. Its plan explains what it needs.
+inline bool lacks_sources(const v1::Event& event) {
+  const v1::CertificateIssue& issue = event.certificate_issue();
+  return issue.basis() == v1::BASIS_REEXPORT && issue.sources().empty() && !issue.allocated();
 }
 
 /// Returns the next step for a row that `party` imports. `state` must show only what the signer may read, because the

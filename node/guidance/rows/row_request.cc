@@ -1,5 +1,6 @@
 #include "node/guidance/rows/row_request.h"
 
+#include <algorithm>
 #include <array>
 #include <string_view>
 #include <utility>
@@ -41,6 +42,12 @@ Result<RowDetails> parse_row_details(const boost::json::value& row, const std::s
     const auto day = parse_date(text_at(*object, "day"));
     if (!day) return fail(Reason::BAD_REQUEST, place + ".day", "expected a date such as 2007-01-31");
     details.day = *day;
+  }
+  if (const auto* ids = object->if_contains("write_off_ids")) {
+    if (!ids->is_array() || !std::ranges::all_of(ids->get_array(), &boost::json::value::is_string))
+      return fail(Reason::BAD_REQUEST, place + ".write_off_ids",
+                  "expected a list with the ids of the file's write-offs");
+    for (const boost::json::value& id : ids->get_array()) details.write_off_ids.emplace_back(id.get_string());
   }
   TRY_ASSIGN(const bool has_declared_weight, row_flag(*object, "has_declared_weight", place));
   TRY_ASSIGN(details.keeps_consignee_name, row_flag(*object, "consignee_named", place));

@@ -9,6 +9,7 @@
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/concerns/assessor.h"
 #include "node/guidance/empty_field.h"
 #include "node/ledger/certificate/steps.h"
@@ -107,6 +108,7 @@ std::string cause_of_line(const v1::Event& event) {
 
 CorrectionSeries correction_series_of(const StateReader& state, const v1::Event& event) {
   const std::string_view name = event_name(event);
+  if (name == "correct.write_off") return series_in<v1::WriteOffRecord>(state, subject_of_line(event), "-W");
   if (name == "correct.note") return series_in<v1::TradeNoteRecord>(state, subject_of_line(event), "-N");
   if (name == "correct.licence" || name == "licence.revoke")
     return series_in<v1::LicenceRecord>(state, subject_of_line(event), "-L");

@@ -16,15 +16,38 @@ namespace {
 
 constexpr std::string_view kAction = "action";
 
-/// Returns every JSON key that an import line may have.
+/// Returns true for a field that is newer than release 0.4.0, whose sheets may have a column of that name.
+bool is_later_field(const EventKind& event, const google::protobuf::FieldDescriptor& field) {
+  return has_feature(std::max(event.option->since(), field_option(field).since()), RulesFeature::kCorrections);
+}
+
+/// Returns the keys of the later fields of the events that the table names.
+std::set<std::string> later_keys_in(const Table& table, std::uint32_t rules_version) {
+  const auto column =
+      static_cast<std::size_t>(std::ranges::find(table.names, kAction, column_key) - table.names.begin());
+  std::set<const EventKind*> events;
+  for (const Row& row : table.rows)
+    if (column < row.cells.size()) events.insert(event_kind_named(trimmed(row.cells[column])));
+  std::set<std::string> keys;
+  for (const EventKind* event : events) {
+    if (event == nullptr || event->name.starts_with("correct.")) continue;
+    for (int index = 0; index < event->type->field_count(); ++index)
+      if (const auto& field = *event->type->field(index);
+          is_later_field(*event, field) && can_be_column(field, rules_version))
+        keys.insert(json_name(field));
+  }
+  return keys;
+}
+
+/// Returns the JSON keys that every event sheet may have.
 std::set<std::string> known_keys(std::uint32_t rules_version) {
   std::set<std::string> keys{std::string(kAction), "actor",        "t", "expect", "reason", "seq",
                              "exporter_name",      "importer_name"};
   for (const EventKind& kind : event_kinds()) {
-    // Corrections have fields such as `notes` and `step`. Such columns of existing sheets must not get a new meaning.
-    if (kind.name.starts_with("correct.")) continue;
     for (int index = 0; index < kind.type->field_count(); ++index)
-      if (can_be_column(*kind.type->field(index), rules_version)) keys.insert(json_name(*kind.type->field(index)));
+      if (const auto& field = *kind.type->field(index);
+          !is_later_field(kind, field) && can_be_column(field, rules_version))
+        keys.insert(json_name(field));
   }
   return keys;
 }
@@ -82,16 +105,17 @@ std::vector<std::string> column_labels(const std::vector<std::string>& names) {
   return labels;
 }
 
-Result<std::vector<std::string>> event_columns(const std::vector<std::string>& names, std::uint32_t rules_version) {
+Result<std::vector<std::string>> event_columns(const Table& table, std::uint32_t rules_version) {
   const std::set<std::string> line_keys = known_keys(rules_version);
+  const std::set<std::string> later_keys = later_keys_in(table, rules_version);
   std::vector<std::string> keys;
-  for (const std::string& name : names) {
+  for (const std::string& name : table.names) {
     const std::string key = column_key(name);
     if (key == kProblemKey) {
       keys.emplace_back();
       continue;
     }
-    const bool known = line_keys.contains(key);
+    const bool known = line_keys.contains(key) || later_keys.contains(key);
     if (known && std::ranges::find(keys, key) != keys.end())
       return fail(Reason::BAD_REQUEST, "header",
                   "the column \"" + key + "\" appears twice. Remove or rename one of the two columns.");

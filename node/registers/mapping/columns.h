@@ -36,7 +36,7 @@ bool has_place_in_map(const Table& table, std::size_t column);
 std::vector<std::string> column_labels(const std::vector<std::string>& names);
 /// Maps each heading of an event sheet to its key, which is empty if the heading names no field. Fails with BAD_REQUEST
 /// if a column appears twice, or if a heading looks like a misspelled field name, because its data would otherwise be
-/// ignored.
-Result<std::vector<std::string>> event_columns(const std::vector<std::string>& names, std::uint32_t rules_version);
+/// ignored. A field of rules version 5 or later counts only if a row has its event.
+Result<std::vector<std::string>> event_columns(const Table& table, std::uint32_t rules_version);
 
 }  // namespace kimberlite::registers

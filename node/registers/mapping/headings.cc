@@ -16,12 +16,53 @@ namespace kimberlite::registers {
 namespace {
 
 /// The names of the lists in headings.json, in the order of the enum Word.
-constexpr std::array<std::string_view, 31> kWordLists{
-    "total",    "cancelled",  "unissued",  "valid",  "yes",       "no",    "row_number", "record_date",
-    "unit",     "status",     "weight",    "amount", "signature", "world", "production", "exports",
-    "imports",  "quarter",    "half_year", "title",  "date",      "and",   "mixed",      "unknown",
-    "reexport", "cumulative", "exception", "rough",  "further",   "goods", "ditto"};
-static_assert(kWordLists.size() == static_cast<std::size_t>(Word::kDitto) + 1);
+constexpr std::array<std::string_view, 46> kWordLists{"total",
+                                                      "cancelled",
+                                                      "unissued",
+                                                      "valid",
+                                                      "yes",
+                                                      "no",
+                                                      "row_number",
+                                                      "record_date",
+                                                      "unit",
+                                                      "status",
+                                                      "weight",
+                                                      "amount",
+                                                      "signature",
+                                                      "world",
+                                                      "production",
+                                                      "exports",
+                                                      "imports",
+                                                      "quarter",
+                                                      "half_year",
+                                                      "title",
+                                                      "date",
+                                                      "and",
+                                                      "mixed",
+                                                      "unknown",
+                                                      "reexport",
+                                                      "cumulative",
+                                                      "exception",
+                                                      "rough",
+                                                      "further",
+                                                      "goods",
+                                                      "ditto",
+                                                      "write_off",
+                                                      "connective",
+                                                      "reason",
+                                                      "company",
+                                                      "remark",
+                                                      "reference",
+                                                      "lot",
+                                                      "unworked",
+                                                      "yield",
+                                                      "polished",
+                                                      "industrial_use",
+                                                      "processing_loss",
+                                                      "lost_or_stolen",
+                                                      "seized",
+                                                      "never_there"};
+static_assert(kWordLists.size() == static_cast<std::size_t>(Word::kNeverThere) + 1);
 
 /// A known text, and the key under which headings.json lists it.
 struct Heading {

@@ -62,6 +62,22 @@ enum class Word {
   kFurther,     ///< tells several columns of one kind apart, as in "Origin 2"
   kGoods,       ///< may accompany an HS code in a heading
   kDitto,       ///< stands for the cell above
+  // Only sheets of write-offs use the remaining lists.
+  kWriteOff,
+  kConnective,  ///< adds nothing to a heading or a month, such as "of"
+  kReason,
+  kCompany,
+  kRemark,
+  kReference,
+  kLot,
+  kUnworked,  ///< says that a weight is that of the rough stones
+  kYield,     ///< says that a weight is the result of polishing
+  kPolished,
+  kIndustrialUse,
+  kProcessingLoss,
+  kLostOrStolen,
+  kSeized,
+  kNeverThere,
 };
 
 /// Returns true if the whole text is a word or phrase of the list.

@@ -12,6 +12,7 @@
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/compound_headings.h"
 #include "node/registers/mapping/headings.h"
+#include "node/registers/stock/allocated_rows.h"
 #include "proto/base/digits.h"
 #include "proto/base/formats.h"
 #include "proto/messages/schema.h"
@@ -88,6 +89,8 @@ class Proposer {
                           ColumnCells(table.rows, at, hints.participants), "", false});
       if (std::string key = local_date_key_of(table.names[at]); field_named(key) != nullptr)
         columns_.back().meaning = {{std::move(key)}, false, {}};
+      // A bare "Allocated" more likely refers to an officer or a blank form.
+      if (columns_.back().own_key == kAllocatedKey) columns_.back().own_key.clear();
       // A declared weight is no measurement.
       if (event.name.starts_with("receipt.") && field_named("declared_carats") != nullptr &&
           normalized_words(labels[at]).contains("declar"))
@@ -149,7 +152,8 @@ class Proposer {
       const bool is_open = key.empty() ? !known_.is_dismissed(column.label) : key == kUndecidedKey;
       const bool is_weight = contains_word(Word::kWeight, column.label) && other_unit_in(column.label).empty() &&
                              column.cells.may_be(*field) && !is_ledger_heading(column.label) &&
-                             compound_key_of(column.label).empty();
+                             compound_key_of(column.label).empty() &&
+                             (column.own_key != "measured_carats" || field_named(column.own_key) == nullptr);
       if (key == "carats" || (is_open && is_weight)) weights.push_back(&column);
     }
     if (weights.size() < 2) return;
@@ -470,6 +474,8 @@ void ask_about_missing_fields(SheetReading& reading) {
   const EventKind& event = *event_kind_named(reading.map.event);
   for (const std::string& key : reading.map.missing()) {
     const FieldDescriptor& field = *field_named(*event.type, key);
+    if (key == "seals_intact" && can_be_column(*field_named(*event.type, "seals_unreported"), reading.rules_version))
+      continue;
     const bool is_offered = std::ranges::any_of(
         reading.questions, [&](const Question& question) { return std::ranges::count(question.choices, key) > 0; });
     if (is_offered || field_option(field).optional() || !describe_default(field).empty()) continue;

@@ -11,6 +11,7 @@
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/statistics/statistics_keys.h"
+#include "node/registers/stock/write_off_map.h"
 #include "proto/base/printable.h"
 #include "proto/base/text_file.h"
 #include "proto/messages/schema.h"
@@ -26,8 +27,9 @@ namespace json = boost::json;
 constexpr std::int64_t kMapVersion = 2;
 
 /// Fields that are never proposed for a column. The office (`body` in the schema) follows from the signing key, users
-/// do not type digests, and the column of origins says whether some are unknown.
-constexpr std::array<std::string_view, 4> kNeverColumns{"body", "private_digest", "scan_digest", "unknown_origin"};
+/// do not type digests, the column of origins says whether some are unknown, and seals without a cell are unreported.
+constexpr std::array<std::string_view, 5> kNeverColumns{"body", "private_digest", "scan_digest", "unknown_origin",
+                                                        "seals_unreported"};
 
 /// A section of a map that holds answers.
 struct AnswerPart {
@@ -71,7 +73,7 @@ const std::vector<AnswerPart>& answer_parts() {
        {"swapped", "correct"}},
       {"prefix", &RegisterMap::prefix, R"(The prefix of certificate numbers that lack one, such as "BW".)", {}},
       {"status", &RegisterMap::status, "Whether rows with a status are skipped or imported.", {kSkip, kImport}},
-      {"rows", &RegisterMap::rows, "How to treat unusual rows.", {kSkip, kImport, kJoin, kReject, "zero"}},
+      {"rows", &RegisterMap::rows, "How to treat unusual rows.", {kSkip, kImport, kJoin, kReject, "zero", kAllocate}},
       {"notes",
        &RegisterMap::notes,
        R"(Titles and notes. "*" = "ignore" ignores all that mention neither a unit nor a cancellation.)",
@@ -202,6 +204,8 @@ std::vector<std::string> column_keys(std::string_view event, std::uint32_t rules
   std::vector<std::string> keys;
   if (is_statistics_event(event)) {
     keys = statistics_keys();
+  } else if (event == kWriteOffEvent) {
+    keys = write_off_keys();
   } else if (!event.empty()) {
     const EventKind& kind = *event_kind_named(event);
     for (int index = 0; index < kind.type->field_count(); ++index) {
@@ -219,7 +223,7 @@ std::vector<std::string> column_keys(std::string_view event, std::uint32_t rules
 
 std::vector<std::string> RegisterMap::missing() const {
   std::vector<std::string> names;
-  const EventKind* kind = is_statistics_event(event) ? nullptr : event_kind_named(event);
+  const EventKind* kind = is_statistics_event(event) || event == kWriteOffEvent ? nullptr : event_kind_named(event);
   for (int index = 0; kind != nullptr && index < kind->type->field_count(); ++index) {
     const auto& field = *kind->type->field(index);
     const v1::FieldOption& option = field_option(field);

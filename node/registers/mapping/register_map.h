@@ -37,6 +37,7 @@ inline constexpr std::string_view kSkip = "skip";
 inline constexpr std::string_view kImport = "import";
 inline constexpr std::string_view kJoin = "join";
 inline constexpr std::string_view kReject = "reject";
+inline constexpr std::string_view kAllocate = "allocate";
 inline constexpr std::string_view kNoValue = "none";
 /// The answer in RegisterMap::empty that an empty received figure equals the certificate's.
 inline constexpr std::string_view kAsDeclared = "declared";
@@ -46,6 +47,7 @@ inline constexpr std::string_view kEveryName = "*";
 inline constexpr std::string_view kStruckRows = "struck through";
 inline constexpr std::string_view kHiddenRows = "hidden";
 inline constexpr std::string_view kRowsWithoutNumber = "without a number";
+inline constexpr std::string_view kRowsWithoutSources = "without sources";
 inline constexpr std::string_view kRepeatedPeriods = "repeated periods";
 /// The value in RegisterMap::ignored for a column that may hold anything but cancellations, units and found weights.
 inline constexpr std::string_view kAnyText = "any text";

@@ -17,6 +17,8 @@
 #include "node/registers/rows/register_columns.h"
 #include "node/registers/sheet/row_content.h"
 #include "node/registers/statistics/statistics_keys.h"
+#include "node/registers/stock/allocated_rows.h"
+#include "node/registers/stock/write_off_map.h"
 #include "proto/base/digits.h"
 #include "proto/base/printable.h"
 #include "proto/messages/schema.h"
@@ -33,6 +35,7 @@ constexpr std::string_view kAlways = "always ";
 /// Like kAlways, for a text that the user was asked about.
 constexpr std::string_view kOnly = "only ";
 constexpr std::string_view kUnitPrice = "price per carat";
+constexpr std::string_view kPolishedFigures = "figures after polishing";
 constexpr std::string_view kFromLedger = "from the ledger";
 constexpr std::string_view kCopyOf = "copy of ";
 
@@ -104,7 +107,8 @@ class UnreadColumns {
     const auto is_answer = [](const std::string& text) {
       return is_word(Word::kYes, text) || is_word(Word::kNo, text);
     };
-    return reading_.kind == SheetKind::kRegister && reading_.map.event != kVoidEvent &&
+    return (reading_.kind == SheetKind::kRegister || reading_.kind == SheetKind::kWriteOffs) &&
+           reading_.map.event != kVoidEvent &&
            (is_word(Word::kCancelled, label) ||
             (is_word(Word::kException, label) && reading_.map.event == kReceiptEvent)) &&
            std::ranges::all_of(content.texts, is_answer);
@@ -170,6 +174,13 @@ class UnreadColumns {
     const bool numbers_rows = is_word(Word::kRowNumber, name) || (normalized_words(name).empty() && column == 0);
     if (content.only_whole_numbers && numbers_rows) reasons.emplace_back(kRowNumbers);
     if (reading_.kind == SheetKind::kStatistics && is_word(Word::kRecordDate, name)) reasons.emplace_back(kRecordDates);
+    // Beside a plain "Carats", a column such as "Carats polished" or "Cutting loss" may be the amount to write off.
+    const auto is_rough = [](const auto& one) {
+      return one.second == "carats" && contains_word(Word::kUnworked, one.first);
+    };
+    if (reading_.kind == SheetKind::kWriteOffs && names_polished_goods(name) && is_figure(content.first) &&
+        std::ranges::any_of(reading_.map.columns, is_rough))
+      reasons.emplace_back(kPolishedFigures);
     const std::string& text = content.first;
     const bool is_harmless = is_word(Word::kValid, text) || is_word(Word::kRough, text) || is_ledger_unit(text);
     // A stored map may ignore any constant text. That keeps working, unless the text marks an exception.
@@ -232,6 +243,12 @@ class UnreadColumns {
     const RegisterMap& map = reading_.map;
     const bool is_statistics = reading_.kind == SheetKind::kStatistics;
     const auto* field = is_statistics ? statistics_field(key) : column_field(*event_kind_named(map.event), key);
+    if (reading_.kind == SheetKind::kWriteOffs) {
+      if (key == "carats") return has_figures && !names_polished_goods(label) && cells.may_be(*field);
+      return !map.has_key(key) && key != "year" && !contains_word(Word::kWeight, label) &&
+             (key != kOriginKey || cells.may_be(*field));
+    }
+    if (key == kAllocatedKey) return column_key(label) == key;
     const std::string& example = cells.example();
     const bool holds_dates = parse_typed_date(example, {0, 'd'}) && !only_digits(example);
     if (holds_dates && !is_statistics && (field == nullptr || shape_of(*field) != Shape::kDate)) return false;
@@ -256,7 +273,8 @@ class UnreadColumns {
     if (is_statistics && field != nullptr && key.contains('_')) return has_flow_of(key) && cells.may_be(*field);
     if (is_statistics && field == nullptr) return !has_figures && (key == "category" || key == "source");
     const v1::FieldOption& option = field_option(*field);
-    const bool is_any_text = option.form() == v1::FieldOption::HOLDER || field->name().ends_with("cause");
+    const bool is_any_text =
+        option.form() == v1::FieldOption::HOLDER || field->name().ends_with("cause") || key == "ban_exception";
     return cells.may_be(*field) && (!is_any_text || (option.asked() && !has_figures));
   }
 

@@ -16,6 +16,7 @@
 #include "node/registers/rows/row_marks.h"
 #include "node/registers/rows/same_certificate.h"
 #include "node/registers/rows/stated_details.h"
+#include "node/registers/stock/allocated_rows.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
 #include "proto/base/text_normalization.h"
@@ -54,8 +55,8 @@ CertificateRows::CertificateRows(RegisterColumns& columns, const ReadingOptions&
       input.default_text = text;
   // What these keys mean for a row depends on its sources and amounts.
   std::ranges::sort(inputs_, {}, [](const Input& input) {
-    return std::tuple(input.name == kOriginKey || input.name == "basis" || input.name == "hs", input.places.empty(),
-                      input.places, input.name);
+    return std::tuple(input.name == kOriginKey || input.name == "basis" || input.name == "hs", input.name != "basis",
+                      input.places.empty(), input.places, input.name);
   });
 }
 
@@ -120,6 +121,7 @@ ImportLine CertificateRows::finish(Draft draft) {
       continue;
     if (auto fault = empty_measurement_fault(input.column, line.number, reading_)) reject_line(line, *std::move(fault));
   }
+  settle_missing_sources(line, draft.marks, draft.first_row, columns_, reading_);
   if (can_record()) {
     printed_rows_->check_filled(draft.printed);
     printed_rows_->share_marks(draft.marks, draft.printed_marks);
@@ -144,6 +146,9 @@ CertificateRows::Draft CertificateRows::read(Row& row, const Draft* first) {
   line.fields["action"] = reading_.map.event;
   line.fault = check_row_width(row, columns_.all().size());
   fields.keep_first(mark_fault(row, columns_));
+  // What "mixed" means depends on the basis, which a further row may omit.
+  if (first != nullptr && first->line.event && first->line.event->certificate_issue().basis() == v1::BASIS_REEXPORT)
+    line.fields["basis"] = "reexport";
   for (const Input& input : inputs_) read_input(input, row, fields);
   const bool has_destination = first != nullptr && first->line.event;
   read_companies(

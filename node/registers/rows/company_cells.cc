@@ -115,7 +115,7 @@ std::optional<Error> CompanyCells::name_in_causes(const boost::json::object& fie
   constexpr std::size_t kNameBytesMin = 6;
   const std::vector<std::string> names = std::exchange(names_of_row_, {});
   for (const auto& field : fields) {
-    if (!field.key().ends_with("cause") || !field.value().is_string()) continue;
+    if ((!field.key().ends_with("cause") && field.key() != "ban_exception") || !field.value().is_string()) continue;
     const std::string text = search_key(field.value().get_string());
     const auto is_in_text = [&](const std::string& name) {
       return name.size() >= kNameBytesMin && text.contains(name);
@@ -137,7 +137,8 @@ ResolvedCompany CompanyCells::resolve(const EventKind& event, CompanyCell cell, 
   if (is_ditto_mark(cell.text) || is_ditto_mark(cell.details.name) || is_ditto_mark(cell.details.address))
     return {.fault = Error{Reason::BAD_REQUEST, cell.key,
                            "a ditto mark has nothing above it to repeat. Enter the company."}};
-  const bool is_own = (event.option->signed_by() == v1::EventOption::EXPORTING_BODY) == (cell.key == "exporter_trader");
+  const bool is_own = cell.key == "trader" ||
+                      (event.option->signed_by() == v1::EventOption::EXPORTING_BODY) == (cell.key == "exporter_trader");
   // The lines below a name are its address, as on a printed certificate.
   const std::size_t end = std::min(cell.text.find('\n'), cell.text.size());
   const std::string text(trimmed(std::string_view(cell.text).substr(0, end)));

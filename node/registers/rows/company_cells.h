@@ -19,7 +19,7 @@ namespace kimberlite::registers {
 
 /// What a row says about its exporting or its importing company.
 struct CompanyCell {
-  std::string key;         ///< "exporter_trader" or "importer_trader"
+  std::string key;         ///< "exporter_trader", "importer_trader", or "trader" in a write-off
   std::string text;        ///< the cell with that key: a pseudonym, a name or nothing
   CompanyDetails details;  ///< the cells with company keys
   /// True if the trader is not signed, but only compared. A name that cannot be looked up is then not asked about.

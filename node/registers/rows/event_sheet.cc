@@ -26,7 +26,7 @@ constexpr std::string_view kEventKey = "action";
 class EventSheetReader {
  public:
   EventSheetReader(const Table& table, const ReadingOptions& options, SheetReading& reading)
-      : keys_(event_columns(table.names, reading.rules_version).value()),
+      : keys_(event_columns(table, reading.rules_version).value()),
         columns_(table, reading),
         companies_(options, reading),
         participants_(options.participants),

@@ -15,7 +15,7 @@
 namespace kimberlite::registers {
 
 /// Converts each row that is not cancelled to an import line. Only its raw `fields` or its `fault` is set, and no event
-/// is parsed yet. Adds questions and skipped rows to `reading`. REQUIRES: event_columns() accepts `table.names`.
+/// is parsed yet. Adds questions and skipped rows to `reading`. REQUIRES: event_columns() accepts `table`.
 std::vector<ImportLine> read_event_sheet(Table table, const ReadingOptions& options, SheetReading& reading);
 
 /// Checks a row against the number of headings, `names`. Drops surplus empty cells at its end, and returns an error if

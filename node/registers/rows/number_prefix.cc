@@ -3,6 +3,8 @@
 #include <absl/strings/str_cat.h>
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
@@ -11,6 +13,7 @@
 #include "proto/base/digits.h"
 #include "proto/base/formats.h"
 #include "proto/base/text_normalization.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -56,6 +59,29 @@ void add_number_prefixes(Table& table, const RegisterMap& answers, const Partici
                                 digits, "?"),
                    {},
                    false});
+    }
+  }
+}
+
+void pad_short_numbers(Table& table, const RegisterMap& answers, const ReadingOptions& options) {
+  const std::size_t column = column_with_key(column_labels(table.names), answers, kNumberKey);
+  if (column == table.names.size() || !has_feature(options.rules_version, RulesFeature::kDigitsAsPrinted)) return;
+  std::set<std::string> with_complete;
+  std::map<std::string, std::vector<Row*>> short_rows;
+  for (Row& row : table.rows) {
+    const TypedNumber typed = parse_typed_id(cell_text(row, column));
+    if (!typed.number.empty())
+      with_complete.insert(typed.number.substr(0, 2));
+    else if (!typed.suggestion.empty())
+      short_rows[typed.suggestion.substr(0, 2)].push_back(&row);
+  }
+  for (const auto& [prefix, rows] : short_rows) {
+    const auto country = known_country_of(prefix, options.participants);
+    const bool is_habit = rows.size() > 1 && !with_complete.contains(prefix);
+    if (!country || (!is_habit && !(options.is_unconnected && options.is_unconnected(country->code)))) continue;
+    for (Row* row : rows) {
+      row->cells[column] = parse_typed_id(cell_text(*row, column)).suggestion;
+      table.completed[{row->line, column}] = ValueMark::kDerived;
     }
   }
 }

@@ -1,10 +1,11 @@
-// Completes certificate numbers that lack their prefix, as offices often write their own. Thread-safe: pure.
+// Completes certificate numbers that lack their prefix or their leading zeros. Thread-safe: pure.
 #pragma once
 
 #include <string>
 
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/reading.h"
+#include "node/registers/reading_options.h"
 #include "node/registers/sheet/table.h"
 #include "proto/text/countries.h"
 
@@ -14,5 +15,10 @@ namespace kimberlite::registers {
 /// exporting country, or from `answers`. If neither gives one, adds a question to `reading`.
 void add_number_prefixes(Table& table, const RegisterMap& answers, const ParticipantNames& participants,
                          SheetReading& reading);
+
+/// Rewrites numbers such as "AO 38001" to "AO-0038001", if the rules ignore leading zeros. The number of a connected
+/// participant is padded only if the table has several with its prefix and all are short. It is otherwise a typing
+/// error.
+void pad_short_numbers(Table& table, const RegisterMap& answers, const ReadingOptions& options);
 
 }  // namespace kimberlite::registers

@@ -9,6 +9,7 @@
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/row_marks.h"
+#include "node/registers/stock/allocated_rows.h"
 #include "proto/base/digits.h"
 #include "proto/base/formats.h"
 #include "proto/base/text_normalization.h"
@@ -143,7 +144,13 @@ std::optional<Error> read_origin_cell(const std::string& cell, const EventKind& 
     fields[kOriginKey] = *origins.codes.begin();
   else if (!origins.codes.empty())
     fields["origins"] = boost::json::value_from(origins.codes);
-  if (origins.has_unknown || (origins.codes.empty() && !fields.contains(kSourcesKey))) fields["unknown_origin"] = true;
+  const boost::json::value* allocated = fields.if_contains(kAllocatedKey);
+  const bool gets_sources =
+      allocated != nullptr
+          ? *allocated == boost::json::value(true) || is_word(Word::kYes, text_at(fields, kAllocatedKey))
+          : text_at(fields, "basis") == "reexport" && answer_in(reading.map.rows, kRowsWithoutSources) == kAllocate;
+  if (origins.has_unknown || (origins.codes.empty() && !fields.contains(kSourcesKey) && !gets_sources))
+    fields["unknown_origin"] = true;
   return std::nullopt;
 }
 

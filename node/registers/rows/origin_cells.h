@@ -34,8 +34,9 @@ OriginCell parse_origin_cell(std::string_view cell, const ParticipantNames& part
 bool takes_origin_list(const EventKind& event, std::string_view key, std::uint32_t rules_version);
 
 /// Writes the origins in the cell to the JSON `fields` of `event`. A cell that only says "mixed" states nothing on a
-/// re-export, whose origins follow from the sources that `fields` already has. Otherwise it means that the origin is
-/// unknown. If a part of the cell names no country, adds a question about it to `reading`, and returns the error.
+/// re-export, whose origins follow from the sources that `fields` already has or asks for. Otherwise it means that the
+/// origin is unknown. If a part of the cell names no country, adds a question about it to `reading`, and returns the
+/// error.
 std::optional<Error> read_origin_cell(const std::string& cell, const EventKind& event,
                                       const ParticipantNames& participants, SheetReading& reading,
                                       boost::json::object& fields, ValueMarks& marks);

@@ -94,7 +94,8 @@ RegisterColumns::RegisterColumns(const Table& table, SheetReading& reading) : ta
     const std::string key = reading.key_of_column(column.label);
     traits_.push_back({.repeats_above = !has_failed_rows && !is_measurement(column.field) &&
                                         answer_in(reading.map.empty, column.label) == "above",
-                       .names_companies = is_trader_key(key) || is_company_key(key)});
+                       .names_companies = is_trader_key(key) || is_company_key(key) ||
+                                          (key == "trader" && reading.kind == SheetKind::kWriteOffs)});
   }
   number_ = find(kNumberKey);
   for (std::size_t at = 0; at < columns_.size(); ++at) {

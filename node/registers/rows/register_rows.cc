@@ -47,29 +47,6 @@ bool is_date_field(const FieldDescriptor* field) {
   return field != nullptr && shape_of(*field) == Shape::kDate;
 }
 
-void add_to_totals(const v1::Event& event, Totals& totals) {
-  const auto content = open_event(event);
-  const auto& type = *content->kind->type;
-  const auto& reflection = *content->message->GetReflection();
-  ++totals.events;
-  bool dated = false;
-  for (int index = 0; index < type.field_count(); ++index) {
-    const FieldDescriptor* field = type.field(index);
-    if (can_sum(field)) {
-      std::int64_t& sum = totals.sums[json_name(*field)];
-      const bool is_count = field->cpp_type() == FieldDescriptor::CPPTYPE_UINT32;
-      sum = checked_add(sum, is_count ? reflection.GetUInt32(*content->message, field)
-                                      : reflection.GetInt64(*content->message, field))
-                .value_or(sum);
-    } else if (!dated && shape_of(*field) == Shape::kDate && reflection.HasField(*content->message, field)) {
-      const std::int32_t day = reflection.GetInt32(*content->message, field);
-      const auto [first, last] = totals.days.value_or(std::pair(day, day));
-      totals.days = {std::min(first, day), std::max(last, day)};
-      dated = true;
-    }
-  }
-}
-
 class RegisterReader {
  public:
   RegisterReader(Table& table, const ReadingOptions& options, SheetReading& reading)
@@ -315,6 +292,29 @@ class RegisterReader {
 };
 
 }  // namespace
+
+void add_to_totals(const v1::Event& event, Totals& totals) {
+  const auto content = open_event(event);
+  const auto& type = *content->kind->type;
+  const auto& reflection = *content->message->GetReflection();
+  ++totals.events;
+  bool dated = false;
+  for (int index = 0; index < type.field_count(); ++index) {
+    const FieldDescriptor* field = type.field(index);
+    if (can_sum(field)) {
+      std::int64_t& sum = totals.sums[json_name(*field)];
+      const bool is_count = field->cpp_type() == FieldDescriptor::CPPTYPE_UINT32;
+      sum = checked_add(sum, is_count ? reflection.GetUInt32(*content->message, field)
+                                      : reflection.GetInt64(*content->message, field))
+                .value_or(sum);
+    } else if (!dated && shape_of(*field) == Shape::kDate && reflection.HasField(*content->message, field)) {
+      const std::int32_t day = reflection.GetInt32(*content->message, field);
+      const auto [first, last] = totals.days.value_or(std::pair(day, day));
+      totals.days = {std::min(first, day), std::max(last, day)};
+      dated = true;
+    }
+  }
+}
 
 std::vector<ImportLine> read_register_rows(Table table, const ReadingOptions& options, SheetReading& reading) {
   return RegisterReader(table, options, reading).run();

@@ -16,4 +16,7 @@ namespace kimberlite::registers {
 /// event.
 std::vector<ImportLine> read_register_rows(Table table, const ReadingOptions& options, SheetReading& reading);
 
+/// Counts a well-formed event, and adds its amounts and its first date.
+void add_to_totals(const v1::Event& event, Totals& totals);
+
 }  // namespace kimberlite::registers

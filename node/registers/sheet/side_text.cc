@@ -93,6 +93,9 @@ bool SideText::review(std::uint64_t line, const std::string& text, Place place) 
   const bool may_head_rows = is_table || place == Place::kTitle || place == Place::kSection;
   if (answer == answers_.end() || answer->second == kJoin) {
     Risk risk = risk_of(text);
+    if (reading_.kind == SheetKind::kWriteOffs && risk < Risk::kUnit &&
+        risk_of(without_words(Word::kWriteOff, text)) == Risk::kNone)
+      risk = Risk::kNone;
     if (risk == Risk::kCancelled && expects_cancellations_) risk = Risk::kUnknown;
     // A table below the last certificate, such as a summary, can be skipped like any other unknown text.
     if (is_table && ignores_all_ && line > last_certificate_line_) return true;
@@ -190,7 +193,7 @@ std::string_view SideText::answer_about(const std::string& text) const {
 }
 
 bool SideText::may_continue_cells(const std::string& text) const {
-  if (reading_.kind == SheetKind::kStatistics) return false;
+  if (reading_.kind == SheetKind::kStatistics || reading_.kind == SheetKind::kWriteOffs) return false;
   if (const std::string_view answer = answer_about(text); !answer.empty()) return answer == kJoin;
   return risk_of(text) < Risk::kUnit && !begins_with_word(Word::kSignature, text);
 }
@@ -224,7 +227,7 @@ bool SideText::take_continued_cells(const Row& row, Row* above, const ContinuedC
 }
 
 void SideText::settle_texts(Table& table) {
-  if (reading_.kind == SheetKind::kStatistics) return;
+  if (reading_.kind == SheetKind::kStatistics || reading_.kind == SheetKind::kWriteOffs) return;
   const ContinuedCells cells(table, reading_);
   std::size_t kept = 0;
   const auto take = [&](const Row& row) {

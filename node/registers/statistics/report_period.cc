@@ -24,19 +24,6 @@ constexpr std::array<std::string_view, 12> kPartNumbers{"1",   "2",  "3",     "4
 constexpr std::array<std::string_view, 11> kPeriodFillers{"st",  "nd", "rd", "th", "er", "e",
                                                           "eme", "o",  "of", "de", "to"};
 
-/// Splits normalized text into words, and also wherever digits meet letters.
-std::vector<std::string> period_words(std::string_view text) {
-  std::vector<std::string> words;
-  char last = ' ';
-  // Chinese puts a sign before an ordinal number, without a space.
-  for (const char c : absl::StrReplaceAll(normalized_words(text), {{"\u7B2C", " "}})) {
-    if (c != ' ' && (last == ' ' || is_decimal_digit(c) != is_decimal_digit(last))) words.emplace_back();
-    if (c != ' ') words.back() += c;
-    last = c;
-  }
-  return words;
-}
-
 /// Sets the period from its first and last month. Any other range than a quarter, half-year or year counts as months.
 void set_months(WrittenPeriod& period, int first, int last) {
   const int length = last - first + 1;
@@ -48,6 +35,18 @@ void set_months(WrittenPeriod& period, int first, int last) {
 }
 
 }  // namespace
+
+std::vector<std::string> period_words(std::string_view text) {
+  std::vector<std::string> words;
+  char last = ' ';
+  // Chinese puts a sign before an ordinal number, without a space.
+  for (const char c : absl::StrReplaceAll(normalized_words(text), {{"\u7B2C", " "}})) {
+    if (c != ' ' && (last == ' ' || is_decimal_digit(c) != is_decimal_digit(last))) words.emplace_back();
+    if (c != ' ') words.back() += c;
+    last = c;
+  }
+  return words;
+}
 
 int month_number(std::string_view word) {
   if (word.empty() || std::ranges::any_of(word, is_decimal_digit)) return 0;

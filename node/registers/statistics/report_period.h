@@ -2,7 +2,9 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <string_view>
+#include <vector>
 
 namespace kimberlite::registers {
 
@@ -23,6 +25,9 @@ struct WrittenPeriod {
 /// Parses a year, a part of a year, or both: "2026", "Q1 2026", "2026-H2", "2", "1st half", "IV квартал" or "Jan-Jun
 /// 2026". Returns nullopt for any other text.
 std::optional<WrittenPeriod> parse_written_period(std::string_view text);
+
+/// Splits a text into normalized words, and also wherever digits meet letters.
+std::vector<std::string> period_words(std::string_view text);
 
 /// Returns the number of the month that a word names or abbreviates, from 1, or 0.
 int month_number(std::string_view word);

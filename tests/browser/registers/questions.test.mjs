@@ -9,12 +9,14 @@ import {Browser} from '../support/browser.mjs';
 import {importConsole} from '../support/console_modules.mjs';
 import {invite} from '../support/enrolment.mjs';
 import {startNetwork} from '../support/network.mjs';
-import {keyFile} from '../support/office.mjs';
+import {keyFile, rowsAt} from '../support/office.mjs';
 import {workbook} from '../support/workbook.mjs';
 
+const canadianLot = (name) => `[[lots]]\nlot = "${name}"\nholder = "IN"\norigin = "CA"\ncarats = "250.00"\n`;
 const network = await startNetwork({
   validators: ['IN'],
-  change: (toml) => `${toml}\n[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n`
+  change: (toml) => `${toml}\n${canadianLot('CA-1')}${canadianLot('CA-2')}` +
+      `[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n`
 });
 let browser;
 
@@ -85,6 +87,7 @@ const samples = {
   'unknown_choice unknown_company foreign_company either_day':
       exportsWith('Basis,Exporting trader,Importing trader,Date of issue', 'dug up,Sample Ltd,Mock NV,01/02/2020'),
   'ambiguous_company': exportsWith('Exporting trader', 'Twin Gems'),
+  'no_sources': exportsWith('Basis', 're-export'),
   'other_unit': [headings.replace('USD', 'EUR'), row(1)],
   'unknown_status': exportsWith('Status', 'cancelled', 'referred', 'issued'),
   'unknown_code': exportsWith('Mining zone', 'river bed (north)'),
@@ -182,4 +185,39 @@ test('an invalid answer gets an error, and a wrong one can be removed', async ()
   await browser.find('[name="columns Desk"]');
   await upload(file);
   assert.deepEqual((await browser.run('return asked')).map(({name}) => name).sort(), ['Desk', 'Gem City']);
+});
+
+test('a long sheet of write-offs is signed in parts, and only once', async () => {
+  const month = new Date(Date.now() - 32 * 86_400_000).toISOString().slice(0, 7);
+  const sheet = (last) =>
+      ['Company,Month,Reason,Rough carats,Polished carats,Origin',
+       ...[...Array(250).fill('1.00'), last].map((weight) => `IN-TRADER-01,${month},Polished,${weight},0.40,Canada`)];
+  await upload(sheet('7.00'));
+  await browser.see('Rows without sources: 250.');
+  await browser.see('Further rows: 1.');
+  await browser.press('Sign 250 write-offs');
+  await browser.see('sign the next part');
+  await browser.press('Sign 1 write-off');
+  await browser.see('Signed 251 write-offs.');
+
+  await upload(sheet('8.00'));
+  await browser.see('Already recorded: 250.');
+  await browser.see('may be an edited version');
+  const stock = await rowsAt(network.nodes.IN, 'stock?origin=CA');
+  assert.deepEqual(stock.map(({source, left_centicarats: left}) => [source, left]), [['CA-2', 24_300]]);
+});
+
+test('a re-export without sources is allocated after one answer, and a shortfall is named', async () => {
+  const file = [
+    `${headings},Type of export,Exporter`,
+    ...[201, 202].map((weight) => `IN-0000${weight},AO,Canada,${weight},9000,1,710231,re-export,IN-TRADER-01`)
+  ];
+  await upload(file);
+  await browser.run(enterAnswers);
+  await submitAnswers();
+  await browser.see('160.00');
+  await browser.press('Sign 1 certificate');
+  await browser.see('Signed 1 certificate.');
+  await upload(file);
+  await browser.see('Already recorded: 1.');
 });

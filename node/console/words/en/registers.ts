@@ -43,14 +43,19 @@ export const registerTexts = {
   register_write_offs_done_one: 'Signed 1 write-off.',
   register_found_write_offs: 'Write-offs in the file: {count} ({carats} carats of rough diamonds).',
   register_many_write_offs: 'This file has more than {count} write-offs. Split it by month or by company.',
-  register_allocated: 'Rows without sources: {count}. They take the oldest lots of their origins, and are marked as allocated, not tracked.',
-  register_waiting: 'Further rows: {count}. You review them after signing these, because they depend on the stock that is left.',
+  register_allocated:
+      'Rows without sources: {count}. They take the oldest lots of their origins, and are marked as allocated, not tracked.',
+  register_waiting:
+      'Further rows: {count}. You review them after signing these, because they depend on the stock that is left.',
   register_next_part: 'Now check and sign the next part of the file.',
-  register_write_off_undone: 'The write-off {id} was undone. Correct or remove this row. If it is right, enter it on the stock page.',
-  register_write_off_edited: 'This row may be an edited version of the write-off {id}. If that one is wrong, undo it on the stock page, and import the file again. If both are right, list both in one file.',
+  register_write_off_undone:
+      'The write-off {id} was undone. Correct or remove this row. If it is right, enter it on the stock page.',
+  register_write_off_edited:
+      'This row may be an edited version of the write-off {id}. If that one is wrong, undo it on the stock page, and import the file again. If both are right, list both in one file.',
   register_no_sources: 'This re-export names no sources. Add them, or go back and choose to allocate them.',
   register_no_allocation: 'This re-export names no sources. Add them, because allocation needs rules version 5.',
-  why_no_sources: 'The re-export on line {line} names no sources. Should such rows take the oldest lots of their origins? They are then marked as allocated, not tracked.',
+  why_no_sources:
+      'The re-export on line {line} names no sources. Should such rows take the oldest lots of their origins? They are then marked as allocated, not tracked.',
   choice_allocate: 'Allocate the oldest lots',
   choice_reference: 'your own reference',
   answered_rows_without_sources: 'Re-exports without sources',
@@ -61,6 +66,7 @@ export const registerTexts = {
       'Drop an Excel or CSV file here, with one row for each certificate. Nothing is recorded until you sign.',
   register_text_statistics:
       'Drop an Excel or CSV file of production or trade statistics here. Nothing is recorded until you sign.',
+  register_text_write_offs: 'A sheet of write-offs needs the columns Month (or Date), Reason and Rough carats.',
   register_open: 'Choose a file',
   register_empty: 'Download template',
   register_one: 'You can import one file at a time. Only {name} was opened.',

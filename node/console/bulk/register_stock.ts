@@ -1,0 +1,28 @@
+// Divides a file whose rows take their sources from the stock. A node allocates within one request, and cannot see the
+// rows of another until they are signed. A long file is therefore reviewed and signed in parts.
+import {batches} from '../api/batches';
+import {Fields} from '../proof/wire';
+
+export const writeOffEvent = 'stock.write_off';
+/// Each request carries the ids of all write-offs in the file, so that the node can tell an edited row from a new one.
+export const writeOffRowsMax = 2_000;
+
+export const isWriteOff = ({event}: {event: Fields}) => event['action'] === writeOffEvent;
+
+export function awaitsSources({event}: {event: Fields}): boolean {
+  return event['allocated'] === true && !(event['sources'] as unknown[] | undefined)?.length;
+}
+
+/// Returns the parts in order. Each part that awaits sources fits one request, whose limits are as in batches().
+export function allocationParts<Row extends {event: Fields}>(
+    rows: Row[], bytesOf: (row: Row) => number, bytesMax: number, countMax: number): Row[][] {
+  const parts: Row[][] = [];
+  for (const batch of batches(rows, bytesOf, bytesMax, countMax)) {
+    const last = parts[parts.length - 1];
+    if (last && !last.slice(0, countMax).some(awaitsSources) && !batch.some(awaitsSources))
+      last.push(...batch);
+    else
+      parts.push(batch);
+  }
+  return parts;
+}

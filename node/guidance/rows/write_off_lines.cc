@@ -1,0 +1,188 @@
+#include "node/guidance/rows/write_off_lines.h"
+
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
+#include <array>
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "kimberlite/v1/corrections.pb.h"
+#include "node/guidance/rules_view.h"
+#include "node/guidance/verdicts/certificate_ids.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "node/ledger/state_key.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
+#include "proto/base/row_id.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+/// The remark tells no two write-offs apart, and neither does a list that the row leaves to the allocation.
+Comparison compare_write_off_row(const v1::StockWriteOff& row, const v1::WriteOffRecord& record) {
+  const auto sources_text = [](const auto& entry) {
+    std::multiset<std::string> texts;
+    for (const v1::Source& source : entry.sources())
+      texts.insert(absl::StrCat(source.number(), ":", format_hundredths(source.weight_centicarats())));
+    return absl::StrJoin(texts, ", ");
+  };
+  const boost::json::object stated = message_to_json(row);
+  const boost::json::object kept = message_to_json(record);
+  Comparison comparison;
+  for (const char* key : {"write_off_date", "kind", "carats"})
+    if (stated.contains(key)) comparison.compare(key, text_at(stated, key), text_at(kept, key));
+  comparison.compare("trader", row.trader(), record.trader());
+  if (const ledger::OriginSet origins = ledger::listed_origins(row); !origins.empty())
+    comparison.compare("origin", origins.to_string(), ledger::listed_origins(record).to_string());
+  if (!row.sources().empty()) comparison.compare("sources", sources_text(row), sources_text(record));
+  return comparison;
+}
+
+LineMatch reject_undone_write_off(const v1::WriteOffRecord& record) {
+  return {.rejection = RowPlan{RowPlan::Step::kReject,
+                               {Reason::WRONG_STATE, "",
+                                absl::StrCat("the row repeats the write-off ", record.id(),
+                                             ", which was undone. Correct or remove the row. If the row is right, "
+                                             "enter it with `kimberlite stock write-off`.")},
+                               "write_off_undone",
+                               {{"id", record.id()}}}};
+}
+
+LineMatch reject_edited_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord& record) {
+  Comparison comparison = compare_write_off_row(row, record);
+  std::string message = absl::StrCat(
+      "the row may be an edited version of the write-off ", record.id(), ", from which it differs in ",
+      comparison.differences.empty() ? "its reference" : comparison.describe(),
+      ". If that entry is wrong, run `kimberlite correct write-off ", record.id(), " --cause REASON`, and ",
+      row.id() == record.id() ? "give the row a new id."
+                              : "import the file again. If both are right, list both in one file.");
+  return {.rejection = RowPlan{RowPlan::Step::kReject,
+                               {Reason::EXISTS_ALREADY, "", std::move(message)},
+                               "write_off_edited",
+                               {{"id", record.id()}},
+                               std::move(comparison)}};
+}
+
+/// Returns the beginnings of the ids in the month of `day`, and in the months before and after it.
+std::array<std::string, 3> id_months_around(const std::string& party, std::int32_t day) {
+  constexpr std::int32_t kMonthDaysMax = 31;
+  const std::chrono::year_month_day date{std::chrono::sys_days{std::chrono::days{day}}};
+  const std::int32_t first = day + 1 - static_cast<std::int32_t>(static_cast<unsigned>(date.day()));
+  const auto month_of = [&](std::int32_t one) { return month_of_row_id(make_row_id(party, one, {}, {})); };
+  return {month_of(day), month_of(first - 1), month_of(first + kMonthDaysMax)};
+}
+
+/// Returns in how many of date, trader, kind and weight the two differ.
+int main_differences(const v1::StockWriteOff& row, const v1::WriteOffRecord& record) {
+  return (row.write_off_day() == record.write_off_day() ? 0 : 1) + (row.trader() == record.trader() ? 0 : 1) +
+         (row.kind() == record.kind() ? 0 : 1) + (row.weight_centicarats() == record.weight_centicarats() ? 0 : 1);
+}
+
+bool has_other_reference(const v1::StockWriteOff& row, const v1::WriteOffRecord& record) {
+  const std::string_view own = reference_of_row_id(row.id());
+  const std::string_view other = reference_of_row_id(record.id());
+  return !own.empty() && !other.empty() && own != other;
+}
+
+/// Returns true if the row may be an edit of `record`, which the file lacks. In a later version of an imported file,
+/// that absence is itself a sign of an edit, so less similarity suffices.
+bool may_be_edit_of(const v1::StockWriteOff& row, const v1::WriteOffRecord& record, bool is_later_version) {
+  const int differences = main_differences(row, record);
+  if (has_other_reference(row, record)) return is_later_version && differences == 0;
+  if (differences <= 1) return true;
+  if (month_of_row_id(row.id()) != month_of_row_id(record.id())) return false;
+  if (!reference_of_row_id(row.id()).empty() && !reference_of_row_id(record.id()).empty()) return true;
+  return is_later_version && differences == 2 && is_row_id(record.id()) &&
+         (row.trader() == record.trader() || row.weight_centicarats() == record.weight_centicarats());
+}
+
+}  // namespace
+
+void WriteOffLines::announce(const v1::Event& event) {
+  if (v1::StockWriteOff row; event.other().UnpackTo(&row)) in_file_.insert(row.id());
+  if (v1::CorrectWriteOff undo; event.other().UnpackTo(&undo)) undone_in_file_.insert(undo.id());
+}
+
+void WriteOffLines::announce_ids(std::span<const std::string> ids) {
+  in_file_.insert(ids.begin(), ids.end());
+}
+
+LineMatch WriteOffLines::match(const StateReader& state, const std::string& party, const v1::Event& event) {
+  v1::StockWriteOff row;
+  if (!is_in_force(state, RulesFeature::kCorrections) ||
+      !resolve_numbers_in(state, event, party).event.other().UnpackTo(&row) || !row.id().starts_with(party + "-"))
+    return {};
+  if (!claimed_.insert(row.id()).second)
+    return {.rejection = RowPlan{RowPlan::Step::kReject,
+                                 {Reason::EXISTS_ALREADY, "id",
+                                  "another row has the same id. Give each write-off an id of its own, or none."}}};
+  const auto record = ledger::Transaction(state).find<v1::WriteOffRecord>(row.id());
+  if (!record) return is_row_id(row.id()) ? match_content(state, party, row) : LineMatch();
+  const bool is_same = compare_write_off_row(row, *record).differences.empty();
+  if (!record->cancelled() || undone_in_file_.contains(row.id()))
+    return is_same ? LineMatch{.is_on_ledger = true} : reject_edited_write_off(row, *record);
+  // The rules ask for another id.
+  if (!is_same) return {};
+  const bool is_entered_again = match_content(state, party, row).is_on_ledger;
+  return is_entered_again ? LineMatch{.is_on_ledger = true} : reject_undone_write_off(*record);
+}
+
+LineMatch WriteOffLines::match_content(const StateReader& state, const std::string& party,
+                                       const v1::StockWriteOff& row) {
+  constexpr std::int64_t kCarat = 100;
+  std::optional<v1::WriteOffRecord> undone;
+  std::optional<v1::WriteOffRecord> edited;
+  for (const std::string& prefix : id_months_around(party, row.write_off_day())) {
+    // A whole number of carats can well recur in next month's file.
+    if (!lists_month(prefix) && row.weight_centicarats() % kCarat == 0) continue;
+    const auto known = month(prefix);
+    if (!known) return {.rejection = RowPlan{RowPlan::Step::kReject, known.error()}};
+    for (const v1::WriteOffRecord& listed : (*known)->others) {
+      if (!may_be_edit_of(row, listed, (*known)->has_row_of_file) || claimed_.contains(listed.id())) continue;
+      // An earlier line may have undone it.
+      auto record = ledger::Transaction(state).find<v1::WriteOffRecord>(listed.id()).value_or(listed);
+      const bool is_same = !has_other_reference(row, record) && compare_write_off_row(row, record).differences.empty();
+      if (record.cancelled()) {
+        if (is_same) undone = std::move(record);
+      } else if (is_same) {
+        claimed_.insert(record.id());
+        return {.is_on_ledger = true};
+      } else if (!edited || main_differences(row, record) < main_differences(row, *edited)) {
+        edited = std::move(record);
+      }
+    }
+  }
+  if (undone) return reject_undone_write_off(*undone);
+  return edited ? reject_edited_write_off(row, *edited) : LineMatch();
+}
+
+bool WriteOffLines::lists_month(const std::string& prefix) const {
+  const auto next = in_file_.lower_bound(prefix);
+  return next != in_file_.end() && next->starts_with(prefix);
+}
+
+Result<const WriteOffLines::Month*> WriteOffLines::month(const std::string& prefix) {
+  const auto [place, is_new] = months_.try_emplace(prefix, Month{});
+  Result<Month>& known = place->second;
+  const auto add = [&](const std::string& value) {
+    v1::WriteOffRecord record;
+    if (record.ParseFromString(value) && !in_file_.contains(record.id()))
+      known->others.push_back(std::move(record));
+    else
+      known->has_row_of_file = true;
+    return ++listed_ <= kListedWriteOffsMax;
+  };
+  if (is_new && (!list_ || !list_(ledger::key_of<v1::WriteOffRecord>(prefix), add) || listed_ > kListedWriteOffsMax))
+    known = fail(Reason::UNAVAILABLE, "",
+                 "the earlier write-offs could not be read, so the row could repeat one. Import the file again with an "
+                 "office's key, or one month at a time.");
+  if (!known) return std::unexpected(known.error());
+  return &*known;
+}
+
+}  // namespace kimberlite::guidance

@@ -1,0 +1,65 @@
+// Matches the write-offs of an import file with those on the ledger.
+//
+// A row's id derives from its content, so the rules would accept an edited row on top of its earlier version. A new row
+// is therefore compared with the write-offs that no row of the file stands for. Not thread-safe.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <set>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/stock.pb.h"
+#include "node/guidance/rows/corrected_lines.h"
+#include "node/guidance/warnings/trader_directory.h"
+#include "proto/base/error.h"
+#include "proto/state/state_reader.h"
+
+namespace kimberlite::guidance {
+
+/// The most write-offs that are read from the ledger for one file.
+inline constexpr std::size_t kListedWriteOffsMax = 200'000;
+
+inline bool is_write_off_line(const v1::Event& event) {
+  return event.other().Is<v1::StockWriteOff>();
+}
+
+class WriteOffLines {
+ public:
+  /// If `list` is empty or fails, every new row without an id of its own is rejected.
+  explicit WriteOffLines(RecordLister list) : list_(std::move(list)) {}
+
+  /// Call this for every event of the file, before match().
+  void announce(const v1::Event& event);
+  /// Announces the write-offs of the file that are in other requests.
+  void announce_ids(std::span<const std::string> ids);
+
+  /// Looks up a line that `party` signs, which must happen once. RowPlan::why of a rejection is "write_off_undone",
+  /// "write_off_edited" or empty. REQUIRES: is_write_off_line(event).
+  LineMatch match(const StateReader& state, const std::string& party, const v1::Event& event);
+
+ private:
+  /// The ledger's write-offs of one month, before the file added any.
+  struct Month {
+    std::vector<v1::WriteOffRecord> others = {};  ///< those whose ids the file lacks
+    bool has_row_of_file = false;                 ///< if true, the file is a later version of an imported one
+  };
+
+  Result<const Month*> month(const std::string& prefix);
+  [[nodiscard]] bool lists_month(const std::string& prefix) const;
+  LineMatch match_content(const StateReader& state, const std::string& party, const v1::StockWriteOff& row);
+
+  RecordLister list_;
+  std::map<std::string, Result<Month>> months_;
+  std::size_t listed_ = 0;
+  // Each set has at most two ids for each line of the file.
+  std::set<std::string> in_file_;
+  std::set<std::string> undone_in_file_;
+  std::set<std::string> claimed_;
+};
+
+}  // namespace kimberlite::guidance

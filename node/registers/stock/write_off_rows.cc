@@ -1,0 +1,215 @@
+#include "node/registers/stock/write_off_rows.h"
+
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/stock.pb.h"
+#include "node/registers/mapping/column_fields.h"
+#include "node/registers/mapping/columns.h"
+#include "node/registers/mapping/headings.h"
+#include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/company_cells.h"
+#include "node/registers/rows/event_sheet.h"
+#include "node/registers/rows/origin_cells.h"
+#include "node/registers/rows/register_columns.h"
+#include "node/registers/rows/register_rows.h"
+#include "node/registers/rows/register_sums.h"
+#include "node/registers/rows/row_marks.h"
+#include "node/registers/sheet/row_content.h"
+#include "node/registers/sheet/side_text.h"
+#include "node/registers/stock/allocated_rows.h"
+#include "node/registers/stock/write_off_map.h"
+#include "proto/base/utf8.h"
+#include "proto/messages/schema.h"
+#include "proto/text/event_json.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::registers {
+namespace {
+
+std::vector<std::string> write_off_kind_names() {
+  const auto& type = *v1::WriteOffKind_descriptor();
+  std::vector<std::string> names;
+  for (int index = 1; index < type.value_count(); ++index) names.push_back(value_name(*type.value(index)));
+  return names;
+}
+
+/// Returns the error for a row that lacks the value, or nullopt if the value is optional.
+std::optional<Error> missing_write_off_value(const std::string& key) {
+  if (key == "carats")
+    return Error{Reason::BAD_AMOUNT, key,
+                 "the row has no rough weight, and a polished weight never replaces it. Enter the weight before "
+                 "polishing in a column \"Rough carats\"."};
+  if (key == kWriteOffDateKey)
+    return Error{Reason::BAD_DATES, key,
+                 "the row has no date. Enter a day, or a month such as March 2027, in a column \"Date\"."};
+  if (key != "kind") return std::nullopt;
+  return Error{Reason::BAD_REQUEST, key, "the row has no reason. Enter one, such as polished, in a column \"Reason\"."};
+}
+
+class WriteOffReader {
+ public:
+  WriteOffReader(const Table& table, const ReadingOptions& options, SheetReading& reading)
+      : participants_(options.participants),
+        reading_(reading),
+        event_(*event_kind_named(kWriteOffEvent)),
+        columns_(table, reading),
+        companies_(options, reading),
+        sums_(columns_),
+        side_text_(reading.map, reading),
+        has_failed_rows_(problem_column(table.names) < table.names.size()) {}
+
+  void read(Row row, std::vector<ImportLine>& lines) {
+    if (is_total(row)) {
+      sums_.compare(row, reading_);
+      return side_text_.review_total(row);
+    }
+    const std::string_view skipped = reason_to_skip(row, columns_, reading_);
+    sums_.add(row, skipped.empty());
+    if (!skipped.empty()) return reading_.skip(row.line, skipped);
+    ImportLine line = line_of(row);
+    const std::size_t weight = columns_.find("carats");
+    if (weight < columns_.all().size() && row.cells.size() == columns_.all().size() &&
+        (cell_text(row, weight) == "-" || columns_.amount(row, weight).value_or(1) == 0))
+      return reading_.skip(row.line, "no_figures");
+    if (row.is_merged(weight)) {
+      const Error fault{Reason::BAD_AMOUNT, "carats",
+                        "one cell is merged across several rows. Unmerge it and enter each row's own weight."};
+      reject_line(line, fault);
+      if (!lines.empty()) reject_line(lines.back(), fault);
+    }
+    lines.push_back(std::move(line));
+  }
+
+ private:
+  [[nodiscard]] std::string cell_of(const Row& row, std::string_view key) const {
+    const std::size_t column = columns_.find(key);
+    return columns_.mark_of(row, column) == ValueMark::kDefault ? std::string() : columns_.value(row, column);
+  }
+
+  /// A company's name or a remark may begin with "total", and a total may have no label.
+  [[nodiscard]] bool is_total(const Row& row) const {
+    const std::string trader = cell_of(row, "trader");
+    const std::string kind = cell_of(row, "kind");
+    const std::string date = cell_of(row, kWriteOffDateKey);
+    if (!is_total_row(row))
+      return trader.empty() && kind.empty() && date.empty() && !cell_of(row, "carats").empty() &&
+             cell_of(row, kOriginKey).empty() && cell_of(row, kSourcesKey).empty();
+    Row rest = row;
+    for (const char* key : {"trader", "cause"})
+      if (const std::size_t at = columns_.find(key); at < rest.cells.size() && !is_word(Word::kTotal, rest.cells[at]))
+        rest.cells[at].clear();
+    return is_total_row(rest) || trader.empty() || (reading_.map.has_key("kind") ? kind : date).empty();
+  }
+
+  ImportLine line_of(Row& row) {
+    ImportLine line{.number = row.line, .last = row.line, .action = std::string(kWriteOffEvent)};
+    line.fields["action"] = kWriteOffEvent;
+    const auto keep_first = [&](std::optional<Error> fault) {
+      if (!line.fault) line.fault = std::move(fault);
+    };
+    keep_first(check_row_width(row, columns_.all().size()));
+    keep_first(mark_fault(row, columns_));
+    ValueMarks marks;
+    for (const std::string& key : write_off_keys()) keep_first(read_cell(key, value_of(row, key, marks), line, marks));
+    keep_first(companies_.name_in_causes(line.fields));
+    if (line.fault) return line;
+    auto event = event_from_json(line.fields, columns_.notations());
+    if (!event) {
+      line.fault = event.error();
+      return line;
+    }
+    line.event = std::make_shared<v1::Event>(with_complete_goods(*event, line.fields));
+    shared_.record_names(line);
+    shared_.record_marks(line, std::move(marks));
+    return line;
+  }
+
+  /// Returns the row's cell, the cell above it or the default.
+  std::string value_of(const Row& row, const std::string& key, ValueMarks& marks) {
+    const std::size_t column = columns_.find(key);
+    std::string cell = columns_.value_or_above(row, column);
+    for (std::size_t at = column + 1; at < columns_.all().size(); ++at)
+      if (columns_.all()[at].key == key && !cell_text(row, at).empty())
+        cell.append("\n").append(columns_.value(row, at));
+    if (const auto mark = columns_.mark_of(row, column)) marks.emplace(key, *mark);
+    if (!cell.empty()) return cell == "-" ? std::string() : cell;
+    if (column < columns_.all().size() && (key == "trader" || key == "kind" || key == kWriteOffDateKey)) {
+      const std::string& label = columns_.all()[column].label;
+      if (!has_failed_rows_ && !reading_.map.empty.contains(label))
+        ask_about_empty_column(label, key == "trader", reading_);
+    }
+    marks.emplace(key, ValueMark::kDefault);
+    return std::string(answer_in(reading_.map.defaults, key));
+  }
+
+  std::optional<Error> read_cell(const std::string& key, std::string cell, ImportLine& line, ValueMarks& marks) {
+    if (key == kSourcesKey && cell.empty()) {
+      line.fields[kAllocatedKey] = true;
+      marks.emplace(kAllocatedKey, ValueMark::kDerived);
+    }
+    if (cell.empty() || key == "year") return missing_write_off_value(key);
+    if (!is_utf8(cell)) return not_utf8_error(key);
+    if (key == kOriginKey) return read_origin_cell(cell, event_, participants_, reading_, line.fields, marks);
+    if (key == kReferenceKey) {
+      // A spreadsheet drops the leading zeros of a number, and some programs add a decimal.
+      if (cell.ends_with(".0")) cell.erase(cell.rfind('.'));
+      line.reference = std::make_shared<const std::string>(cell.erase(0, cell.find_first_not_of('0')));
+      return std::nullopt;
+    }
+    if (key == "trader") {
+      const ResolvedCompany company = companies_.resolve(event_, {.key = key, .text = std::move(cell)}, {});
+      if (!company.pseudonym.empty()) line.fields[key] = company.pseudonym;
+      if (company.mark) marks.emplace(key, *company.mark);
+      return company.fault;
+    }
+    if (key == "kind") {
+      if (write_off_kind_of(cell).empty()) return unknown_choice(key, cell, write_off_kind_names(), reading_);
+      cell = write_off_kind_of(cell);
+    }
+    if (key == "cause" && mentions_cancellation(cell))
+      return Error{Reason::BAD_REQUEST, key,
+                   "the remark mentions a cancellation. Remove the row, or reword the remark."};
+    const auto* field = column_field(event_, key);
+    auto value = value_of_cell(field, cell);
+    if (!value) return value.error();
+    const boost::json::value& stored = line.fields[key] = *std::move(value);
+    return stored.is_array() ? entry_fault(*field, stored.get_array()) : std::nullopt;
+  }
+
+  const ParticipantNames& participants_;
+  SheetReading& reading_;
+  const EventKind& event_;
+  RegisterColumns columns_;
+  CompanyCells companies_;
+  RegisterSums sums_;
+  SideText side_text_;
+  FilledFieldSets shared_;
+  bool has_failed_rows_;
+};
+
+}  // namespace
+
+std::vector<ImportLine> read_write_off_rows(Table table, const ReadingOptions& options, SheetReading& reading) {
+  if (!reading.map.supplies("kind") && !reading.map.has_key(kUndecidedKey))
+    reading.ask({"default",
+                 "kind",
+                 "missing_field",
+                 {{"field", "kind"}},
+                 "No column says what happened to the goods. Add a column \"Reason\", or give the reason for all rows.",
+                 write_off_kind_names(),
+                 false});
+  WriteOffReader reader(table, options, reading);
+  std::vector<ImportLine> lines;
+  for (Row& row : table.rows) reader.read(std::move(row), lines);
+  for (const ImportLine& line : lines)
+    if (line.event) add_to_totals(*line.event, reading.totals);
+  return lines;
+}
+
+}  // namespace kimberlite::registers
