@@ -5,6 +5,7 @@
 #include <absl/strings/str_replace.h>
 
 #include <boost/json.hpp>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -16,6 +17,7 @@
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/custody/chain_rows.h"
+#include "node/guidance/verdicts/vouching.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
@@ -46,7 +48,9 @@ tables::QueryResult as_query_result(const custody::ChainRows& table) {
   for (const boost::json::value& row : table.rows) {
     auto& cells = result.rows.emplace_back();
     for (const boost::json::value& cell : row.get_array())
-      cells.push_back({cell.is_string() ? std::string(cell.get_string()) : boost::json::serialize(cell)});
+      cells.push_back({cell.is_null()     ? ""
+                       : cell.is_string() ? std::string(cell.get_string())
+                                          : boost::json::serialize(cell)});
   }
   return result;
 }
@@ -69,16 +73,26 @@ std::string describe_step(const Step& step) {
     return absl::StrCat(note.kind, " under the ", note.licence_kind, " licence ", note.licence,
                         goods.zone.empty() ? "" : " in ", goods.zone,
                         note.licence_revoked.empty() ? "" : ", LICENCE REVOKED");
-  const std::string origin =
-      step.is_entry ? absl::StrCat(", origin ", absl::StrReplaceAll(goods.origins, {{"; ", " or "}})) : "";
+  const std::string origin = step.is_entry || goods.has_allocated_sources
+                                 ? absl::StrCat(", origin ", absl::StrReplaceAll(goods.origins, {{"; ", " or "}}))
+                                 : "";
+  if (!goods.added.empty())
+    return absl::StrCat(guidance::describe_added_stock(goods.motion, goods.added, goods.cause), ", held by ",
+                        goods.holder, origin);
   if (goods.state.empty()) return absl::StrCat("opening stock of ", goods.holder, origin);
   return absl::StrCat(goods.exporter, " to ", goods.importer, " on ", goods.issue_date, ", ",
                       tables::readable_name(goods.state), origin, goods.is_contested ? ", CONTESTED" : "",
-                      goods.is_presented_twice ? ", PRESENTED TWICE" : "");
+                      goods.is_presented_twice ? ", PRESENTED TWICE" : "",
+                      goods.ban_exception.empty() ? "" : ", " + describe_ban_exception(goods.ban_exception));
+}
+
+/// Describes a draw by the record at its farther end.
+std::string describe_link(const Step::Draw& draw, const Step& far) {
+  return absl::StrCat(draw.is_allocated ? std::string(guidance::kAllocatedMark) + ": " : "", describe_step(far));
 }
 
 std::string voucher_of_step(const Step& step) {
-  return step.note.kind.empty() ? tables::readable_name(step.goods.vouched_by)
+  return step.note.kind.empty() ? readable_voucher(step.goods.vouched_by, !step.goods.added.empty())
                                 : "authority of " + step.note.participant;
 }
 
@@ -88,7 +102,7 @@ void print_sources(std::ostream& out, const custody::Ancestry& ancestry) {
     for (const Step::Draw& draw : step.draws) {
       const Step& source = ancestry[draw.source];
       table.add({source.goods.name, step.goods.name, carats_of_share(draw.share), voucher_of_step(source),
-                 describe_step(source)});
+                 describe_link(draw, source)});
     }
   if (table.empty()) {
     out << "\nThe ledger has no earlier record of these goods.\n";
@@ -104,7 +118,7 @@ void print_reexports(std::ostream& out, const custody::VerifiedEvidence& evidenc
   for (const Step& step : steps)
     for (const Step::Draw& draw : step.draws)
       table.add({step.goods.name, steps[draw.source].goods.name, carats_of_share(draw.share), voucher_of_step(step),
-                 describe_step(step)});
+                 describe_link(draw, step)});
   if (evidence.omits_reexports) {
     out << "\nRe-exports drew " << format_hundredths_grouped(steps.front().goods.drawn_centicarats)
         << " ct from this certificate, but the file DOES NOT LIST them.\n";
@@ -114,6 +128,20 @@ void print_reexports(std::ostream& out, const custody::VerifiedEvidence& evidenc
     out << "\nWhere the goods went:\n\n";
     table.print(out);
   }
+}
+
+void print_chain_write_offs(std::ostream& out, const custody::VerifiedEvidence& evidence) {
+  Table table({"record", ">received ct", ">re-exported ct", ">written off ct", ">left ct"});
+  for (const auto steps : {std::span(evidence.ancestry), std::span(evidence.reexports.steps).subspan(1)})
+    for (const Step& step : steps)
+      if (const custody::Goods& goods = step.goods; goods.written_off_centicarats != 0)
+        table.add({goods.name, format_hundredths_grouped(goods.stocked_centicarats),
+                   format_hundredths_grouped(goods.drawn_centicarats),
+                   format_hundredths_grouped(goods.written_off_centicarats),
+                   format_hundredths_grouped(goods.left_centicarats())});
+  if (table.empty()) return;
+  out << "\nRecords with carats that were written off, for example as polished:\n\n";
+  table.print(out);
 }
 
 void print_evidence_checks(std::ostream& out, const custody::VerifiedEvidence& evidence, std::string_view trusted_by) {
@@ -178,6 +206,7 @@ void print_evidence_summary(std::ostream& out, const custody::VerifiedEvidence& 
   print_shares(out, as_query_result(custody::share_rows(evidence.ancestry)));
   print_sources(out, evidence.ancestry);
   print_reexports(out, evidence);
+  print_chain_write_offs(out, evidence);
   print_chain_corrections(out, as_query_result(custody::correction_rows(evidence.corrections)));
   out << "\nThe file shows what the authorities recorded, and nothing that happened after its block.\n";
 }

@@ -16,6 +16,7 @@
 
 #include "cli/terminal/table.h"
 #include "node/custody/shares.h"
+#include "node/guidance/verdicts/vouching.h"
 #include "node/tables/query.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
@@ -50,6 +51,29 @@ void drop_trace_columns(QueryResult& result, std::initializer_list<std::string_v
   }
 }
 
+bool has_trace_cells(const QueryResult& result, std::string_view name) {
+  for (std::size_t row = 0; row < result.rows.size(); ++row)
+    if (!trace_cell(result, row, name).empty()) return true;
+  return false;
+}
+
+void drop_empty_trace_columns(QueryResult& result, std::initializer_list<std::string_view> names) {
+  for (const std::string_view name : names)
+    if (!has_trace_cells(result, name)) drop_trace_columns(result, {name});
+}
+
+/// Moves the column `name` directly before `next`, if that comes earlier.
+void move_trace_column(QueryResult& result, std::string_view name, std::string_view next) {
+  const auto from = static_cast<std::ptrdiff_t>(trace_column(result, name));
+  const auto to = static_cast<std::ptrdiff_t>(trace_column(result, next));
+  if (from == std::ssize(result.columns) || to > from) return;
+  const auto move = [&](auto& cells) {
+    std::rotate(cells.begin() + to, cells.begin() + from, cells.begin() + from + 1);
+  };
+  move(result.columns);
+  std::ranges::for_each(result.rows, move);
+}
+
 /// Formats a cell in hundredths, such as "1,234.50".
 std::string trace_amount(const QueryResult& result, std::size_t row, std::string_view name) {
   std::int64_t hundredths = 0;
@@ -59,6 +83,13 @@ std::string trace_amount(const QueryResult& result, std::size_t row, std::string
 std::string step_remarks(const QueryResult& steps, std::size_t row) {
   const auto cell = [&](std::string_view name) { return trace_cell(steps, row, name); };
   std::vector<std::string> remarks;
+  if (cell("allocated") == "1")
+    remarks.emplace_back(guidance::kAllocatedMark);
+  else if (cell("sources_allocated") == "1")
+    remarks.push_back("sources " + std::string(guidance::kAllocatedMark));
+  if (!cell("added").empty())
+    remarks.push_back(guidance::describe_added_stock(cell("motion"), cell("added"), cell("cause")));
+  if (!cell("ban_exception").empty()) remarks.push_back(describe_ban_exception(cell("ban_exception")));
   if (cell("contested") == "1") remarks.emplace_back("CONTESTED");
   if (cell("presented_twice") == "1") remarks.emplace_back("PRESENTED TWICE");
   if (cell("receipt_vouched_by") == "exporter_only") remarks.emplace_back("only the exporter vouches for the receipt");
@@ -66,6 +97,16 @@ std::string step_remarks(const QueryResult& steps, std::size_t row) {
   if (cell("vouched_by").empty()) remarks.emplace_back("you may not read this record");
   if (cell("continues") == "1") remarks.emplace_back("trace this number for further steps");
   return absl::StrJoin(remarks, "; ");
+}
+
+std::string share_label(const QueryResult& shares, std::size_t row) {
+  const std::string kind = trace_cell(shares, row, "kind");
+  const std::string name = trace_cell(shares, row, "name");
+  std::string mark(guidance::kAllocatedMark);
+  if (kind != "zone" && name == custody::kAllocatedShare) return mark;
+  if (kind == "voucher") return tables::readable_name(name);
+  const std::string allocated = trace_amount(shares, row, "allocated_centicarats");
+  return allocated.empty() ? name : absl::StrCat(name, " (", allocated, " ct ", mark, ")");
 }
 
 std::string changes_in_row(const QueryResult& corrections, std::size_t row) {
@@ -88,6 +129,9 @@ std::string changes_in_row(const QueryResult& corrections, std::size_t row) {
   if (!cell("step").empty()) changes.push_back(tables::readable_name(cell("step")) + " undone");
   if (cell("before_cancelled") != cell("after_cancelled"))
     changes.emplace_back(cell("after_cancelled") == "1" ? "cancelled" : "cancellation undone");
+  if (cell("before_allocated") != cell("after_allocated"))
+    changes.emplace_back(cell("after_allocated") == "1" ? "sources marked as allocated"
+                                                        : "sources no longer marked as allocated");
   for (const auto& [column, label] : kFacts) {
     const std::string before = shown(absl::StrCat("before_", column));
     const std::string after = shown(absl::StrCat("after_", column));
@@ -100,6 +144,14 @@ std::string changes_in_row(const QueryResult& corrections, std::size_t row) {
 
 }  // namespace
 
+std::string describe_ban_exception(const std::string& reason) {
+  return absl::StrCat("accepted despite a ban (", reason, ")");
+}
+
+std::string readable_voucher(const std::string& voucher, bool is_added) {
+  return tables::readable_name(is_added ? std::string(custody::kAddedStockShare) : voucher);
+}
+
 bool has_vouchers(const QueryResult& steps) {
   return trace_column(steps, "vouched_by") < steps.columns.size();
 }
@@ -107,27 +159,33 @@ bool has_vouchers(const QueryResult& steps) {
 QueryResult readable_trace(QueryResult steps) {
   if (!has_vouchers(steps)) return steps;
   steps.columns.emplace_back("remarks");
-  bool has_remarks = false;
   for (std::size_t row = 0; row < steps.rows.size(); ++row) {
     steps.rows[row].push_back({step_remarks(steps, row), false, false});
-    has_remarks = has_remarks || !steps.rows[row].back().text.empty();
     set_trace_cell(steps, row, "origin", absl::StrReplaceAll(trace_cell(steps, row, "origins"), {{";", ","}}));
-    set_trace_cell(steps, row, "vouched_by", tables::readable_name(trace_cell(steps, row, "vouched_by")));
+    set_trace_cell(steps, row, "vouched_by",
+                   readable_voucher(trace_cell(steps, row, "vouched_by"), !trace_cell(steps, row, "added").empty()));
   }
-  drop_trace_columns(steps, {"printed_number", "origins", "receipt_vouched_by", "contested", "presented_twice",
-                             "replaces", "continues", has_remarks ? "" : "remarks"});
+  drop_trace_columns(steps,
+                     {"printed_number", "origins", "receipt_vouched_by", "contested", "presented_twice", "replaces",
+                      "continues", "allocated", "sources_allocated", "added", "motion", "cause", "ban_exception"});
+  drop_empty_trace_columns(steps, {"written_off_centicarats", "left_centicarats", "remarks"});
+  for (const char* name : {"written_off_centicarats", "left_centicarats"}) move_trace_column(steps, name, "vouched_by");
   return steps;
 }
 
 QueryResult readable_mining_trace(QueryResult rows) {
+  rows.columns.emplace_back("remarks");
   for (std::size_t row = 0; row < rows.rows.size(); ++row) {
+    const bool is_allocated = trace_cell(rows, row, "allocated") == "1";
+    rows.rows[row].push_back({std::string(is_allocated ? guidance::kAllocatedMark : ""), false, false});
     const std::string licence = trace_cell(rows, row, "licence");
     if (licence.empty()) continue;
     const bool is_revoked = !trace_cell(rows, row, "licence_revoked").empty();
     set_trace_cell(rows, row, "licence",
                    absl::StrCat(licence, " (", trace_cell(rows, row, "licence_kind"), is_revoked ? ", revoked)" : ")"));
   }
-  drop_trace_columns(rows, {"licence_kind", "licence_revoked"});
+  drop_trace_columns(rows, {"licence_kind", "licence_revoked", "allocated"});
+  drop_empty_trace_columns(rows, {"remarks"});
   return rows;
 }
 
@@ -148,7 +206,7 @@ void print_shares(std::ostream& out, const QueryResult& shares) {
       is_shown = is_shown || kind != "zone" || name != custody::kUnknownShare;
       has_group = has_group || trace_cell(shares, row, "origins").contains(';');
       is_incomplete = is_incomplete || (kind == "voucher" && name == custody::kNotTraced);
-      table.add({kind == "voucher" ? tables::readable_name(name) : name, trace_amount(shares, row, "centicarats"),
+      table.add({share_label(shares, row), trace_amount(shares, row, "centicarats"),
                  trace_amount(shares, row, "basis_points")});
     }
     if (!is_shown) continue;
@@ -156,6 +214,9 @@ void print_shares(std::ostream& out, const QueryResult& shares) {
     table.print(out);
   }
   if (has_group) out << "\nOrigins that are joined by \"or\" were declared together, without their weights.\n";
+  if (has_trace_cells(shares, "allocated_centicarats"))
+    out << "\nAllocated sources only balance a country's stock. The stones may come from other lots, so they are\n"
+           "counted under all origins that their re-export declares, and are not traced to a mine.\n";
   if (is_incomplete)
     out << "\nSome sources are not traced, because you may not read them or because the certificate has too many "
            "ancestors.\nThey are counted under all origins of the certificate that drew on them.\n";

@@ -3,10 +3,17 @@
 #pragma once
 
 #include <ostream>
+#include <string>
 
 #include "node/tables/query_result.h"
 
 namespace kimberlite::cli {
+
+/// Returns the remark for an import that an office confirmed despite a ban.
+std::string describe_ban_exception(const std::string& reason);
+
+/// Returns a voucher in words, such as "opening stock". `is_added` is true for a lot that a motion added.
+std::string readable_voucher(const std::string& voucher, bool is_added);
 
 /// Returns false if `steps` come from an SQLite file of a release before 0.4.0, which has no vouchers and no shares.
 bool has_vouchers(const tables::QueryResult& steps);

@@ -123,7 +123,7 @@ class AncestryReader {
   std::size_t draw_count_{};
 };
 
-/// Returns the carats that each step is known to have held. An importer can receive, and then draw, more than was
+/// Returns the carats that each step is known to have held. An importer can receive, and then use, more than was
 /// declared. That does not count for the traced certificate and its replacements, whose declared weight is divided.
 std::vector<std::int64_t> held_centicarats(const Ancestry& steps) {
   std::vector<std::int64_t> held;
@@ -133,7 +133,7 @@ std::vector<std::int64_t> held_centicarats(const Ancestry& steps) {
     if (!step.goods.replaced_by.empty()) continue;
     // A voided certificate's draw is no longer part of its source's total.
     for (const Step::Draw& draw : step.draws)
-      held[draw.source] = std::max({held[draw.source], steps[draw.source].goods.drawn_centicarats, draw.centicarats});
+      held[draw.source] = std::max({held[draw.source], steps[draw.source].goods.used_centicarats(), draw.centicarats});
   }
   return held;
 }
@@ -145,6 +145,7 @@ Result<void> divide_among_sources(Ancestry& steps) {
     for (const Step::Draw& draw : step.draws) ++open_draws[draw.source];
   if (open_draws.front() != 0) return impossible_chain(steps.front().goods.name);
   steps.front().share = fine_weight(steps.front().goods.weight_centicarats);
+  steps.front().tracked = steps.front().share;
   const std::vector<std::int64_t> held = held_centicarats(steps);
   std::vector<std::size_t> ready{0};
   for (std::size_t next = 0; next < ready.size(); ++next) {
@@ -156,10 +157,16 @@ Result<void> divide_among_sources(Ancestry& steps) {
       total = *sum;
     }
     const std::int64_t whole = step.goods.replaced_by.empty() ? std::max(total, held[ready[next]]) : total;
-    step.uncovered = step.draws.empty() ? step.share : fraction_of(step.share, whole - total, whole);
+    const bool ends_tracking = step.draws.empty() || step.goods.has_allocated_sources;
+    step.uncovered = ends_tracking ? step.tracked : fraction_of(step.tracked, whole - total, whole);
     for (Step::Draw& draw : step.draws) {
       draw.share = fraction_of(step.share, draw.centicarats, whole);
-      steps[draw.source].share += draw.share;
+      draw.is_allocated = step.goods.has_allocated_sources || step.is_beyond_allocation;
+      Step& source = steps[draw.source];
+      source.share += draw.share;
+      if (draw.is_allocated) source.is_beyond_allocation = true;
+      if (!ends_tracking)
+        source.tracked += draw.is_allocated ? fraction_of(step.tracked, draw.centicarats, whole) : draw.share;
       if (--open_draws[draw.source] == 0) ready.push_back(draw.source);
     }
   }

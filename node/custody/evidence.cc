@@ -11,6 +11,7 @@
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/custody/corrections.h"
+#include "node/custody/evidence_format.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
@@ -21,20 +22,13 @@
 namespace kimberlite::custody {
 namespace {
 
-constexpr std::string_view kEvidenceFormat = "kimberlite/custody-evidence/1";
-/// The format of a chain with corrections, which a verifier of the first format would not show.
-constexpr std::string_view kCorrectedEvidenceFormat = "kimberlite/custody-evidence/2";
 /// The field `format` comes first, after its tag and its length.
 constexpr std::size_t kFormatOffset = 2;
 /// A file never has a source that is not traced. The limit on its records bounds the traversal instead.
 constexpr ChainLimits kWholeChain{std::numeric_limits<std::size_t>::max(), std::numeric_limits<std::size_t>::max()};
 
-std::string_view evidence_format_for(const std::vector<Correction>& corrections) {
-  return corrections.empty() ? kEvidenceFormat : kCorrectedEvidenceFormat;
-}
-
 bool is_known_evidence_format(std::string_view format) {
-  return format == kEvidenceFormat || format == kCorrectedEvidenceFormat;
+  return format == kEvidenceFormat1 || format == kEvidenceFormat2;
 }
 
 /// Returns the index of a step whose re-exports are not all listed, or nullopt if there is none.
@@ -75,8 +69,8 @@ std::unexpected<Error> invalid_record(const std::string& key, std::string_view p
 }
 
 Result<void> parse_evidence(std::string_view file, v1::CustodyEvidence& evidence) {
-  const std::string_view format = file.substr(std::min(file.size(), kFormatOffset), kEvidenceFormat.size());
-  if (format.starts_with(kEvidenceFormatFamily) && format.size() == kEvidenceFormat.size() &&
+  const std::string_view format = file.substr(std::min(file.size(), kFormatOffset), kEvidenceFormat1.size());
+  if (format.starts_with(kEvidenceFormatFamily) && format.size() == kEvidenceFormat1.size() &&
       !is_known_evidence_format(format))
     return fail(Reason::FIELD_OUT_OF_RANGE, "format",
                 "this release supports only formats 1 and 2 of evidence files. Use a release that supports this file's "
@@ -195,7 +189,7 @@ Result<v1::CustodyEvidence> select_evidence(const StateReader& state, const Find
   StateRecords records(read_value, restricted_to(state, find, records_max));
   TRY_ASSIGN(const Ancestry ancestry, read_ancestry(records, id, kWholeChain));
   if (count_links(ancestry) > kEvidenceLinksMax) return too_many_sources(id, kEvidenceLinksMax, "links");
-  TRY_ASSIGN(const auto source_corrections, read_chain_corrections(records, ancestry, {}, kWholeChain));
+  TRY(read_chain_corrections(records, ancestry, {}, kWholeChain));
   ProvenValues sources = values;
   const Result<Reexports> reexports = read_reexports(records, ancestry, kWholeChain);
   const Result<std::vector<Correction>> corrections =
@@ -212,7 +206,6 @@ Result<v1::CustodyEvidence> select_evidence(const StateReader& state, const Find
       return fail(Reason::UNAVAILABLE, "number",
                   "a re-export changed while the node collected the evidence. Try again.");
   }
-  evidence.set_format(std::string(evidence_format_for(evidence.omits_reexports() ? source_corrections : *corrections)));
   values.erase(ledger::key_of<v1::CertificateRecord>(id));
   for (auto& [key, value] : values) {
     v1::ProvenRecord& record = *evidence.add_records();
@@ -249,8 +242,8 @@ std::vector<std::string> VerifiedEvidence::assessed_keys() const {
 
 bool is_evidence_file(std::string_view file) {
   // Either sign is enough, so that a file with a damaged start is still reported as a damaged evidence file.
-  constexpr char kTagAndLength[] = {'\n', static_cast<char>(kEvidenceFormat.size()), '\0'};
-  return file.starts_with(kTagAndLength) || file.substr(0, 2 * kEvidenceFormat.size()).contains(kEvidenceFormatFamily);
+  constexpr char kTagAndLength[] = {'\n', static_cast<char>(kEvidenceFormat1.size()), '\0'};
+  return file.starts_with(kTagAndLength) || file.substr(0, 2 * kEvidenceFormat1.size()).contains(kEvidenceFormatFamily);
 }
 
 Result<VerifiedEvidence> verify_evidence(std::string_view file) {
@@ -271,7 +264,7 @@ Result<VerifiedEvidence> verify_evidence(std::string_view file) {
                             .records = std::move(values),
                             .omits_reexports = evidence.omits_reexports()};
   TRY(recompute_chain(id, verified));
-  if (const std::string_view format = evidence_format_for(verified.corrections); evidence.format() != format)
+  if (const std::string_view format = required_format(evidence); evidence.format() != format)
     return fail(Reason::PROOF_INVALID, "format",
                 "the file's format was altered, because its records need " + std::string(format));
   return verified;

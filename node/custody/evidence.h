@@ -23,8 +23,8 @@ inline constexpr std::size_t kEvidenceRecordsMax = 20'000;
 inline constexpr std::size_t kEvidenceLinksMax = 200'000;
 inline constexpr std::string_view kEvidenceExtension = ".kimberlite-evidence";
 
-/// Returns the evidence for the certificate `id`, which must be in `state`, without the genesis document and without
-/// any proofs. `find` may list certificates that are newer than `state`. If the sources fit into `records_max` and
+/// Returns the evidence for the certificate `id`, which must be in `state`, without the format, the genesis document
+/// and any proofs. `find` may list certificates that are newer than `state`. If the sources fit into `records_max` and
 /// kEvidenceLinksMax but the re-exports do not, the result omits the re-exports.
 ///
 /// Fails with BAD_REQUEST if the sources do not fit, with UNAVAILABLE if `find` misses a re-export, or like `find`.

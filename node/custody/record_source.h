@@ -18,7 +18,7 @@ namespace kimberlite::custody {
 /// The names of a record's sources, each with the centicarats drawn from it.
 using NamedDraws = std::vector<std::pair<std::string, std::int64_t>>;
 
-/// A certificate, or a lot of opening stock.
+/// A certificate, or a lot of declared stock.
 struct Goods {
   std::string name;
   std::string origins = {};  ///< Such as "BW; NA; unknown".
@@ -39,6 +39,17 @@ struct Goods {
   std::string receipt_vouched_by = {};
   bool is_contested{};
   bool is_presented_twice{};
+  /// True if the sources only balance the exporter's stock. False for a replaced certificate, which has no sources.
+  bool has_allocated_sources{};
+  std::int64_t written_off_centicarats{};
+  std::int64_t stocked_centicarats{};  ///< What entered the holder's stock: the received weight, or a lot's weight.
+  std::string added = {};              ///< The time at which `motion` added a lot, for the reason `cause`.
+  std::string motion = {};
+  std::string cause = {};
+  std::string ban_exception = {};  ///< Why the importer accepted the goods despite its ban.
+
+  [[nodiscard]] std::int64_t used_centicarats() const { return drawn_centicarats + written_off_centicarats; }
+  [[nodiscard]] std::int64_t left_centicarats() const { return stocked_centicarats - used_centicarats(); }
 };
 
 /// A production or purchase note, with its licence.
@@ -78,6 +89,7 @@ struct CorrectedFacts {
   std::string holder;      ///< The holder of a licence.
   std::string until_date;  ///< The last day of a licence.
   bool is_cancelled{};     ///< True for a cancelled licence or note.
+  bool has_allocated_sources{};
 };
 
 /// A correction that has taken effect.
@@ -101,7 +113,7 @@ class RecordSource {
   virtual ~RecordSource() = default;
 
   /// Passes the named certificates and lots to `visit`, in order, until it returns false. The origins of a re-export
-  /// are a long list, and may be omitted unless `needs_origins` is true.
+  /// are a long list, and may be omitted unless `needs_origins` is true or its sources are allocated.
   virtual Result<void> read_goods(const std::vector<std::string>& names, bool needs_origins,
                                   const std::function<bool(Goods)>& visit) = 0;
   /// Returns the certificates that draw on any of the named records and have not returned their draws, in order of

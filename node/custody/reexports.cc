@@ -32,9 +32,9 @@ Result<StepIndexes> read_generations(RecordSource& source, const ChainLimits& li
   return indexes;
 }
 
-/// An importer can weigh more than the exporter declared, and can then draw more than the certificate's weight.
+/// An importer can weigh more than the exporter declared, and can then use more than the certificate's weight.
 std::int64_t base_centicarats(const Goods& goods) {
-  return std::max(goods.weight_centicarats, goods.drawn_centicarats);
+  return std::max(goods.weight_centicarats, goods.used_centicarats());
 }
 
 /// Visits each step once, after all of its sources, so that their shares are complete.
@@ -61,6 +61,8 @@ Result<void> divide_among_reexports(Reexports& reexports) {
       const Step& drawn_on = steps[draw.source];
       draw.share = fraction_of(drawn_on.share, draw.centicarats, base_centicarats(drawn_on.goods));
       step.share += draw.share;
+      draw.is_allocated = step.goods.has_allocated_sources || drawn_on.is_beyond_allocation;
+      if (draw.is_allocated) step.is_beyond_allocation = true;
     }
     for (const std::size_t drawer : drawers[ready[next]])
       if (--open_draws[drawer] == 0) ready.push_back(drawer);

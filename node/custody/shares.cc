@@ -3,6 +3,7 @@
 #include <absl/strings/str_replace.h>
 #include <absl/strings/str_split.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -15,40 +16,65 @@ constexpr std::int64_t kWholeInBasisPoints = 10'000;
 struct ShareGroup {
   FineWeight share = 0;
   std::string origins = {};  ///< Empty unless the shares are by origin.
+  FineWeight allocated = 0;
+
+  void add(const Step& step, FineWeight part) {
+    share += part;
+    if (step.goods.has_allocated_sources) allocated += part;
+  }
+  /// Rounds `allocated`, given the centicarats to which `share` was rounded.
+  [[nodiscard]] std::int64_t allocated_part_of(std::int64_t centicarats) const {
+    return allocated == share ? centicarats : std::min(nearest_centicarats(allocated), centicarats);
+  }
 };
 /// Ordered by name, which decides ties in rounding.
 using ShareGroups = std::map<std::string, ShareGroup>;
 
 FineWeight share_brought_by(const Step& step) {
-  return step.is_entry ? step.share : step.uncovered;
+  return step.is_entry ? step.tracked : step.uncovered;
+}
+
+bool has_tracked_path(const Step& step) {
+  return !step.is_beyond_allocation || step.tracked != 0;
 }
 
 /// Returns true if some of the step's carats cannot be followed to an earlier record.
 bool ends_at(const Step& step) {
-  return step.draws.empty() || step.uncovered != 0;
+  return has_tracked_path(step) && (step.draws.empty() || step.uncovered != 0);
 }
 
 // A declared set stays one group, such as "BW or NA", because the ledger does not record how it divides.
 ShareGroups shares_by_origin(const Ancestry& ancestry) {
   ShareGroups groups;
-  for (const Step& step : ancestry) {
-    if (!step.brings_goods()) continue;
-    ShareGroup& group = groups[absl::StrReplaceAll(step.goods.origins, {{"; ", " or "}})];
-    group.share += share_brought_by(step);
-    group.origins = step.goods.origins;
-  }
   // The certificate's set can hold more than the entries do: it counts mixed goods of older rules versions as unknown.
   std::set<std::string> missing = absl::StrSplit(ancestry.front().goods.origins, "; ");
+  for (const Step& step : ancestry) {
+    if (!step.brings_goods()) continue;
+    if (!has_tracked_path(step)) {
+      // A correction can give an allocated source an origin that the re-export does not declare.
+      for (const auto origin : absl::StrSplit(step.goods.origins, "; ")) missing.emplace(origin);
+      continue;
+    }
+    ShareGroup& group = groups[absl::StrReplaceAll(step.goods.origins, {{"; ", " or "}})];
+    group.add(step, share_brought_by(step));
+    group.origins = step.goods.origins;
+  }
   for (const auto& [name, group] : groups)
     for (const auto origin : absl::StrSplit(group.origins, "; ")) missing.erase(std::string(origin));
   for (const std::string& origin : missing) groups[origin].origins = origin;
   return groups;
 }
 
+std::string voucher_group_of(const Goods& goods) {
+  if (goods.has_allocated_sources) return std::string(kAllocatedShare);
+  return goods.added.empty() ? goods.vouched_by : std::string(kAddedStockShare);
+}
+
 ShareGroups shares_by_voucher(const Ancestry& ancestry) {
   ShareGroups groups;
   for (const Step& step : ancestry)
-    if (step.brings_goods()) groups[step.goods.vouched_by].share += share_brought_by(step);
+    if (step.brings_goods() && has_tracked_path(step))
+      groups[voucher_group_of(step.goods)].add(step, share_brought_by(step));
   return groups;
 }
 
@@ -56,7 +82,7 @@ ShareGroups shares_by_zone(const Ancestry& ancestry) {
   ShareGroups groups;
   for (const Step& step : ancestry)
     if (ends_at(step))
-      groups[step.goods.zone.empty() ? std::string(kUnknownShare) : step.goods.zone].share += step.uncovered;
+      groups[step.goods.zone.empty() ? std::string(kUnknownShare) : step.goods.zone].add(step, step.uncovered);
   return groups;
 }
 
@@ -67,8 +93,9 @@ ShareGroups shares_by_reach(const Ancestry& ancestry) {
     if (!ends_at(step)) continue;
     const std::string_view reach = step.note.kind == "production" && !step.note.is_licence_cancelled ? "mine"
                                    : step.goods.origins.ends_with(kUnknownShare)                     ? kUnknownShare
+                                   : step.goods.has_allocated_sources                                ? kAllocatedShare
                                                                                                      : "country";
-    groups[std::string(reach)].share += step.uncovered;
+    groups[std::string(reach)].add(step, step.uncovered);
   }
   return groups;
 }
@@ -85,7 +112,12 @@ void append_shares(std::vector<Share>& all, std::int64_t weight, std::string_vie
   std::map<std::pair<std::int64_t, std::size_t>, Share> sorted;
   for (const auto& [name, group] : groups) {
     const std::size_t index = sorted.size();
-    sorted[{-centicarats[index], index}] = {kind, name, group.origins, centicarats[index], basis_points[index]};
+    sorted[{-centicarats[index], index}] = {kind,
+                                            name,
+                                            group.origins,
+                                            centicarats[index],
+                                            basis_points[index],
+                                            group.allocated_part_of(centicarats[index])};
   }
   for (auto& [order, share] : sorted) all.push_back(std::move(share));
 }

@@ -16,6 +16,7 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
+#include "proto/base/printable.h"
 #include "proto/messages/schema.h"
 
 namespace kimberlite::custody {
@@ -80,7 +81,11 @@ Goods goods_of(const std::string& name, const v1::CertificateRecord& record) {
               .issue_date = date_text(record.issue_day()),
               .printed_number = record.printed_number(),
               .is_contested = record.has_contest(),
-              .is_presented_twice = record.presented_twice()};
+              .is_presented_twice = record.presented_twice(),
+              .has_allocated_sources = record.allocated() && record.replaced_by().empty(),
+              .written_off_centicarats = record.written_off_centicarats(),
+              .stocked_centicarats = record.received_centicarats(),
+              .ban_exception = record.ban_exception()};
   if (record.received_ms() != 0)
     goods.receipt_vouched_by = voucher_text(record.receipt_vouched_by(), v1::VOUCHER_IMPORTER);
   for (const v1::Source& source : record.sources())
@@ -94,7 +99,24 @@ Goods goods_of(const std::string& name, const v1::LotRecord& record) {
           .vouched_by = enum_text(v1::VOUCHER_OPENING_STOCK),
           .weight_centicarats = record.weight_centicarats(),
           .drawn_centicarats = record.drawn_centicarats(),
-          .holder = record.holder()};
+          .holder = record.holder(),
+          .written_off_centicarats = record.written_off_centicarats(),
+          .stocked_centicarats = record.weight_centicarats(),
+          .added = time_text(record.added_ms()),
+          .motion = record.motion(),
+          .cause = record.cause()};
+}
+
+Result<void> check_write_offs(const Goods& goods) {
+  const std::int64_t written_off = goods.written_off_centicarats;
+  if (written_off == 0 ||
+      (written_off > 0 && written_off <= goods.stocked_centicarats && goods.drawn_centicarats >= 0 &&
+       goods.drawn_centicarats <= goods.stocked_centicarats - written_off))
+    return {};
+  const std::string key = goods.state.empty() ? ledger::key_of<v1::LotRecord>(goods.name)
+                                              : ledger::key_of<v1::CertificateRecord>(goods.name);
+  return fail(Reason::PROOF_INVALID, printable(key),
+              "the re-exported and written-off carats of this record do not fit the weight that entered the stock");
 }
 
 NamedDraws draws_on_notes(const google::protobuf::RepeatedPtrField<v1::NoteDraw>& sources) {
@@ -138,7 +160,8 @@ CorrectedFacts corrected_facts_of(const v1::CorrectedRecord& copy) {
           .licence_kind = copy.licence().kind(),
           .holder = copy.licence().holder(),
           .until_date = date_text(copy.licence().until_day()),
-          .is_cancelled = copy.licence().cancelled() || copy.note().cancelled()};
+          .is_cancelled = copy.licence().cancelled() || copy.note().cancelled(),
+          .has_allocated_sources = certificate.allocated()};
 }
 
 Correction chain_correction_of(const RecordName& about, const v1::CorrectionRecord& record) {
@@ -179,8 +202,10 @@ Result<void> StateRecords::read_goods(const std::vector<std::string>& names, boo
   };
   for (const std::string& name : names) {
     TRY_ASSIGN(Goods goods, read_one(name));
-    TRY(check_text_size(name, {goods.origins, goods.zone, goods.replaces, goods.replaced_by, goods.holder,
-                               goods.exporter, goods.importer, goods.printed_number}));
+    TRY(check_text_size(name,
+                        {goods.origins, goods.zone, goods.replaces, goods.replaced_by, goods.holder, goods.exporter,
+                         goods.importer, goods.printed_number, goods.motion, goods.cause, goods.ban_exception}));
+    TRY(check_write_offs(goods));
     if (!visit(std::move(goods))) break;
   }
   return {};

@@ -32,7 +32,7 @@ using FindReexports =
 bool keeps_its_draws(const v1::CertificateRecord& certificate);
 
 /// Fails with impossible_chain() if a record names another that is absent, does not parse, or exceeds
-/// kRecordTextBytesMax. Not thread-safe.
+/// kRecordTextBytesMax, and with PROOF_INVALID if its write-offs do not fit its weight. Not thread-safe.
 class StateRecords final : public RecordSource {
  public:
   StateRecords(ReadValue read_value, FindReexports find);

@@ -32,6 +32,7 @@ struct Step {
     std::size_t source{};  ///< An index into the list that holds this step.
     std::int64_t centicarats{};
     FineWeight share = 0;  ///< The part of the traced certificate's weight that moved through this draw.
+    bool is_allocated{};   ///< True if this draw is an allocation, or a path from the traced certificate to it has one.
   };
 
   Goods goods;       ///< A note has only a name here and, if it is for production, the area of its licence as the zone.
@@ -42,12 +43,14 @@ struct Step {
   bool is_entry{};
   /// The sources of a re-export or purchase, the export note of production, or the successor of a replaced certificate.
   std::vector<Draw> draws = {};
-  FineWeight share = 0;  ///< The part of the traced certificate's weight that moved through this record.
-  /// In an ancestry, the part of `share` that no source covers: all of it if there are no draws, and otherwise the
-  /// carats that a correction or a heavier receipt has added.
+  FineWeight share = 0;         ///< The part of the traced certificate's weight that moved through this record.
+  bool is_beyond_allocation{};  ///< True if a path from the traced certificate to this record has an allocation.
+  FineWeight tracked = 0;       ///< In an ancestry, the part of `share` whose path has no allocation.
+  /// The part of `tracked` that cannot be followed further: all of it if the draws are allocated or there are none, and
+  /// otherwise the carats that a correction or a heavier receipt has added.
   FineWeight uncovered = 0;
 
-  /// Returns true if carats entered international trade here: at an entry, or as the excess of a re-export.
+  /// Returns true if the origin of carats rests on this record: an entry, an allocation, or a re-export with excess.
   [[nodiscard]] bool brings_goods() const { return is_entry || (note_depth == 0 && uncovered != 0); }
 };
 

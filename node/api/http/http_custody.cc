@@ -8,6 +8,7 @@
 #include "node/api/http/http_tables.h"
 #include "node/api/ledger_messages.h"
 #include "node/custody/evidence.h"
+#include "node/custody/evidence_format.h"
 #include "node/guidance/concerns/related_records.h"
 #include "node/ledger/state_key.h"
 #include "node/tables/custody/custody_tables.h"
@@ -47,6 +48,7 @@ Result<ApiResponse> evidence_response(const HttpBackend& backend, const std::str
     for (const v1::ProvenRecord& record : evidence.records()) keys.push_back(record.key());
     add_related(*at, guidance::related_to_chain(*at, at->tip().block_time_ms, keys), *evidence.mutable_certificate());
   }
+  evidence.set_format(std::string(custody::required_format(evidence)));
   ApiResponse response{200, "application/octet-stream", kCacheRevalidate, false, serialize_canonical(evidence)};
   response.headers = {
       {"Content-Disposition", "attachment; filename=\"" + id + std::string(custody::kEvidenceExtension) + "\""}};

@@ -11,7 +11,7 @@ import {legendCard} from './legend';
 import {chainTable, csvButton} from './link_table';
 import {reachFigures, shareTable} from './shares';
 import {ChainOptions} from './step_texts';
-import {IndexedChain, voucherOf} from './steps';
+import {IndexedChain, linkVoucherOf, voucherOf} from './steps';
 
 /// Renders the card in which the reader switches between the diagram and the table. A printout has both.
 function flowCard(indexed: IndexedChain, options: ChainOptions): HTMLElement {
@@ -34,7 +34,7 @@ export function chainSections(chain: Chain, options: ChainOptions): Child {
   const sharesBy = (kind: 'origin'|'voucher'|'zone') =>
       card(translate(`shares_by_${kind}`), shareTable(shares, kind, options.names));
   const hasZones = shares.some(({kind, name}) => kind === 'zone' && name !== 'unknown');
-  const legend = legendCard(steps.some((step) => voucherOf(step) === 'not_traced'));
+  const legend = legendCard(new Set([...steps.map(voucherOf), ...indexed.connections.map(linkVoucherOf)]));
   return [
     concernCards(options),
     options.hidesNotes ? h('p', {class: 'soft'}, translate('reach_hidden')) : reachFigures(shares),

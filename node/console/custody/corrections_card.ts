@@ -20,6 +20,9 @@ function changeTexts({step, before, after, removedOrigins, widens}: Correction, 
     before.cancelled === after.cancelled ?
         '' :
         translate(after.cancelled ? 'chain_change_cancelled' : 'chain_change_revived'),
+    before.allocated === after.allocated ?
+        '' :
+        translate(after.allocated ? 'chain_sources_allocated' : 'chain_change_tracked'),
     change('state', 'chain_change_state', translateName),
     change('importer', 'chain_change_importer', (code) => placeNames([code], names)),
     change('weightCenticarats', 'chain_change_weight', carats),

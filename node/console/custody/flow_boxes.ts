@@ -7,7 +7,7 @@ import {capitalized, carats, count, translate, translateName} from '../words/wor
 import {worstFirst} from './chain_concerns';
 import {Box} from './grouping';
 import {ChainOptions, concernMark, detailTexts, Mark, markLine, marksOf, stepLink, stepName, summaryTexts, voucherMark} from './step_texts';
-import {IndexedChain, voucherOf, vouchers} from './steps';
+import {IndexedChain, Voucher, voucherOf, vouchers} from './steps';
 
 /// A box names a certificate's state only if it is none of these.
 const usualStates = ['issued', 'shipped', 'arrived', 'confirmed'];
@@ -41,8 +41,10 @@ function groupMarks(box: Box, indexed: IndexedChain): Mark[] {
     const {length} = steps.filter(applies);
     return length > 0 ? [markFor(count(length))] : [];
   };
+  const has = (step: Step, voucher: Voucher) =>
+      voucher === 'allocated' ? indexed.isBeyondAllocation(step) : voucherOf(step) === voucher;
   const byVoucher =
-      vouchers.flatMap((voucher) => counted((step) => voucherOf(step) === voucher, (count) => {
+      vouchers.flatMap((voucher) => counted((step) => has(step, voucher), (count) => {
                          const mark = voucherMark(voucher);
                          return {...mark, text: translate('flow_group_voucher', {voucher: mark.text, count})};
                        }));

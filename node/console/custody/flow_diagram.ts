@@ -92,6 +92,7 @@ function withHeights<B extends {element: HTMLElement}>(columns: B[][], width: nu
 
 function columnTitle({stage, boxes}: BoxColumn): string {
   if (stage === 'subject') return translate('chain_subject');
+  if (boxes.some(({steps}) => steps.some(({addition}) => addition))) return translate('flow_stage_declared');
   const hasStock = boxes.some(({steps}) => steps.some(({kind}) => kind === 'lot'));
   return translate(hasStock ? 'flow_stage_stock' : `flow_stage_${stage}`);
 }

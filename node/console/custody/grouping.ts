@@ -6,7 +6,7 @@
 // of a stage from some level on. Goods therefore still flow in one direction between the boxes, and no carat is lost.
 import {Step} from '../proof/chain';
 
-import {Connection, IndexedChain, Voucher, voucherOf} from './steps';
+import {Connection, IndexedChain, linkVoucherOf, Voucher} from './steps';
 
 /// The stages, in the order in which goods pass through them. "earlier" and "later" are re-exports.
 const stages = ['mine', 'purchase', 'entry', 'earlier', 'subject', 'later'] as const;
@@ -41,8 +41,7 @@ export interface BoxColumn {
   expandedGroup: string|undefined;
 }
 
-/// All links between two boxes for which the same party vouches. That is the voucher of the step farther from the
-/// subject.
+/// All links between two boxes for which the same party vouches.
 export interface Flow {
   from: string;
   to: string;
@@ -136,7 +135,7 @@ function connect({subject, connections}: IndexedChain, columns: BoxColumn[]): Fl
     const [from, to] = far.side === 'reexport' ? [nearPlace, farPlace] : [farPlace, nearPlace];
     if (from.column >= to.column) continue;
     if (farPlace.box.group) farPlace.box.centicarats += link.shareCenticarats;
-    const voucher = voucherOf(far);
+    const voucher = linkVoucherOf({link, near, far});
     const key = JSON.stringify([from.box.id, to.box.id, voucher]);
     const centicarats = (flows.get(key)?.centicarats ?? 0) + link.shareCenticarats;
     flows.set(key, {from: from.box.id, to: to.box.id, centicarats, voucher});

@@ -5,11 +5,15 @@ import {translate} from '../words/words';
 
 import {Voucher, vouchers} from './steps';
 
+const alwaysExplained: Voucher[] = ['exporter', 'importer_only', 'opening_stock'];
+
 /// The strokes on each pattern's tile of 6 by 6 pixels.
 const strokes: Record<Voucher, string> = {
   exporter: '',
   importer_only: 'M-1 1l2-2M0 6l6-6M5 7l2-2',
   opening_stock: 'M3 3h.01',
+  added_stock: 'M3 3h.01',
+  allocated: 'M3 0v6',
   not_traced: 'M0 3h6M3 0v6',
 };
 
@@ -28,11 +32,11 @@ function swatch(voucher: Voucher): SVGElement {
       svg('rect', {x: 0.5, y: 0.5, width: 43, height: 19, ...patternOf(voucher)}));
 }
 
-/// Renders the legend, which also defines the patterns. It explains untraced sources only if the chain has any.
-export function legendCard(hasUntraced: boolean): HTMLElement {
+/// Renders the legend, which also defines the patterns. It explains the rarer ones only if they are `used`.
+export function legendCard(used: Set<Voucher>): HTMLElement {
   const entry = (voucher: Voucher) => h(
       'li', {}, swatch(voucher),
       h('div', {}, h('b', {}, translate(`voucher_${voucher}`)), h('small', {}, translate(`voucher_${voucher}_text`))));
-  const explained = vouchers.filter((voucher) => hasUntraced || voucher !== 'not_traced');
+  const explained = vouchers.filter((voucher) => used.has(voucher) || alwaysExplained.includes(voucher));
   return card(translate('voucher_title'), h('ul', {class: 'list flow-legend'}, explained.map(entry)));
 }

@@ -44,7 +44,7 @@ function columnsOf(indexed: IndexedChain, options: ChainOptions): Column<ChainRo
     {label: translate('chain_record'), cell: record, isUnlabelled: true},
     {label: translate('chain_connection'), cell: placeInChain},
     {label: translate('chain_details'), cell: details},
-    {label: translate('chain_evidence'), cell: ({far}) => marksOf(far, indexed).map(markLine)},
+    {label: translate('chain_evidence'), cell: ({far, link}) => marksOf(far, indexed, link).map(markLine)},
     {label: translate('chain_drawn'), cell: drawn, isNumber: true},
     {label: translate('chain_share'), cell: ({far, link}) => amount((link ?? far).shareCenticarats), isNumber: true},
   ];
@@ -83,6 +83,15 @@ const csvColumns: Record<string, (row: ChainRow) => string | undefined> = {
   mined: ({far}) => far.minedDate,
   licence_revoked: ({far}) => csvFlag(far.isLicenceRevoked),
   buyer_signed: ({far}) => csvFlag(far.isSignedByBuyer),
+  allocated: ({link}) => csvFlag(link?.isAllocated),
+  sources_allocated: ({far}) => csvFlag(far.hasAllocatedSources),
+  reexported_carats: ({far}) => csvCarats(far.balance?.reexportedCenticarats),
+  written_off_carats: ({far}) => csvCarats(far.balance?.writtenOffCenticarats),
+  left_carats: ({far}) => csvCarats(far.balance?.leftCenticarats),
+  added: ({far}) => far.addition?.date,
+  motion: ({far}) => far.addition?.motion,
+  cause: ({far}) => far.addition?.cause,
+  ban_exception: ({far}) => far.banException,
 };
 
 /// Renders the button that saves all rows as a CSV file.

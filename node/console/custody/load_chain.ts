@@ -6,6 +6,20 @@ import {Chain, CorrectedFacts, Correction, Link, Share, Step} from '../proof/cha
 const textIn = (row: Row, column: string) => row[column]?.toString() || undefined;
 const numberIn = (row: Row, column: string) => textIn(row, column) === undefined ? undefined : Number(row[column]);
 
+function balanceIn(row: Row): Step['balance'] {
+  if (!row['written_off_centicarats']) return undefined;
+  return {
+    reexportedCenticarats: Number(row['reexported_centicarats']),
+    writtenOffCenticarats: Number(row['written_off_centicarats']),
+    leftCenticarats: Number(row['left_centicarats']),
+  };
+}
+
+function additionIn(row: Row): Step['addition'] {
+  const date = textIn(row, 'added')?.slice(0, 10);
+  return date ? {date, motion: textIn(row, 'motion') ?? '', cause: textIn(row, 'cause') ?? ''} : undefined;
+}
+
 function stepIn(row: Row): Step {
   return {
     id: `${row['kind']}/${row['record']}`,
@@ -33,6 +47,10 @@ function stepIn(row: Row): Step {
     minedDate: textIn(row, 'mined'),
     isLicenceRevoked: Boolean(row['licence_revoked']),
     isSignedByBuyer: Boolean(row['buyer_signed']),
+    hasAllocatedSources: Boolean(row['sources_allocated']),
+    balance: balanceIn(row),
+    addition: additionIn(row),
+    banException: textIn(row, 'ban_exception'),
   };
 }
 
@@ -42,6 +60,7 @@ function linkIn(row: Row): Link {
     ...row['side'] === 'reexport' ? {from: near, to: far} : {from: far, to: near},
     drawnCenticarats: numberIn(row, 'drawn_centicarats'),
     shareCenticarats: Number(row['share_centicarats']),
+    isAllocated: Boolean(row['allocated']),
   };
 }
 
@@ -60,6 +79,7 @@ function correctionIn(row: Row): Correction {
     holder: text(`${when}_holder`),
     untilDate: text(`${when}_until_date`),
     cancelled: Boolean(row[`${when}_cancelled`]),
+    allocated: Boolean(row[`${when}_allocated`]),
   });
   return {
     id: text('correction'),
@@ -83,6 +103,7 @@ export async function loadShares(ledger: Ledger, number: string): Promise<Share[
                                                         name: String(row['name']),
                                                         centicarats: Number(row['centicarats']),
                                                         basisPoints: Number(row['basis_points']),
+                                                        allocatedCenticarats: Number(row['allocated_centicarats'] ?? 0),
                                                       }));
 }
 

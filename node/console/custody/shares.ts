@@ -1,25 +1,35 @@
 // Renders how a certificate's weight divides: by how far it is traced, by origin, by voucher and by mining zone.
 import {Share} from '../proof/chain';
-import {h, svg} from '../ui/dom';
+import {Child, h, svg} from '../ui/dom';
 import {amount, capitalized, carats, percent, translate} from '../words/words';
 
 import {placeNames, voucherMark} from './step_texts';
 import {voucherOf} from './steps';
 
-/// Renders the shares that are traced to a mine, to a country only, and not at all. Returns null if there are no shares
-/// of the kind "reach".
+/// Renders the allocated part of a share, unless the share's name already says it.
+function allocatedNote(share: Share|undefined): Child {
+  if (!share?.allocatedCenticarats || share.name === 'allocated') return null;
+  return h('small', {}, translate('shares_allocated', {weight: carats(share.allocatedCenticarats)}));
+}
+
+/// Renders the shares that are traced to a mine, to a country, to an allocation, and not at all. Returns null if there
+/// are no shares of the kind "reach".
 export function reachFigures(shares: Share[]): HTMLElement|null {
   const reaches = shares.filter(({kind}) => kind === 'reach');
   if (reaches.length === 0) return null;
-  const figure = (reach: 'mine'|'country'|'unknown') => {
+  const shareOf = (reach: string) => reaches.find(({name}) => name === reach);
+  const figure = (reach: 'mine'|'country'|'allocated'|'unknown') => {
     // The groups add up to the whole weight, so a group that is absent has the share 0.
-    const {centicarats = 0, basisPoints = 0} = reaches.find(({name}) => name === reach) ?? {};
+    const {centicarats = 0, basisPoints = 0} = shareOf(reach) ?? {};
     return h(
         'div', {}, h('dt', {}, translate(`reach_${reach}`)),
         h('dd', {}, percent(basisPoints),
-          h('small', {}, translate(`reach_${reach}_text`, {weight: carats(centicarats)}))));
+          h('small', {}, translate(`reach_${reach}_text`, {weight: carats(centicarats)})),
+          allocatedNote(shareOf(reach))));
   };
-  return h('dl', {id: 'reach', class: 'stats card'}, figure('mine'), figure('country'), figure('unknown'));
+  return h(
+      'dl', {id: 'reach', class: 'stats card'}, figure('mine'), figure('country'),
+      shareOf('allocated') ? figure('allocated') : null, figure('unknown'));
 }
 
 function shareName({kind, name}: Share, names: Map<string, string>): string {
@@ -40,7 +50,7 @@ function shareBar({name, basisPoints}: Share): SVGElement {
 /// Renders the shares of one kind. If there are several, the table ends with their total.
 export function shareTable(shares: Share[], kind: 'origin'|'voucher'|'zone', names: Map<string, string>): HTMLElement {
   const rows = shares.filter((share) => share.kind === kind);
-  const line = (name: string, bar: SVGElement|null, centicarats: number, basisPoints: number) =>
+  const line = (name: Child, bar: SVGElement|null, centicarats: number, basisPoints: number) =>
       h('tr', {}, h('th', {scope: 'row'}, name), h('td', {class: 'desktop'}, bar),
         h('td', {class: 'n'}, amount(centicarats)), h('td', {class: 'n'}, h('b', {}, percent(basisPoints))));
   const sum = (field: 'centicarats'|'basisPoints') => rows.reduce((total, share) => total + share[field], 0);
@@ -51,7 +61,10 @@ export function shareTable(shares: Share[], kind: 'origin'|'voucher'|'zone', nam
           h('th', {scope: 'col', class: 'n'}, translate('shares_carats')),
           h('th', {scope: 'col', class: 'n'}, translate('shares_percent')))),
       h('tbody', {},
-        rows.map((share) => line(shareName(share, names), shareBar(share), share.centicarats, share.basisPoints))),
+        rows.map(
+            (share) => line(
+                [shareName(share, names), allocatedNote(share)], shareBar(share), share.centicarats,
+                share.basisPoints))),
       rows.length > 1 ? h('tfoot', {}, line(translate('shares_total'), null, sum('centicarats'), sum('basisPoints'))) :
                         null);
 }

@@ -1,7 +1,7 @@
 // Describes a step of a chain of custody in words, for the diagram and for the table.
 import {Concern, concernTitle} from '../concerns/concern';
 import {levelName} from '../concerns/panel';
-import {Step} from '../proof/chain';
+import {Link, Step} from '../proof/chain';
 import {h} from '../ui/dom';
 import {icon, IconName} from '../ui/icons';
 import {capitalized, carats, day, participantName, regionName, TextKey, translate} from '../words/words';
@@ -40,11 +40,13 @@ const voucherLooks: Record<Voucher, Omit<Mark, 'text'>> = {
   exporter: {icon: 'check', style: 'ok'},
   importer_only: {icon: 'pen', style: 'warn'},
   opening_stock: {icon: 'info', style: 'soft'},
+  added_stock: {icon: 'info', style: 'soft'},
+  allocated: {icon: 'info', style: 'warn'},
   not_traced: {icon: 'lock', style: 'soft'},
 };
 
 function kindName(step: Step): string {
-  return translate(kindNames[step.kind]);
+  return translate(step.addition ? 'chain_added_lot' : kindNames[step.kind]);
 }
 
 /// Returns the name that identifies a step to the reader.
@@ -96,6 +98,22 @@ function holderText({holder}: Step): string {
   return holder ? translate('chain_holder', {holder}) : '';
 }
 
+/// Returns how the goods entered their holder's stock, if that was unusual, and their balance after write-offs.
+function stockTexts({addition, banException, balance}: Step): string[] {
+  const texts = [];
+  if (addition) texts.push(translate('chain_added', {...addition, date: day(addition.date)}));
+  if (banException) texts.push(translate('chain_ban_exception', {cause: banException}));
+  if (!balance) return texts;
+  const whole = balance.reexportedCenticarats + balance.writtenOffCenticarats + balance.leftCenticarats;
+  return [
+    ...texts,
+    translate('chain_stocked', {weight: carats(whole)}),
+    translate('chain_reexported', {weight: carats(balance.reexportedCenticarats)}),
+    translate('chain_written_off', {weight: carats(balance.writtenOffCenticarats)}),
+    translate('chain_left', {weight: carats(balance.leftCenticarats)}),
+  ];
+}
+
 /// Returns the few facts that fit into a step's box. The heading of its column already names its kind.
 export function summaryTexts(step: Step, names: Map<string, string>): string[] {
   const place = step.exporter ?
@@ -103,7 +121,7 @@ export function summaryTexts(step: Step, names: Map<string, string>): string[] {
       [step.participant && placeName(step.participant, names), step.zone].filter(Boolean).join(' · ');
   // An origin that is the exporter itself is the usual case, and needs no line.
   const origin = step.origins?.join() === step.exporter ? '' : originText(step, names);
-  return [place, origin, licenceText(step), holderText(step)].filter(Boolean);
+  return [place, origin, licenceText(step), holderText(step), ...stockTexts(step)].filter(Boolean);
 }
 
 /// Returns all that is known about a step apart from its weights and marks, one fact in each text.
@@ -118,6 +136,7 @@ export function detailTexts(step: Step, names: Map<string, string>): string[] {
     holderText(step),
     zoneText(step),
     minedDate ? translate('chain_mined', {date: day(minedDate)}) : '',
+    ...stockTexts(step),
   ].filter(Boolean);
 }
 
@@ -131,13 +150,17 @@ export function concernMark(concern: Concern): Mark {
   return concern.level === 'stop' ? {text, icon: 'stop', style: 'bad'} : {text, icon: 'warn', style: 'warn'};
 }
 
-/// Returns who vouches for a step, followed by everything that a reader should know before relying on it.
-export function marksOf(step: Step, indexed: IndexedChain): Mark[] {
+/// Returns who vouches for a step, followed by everything that a reader should know before relying on it. With a
+/// `link`, the mark of an allocation applies only to that link of the step.
+export function marksOf(step: Step, indexed: IndexedChain, link?: Link): Mark[] {
   const mark = (applies: unknown, text: TextKey, icon: IconName, style: Mark['style'], weight?: number): Mark[] =>
       applies ? [{text: capitalized(translate(text, {weight: carats(weight)})), icon, style}] : [];
+  const isAllocated = link ? link.isAllocated : indexed.isBeyondAllocation(step);
   const excess = indexed.excessCenticarats(step);
   return [
     voucherMark(voucherOf(step)),
+    ...isAllocated ? [voucherMark('allocated')] : [],
+    ...mark(step.hasAllocatedSources && !isAllocated, 'chain_sources_allocated', 'info', 'warn'),
     ...mark(step.isSignedByBuyer, 'chain_buyer_signed', 'check', 'ok'),
     ...mark(step.receiptVouchedBy === 'exporter_only', 'chain_receipt_one_sided', 'pen', 'warn'),
     ...mark(indexed.isCorrected(step), 'chain_corrected', 'pen', 'soft'),

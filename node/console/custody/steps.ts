@@ -4,12 +4,14 @@ import {Chain, Link, Step} from '../proof/chain';
 
 import {assessedId, ChainConcerns} from './chain_concerns';
 
-/// The parties that can vouch for a step, in the order of the legend.
-export const vouchers = ['exporter', 'importer_only', 'opening_stock', 'not_traced'] as const;
+/// The parties that can vouch for a step, in the order of the legend. "allocated" applies to links and shares.
+export const vouchers =
+    ['exporter', 'importer_only', 'opening_stock', 'added_stock', 'allocated', 'not_traced'] as const;
 export type Voucher = typeof vouchers[number];
 
 /// Returns who vouches for a step. A value of a newer release counts as not traced, so that it never looks signed.
-export function voucherOf({vouchedBy = 'exporter'}: Pick<Step, 'vouchedBy'>): Voucher {
+export function voucherOf({vouchedBy = 'exporter', addition}: Pick<Step, 'vouchedBy'|'addition'>): Voucher {
+  if (addition) return 'added_stock';
   return vouchers.find((voucher) => voucher === vouchedBy) ?? 'not_traced';
 }
 
@@ -18,6 +20,11 @@ export interface Connection {
   link: Link;
   near: Step;
   far: Step;
+}
+
+/// Returns who vouches for a link: the voucher of its farther step, unless the link rests on an allocation.
+export function linkVoucherOf({link, far}: Connection): Voucher {
+  return link.isAllocated ? 'allocated' : voucherOf(far);
 }
 
 /// A chain whose links are resolved.
@@ -29,6 +36,7 @@ export class IndexedChain {
   private readonly covered = new Map<string, number>();
   /// The kinds and names of the corrected records, such as "note/BW-P-1".
   private readonly corrected: Set<string>;
+  private readonly beyondAllocation: Set<Step>;
 
   /// `hidesNotes` means that the chain may lack notes that exist. Throws if the chain has no steps.
   constructor(
@@ -46,6 +54,12 @@ export class IndexedChain {
     });
     for (const {to, drawnCenticarats = Infinity} of chain.links)
       this.covered.set(to, (this.covered.get(to) ?? 0) + drawnCenticarats);
+    this.beyondAllocation = new Set(this.connections.filter(({link}) => link.isAllocated).map(({far}) => far));
+  }
+
+  /// Returns true if a path from the subject to this step has an allocation.
+  isBeyondAllocation(step: Step): boolean {
+    return this.beyondAllocation.has(step);
   }
 
   /// Returns true if a certificate, or a note or its licence, was corrected.

@@ -13,7 +13,8 @@ export interface Step {
   weightCenticarats?: number|undefined;
   /// The carats that later re-exports drew from the subject or a re-export, but that the chain does not list.
   unlistedCenticarats?: number|undefined;
-  /// Territory codes, with "unknown" last. Set only for the subject, and for certificates and lots without sources.
+  /// Territory codes, with "unknown" last. Set only for the subject, for certificates and lots without sources, and
+  /// for certificates with allocated ones.
   origins?: string[]|undefined;
   /// "exporter", "importer_only", "opening_stock" or "not_traced". Unset for a note, which the exporting authority
   /// always signs.
@@ -34,6 +35,11 @@ export interface Step {
   minedDate?: string|undefined;
   isLicenceRevoked?: boolean|undefined;
   isSignedByBuyer?: boolean|undefined;
+  hasAllocatedSources?: boolean|undefined;  ///< true if the sources only balance the exporter's stock
+  /// What became of the record's whole weight in its holder's stock. Set only if some of it was written off.
+  balance?: {reexportedCenticarats: number, writtenOffCenticarats: number, leftCenticarats: number}|undefined;
+  addition?: {date: string, motion: string, cause: string}|undefined;  ///< set for a lot that a motion added
+  banException?: string|undefined;  ///< why the importer accepted the goods despite its ban
 }
 
 /// A movement of goods between two steps. A record that names a source twice has two links to it.
@@ -43,6 +49,7 @@ export interface Link {
   /// Undefined for the link from a replacement to the lost certificate that it replaces.
   drawnCenticarats?: number|undefined;
   shareCenticarats: number;  ///< the part of the subject's goods that moved along this link
+  isAllocated: boolean;      ///< true if this link is an allocation, or a path from the subject to it has one
 }
 
 /// One group of the subject's weight. The groups of each kind add up to that weight, and to 10,000 basis points.
@@ -51,6 +58,7 @@ export interface Share {
   name: string;  ///< such as "BW", "AO or NA", "importer_only", "mine" or "unknown"
   centicarats: number;
   basisPoints: number;
+  allocatedCenticarats: number;  ///< the part of `centicarats` that is tracked only as far as an allocation
 }
 
 /// The facts of a record before or after a correction. Those that its kind lacks are '', 0 or false.
@@ -66,6 +74,7 @@ export interface CorrectedFacts {
   holder: string;
   untilDate: string;
   cancelled: boolean;
+  allocated: boolean;
 }
 
 /// A correction that has taken effect.

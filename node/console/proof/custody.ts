@@ -77,8 +77,10 @@ interface Vertex {
   goods?: Goods;  ///< undefined for a note
   reachesMine?: boolean;
   /// The links that lead away from the subject. The link to a replacement has no `centicarats`.
-  edges: {far: Vertex, centicarats?: bigint, share?: FineWeight}[];
+  edges: {far: Vertex, centicarats?: bigint, share?: FineWeight, isAllocated?: boolean}[];
   share: FineWeight;
+  isBeyondAllocation?: boolean;  ///< true if a path from the subject to this record has an allocation
+  tracked?: FineWeight;          ///< the part of `share` whose path has none
 }
 
 const vertexOf = (goods: Goods): Vertex => ({facts: goods.facts, goods, edges: [], share: 0n});
@@ -86,7 +88,7 @@ const idOf = ({facts}: Vertex) => `${facts.kind}/${facts.name}`;
 const isEntry = ({goods}: Vertex) => goods !== undefined && goods.sources.length === 0 && !goods.replacedBy;
 const drawnAlong = ({edges}: Vertex) => edges.reduce((sum, {centicarats = 0n}) => sum + centicarats, 0n);
 const largest = (...weights: bigint[]) => weights.reduce((most, weight) => weight > most ? weight : most);
-const baseOf = ({centicarats, drawnCenticarats}: Goods) => largest(centicarats, drawnCenticarats);
+const baseOf = ({centicarats, usedCenticarats}: Goods) => largest(centicarats, usedCenticarats);
 
 /// Returns the notes that an entry's export note draws on. A replacement uses the note of a certificate that it
 /// replaced.
@@ -162,23 +164,29 @@ function heldCarats(sources: Vertex[]): (vertex: Vertex) => bigint {
   const held = new Map(sources.map((vertex) => [vertex, largest(drawnAlong(vertex), vertex.goods?.centicarats ?? 0n)]));
   for (const {far, centicarats} of sources.flatMap(({edges}) => edges))
     if (centicarats !== undefined)
-      held.set(far, largest(held.get(far) ?? 0n, far.goods?.drawnCenticarats ?? 0n, centicarats));
+      held.set(far, largest(held.get(far) ?? 0n, far.goods?.usedCenticarats ?? 0n, centicarats));
   return (vertex) => held.get(vertex) ?? 0n;
 }
 
 /// Passes `centicarats` from the first vertex along all edges. Each edge carries its own carats divided by the result
 /// of the callback `wholeOf`. A vertex passes its share on only when the share is complete, because each division
 /// rounds.
-function spread(vertices: Vertex[], centicarats: bigint, wholeOf: (vertex: Vertex) => bigint): void {
+function spread(
+    vertices: Vertex[], side: 'source'|'reexport', centicarats: bigint, wholeOf: (vertex: Vertex) => bigint): void {
   const waiting = new Map<Vertex, number>();
   for (const {far} of vertices.flatMap(({edges}) => edges)) waiting.set(far, (waiting.get(far) ?? 0) + 1);
   const first = vertices[0] as Vertex;
-  first.share = fineWeight(centicarats);
+  first.share = first.tracked = fineWeight(centicarats);
   const complete = new Set([first]);
   for (const vertex of complete) {
     const whole = wholeOf(vertex);
     for (const edge of vertex.edges) {
-      edge.share = edge.centicarats === undefined ? vertex.share : fractionOf(vertex.share, edge.centicarats, whole);
+      const carried = (share = 0n) =>
+          edge.centicarats === undefined ? share : fractionOf(share, edge.centicarats, whole);
+      const isAllocation = (side === 'source' ? vertex : edge.far).facts.hasAllocatedSources;
+      if (isAllocation || vertex.isBeyondAllocation) edge.isAllocated = edge.far.isBeyondAllocation = true;
+      if (!isAllocation) edge.far.tracked = (edge.far.tracked ?? 0n) + carried(vertex.tracked);
+      edge.share = carried(vertex.share);
       edge.far.share += edge.share;
       waiting.set(edge.far, (waiting.get(edge.far) ?? 0) - 1);
       if (waiting.get(edge.far) === 0) complete.add(edge.far);
@@ -197,57 +205,78 @@ export function compareAsBytes(one: string, other: string): number {
   return at < 0 ? left.length - right.length : (left[at] ?? 0) - (right[at] ?? -1);
 }
 
+type SharePart = [name: string, share: FineWeight, isAllocated: boolean];
+
 /// Adds up `parts` by name, and rounds the groups to the subject's weight and to basis points.
-function groupShares(kind: Share['kind'], parts: [string, FineWeight][], weight: bigint): Share[] {
+function groupShares(kind: Share['kind'], parts: SharePart[], weight: bigint): Share[] {
   const groups = new Map<string, FineWeight>();
-  for (const [name, share] of parts) groups.set(name, (groups.get(name) ?? 0n) + share);
+  const allocated = new Map<string, FineWeight>();
+  for (const [name, share, isAllocated] of parts)
+    for (const sums of isAllocated ? [groups, allocated] : [groups]) sums.set(name, (sums.get(name) ?? 0n) + share);
   const names = [...groups.keys()].sort(compareAsBytes);
   const centicarats = roundToTotal(names.map((name) => groups.get(name) ?? 0n), weight);
   const basisPoints =
       roundToTotal(centicarats.map((part) => fractionOf(fineWeight(wholeBasisPoints), part, weight)), wholeBasisPoints);
-  return names
-      .map((name, at) => ({kind, name, centicarats: Number(centicarats[at]), basisPoints: Number(basisPoints[at])}))
-      .sort((one, other) => other.centicarats - one.centicarats);
+  const shareOf = (name: string, at: number): Share => {
+    const [rounded, part] = [Number(centicarats[at]), allocated.get(name) ?? 0n];
+    const allocatedCenticarats = part === groups.get(name) ? rounded : Math.min(nearestCenticarats(part), rounded);
+    return {kind, name, centicarats: rounded, basisPoints: Number(basisPoints[at]), allocatedCenticarats};
+  };
+  return names.map(shareOf).sort((one, other) => other.centicarats - one.centicarats);
+}
+
+function reachOf({reachesMine, goods, facts}: Vertex): string {
+  if (reachesMine) return 'mine';
+  if (goods?.origins.includes('unknown')) return 'unknown';
+  return facts.hasAllocatedSources ? 'allocated' : 'country';
+}
+
+function voucherGroupOf({facts}: Vertex): string|undefined {
+  if (facts.hasAllocatedSources) return 'allocated';
+  return facts.addition ? 'added_stock' : facts.vouchedBy;
 }
 
 function sharesOf(subject: Goods, sources: Vertex[], heldBy: (vertex: Vertex) => bigint): Share[] {
-  // Each of these has only the share that cannot be followed to an earlier record.
-  const ends = sources.flatMap((vertex) => {
+  // The sources of an allocation say nothing about the stones, so only tracked carats count.
+  const reached = sources.filter(({isBeyondAllocation, tracked}) => !isBeyondAllocation || tracked);
+  // Each of these has only the carats that cannot be followed to an earlier record.
+  const ends = reached.flatMap((vertex) => {
     if (vertex.edges.length === 0) return [vertex];
     const held = heldBy(vertex);
-    const share = vertex.goods?.replacedBy ? 0n : fractionOf(vertex.share, held - drawnAlong(vertex), held);
-    return share === 0n ? [] : [{...vertex, share}];
+    const uncovered = vertex.facts.hasAllocatedSources ? held : held - drawnAlong(vertex);
+    const tracked = vertex.goods?.replacedBy ? 0n : fractionOf(vertex.tracked ?? 0n, uncovered, held);
+    return tracked === 0n ? [] : [{...vertex, tracked}];
   });
-  const entries = [...sources.filter(isEntry), ...ends.filter((vertex) => vertex.goods && !isEntry(vertex))];
-  const by = (vertices: Vertex[], groupOf: (vertex: Vertex) => string | undefined) =>
-      vertices.map((vertex): [string, FineWeight] => [groupOf(vertex) ?? 'unknown', vertex.share]);
-  const entryOrigins = new Set(entries.flatMap(({goods}) => goods?.origins ?? []));
-  const unsourced =
-      subject.origins.filter((origin) => !entryOrigins.has(origin)).map((origin): [string, FineWeight] => [origin, 0n]);
-  const reachOf = ({reachesMine, goods}: Vertex) => reachesMine ? 'mine' :
-      goods?.origins.includes('unknown')                        ? 'unknown' :
-                                                                  'country';
+  const entries = [...reached.filter(isEntry), ...ends.filter((vertex) => vertex.goods && !isEntry(vertex))];
+  const by = (vertices: Vertex[], groupOf: (vertex: Vertex) => string | undefined) => vertices.map(
+      (vertex): SharePart => [groupOf(vertex) ?? 'unknown', vertex.tracked ?? 0n, !!vertex.facts.hasAllocatedSources]);
+  const originsIn = (vertices: Vertex[]) => vertices.flatMap(({goods}) => goods?.origins ?? []);
+  const counted = new Set(originsIn(entries));
+  const named = [...subject.origins, ...originsIn(sources.filter(isEntry))];
+  const unsourced = named.filter((origin) => !counted.has(origin)).map((origin): SharePart => [origin, 0n, false]);
   const weight = subject.centicarats;
   return [
     ...groupShares('origin', [...by(entries, ({goods}) => goods?.origins.join(' or ')), ...unsourced], weight),
-    ...groupShares('voucher', by(entries, ({facts}) => facts.vouchedBy), weight),
+    ...groupShares('voucher', by(entries, voucherGroupOf), weight),
     ...groupShares('zone', by(ends, ({facts}) => facts.zone), weight),
     ...groupShares('reach', by(ends, reachOf), weight),
   ];
 }
 
 function stepOf(vertex: Vertex, side: Step['side']): Step {
-  const origins = side === 'subject' || (side === 'source' && isEntry(vertex)) ? vertex.goods?.origins : undefined;
+  const hasOrigins = side === 'subject' || (side === 'source' && isEntry(vertex)) || vertex.facts.hasAllocatedSources;
+  const origins = hasOrigins ? vertex.goods?.origins : undefined;
   return {...vertex.facts, id: idOf(vertex), side, shareCenticarats: nearestCenticarats(vertex.share), origins};
 }
 
 function linksOf(vertices: Vertex[], side: 'source'|'reexport'): Link[] {
   return vertices.flatMap(
-      (near) => near.edges.map(({far, centicarats, share = 0n}) => ({
+      (near) => near.edges.map(({far, centicarats, share = 0n, isAllocated = false}) => ({
                                  from: idOf(side === 'source' ? far : near),
                                  to: idOf(side === 'source' ? near : far),
                                  drawnCenticarats: centicarats === undefined ? undefined : Number(centicarats),
                                  shareCenticarats: nearestCenticarats(share),
+                                 isAllocated,
                                })));
 }
 
@@ -306,14 +335,14 @@ export function computeChain(number: string, values: Map<string, Uint8Array>, om
   const sources = findSources(records, subject);
   checkLinkCount(sources);
   const heldBy = heldCarats(sources);
-  spread(sources, subject.centicarats, heldBy);
+  spread(sources, 'source', subject.centicarats, heldBy);
 
   const start = lastReplacement(sources);
   if (omitsReexports && start.drawnCenticarats === 0n)
     throw new Rejection('damaged', 'the file claims to omit re-exports, but the certificate has none');
   const reexports = omitsReexports ? [vertexOf(start)] : findReexports(records, start);
   checkLinkCount([...sources, ...reexports]);
-  spread(reexports, baseOf(start), ({goods}) => baseOf(goods as Goods));
+  spread(reexports, 'reexport', baseOf(start), ({goods}) => baseOf(goods as Goods));
 
   const corrections = findCorrections(records, [...sources, ...reexports]);
   const [surplus] = records.unread;

@@ -19,7 +19,8 @@ export interface Goods {
   facts: Facts;
   centicarats: bigint;
   drawnCenticarats: bigint;
-  origins: string[];  ///< territory codes, with "unknown" last
+  usedCenticarats: bigint;  ///< those that are drawn or written off
+  origins: string[];        ///< territory codes, with "unknown" last
   sources: Draw[];
   isProduction: boolean;
   replaces: string;
@@ -58,17 +59,23 @@ const certificate: Shape = {
   ...certificateFields,
   12: ['sources', [draw]],
   13: ['issueDay', integer],
+  25: ['receivedCenticarats', integer],
   33: ['replaces', 'text'],
   34: ['replacedBy', 'text'],
   49: ['vouchedBy', integer],
   50: ['receiptVouchedBy', integer],
   57: ['contest', {}],
   70: ['replacesCorrected', integer],
+  72: ['allocated', integer],
+  73: ['banException', 'text'],
 };
 const lot: Shape = {
   ...lotFields,
   1: ['lot', 'text'],
   2: ['holder', 'text'],
+  9: ['addedMs', integer],
+  10: ['motion', 'text'],
+  11: ['cause', 'text'],
 };
 const tradeNote: Shape = {
   ...noteFields,
@@ -109,6 +116,23 @@ function originsOf({origin, origins, unknownOrigin}: Message): string[] {
   return unknownOrigin || known.length === 0 ? [...known, 'unknown'] : known;
 }
 
+/// Throws if a record's write-offs and re-exports do not fit the centicarats that were `stocked`.
+function balanceOf(name: string, {drawnCenticarats, writtenOffCenticarats}: Message, stocked: bigint): Step['balance'] {
+  if (writtenOffCenticarats === 0n) return undefined;
+  // A negative figure is decoded as a huge one, which fits no stock.
+  const left = BigInt.asIntN(64, stocked) - BigInt(drawnCenticarats + writtenOffCenticarats);
+  if (left < 0n) throw new Rejection('damaged', `the re-exported and written-off carats of ${name} exceed its weight`);
+  return {
+    reexportedCenticarats: Number(drawnCenticarats),
+    writtenOffCenticarats: Number(writtenOffCenticarats),
+    leftCenticarats: Number(left),
+  };
+}
+
+function additionOf({addedMs, motion, cause}: Message): Step['addition'] {
+  return addedMs === 0n ? undefined : {date: new Date(Number(addedMs)).toISOString().slice(0, 10), motion, cause};
+}
+
 export function readCertificate(value: Uint8Array): Goods {
   const record = readRecord(value, certificate);
   return {
@@ -126,9 +150,13 @@ export function readCertificate(value: Uint8Array): Goods {
       isContested: record['contest'] !== undefined,
       isPresentedTwice: record['presentedTwice'] !== 0n,
       zone: record['zone'] || undefined,
+      hasAllocatedSources: record['allocated'] !== 0n && !record['replacedBy'],
+      balance: balanceOf(record['number'], record, record['receivedCenticarats']),
+      banException: record['banException'] || undefined,
     },
     centicarats: record['centicarats'],
     drawnCenticarats: record['drawnCenticarats'],
+    usedCenticarats: record['drawnCenticarats'] + record['writtenOffCenticarats'],
     origins: originsOf(record),
     sources: record['sources'],
     isProduction: record['basis'] === productionBasis,
@@ -147,9 +175,12 @@ export function readLot(value: Uint8Array): Goods {
       weightCenticarats: Number(record['centicarats']),
       vouchedBy: 'opening_stock',
       participant: record['holder'],
+      balance: balanceOf(record['lot'], record, record['centicarats']),
+      addition: additionOf(record),
     },
     centicarats: record['centicarats'],
     drawnCenticarats: record['drawnCenticarats'],
+    usedCenticarats: record['drawnCenticarats'] + record['writtenOffCenticarats'],
     origins: originsOf(record),
     sources: [],
     isProduction: false,
@@ -194,6 +225,7 @@ function correctedFactsOf({certificate, licence, note}: Message = {}): Corrected
     holder: licence?.holder ?? '',
     untilDate: dateOf(licence?.untilDay ?? 0n) ?? '',
     cancelled: Boolean(licence?.cancelled || note?.cancelled),
+    allocated: Boolean(certificate?.allocated),
   };
 }
 

@@ -4,6 +4,7 @@ import {assessedNoteKeys, Chain} from './chain';
 import {assessChain, ProvenAssessment} from './concerns';
 import {compareAsBytes, computeChain} from './custody';
 import {hasPrice} from './custody_records';
+import {requiredFormat} from './evidence_format';
 import {checkMap, checkStateProof, Genesis, mapProof, ProofError, Proven, readGenesis, Recovery, stateProof} from './proof';
 import {Message, read, Shape} from './reader';
 import {Rejection, RejectionKind} from './rejection';
@@ -28,7 +29,7 @@ export interface VerifiedEvidence {
 }
 
 const formatFamily = 'kimberlite/custody-evidence/';
-/// The formats of a chain without and with corrections.
+/// The formats of a file without and with facts of rules version 5.
 const formats = [`${formatFamily}1`, `${formatFamily}2`];
 const recordsMax = 20_000;
 /// The longest time that the verifier works before it lets the browser draw and handle input.
@@ -146,7 +147,7 @@ export async function verifyEvidence(
       await checkRecords(relatedRecords, proven.stateRoot, values, (done) => onProgress(records.length + done, total));
   const omitsReexports = message['omitsReexports'] === 1n;
   const chain = rejectingAs('damaged', () => computeChain(number, values, omitsReexports));
-  const format = formats[chain.corrections.length === 0 ? 0 : 1];
+  const format = formatFamily + requiredFormat(new Map([...values, ...related]));
   if (message['format'] !== format) throw new Rejection('damaged', `the file's records need the format ${format}`);
   const ledger = {chain: values, related, blockTimeMs: proven.time, isReplay: genesis.isReplay};
   return {

@@ -21,6 +21,7 @@ export const certificateFields: Shape = {
   52: ['presentedTwice', integer],
   53: ['printedNumber', 'text'],
   63: ['lastCorrection', 'text'],
+  71: ['writtenOffCenticarats', integer],
 };
 
 export const lotFields: Shape = {
@@ -29,6 +30,7 @@ export const lotFields: Shape = {
   5: ['drawnCenticarats', integer],
   6: ['origins', ['text']],
   7: ['unknownOrigin', integer],
+  8: ['writtenOffCenticarats', integer],
 };
 
 export const licenceFields: Shape = {
@@ -63,6 +65,7 @@ const correctedCertificate: Shape = {
   48: ['unknownOrigin', integer],
   56: ['revision', integer],
   66: ['receiptCorrections', integer],
+  72: ['allocated', integer],
 };
 const correctedRecord: Shape = {
   1: ['certificate', correctedCertificate],

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
+#include <cstddef>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -40,6 +41,21 @@ Result<bool> hides_export_notes(Database& database) {
   return filter.step();
 }
 
+/// Returns the end of a message that names the number with one leading zero more or fewer, or "" if `records`, which is
+/// kCertificatesOfNumberSql, finds neither.
+Result<std::string> advice_on_leading_zeros(Statement& records, const std::string& number) {
+  if (!is_certificate_id(number)) return "";
+  const std::size_t digits = number.find('-') + 1;
+  std::vector<std::string> spellings{std::string(number).insert(digits, 1, '0')};
+  if (number[digits] == '0') spellings.push_back(std::string(number).erase(digits, 1));
+  for (const std::string& spelling : spellings) {
+    records.reset();
+    TRY_ASSIGN(const bool is_found, records.bind(0, std::string_view(spelling)).step());
+    if (is_found) return ". Check its leading zeros: the ledger has " + spelling + ".";
+  }
+  return "";
+}
+
 }  // namespace
 
 Result<std::string> certificate_id_of(Database& database, const std::string& number) {
@@ -55,8 +71,10 @@ Result<std::string> certificate_id_of(Database& database, const std::string& num
   }
   TRY(more);
   const std::vector<std::string>& ids = in_use.empty() ? voided : in_use;
-  if (ids.empty())
-    return fail(Reason::NOT_FOUND, "number", "the certificate " + quoted_excerpt(number) + " was not found");
+  if (ids.empty()) {
+    TRY_ASSIGN(const std::string advice, advice_on_leading_zeros(records, number));
+    return fail(Reason::NOT_FOUND, "number", "the certificate " + quoted_excerpt(number) + " was not found" + advice);
+  }
   if (ids.size() == 1) return ids.front();
   return fail(Reason::BAD_REQUEST, "number",
               absl::StrCat("the printed number ", number, " has ", ids.size(),

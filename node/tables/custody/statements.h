@@ -48,12 +48,12 @@ SELECT json_extract(r.value, '$[0]'), c.about, c.key, c.action, c.step, c.ended,
   before_received_centicarats, coalesce(before_zone, before_licence_area), before_note_licence,
   ltrim(coalesce(before_origins, before_origin, '') || iif(before_unknown_origin, '; unknown', ''), '; '),
   before_licence_kind, before_licence_holder, before_licence_until_date,
-  coalesce(before_licence_cancelled, before_note_cancelled),
+  coalesce(before_licence_cancelled, before_note_cancelled), before_allocated,
   after_state, after_importer, coalesce(nullif(after_weight_centicarats, 0), after_note_weight_centicarats),
   after_received_centicarats, coalesce(after_zone, after_licence_area), after_note_licence,
   ltrim(coalesce(after_origins, after_origin, '') || iif(after_unknown_origin, '; unknown', ''), '; '),
   after_licence_kind, after_licence_holder, after_licence_until_date,
-  coalesce(after_licence_cancelled, after_note_cancelled)
+  coalesce(after_licence_cancelled, after_note_cancelled), after_allocated
 FROM json_each(?1) r CROSS JOIN corrections c ON c.about = json_extract(r.value, '$[1]')
 WHERE +c.state = 'applied' AND json_extract(r.value, '$[0]') =
   CASE c.action WHEN 'correct.licence' THEN 'licence' WHEN 'correct.note' THEN 'note' ELSE 'certificate' END
@@ -64,7 +64,8 @@ std::string trace_sql(Database& database);
 
 /// Returns a statement with one row for each certificate or lot in the JSON array ?1. The columns are in the order of
 /// the members of custody::Goods. The sources are a list of the form "NUMBER CENTICARATS NUMBER CENTICARATS". The
-/// voucher is NULL if the reader may not see the record. The origins are NULL for a re-export, unless ?2 is true.
+/// voucher is NULL if the reader may not see the record. The origins are NULL for a re-export, unless ?2 is true or its
+/// sources are allocated.
 std::string goods_sql(Database& database);
 
 }  // namespace kimberlite::tables

@@ -49,7 +49,14 @@ custody::Goods goods_in(const Statement& row) {
           .printed_number = text(),
           .receipt_vouched_by = text(),
           .is_contested = number() != 0,
-          .is_presented_twice = number() != 0};
+          .is_presented_twice = number() != 0,
+          .has_allocated_sources = number() != 0,
+          .written_off_centicarats = number(),
+          .stocked_centicarats = number(),
+          .added = text(),
+          .motion = text(),
+          .cause = text(),
+          .ban_exception = text()};
 }
 
 /// Reads a row of kChainCorrectionsSql.
@@ -68,7 +75,8 @@ custody::Correction chain_correction_in(const Statement& row) {
             .licence_kind = text(),
             .holder = text(),
             .until_date = text(),
-            .is_cancelled = number() != 0};
+            .is_cancelled = number() != 0,
+            .has_allocated_sources = number() != 0};
   };
   return {.record = {.kind = text(), .name = text()},
           .id = text(),

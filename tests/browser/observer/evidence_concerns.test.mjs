@@ -8,7 +8,7 @@ import {test} from 'node:test';
 
 import {startNetwork} from '../support/network.mjs';
 
-import {fieldOf, relatedOf, verifyEvidence, withRelated} from './evidence_files.mjs';
+import {fieldOf, labelled, relatedOf, verifyEvidence, withRelated} from './evidence_files.mjs';
 
 const {cases} = JSON.parse(readFileSync('tests/data/concerns.json', 'utf8'));
 const texts = JSON.parse(readFileSync('node/console/words/concerns/en.json', 'utf8'));
@@ -46,8 +46,10 @@ async function compareOmissions(home, file, {number, code}) {
     const omission = `${key.split('/')[0]} ${fieldOf(omitted, 2) && key.includes('/') ? code : ''}`;
     if (omissions.has(omission)) continue;
     omissions.add(omission);
-    const rest = related.filter((record) => record !== omitted);
-    assert.notEqual((await compare(home, withRelated(file, rest), `${number} without ${key}`)).headline, 'clear');
+    const rest = withRelated(file, related.filter((record) => record !== omitted));
+    // The omitted record may be the only one that needs the second format.
+    const relabelled = await verifyEvidence(rest).then(() => rest, () => labelled(rest, 1));
+    assert.notEqual((await compare(home, relabelled, `${number} without ${key}`)).headline, 'clear');
   }
 }
 

@@ -11,7 +11,7 @@ import {importConsole} from '../support/console_modules.mjs';
 import {request, startNetwork} from '../support/network.mjs';
 import * as office from '../support/office.mjs';
 
-import {decode, encode, recordsOf, verifyEvidence, withRecords} from './evidence_files.mjs';
+import {labelled, recordsOf, verifyEvidence, withRecords} from './evidence_files.mjs';
 
 const {checkProof, decodeRecord, readGenesis} = await importConsole(['proof/proof', 'proof/decode']);
 const {home, nodes: {EC: node}} = await startNetwork({
@@ -161,8 +161,6 @@ async function assertAgreement(number) {
   }
   return summary;
 }
-
-const labelled = (file, format) => encode([[1, `kimberlite/custody-evidence/${format}`], ...decode(file).slice(1)]);
 
 async function assertRejected(file, kind) {
   await assert.rejects(verifyEvidence(file), {kind});

@@ -71,6 +71,10 @@ export function withRelated(file, related) {
   return encode(decode(file).map(([field, value]) => [field, field === 3 ? proof : value]));
 }
 
+/// Returns the file with the label of the format 1 or 2.
+export const labelled = (file, format) =>
+    encode([[1, `kimberlite/custody-evidence/${format}`], ...decode(file).slice(1)]);
+
 /// Returns a copy of the file in which the bits `mask` of one byte are inverted. `part` must share the file's memory.
 export function withChangedByte(file, part, at, mask = 1) {
   const changed = Buffer.from(file);

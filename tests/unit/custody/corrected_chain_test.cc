@@ -134,7 +134,7 @@ TEST_F(CorrectedChainTest, APendingCorrectionEndsWithItsTimeOrItsKey) {
   deliver(test::production(world_, kNumber, "EC"));
   amend("BW", kNumber, {{"parcels", 7}});
   EXPECT_THAT(concerns_of(kNumber), ElementsAre("check correction_pending"));
-  EXPECT_EQ(verdict_on(test::make_evidence(state(), kNumber).value()), "/1");
+  EXPECT_EQ(verdict_on(test::make_evidence(state(), kNumber).value()), "/2");
   ProvenState stripped = proof_of(kNumber);
   stripped.related.clear();
   EXPECT_THAT(codes_in(stripped), ElementsAre("check correction_pending", "not checked"));

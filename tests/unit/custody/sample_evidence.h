@@ -7,6 +7,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/custody/evidence.h"
+#include "node/custody/evidence_format.h"
 #include "tests/unit/proto/sample_proof.h"
 
 namespace kimberlite::test {
@@ -47,6 +48,7 @@ inline Result<v1::CustodyEvidence> make_evidence(const StateValues& state, const
   evidence.set_genesis(sample_network().bytes);
   *evidence.mutable_certificate() = make_proof_in(state, "certificate/" + id);
   for (const v1::ProvenRecord& record : selected.records()) add_proven_record(evidence, state, record.key());
+  evidence.set_format(std::string(custody::required_format(evidence)));
   return evidence;
 }
 

@@ -264,7 +264,13 @@ TEST_F(SharesTest, ALongTraceHasPages) {
   EXPECT_THAT(lines(first.next, {"number"}), ElementsAre("AE-0001000", "AE-0001001"));
 }
 
+constexpr const char* kReleasedDrawsView =
+    "DROP VIEW draws; CREATE VIEW draws AS SELECT s.key AS number, s.number AS source, s.weight_centicarats AS "
+    "centicarats FROM certificates_sources s JOIN certificates c ON c.key = s.key "
+    "WHERE c.state NOT IN ('voided', 'expired', 'returned', 'replaced')";
+
 TEST_F(SharesTest, AFileOfAnOlderReleaseCanBeTraced) {
+  run(kReleasedDrawsView);
   insert("BW-0000001", 100, "unknown");
   insert("AE-0000001", 100, "unknown", {{"BW-0000001", 100}});
   run("UPDATE certificates SET origin = 'BW'; DROP TABLE certificates_origins; DROP TABLE lots_origins;"
@@ -275,6 +281,33 @@ TEST_F(SharesTest, AFileOfAnOlderReleaseCanBeTraced) {
   EXPECT_THAT(lines("trace?number=AE-0000001", {"number", "origins", "vouched_by", "contested"}),
               ElementsAre("BW-0000001|BW|exporter|0", "AE-0000001|BW|exporter|0"));
   EXPECT_THAT(shares("AE-0000001"), ElementsAre("BW|100|10000"));
+}
+
+TEST_F(SharesTest, AFileWithoutTheColumnsOfRulesVersion5CanBeTraced) {
+  run(kReleasedDrawsView);
+  insert("BW-0000001", 100, "BW");
+  insert("AE-0000001", 100, "BW", {{"BW-0000001", 100}});
+  for (const auto& [table, columns] :
+       {std::pair<std::string, std::string>{
+            "certificates",
+            "state, exporter, importer, basis, received, received_centicarats, replaces, replaced_by, zone, "
+            "issue_date, "
+            "vouched_by, receipt_vouched_by, presented_twice, printed_number, contest_at"},
+        {"lots", "holder"}})
+    run(absl::StrCat(
+        "CREATE TABLE older AS SELECT key, origin, unknown_origin, weight_centicarats, drawn_centicarats, ", columns,
+        " FROM ", table, "; DROP TABLE ", table, "; PRAGMA legacy_alter_table = ON; ALTER TABLE older RENAME TO ",
+        table));
+  EXPECT_THAT(lines("trace?number=AE-0000001", {"number", "allocated", "left_centicarats"}),
+              ElementsAre("BW-0000001||", "AE-0000001||"));
+  EXPECT_THAT(shares("AE-0000001"), ElementsAre("BW|100|10000"));
+}
+
+TEST_F(SharesTest, AnUnknownNumberNamesItsOtherSpelling) {
+  insert("AO-0000123-IN", 100, "AO");
+  insert("NA-00000123-IN", 100, "NA");
+  EXPECT_THAT(lines("trace?number=AO-00000123", {}), ElementsAre(testing::HasSubstr("has AO-0000123.")));
+  EXPECT_THAT(lines("trace?number=NA-0000123-IN", {}), ElementsAre(testing::HasSubstr("has NA-00000123-IN.")));
 }
 
 TEST_F(SharesTest, NoStatementScansAStoredTable) {

@@ -5,10 +5,12 @@ export const custodyTexts = {
 
   reach_mine: 'Traced to a mine',
   reach_country: 'Traced to a country only',
+  reach_allocated: 'Allocated, not tracked',
   reach_unknown: 'Origin unknown',
   reach_hidden: 'This page shows only the records that you may read. The goods may have further mine records.',
   reach_mine_text: '{weight} with a production note',
   reach_country_text: '{weight} with a declared origin but no mine record',
+  reach_allocated_text: '{weight} with an origin that a re-exporter declared',
   reach_unknown_text: '{weight} of wholly or partly unknown origin',
 
   shares_by_origin: 'Shares by origin',
@@ -22,6 +24,7 @@ export const custodyTexts = {
   shares_total: 'Total',
   shares_unknown: 'Unknown origin',
   shares_no_zone: 'Not reported',
+  shares_allocated: 'Allocated, not tracked: {weight}',
   shares_either: 'could be any of these: {list}',
 
   voucher_title: 'How each step is recorded',
@@ -36,6 +39,13 @@ export const custodyTexts = {
   voucher_opening_stock_text:
       'The participant declared that these goods were already in stock when it joined the ledger. There is no ' +
       'earlier record.',
+  voucher_added_stock: 'Declared stock, added by motion',
+  voucher_added_stock_text:
+      'The participant declared these goods, and a motion added them to its stock. There is no earlier record.',
+  voucher_allocated: 'Allocated, not tracked',
+  voucher_allocated_text:
+      'A re-export on this path was booked against lots of its declared origins, only to balance the stock. ' +
+      'Its stones may come from other lots. A link has this mark even if it applies to only some of its carats.',
   voucher_not_traced: 'Source not traced',
   voucher_not_traced_text: 'The goods have earlier records, but this page cannot show them to you.',
 
@@ -62,6 +72,14 @@ export const custodyTexts = {
   chain_concern_more: 'and {count} more',
   chain_receipt_one_sided: 'Receipt recorded by exporter',
   chain_buyer_signed: 'Also signed by the buyer',
+  chain_sources_allocated: 'Sources allocated, not tracked',
+  chain_added_lot: 'Declared stock',
+  chain_added: 'Added by motion {motion} on {date}: {cause}',
+  chain_ban_exception: 'Accepted despite a ban: {cause}',
+  chain_stocked: 'Total received: {weight}',
+  chain_reexported: 'Re-exported: {weight}',
+  chain_written_off: 'Written off: {weight}',
+  chain_left: 'Remaining: {weight}',
   chain_unlisted: 'Further re-exports, not listed: {weight}',
 
   chain_record: 'Record',
@@ -101,6 +119,7 @@ export const custodyTexts = {
   chain_change_revived: 'Cancellation undone',
   chain_change_origins: 'Origins removed: {list}',
   chain_change_sources: 'Sources changed',
+  chain_change_tracked: 'Sources no longer marked as allocated',
   chain_change_other: 'Other details',
 
   flow_title: 'Where the carats came from',
@@ -117,6 +136,7 @@ export const custodyTexts = {
   flow_stage_purchase: 'Purchase',
   flow_stage_entry: 'First export',
   flow_stage_stock: 'First export or opening stock',
+  flow_stage_declared: 'First export or declared stock',
   flow_stage_earlier: 'Earlier re-export',
   flow_stage_later: 'Later re-export',
   flow_group: '{count} records',
