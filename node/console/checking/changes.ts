@@ -22,6 +22,7 @@ export const changeLabel = ({field, of}: Change) =>
 /// Renders both values, to follow the label. `known` maps participant codes to names.
 export function changedValues({field, before, after}: Change, known: Map<string, string>): Child {
   const shown = (value: string) => {
+    if (field === 'allocated') return translate(value ? 'yes' : 'no');
     if (!value) return '—';
     if (/(carats|usd)$/.test(field)) return amount(Number(hundredths(value)));
     return field === 'importer' ? known.get(value) ?? value : value;

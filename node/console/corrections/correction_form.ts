@@ -181,7 +181,9 @@ class CorrectionForm {
     const identity = Object.fromEntries(Object.entries(values).filter(([name]) => identifyingFields.includes(name)));
     const consignee = this.consignee();
     const keepsName = consignee?.name && !this.isChanged('consignee_name') && !this.isChanged('consignee_address');
-    return reviewEvent(ledger, {action, ...identity, corrections: values['corrections'] ?? 0, ...fields}, {
+    // A write-off can be corrected only once, so its event does not count the earlier corrections.
+    const seen = this.subject.writeOff ? {} : {corrections: values['corrections'] ?? 0};
+    return reviewEvent(ledger, {action, ...identity, ...seen, ...fields}, {
       done: (_, correction) => redirect(correctionPage(correction?.id ?? '')),
       saved: this.saved,
       attachments: this.parts.attachments.flatMap((chosen) => chosen() ?? []),

@@ -64,6 +64,7 @@ export function summaryCard({certificate, writeOff, names, lastEntry}: Subject):
                 [translate('details_goods'), `${carats(certificate['weight_centicarats'])} · ${parcels}`],
                 [translate('details_exporter'), party('exporter')],
                 [translate('details_importer'), party('importer')],
+                [translate('field_sources'), certificate['allocated'] ? translate('allocated_mark') : null],
                 [translate('correct_last_entry'), last],
               ]));
 }

@@ -75,16 +75,20 @@ export function originSection(context: FormContext, values: Fields, goodsWeight:
     });
     origins.update({importer, sources: sources.numbers(), hsCodes});
   };
+  // A single origin goes into `origin`, where released clients expect it.
+  const readReexport = async (answers: Answers) => {
+    const fields = await sources.read(answers);
+    const [first, ...others] = textsOf(fields['origins']);
+    if (first && others.length === 0 && !fields['unknown_origin'])
+      return {...fields, origin: first, origins: undefined};
+    return {...fields, origin: await context.stock.sharedOrigin(sources.numbers())};
+  };
   const read = async (answers: Answers) => {
     switch (basis.value()) {
       case 'production':
         return {basis: 'production', ...production.read(answers)};
       case 'reexport':
-        return {
-          basis: 'reexport',
-          ...await sources.read(answers),
-          origin: await context.stock.sharedOrigin(sources.numbers())
-        };
+        return {basis: 'reexport', ...await readReexport(answers)};
       default:
         return {basis: answers.reject(basis.element, translate('basis_missing'))};
     }

@@ -47,7 +47,9 @@ async function previewOf({ledger, countries, names}: FormContext, event: Fields)
   if (!completed) return null;
   const {allocation, refusal, warnings, assessment} = completed;
   const lots = allocation && allocationCard(allocation, {participants: countries, companies: names});
-  if (refusal) return [alertBox('blocked', h('p', {class: 'remark'}, refusalWith(refusal, allocation).message)), lots];
+  // Any other refusal is about a field that the preview omits, such as the price.
+  if (refusal && ['carats', 'allocated'].includes(refusal.field))
+    return [alertBox('blocked', h('p', {class: 'remark'}, refusalWith(refusal, allocation).message)), lots];
   return [
     lots, warnings.filter(({code}) => previewWarnings.includes(code)).map(({text}) => alertBox('attention', text)),
     event['action'] === 'cert.issue' ?
@@ -90,8 +92,8 @@ export class SourceChoice {
     return {sources: this.named.typed(), ...choice};
   }
 
-  /// Call it when the section appears, and after any input in the form. `outline` has the event's action, trader and
-  /// date, where an empty text means none. It must have no price.
+  /// Call it when the section appears, and after any input in the form. `outline` has the event's other fields that
+  /// the allocation depends on, where an empty text means none. It must have no price.
   update(outline: Fields): void {
     this.trader = textOf(outline['trader'] ?? outline['exporter_trader']);
     this.named.element.hidden = this.chosen() !== 'named';

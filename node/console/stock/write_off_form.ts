@@ -48,7 +48,13 @@ function writeOffFields(context: FormContext, values: Fields) {
         field(
             translate('field_stock_write_off_cause'), cause,
             {hint: translate('hint_stock_write_off_cause'), isOptional: true}));
-  const update = () => sources.update({action, trader: traderIn(context, trader.value), write_off_date: date.value});
+  const update = () => sources.update({
+    action,
+    trader: traderIn(context, trader.value),
+    write_off_date: date.value,
+    kind: kind.value() ?? '',
+    cause: cause.value.trim()
+  });
   element.addEventListener('input', update);
   update();
 

@@ -22,9 +22,9 @@ const [oldest, stopped, newest, foreign] = ['BW-0000001', 'BW-0000002', 'BW-0000
 for (const [number, carats] of [[oldest, '100.00'], [stopped, '200.00'], [newest, '400.00'], [foreign, '50.00']]) {
   issue(number, 'AE', {...goods(carats), importer_trader: number === foreign ? otherTrader : trader});
   send(number.slice(0, 2), {action: 'cert.ship', number, seals: [`S-${number}`]});
-  send('AE', {action: 'receipt.confirm', number, body: 'AE-AUTHORITY'});
+  send('AE', {action: 'receipt.confirm', number, carats, body: 'AE-AUTHORITY'});
 }
-send('EC', {action: 'incident.report', number: stopped, kind: 'SECOND_PAPER'});
+send('AE', {action: 'cert.second_paper', number: stopped, found: 'at the airport'});
 await officer.signIn('AE');
 
 const textsOf = (selector) => browser.run(
@@ -90,6 +90,8 @@ test('an allocated write-off survives Back, a reload and a lost response, and is
   await browser.press('Continue');
   await browser.see('A write-off with the same details is already recorded');
   assert.deepEqual((await rowsAt(node, 'written_off')).map(({sources}) => sources), [`${oldest}:30.00`]);
+  await officer.review({cause: 'second batch'});
+  await browser.back();
 });
 
 test('a further write-off names a stopped lot, and is signed from its draft', async () => {
@@ -124,7 +126,7 @@ test('a re-export shows the shortfall and the lots that are left out, and is all
   const sources = [{number: oldest, carats: '10.00'}];
   send('AE', {action: 'stock.write_off', id: 'AE-LOSS', kind: 'lost_or_stolen', carats: '10.00', sources});
   await sign('the lots were allocated again');
-  await sign('Print certificate');
+  await sign('Certificate details');
   assert.match(await browser.text(), /mixed: Botswana, Namibia\s+Sources\s+Allocated, not tracked/);
   assert.deepEqual(await drawsOf('AE-0000001'), [[oldest, 60], [newest, 90]]);
   assert.match(await officer.open('paper/AE-0000001'), /Sources allocated, not tracked/);
@@ -136,6 +138,11 @@ test('a copy and a draft keep what was declared, and never offer allocated lots 
   assert.deepEqual(await officer.valuesOf('declared_origins'), ['Botswana; Namibia']);
   assert.deepEqual(await textsOf('.field-row.source'), []);
   await fillCertificate(browser, {...shipment, carats: '5'});
+  await allocate('Botswana');
+  await browser.press('Continue');
+  await browser.find('.review');
+  assert.match(await browser.text(), /Country of origin\s+Botswana/);
+  await browser.back();
   await browser.click('[name=declared_none]');
   await browser.see('the origin as “mixed: Botswana, unknown origin”');
   await browser.press('Continue');
@@ -164,7 +171,7 @@ test('a correction allocates again, and changes between allocated and named sour
   await browser.choose('source_method', 'allocated');
   await officer.review();
   await officer.sign();
-  assert.deepEqual(await outcome(), [true, [oldest, 60], [newest, 100]]);
+  assert.deepEqual(await outcome(), [true, [newest, 160]], 'a correction keeps the lots that still match');
 });
 
 test('a trader sees only its own stock, and the office allocates the sources of its application', async () => {
@@ -182,10 +189,16 @@ test('a trader sees only its own stock, and the office allocates the sources of 
   assert.doesNotMatch(await browser.text(), /BW-000/);
   await officer.signIn('AE');
   assert.match(await officer.open('application/1'), /20\.00 ct come from lots that other traders imported/);
+  await browser.press('Edit');
+  await browser.see('The certificate will state');
+  await browser.press('Continue');
+  await browser.find('.review .allocation');
+  assert.deepEqual(await textsOf('#application-changes'), []);
+  await officer.open('application/1');
   await browser.press('Approve');
-  await sign('Print certificate');
+  await sign('Certificate details');
   assert.deepEqual(
-      [await isAllocated('AE-0000002'), ...await drawsOf('AE-0000002')], [true, [foreign, 50], [newest, 20]]);
+      [await isAllocated('AE-0000002'), ...await drawsOf('AE-0000002')], [true, [foreign, 50], [oldest, 20]]);
 });
 
 test('the balances add up by trader and origin, show the stop, and lead to their lots', async () => {
@@ -193,16 +206,16 @@ test('the balances add up by trader and origin, show the stop, and lead to their
   assert.deepEqual(await totals(), [750, 230, 60, 460]);
   assert.deepEqual(await textsOf('#balances tbody tr'), [
     `${trader} 700.00 180.00 60.00 460.00 Re-export`,
-    'Botswana 700.00 180.00 60.00 460.00 Stop: Duplicate reported 180.00 ct in 1 lot View 2 lots',
+    'Botswana 700.00 180.00 60.00 460.00 Stop: Duplicate reported 180.00 ct in 1 lot View 3 lots',
     `${otherTrader} 50.00 50.00 0.00 0.00`,
     'India 50.00 50.00 0.00 0.00',
   ]);
   await officer.assertAccessible('the balances');
   await browser.choose('owner', trader);
   const [, ...lines] = (await browser.savedBy('Download CSV')).trim().split('\r\n');
-  assert.deepEqual(lines, [`${trader},Botswana,700.00,180.00,60.00,460.00,2`]);
-  await browser.press('View 2 lots');
-  assert.deepEqual(await textsOf('#stock tbody a'), [stopped, newest]);
+  assert.deepEqual(lines, [`${trader},Botswana,700.00,180.00,60.00,460.00,3`]);
+  await browser.press('View 3 lots');
+  assert.deepEqual(await textsOf('#stock tbody a'), [oldest, stopped, newest]);
 });
 
 test('a motion shows the lot that it adds, and the stock then shows that lot as declared', async () => {
