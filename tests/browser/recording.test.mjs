@@ -401,6 +401,28 @@ test('a record is found with any number of leading zeros', async () => {
   }
 });
 
+test('a short number works in commands, and the office measures goods that are already on hold', async () => {
+  const [typed, id] = ['NA-038001', 'NA-0038001-IN'];
+  const run = (command) => office.kimberlite(...command.split(' '));
+  run(`record ${typed} --as IN --origin NA --carats 9 --usd 900 --parcels 1 --hs 710231:9:900 ` +
+      '--issue-date 2007-03-01 --expiry-date 2007-06-01 --importer-trader IN-TRADER-01');
+  run('hold NA-00038001 --cause Valuation');
+  run(`acknowledge ${typed} --carats 9`);
+  assert.doesNotMatch(run(`show ${typed}`), /did not confirm intact seals/);
+  run(`acknowledge ${typed} --carats 9 --seals-broken`);
+  assert.match(run(`show ${typed}`), /did not confirm intact seals/);
+  await open(`several/receipt.confirm?numbers=${id}`);
+  await fill({[id]: '8.50'});
+  await browser.choose(`seals-${id}`, 'no');
+  await browser.press('Continue');
+  await browser.press('Record what you measured');
+  await browser.find('form.event');
+  await browser.press('Continue');
+  await browser.click('.step:last-child .review button.primary');
+  await browser.find('#notice');
+  assert.match(run(`show ${typed}`), /measured: 8.50 ct, parcels: 1, seals: broken/);
+});
+
 test('the console and the command line give every row of a register the same verdict', async () => {
   await signIn('IN');
   await assertEqualVerdicts(browser, network.nodes.IN, office.rowsAt);

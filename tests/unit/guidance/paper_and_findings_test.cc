@@ -142,7 +142,7 @@ TEST_P(PaperAndFindings, HeldGoodsAreMeasuredOnce) {
 
 TEST_P(PaperAndFindings, OmittedSealsAreNoAccusation) {
   export_to("EC");
-  v1::Event report = acknowledge(kNumber);
+  v1::Event report = with(acknowledge(kNumber), {{"usd", "1.00"}});
   report.mutable_receipt_acknowledge()->clear_seals_intact();
   mark_omitted_seals(report, {{"seals_intact", false}}, GetParam());
   EXPECT_EQ(warned(report), Names{"seals_unconfirmed"});
