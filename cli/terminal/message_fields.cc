@@ -75,7 +75,10 @@ bool is_set_in(const Message& message, const FieldDescriptor& field) {
 }
 
 /// Returns whether zero is a real value of the field, as for a count or a flag, and does not mean "not set".
-bool zero_is_a_value(const FieldDescriptor& field) {
+bool zero_is_a_value(const Message& message, const FieldDescriptor& field) {
+  if (field.name() == "measured_centicarats" || field.name() == "counted_parcels") return false;
+  if (field.name() == "seals_intact")
+    return !is_set_in(message, *field.containing_type()->FindFieldByName("seals_unreported"));
   const Shape shape = shape_of(field);
   return !field.has_presence() && shape != Shape::kDate && shape != Shape::kTime &&
          field.cpp_type() != FieldDescriptor::CPPTYPE_STRING && field.cpp_type() != FieldDescriptor::CPPTYPE_ENUM;
@@ -93,7 +96,7 @@ json::value complete_field(const Message& message, const FieldDescriptor& field,
     return entries;
   }
   if (field.message_type() != nullptr) return all_fields(reflection.GetMessage(message, &field));
-  if (!reflection.HasField(message, &field) && !zero_is_a_value(field)) return nullptr;
+  if (!reflection.HasField(message, &field) && !zero_is_a_value(message, field)) return nullptr;
   v1::Event event;
   if (formatted.is_object() && event.ParseFromString(reflection.GetString(message, &field)))
     return all_event_fields(event);

@@ -41,6 +41,7 @@ class EventReader {
     }
     const cell = row[column] ?? undefined;
     if (cell === undefined) return undefined;
+    if (column === 'seals_intact' && row['seals_unreported']) return undefined;
     if (field.kind === 'flag') return cell === 1;
     if (cell === 0 && !statesZero.test(this.kind.name)) return undefined;
     if (field.form === 'event') return decodeEvent(this.schema, fromHex(String(cell)));

@@ -35,6 +35,8 @@ const laterKeyKinds: Partial<Record<string, number>> = {
 
 /// Returns true if the ledger would refuse the event without this field.
 export function isMandatory(field: Field): boolean {
+  // The rules require every other choice, even where the schema does not.
+  if (field.name === 'seal_condition') return false;
   return !field.optional && !field.default && Boolean(field.form || field.asked || field.choices?.length);
 }
 
@@ -114,12 +116,15 @@ function presetText({ledger}: FormContext, {field, preset}: Slot): string {
   return field.kind === 'time' && preset ? localTime(String(preset)) : String(preset);
 }
 
+/// Returns true if the form starts with the whole record. An empty control then means "none", and not the default.
+const restatesRecord = (scope: string) => scope === 'ban.amend';
+
 /// Returns a field's hint, and whether to mark it as optional. The mark is omitted for the figures in a group or line,
 /// and for a field that already shows its default.
 function decorations({field, scope, isRequired}: Slot, text: string): {hint: string, isOptional: boolean} {
   const hints = [
     fieldHint(scope, field.json), field.list ? translate('separate_with_semicolons') : undefined,
-    field.default && !isRequired && !text && scope !== 'ban.amend' ?
+    field.default && !isRequired && !text && !restatesRecord(scope) ?
         optionalText(`default_${field.json}`) ?? translate('default_value') :
         ''
   ];
@@ -182,7 +187,8 @@ function checkboxInput(slot: Slot): Input {
   const element =
       h('div', {class: 'field'}, h('p', {class: 'error'}),
         h('label', {class: 'choice'}, box, fieldLabel(slot.scope, slot.field.json)));
-  return inputOf(slot, element, box, () => box.checked || undefined, () => box.checked);
+  return inputOf(
+      slot, element, box, () => restatesRecord(slot.scope) ? box.checked : box.checked || undefined, () => box.checked);
 }
 
 /// Renders the unit of an amount, and makes screen readers announce it with the input.
@@ -229,7 +235,9 @@ function textInput(context: FormContext, slot: Slot): Input {
     if (input.validity.badInput) throw new Error(translate('date_incomplete'));
     const typed = input.value.trim();
     // An empty list would keep the node from filling in the default.
-    if (field.list) return typed === '' && text === '' && field.default ? undefined : valuesOf(context, field, typed);
+    if (field.list)
+      return typed === '' && text === '' && field.default && !restatesRecord(scope) ? undefined :
+                                                                                      valuesOf(context, field, typed);
     return typed === '' ? undefined : valueOf(context, field, typed);
   };
   const typed = () => field.kind === 'time' && input.value ? new Date(input.value).toISOString() : input.value;
