@@ -128,6 +128,7 @@ std::string list_remarks(const google::protobuf::Message& record) {
                                                                            : "only the importer vouches");
   if (certificate->receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY)
     remarks.emplace_back("only the exporter vouches for the receipt");
+  if (certificate->allocated()) remarks.emplace_back("allocated, not tracked");
   return absl::StrJoin(remarks, "; ");
 }
 

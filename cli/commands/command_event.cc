@@ -375,14 +375,14 @@ void require_comment_text(const Context& context, const EventVerb& verb, const E
 /// Its own options are therefore required only for that event.
 void share_with_corrections(CLI::App* command, Context& context, const EventArguments& arguments,
                             std::function<void()> submit) {
-  command->description("Correct a mistake in a certificate, receipt, licence or note");
+  command->description("Correct a mistake in a certificate, receipt, licence, note or write-off");
   command->footer(
       "With only a NUMBER, lists the corrections that your office can make now, and those that are pending. This and "
       "the "
       "commands above need rules version 5.\n\nUnder earlier versions, the exporting office corrects the figures of "
       "goods "
       "on hold with `kimberlite correct NUMBER --carats CARATS --cause REASON`.");
-  command->get_option("NUMBER")->description("The number of a certificate, or the id of a licence or note");
+  command->get_option("NUMBER")->description("The number of a certificate, or the id of a licence, note or write-off");
   const auto is_for_event = [](const CLI::Option* one) {
     return one->nonpositional() && !one->check_lname("as") && !one->check_lname("office") && !one->check_lname("help");
   };

@@ -16,7 +16,7 @@ struct EventGroup {
 constexpr auto kEventGroups = std::to_array<EventGroup>({
     {"area", "Close or reopen a mining area"},
     {"assistance", "Request, offer and track technical assistance"},
-    {"ban", "Impose or lift your own ban on importing diamonds of one origin"},
+    {"ban", "Impose, amend or lift your own ban on importing diamonds of one origin"},
     {"cert", "Amend, attest or contest a recorded certificate, add a note, or report a duplicate"},
     {"chair", "Select the Vice-Chair, or hand over the Chair"},
     {"clock", "Advance the clock of a network that replays historical data"},
@@ -51,6 +51,7 @@ constexpr auto kEventGroups = std::to_array<EventGroup>({
     {"rules", "Move the network to a newer rules version"},
     {"specimen", "Publish a specimen of your printed certificate"},
     {"stats", "Report trade and production statistics, or ask and answer questions about them"},
+    {"stock", "Write off diamonds that were polished or lost, or add declared stock by a motion"},
 });
 
 }  // namespace

@@ -47,10 +47,12 @@ void print_for_signer(const Context& context, const std::string& party, const v1
   context.err << "You are signing this event for " << party << ":\n\n";
   boost::json::object fields = all_fields(event);
   if (is_confidential) remove_absent_dollars(fields);
+  const char* copied = event_certificate_number(event).empty() ? " (not given; copied from the ledger)"
+                                                               : " (not given; copied from the certificate)";
   FieldList list;
   for (const FlatField& field : flatten_fields(fields)) {
     const bool is_filled_in = as_declared.contains(field.path.substr(0, field.path.find_first_of(".[")));
-    list.add(field.label, field.value + (is_filled_in ? " (not given; copied from the certificate)" : ""));
+    list.add(field.label, field.value + (is_filled_in ? copied : ""));
   }
   list.print(context.err);
   context.err << '\n';
@@ -80,6 +82,7 @@ std::string effect_for_signer(const std::string& party, const v1::Event& event, 
       {"cert.attest",
        "Compare the record with your own files. {party} will vouch for it as if it had been issued here."},
       {"cert.contest", "The importer cannot re-export the remaining goods until {party} attests the certificate."},
+      {"stock.write_off", "These carats can no longer be re-exported. Give the rough weight, not the polished one."},
       {"receipt.record", "Compare each field with the import confirmation. Only {party} will vouch for this receipt."}};
   if (!acts_for.empty())
     return acts_for + " does not use this ledger, so you report this step on its behalf. Only " + party +

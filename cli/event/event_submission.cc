@@ -56,9 +56,11 @@ bool has_certificate_signer(const EventKind& event) {
   return event.option->on() == "certificate/{number}" && event.option->signed_by() != v1::EventOption::OWN_KEY;
 }
 
-/// An unknown trader has the same exit code and JSON, whether the client or the ledger refuses it.
+/// These refusals have the same exit code and JSON, whether they come from the client or the ledger.
 Result<Verdict> outcome_without_signature(const Error& error) {
-  if (error.reason != Reason::UNKNOWN_TRADER) return std::unexpected(error);
+  using enum Reason;
+  if (error.reason != UNKNOWN_TRADER && error.reason != SOURCE_OVERDRAWN && error.reason != TOO_COSTLY)
+    return std::unexpected(error);
   Verdict verdict;
   verdict.refusal = RefusalText{std::string(reason_name(error.reason)), error.field, error.message};
   return verdict;
@@ -283,6 +285,7 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   signing_key_ = signer->key->public_key().view();
   action_ = event_name(event);
   number_ = event_certificate_number(event);
+  TRY(allocate_sources(event));
   // This also fetches the seeds of a pending correction, which the advice needs.
   TRY(check_completed(event, typed));
   fetch_advice(event);

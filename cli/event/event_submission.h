@@ -29,6 +29,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/concerns/advice.h"
 #include "node/guidance/corrections/review.h"
+#include "node/guidance/stock/allocation.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::cli {
@@ -108,6 +109,8 @@ class EventSubmission {
   [[nodiscard]] const std::optional<v1::CorrectionRecord>& correction() const { return correction_; }
   /// Returns whether no event was sent, because it only repeats correction(). The verdict is then empty.
   [[nodiscard]] bool repeats_correction() const { return repeats_correction_; }
+  /// Returns the lots that were chosen as the event's sources, if it asked for that.
+  [[nodiscard]] const std::optional<guidance::Allocation>& allocation() const { return allocation_; }
 
  private:
   using FoundCorrection = std::optional<v1::CorrectionRecord>;
@@ -160,6 +163,8 @@ class EventSubmission {
   /// If an acknowledgement says nothing about the seals, asks about them on a terminal. Without an answer, leaves them
   /// unreported if the rules allow that.
   void ask_about_seals(v1::Event& event, const boost::json::object& typed) const;
+  /// Gives a completed event its sources if it asks for that, and prints them. Fails with the allocation's refusal.
+  Result<void> allocate_sources(v1::Event& event);
   /// Sets `advice_` for a completed event that `party_` signs.
   void fetch_advice(const v1::Event& event);
   /// On a network with confidential values, lets completion read the signer's prices, and replaces unpublished text in
@@ -207,6 +212,7 @@ class EventSubmission {
   std::optional<Signer> correction_signer_;
   FoundCorrection correction_;
   bool repeats_correction_{};
+  std::optional<guidance::Allocation> allocation_;
   guidance::Advice advice_;
   std::vector<std::string> safety_warnings_;
   std::optional<v1::GetStatusResponse> status_;  ///< nullopt if the event is signed offline, for --save

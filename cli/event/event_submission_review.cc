@@ -1,7 +1,10 @@
-// The part of EventSubmission that shows the signer the event, its warnings and the concerns of its certificate.
+// The part of EventSubmission that shows the signer the event, its allocated lots, its warnings and its concerns.
 #include <absl/strings/ascii.h>
 
+#include <algorithm>
 #include <iostream>
+#include <iterator>
+#include <ostream>
 #include <string>
 #include <utility>
 
@@ -10,14 +13,58 @@
 #include "cli/event/event_submission.h"
 #include "cli/event/offline_completion.h"
 #include "cli/import/validator_change.h"
+#include "cli/nodes/advisory_tables.h"
+#include "cli/terminal/table.h"
 #include "node/guidance/seals.h"
+#include "node/guidance/stock/allocator.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/guidance/warnings/repeat_finder.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
 
 namespace kimberlite::cli {
+namespace {
+
+void print_allocation(std::ostream& out, const guidance::Allocation& allocation) {
+  Table table({"lot", "received", "imported by", "origins", ">remaining ct", ">allocated ct", "left out"});
+  for (const auto& [lot, taken, stop] : allocation.lots) {
+    const std::string frozen = lot.frozen == 0 ? "" : format_hundredths_grouped(lot.frozen) + " ct frozen";
+    table.add({lot.id, lot.day ? format_date(*lot.day) : "declared stock", lot.owner, lot.origins.to_string(),
+               format_hundredths_grouped(lot.remaining), taken == 0 ? "" : format_hundredths_grouped(taken),
+               stop ? "STOP: " + std::string(stop->kind->title) : frozen});
+  }
+  if (table.empty()) return;
+  out << (allocation.refusal ? "These lots match, but are not enough:\n\n"
+                             : "Allocated, not tracked: this does not show that the stones came from these lots.\n\n");
+  table.print(out);
+  out << '\n';
+}
+
+}  // namespace
+
+Result<void> EventSubmission::allocate_sources(v1::Event& event) {
+  if (!guidance::asks_for_allocation(event)) return {};
+  if (!status_)
+    return fail(Reason::UNAVAILABLE, "--allocated",
+                "no node responded, so no lots can be chosen. Run the command with --dry-run where a node can be "
+                "reached, and add the lots that it lists with --source.");
+  guidance::Allocator allocator(make_table_lookup(config_, context_.timeout_ms()));
+  allocator.require_height(status_->final_height());
+  const auto allocate = [&](const StateReader& state) {
+    return allocator.allocate(state, {party_, ledger_time_}, event);
+  };
+  TRY_ASSIGN(allocation_, completion_.read_stored(party_, allocate));
+  if (!allocation_) return {};
+  if (!context_.options.json) print_allocation(context_.err, *allocation_);
+  if (!allocation_->refusal) return {};
+  TRY(submitter_.check_records_current());
+  // The report of a refusal shows the event.
+  event_ = event;
+  return std::unexpected(*allocation_->refusal);
+}
 
 std::string EventSubmission::with_leading_zeros(const EventKind& event, const std::string& typed) const {
   if (!field_option(*event.type->field(0)).as_printed())
@@ -50,6 +97,7 @@ void EventSubmission::fetch_advice(const v1::Event& event) {
   if (status_)
     if (auto advice = completion_.advise(signer, event, as_declared_.contains("carats"))) {
       advice_ = *std::move(advice);
+      if (allocation_) std::ranges::move(guidance::warnings_about(*allocation_), std::back_inserter(advice_.warnings));
       return;
     }
   // Some warnings need only the event and the genesis document.

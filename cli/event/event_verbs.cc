@@ -127,6 +127,8 @@ std::string_view describe_signer_kind(int signer) {
       return "the node key";
     case v1::EventOption::DELEGATE:
       return "a delegate";
+    case v1::EventOption::ADMINISTRATOR:
+      return "an administrator";
     default:
       return "an office";
   }
@@ -141,10 +143,17 @@ bool is_about_certificate(const EventVerb& verb) {
 bool needs_signing_party(const EventVerb& verb) {
   if (verb.group == kDocumentGroup) return false;
   const v1::EventOption::Signer signer = verb.event->option->signed_by();
-  // An office's party follows from a certificate number or a record's id, but not from a public key.
-  const bool by_office_on_key =
-      signer == v1::EventOption::ANY_BODY && field_option(*verb.first).form() == v1::FieldOption::PUBLIC_KEY;
-  return signer == v1::EventOption::OWN_KEY || verb.about_no_certificate || by_office_on_key;
+  // An office's party follows from a certificate number or a record's id, but not from a public key or a kind.
+  const bool by_unknown_office =
+      signer == v1::EventOption::ANY_BODY &&
+      (field_option(*verb.first).form() == v1::FieldOption::PUBLIC_KEY || verb.first->enum_type() != nullptr);
+  return signer == v1::EventOption::OWN_KEY || verb.about_no_certificate || by_unknown_office;
+}
+
+bool is_kept_flag(const EventVerb& verb, const EventOption& option) {
+  // A correction's flags follow from its other fields.
+  return verb.group == "ban" && option.field->cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_BOOL &&
+         field_option(*option.field).default_() == v1::FieldOption::AS_DECLARED;
 }
 
 bool office_may_sign(const EventKind& event) {
@@ -162,8 +171,10 @@ std::string signer_description(const EventKind& event) {
       description.append(" or ").append(describe_signer_kind(other));
   }
   for (const v1::EventOption::LaterSigner& later : event.option->later_signed_by())
-    absl::StrAppend(&description, " or, from rules version ", later.since(), ", ",
-                    std::string(describe_signer_kind(later.signer())));
+    // The schema's own words can already name the administrator.
+    if (later.signer() != v1::EventOption::ADMINISTRATOR || event.option->signers().empty())
+      absl::StrAppend(&description, " or, from rules version ", later.since(), ", ",
+                      std::string(describe_signer_kind(later.signer())));
   return description;
 }
 

@@ -13,6 +13,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/verdicts/printed_certificate.h"
 #include "node/guidance/verdicts/vouching.h"
@@ -56,7 +57,7 @@ constexpr std::pair<std::string_view, std::string_view> kAfterEvents[] = {
     {"node.set_address",
      "make sure that the node is reachable at the new address, which the other nodes use from the next epoch on "
      "(kimberlite status)"},
-    {"key.approve", "the trader can sign with the new key. Revoke any key that it replaces (kimberlite key revoke)"},
+    {"key.approve", "the holder can sign with the new key. Revoke any key that it replaces (kimberlite key revoke)"},
     {"indication.raise", "the chair of the monitoring group assesses the indication (kimberlite indication assess)"},
 };
 
@@ -70,6 +71,10 @@ Record stored_or_empty(const StateReader& state, const std::string& key) {
 std::string after_key_registration(const StateReader& state, const v1::KeyRegister& event) {
   const auto key = stored_or_empty<v1::KeyRecord>(state, "key/" + to_hex(event.public_key()));
   if (!key.awaits_approval()) return "";
+  if (key.kind() == v1::KEY_KIND_BODY)
+    return "The key cannot sign yet.\nNext: another administrator, or the holder of the root key, runs `kimberlite key "
+           "approve " +
+           to_hex(key.public_key()) + " --as " + key.party() + "`.";
   return "The key cannot sign yet, because a further key for the trader " + key.holder() +
          " needs a second approval.\nNext: another office, or the holder of the root key, runs `kimberlite key "
          "approve " +
@@ -144,6 +149,10 @@ std::string next_step(const StateReader& state, const v1::Event& event, const st
   if (event.has_participant_admit()) return after_admission(state, event.participant_admit());
   if (event.has_participant_withdraw()) return after_withdrawal(state, party);
   if (v1::KeySeal change; event.other().UnpackTo(&change)) return after_recovery_key_change(state, signing_key, change);
+  if (v1::StockWriteOff entry; event.other().UnpackTo(&entry))
+    return absl::StrCat("The write-off ", entry.id(), " removed ",
+                        format_hundredths_grouped(entry.weight_centicarats()),
+                        " ct from stock. To undo it: kimberlite correct write-off ", entry.id(), " --cause REASON");
   if (event_name(event) == "review.record") return after_past_review(state);
   return next_step(event_name(event));
 }

@@ -11,9 +11,11 @@
 #include "cli/event/event_verbs.h"
 #include "cli/home/signing.h"
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/corrections/review.h"
 #include "node/guidance/empty_field.h"
+#include "node/guidance/stock/write_offs.h"
 #include "node/ledger/genesis_state.h"
 #include "proto/base/formats.h"
 #include "proto/confidential/genesis_setting.h"
@@ -40,7 +42,7 @@ std::vector<std::string> options_needing_ledger(const v1::Event& event, const bo
     // No option can state that there is no such date, and the rules never remove one.
     const bool may_lack = verb->group == kCorrectionGroup && shape_of(*option.field) == Shape::kDate &&
                           field_option(*option.field).optional();
-    if (is_from_ledger && !may_lack && !is_flag && !is_dropped &&
+    if (is_from_ledger && !may_lack && (!is_flag || is_kept_flag(*verb, option)) && !is_dropped &&
         guidance::is_empty(*content->message, *option.field) && !typed.contains(json_name(*option.field)))
       flags.push_back(option.flag);
   }
@@ -62,17 +64,23 @@ Result<v1::Event> complete_offline(const GenesisDocument& genesis, const Signer&
     return fail(
         Reason::UNAVAILABLE, absl::StrJoin(flags, ", "),
         std::string("no node responded, so the ledger cannot supply the defaults of these options. Give their values") +
-            (guidance::is_correct_event(event_name(event)) ? " (--clear for none)" : "") +
+            (guidance::is_correct_event(event_name(event)) || event_name(event) == "ban.amend" ? " (--clear for none)"
+                                                                                               : "") +
             ", or "
             "run the command where a node can be reached.");
   // Without a party, completion derives no ids or origins from the outdated genesis records.
   const guidance::Office office{.holder = signer.holder, .day = local_civil_day()};
   const auto complete = [&](const StateReader& state) -> Result<v1::Event> {
-    for (const v1::Source& source : event.certificate_issue().sources())
+    v1::Event filled = guidance::complete(state, now, office, event, typed).event;
+    v1::StockWriteOff write_off;
+    const bool is_write_off = filled.other().UnpackTo(&write_off);
+    for (const v1::Source& source : is_write_off ? write_off.sources() : event.certificate_issue().sources())
       if (is_certificate_number(source.number()) &&
           is_listed_as_unconnected(state, prefix_holder_now(state, source.number())))
         return std::unexpected(id_needed_offline(source.number(), signer.party));
-    return guidance::complete(state, now, office, event, typed).event;
+    if (!is_write_off || !write_off.id().empty()) return filled;
+    write_off.set_id(guidance::content_id(signer.party, write_off));
+    return make_event(write_off);
   };
   TRY_ASSIGN(auto completed, genesis_records(genesis).read(complete));
   return completed;

@@ -62,6 +62,7 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
                         {"node", verdict.node},
                         {"event", event_to_json(submission.event())}};
     guidance::add_to_json(submission.advice(), object);
+    if (const auto& allocation = submission.allocation()) object["allocation"] = guidance::to_json(*allocation);
     if (submission.plaintext()) object["plaintext"] = event_to_json(*submission.plaintext());
     if (const auto& warnings = submission.safety_warnings(); !warnings.empty())
       object["warnings"] = json::array(warnings.begin(), warnings.end());

@@ -65,8 +65,15 @@ bool is_named_trader(const ConsoleUser& user, const v1::CertificateRecord& certi
          (certificate.importer() == user.party && certificate.importer_trader() == user.holder);
 }
 
-guidance::TableLookup tables_at(const NodeAddress& node) {
-  return make_table_lookup({.default_node = node.name, .nodes = {node}, .submit = {}, .chain_id = {}});
+guidance::TableLookup tables_at(const NodeAddress& node, std::int64_t timeout_ms = kAdvisoryQueryTimeoutMs) {
+  return make_table_lookup({.default_node = node.name, .nodes = {node}, .submit = {}, .chain_id = {}}, timeout_ms);
+}
+
+/// Warnings can do without the tables, but an allocation cannot, so it waits longer for them.
+guidance::TableLookup completion_tables_at(const NodeAddress& node, std::int64_t timeout_ms) {
+  return [advisory = tables_at(node), required = tables_at(node, timeout_ms)](const std::string& query) {
+    return query.starts_with("stock?") ? required(query) : advisory(query);
+  };
 }
 
 guidance::UsualLookup usual_figures_at(const std::optional<NodeAddress>& node) {
@@ -166,7 +173,7 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
                                           .status = status,
                                           .genesis_time = TimeMs{genesis_.genesis->genesis_time_ms()},
                                           .usual = usual_figures_at(user.is_trader ? std::nullopt : own),
-                                          .tables = tables_at(node.address()),
+                                          .tables = completion_tables_at(node.address(), timeout_ms),
                                           .open = values.opener(),
                                           .proven_state = &verified,
                                           .messages = office_audience(session.config, timeout_ms).messages};

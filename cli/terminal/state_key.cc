@@ -22,7 +22,7 @@ const RecordKind* kind_called(std::string_view word) {
 bool has_correction_suffix(std::string_view id) {
   const std::size_t letter = id.find_last_not_of("0123456789");
   return std::ranges::count(id, '-') >= 2 && letter == id.rfind('-') + 1 && letter + 1 < id.size() &&
-         std::string_view("CLNR").contains(id[letter]);
+         std::string_view("CLNRW").contains(id[letter]);
 }
 
 }  // namespace

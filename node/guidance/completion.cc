@@ -8,11 +8,14 @@
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/stock.pb.h"
+#include "node/guidance/changed_ban.h"
 #include "node/guidance/corrections/defaults.h"
 #include "node/guidance/empty_field.h"
 #include "node/guidance/parameters.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/source_origins.h"
+#include "node/guidance/stock/write_offs.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/registries.h"
 #include "proto/base/civil_time.h"
@@ -52,6 +55,8 @@ class Completion {
         return json::value(release_version());
       case v1::FieldOption::PREFIX_HOLDER:
         return prefix_holder(event);
+      case v1::FieldOption::FROM_CONTENT:
+        return derived_id(event);
       default:
         return nullptr;
     }
@@ -69,8 +74,9 @@ class Completion {
   /// Returns the value that the certificate declares in the field of the same name.
   json::value as_declared(const FieldDescriptor& field, const Message& event) {
     if (!declared_) {
-      const std::string key = required_record_key(event_);
-      const auto value = state_.get(key);
+      const std::string ban = changed_ban_key(event, office_.party);
+      const std::string key = ban.empty() ? required_record_key(event_) : ban;
+      const auto value = key.empty() ? std::nullopt : state_.get(key);
       const auto record = value ? parse_state_value(key, *value) : fail(Reason::NOT_FOUND, key, "");
       declared_ = record ? message_to_json(**record) : json::object();
     }
@@ -108,6 +114,16 @@ class Completion {
     return json::value(format_date(static_cast<std::int32_t>(day)));
   }
 
+  /// The id is the last field, so the date has been filled in.
+  [[nodiscard]] json::value derived_id(const Message& event) const {
+    const auto* write_off = dynamic_cast<const v1::StockWriteOff*>(&event);
+    if (write_off == nullptr || office_.party.empty()) return nullptr;
+    // A node of an older release refuses to look up a write-off.
+    return json::value(is_in_force(state_, RulesFeature::kCorrections)
+                           ? default_write_off_id(state_, office_.party, *write_off)
+                           : content_id(office_.party, *write_off));
+  }
+
   /// If nobody holds the prefix, returns the prefix itself. The rules then explain that no such participant is listed.
   json::value prefix_holder(const Message& event) {
     const std::string number =
@@ -131,8 +147,10 @@ class Completion {
 void fill_in_origins(const StateReader& state, v1::CertificateIssue& issue, json::object& filled) {
   if (issue.basis() != v1::BASIS_REEXPORT || states_origin(issue) || !is_in_force(state, RulesFeature::kOriginSets))
     return;
-  const auto origins = origins_of_sources(state, issue);
+  auto origins = origins_of_sources(state, issue);
   if (!origins) return;
+  // Allocated lots do not show that the stones have no other origin.
+  if (issue.allocated()) origins->has_unknown = true;
   if (const std::string single = origins->single(); !single.empty()) {
     issue.set_origin(single);
     filled["origin"] = single;

@@ -32,7 +32,7 @@ struct Completed {
 /// the event was parsed. A field that the user set there is left alone, even if its value is 0 and so looks empty in
 /// protobuf. The printed number of a recorded certificate is replaced with its id (certificate_ids.h). A re-export that
 /// states no origin gets `origin` if its sources have one known origin, and otherwise `origins` and `unknown_origin`.
-/// A correction is completed as corrections/defaults.h describes.
+/// A correction is completed as corrections/defaults.h describes. Sources are allocated afterwards (stock/allocator.h).
 ///
 /// A field stays empty if the ledger lacks the data, such as the figures of an unknown certificate. The rules then
 /// report the problem. An event that has an encrypted value gets no plaintext price. REQUIRES: the genesis state is

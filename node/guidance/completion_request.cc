@@ -1,11 +1,14 @@
 #include "node/guidance/completion_request.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <iterator>
 #include <map>
 #include <memory>
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/concerns/advice.h"
 #include "node/guidance/corrections/defaults.h"
@@ -19,8 +22,10 @@
 #include "node/guidance/rows/corrected_lines.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rows/usual_in_file.h"
+#include "node/guidance/rows/write_off_lines.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/state_view.h"
+#include "node/guidance/stock/allocator.h"
 #include "node/guidance/warnings/quorum_warning.h"
 #include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/lookups/participants.h"
@@ -39,6 +44,9 @@ namespace kimberlite::guidance {
 namespace {
 
 namespace json = boost::json;
+
+/// The preview of a single allocation counts this many lots beyond those that it takes.
+constexpr std::size_t kPreviewedLotsMax = 50;
 
 json::object refusal_to_json(const Error& error) {
   return {
@@ -64,7 +72,8 @@ v1::Event event_without_prices(const EventContent& event) {
 
 /// Adds the fields that the user cleared in a correction, which completing it again would otherwise restore.
 json::object with_cleared_fields(json::object event, const json::object& typed) {
-  if (!is_correct_event(text_at(event, "action"))) return event;
+  if (const std::string action = text_at(event, "action"); !is_correct_event(action) && action != "ban.amend")
+    return event;
   for (const auto& [name, value] : typed)
     if (json_text(value).empty() || value == json::value(false) || (name == "corrections" && value == json::value(0)))
       event.emplace(name, value);
@@ -134,7 +143,9 @@ class RequestCompleter {
         now_(context.status.ledger_time),
         is_confidential_(has_confidential_values(context.state)),
         repeats_(context.tables, request.events.size()),
-        traders_(context.list_records) {
+        traders_(context.list_records),
+        allocator_(context.tables) {
+    allocator_.require_height(context.status.height);
     if (const auto record = revealed_.get("key/" + request.key)) signer_.ParseFromString(*record);
     party_ = is_party_code(request.key) ? request.key : signer_.party();
     std::vector<const v1::Event*> events;
@@ -144,6 +155,8 @@ class RequestCompleter {
         events.push_back(&*stated);
       if (one.event) recorded_.announce(*one.event);
       if (one.event) corrected_.announce(*one.event);
+      if (one.event) write_offs_.announce(*one.event);
+      if (one.row) write_offs_.announce_ids(one.row->write_off_ids);
     }
     usual_in_request_ = usual_among(events);
   }
@@ -164,10 +177,9 @@ class RequestCompleter {
   }
 
   [[nodiscard]] json::array warnings_about_cancelled() const {
-    const StateView visible([this](std::string_view key) { return redacted(key, pending_record(key)); });
     std::vector<EventWarning> warnings;
     for (const std::string& number : request_.cancelled)
-      if (auto warning = cancelled_row_warning(visible, {party_, now_}, number))
+      if (auto warning = cancelled_row_warning(visible_, {party_, now_}, number))
         warnings.push_back(*std::move(warning));
     return warnings_to_json(warnings);
   }
@@ -221,7 +233,9 @@ class RequestCompleter {
       return unsent_entry(one, "refusal", refusal_to_json(plan.cause));
     };
     const bool is_concerned = concerns_corrections(revealed_, party_, *one.event);
-    const LineMatch match = is_concerned ? corrected_.match(revealed_, party_, *one.event, one.typed) : LineMatch();
+    const LineMatch match = is_write_off_line(*one.event) ? write_offs_.match(revealed_, party_, *one.event)
+                            : is_concerned                ? corrected_.match(revealed_, party_, *one.event, one.typed)
+                                                          : LineMatch();
     if (match.rejection) return reject(*match.rejection);
     if (auto unfinished = unfinished_correction(pending_, now_, match.correction))
       return reject(*std::move(unfinished));
@@ -251,7 +265,8 @@ class RequestCompleter {
                         .day = request_.day,
                         .recorded_day = one.row ? one.row->day : std::nullopt,
                         .party = party_};
-    const Completed completed = complete(revealed_, now_, office, *one.event, one.typed);
+    Completed completed = complete(revealed_, now_, office, *one.event, one.typed);
+    const std::optional<Allocation> allocation = allocate(completed);
     json::array filled;
     for (const auto& field : completed.filled) filled.emplace_back(field.key());
     Advice advice =
@@ -266,6 +281,11 @@ class RequestCompleter {
                completed.event);
     if (auto warning = warning_about_quorum(completed.event)) advice.warnings.push_back(*std::move(warning));
     json::object entry{{"event", completed_to_json(completed.event, one.typed)}, {"filled", std::move(filled)}};
+    // The zeros of an allocation that could not read the tables would pass for an empty stock.
+    if (allocation && (!allocation->refusal || allocation->refusal->reason != Reason::UNAVAILABLE)) {
+      entry["allocation"] = to_json(*allocation);
+      std::ranges::move(warnings_about(*allocation), std::back_inserter(advice.warnings));
+    }
     add_to_json(advice, entry);
 
     const Result<v1::Event> to_sign = is_confidential_ ? encrypt(completed.event, one.typed, entry) : completed.event;
@@ -285,7 +305,9 @@ class RequestCompleter {
     const bool is_left_out = one.row && !advice.stops.empty();
     // The reader of a register has already turned its cells into codes, so they do not show what the user typed.
     Result<void> outcome = check_no_name_converted(advice.warnings, one.row ? json::object() : one.typed);
-    if (!to_sign)
+    if (allocation && allocation->refusal)
+      outcome = std::unexpected(*allocation->refusal);
+    else if (!to_sign)
       outcome = std::unexpected(to_sign.error());
     else if (outcome && request_.dry_run_key)
       outcome = apply(*to_sign, *request_.dry_run_key, is_left_out);
@@ -311,6 +333,18 @@ class RequestCompleter {
     else
       entry["refusal"] = refusal_to_json(outcome.error());
     return entry;
+  }
+
+  /// Only offices allocate, because the result describes the lots of all traders.
+  std::optional<Allocation> allocate(Completed& completed) {
+    const bool is_office = signer_.kind() == v1::KEY_KIND_BODY || party_ == request_.key;
+    if (!is_office || !asks_for_allocation(completed.event)) return std::nullopt;
+    json::object before = event_to_json(completed.event);
+    auto allocation = allocator_.allocate(visible_, {party_, now_}, completed.event,
+                                          request_.events.size() == 1 ? kPreviewedLotsMax : 0);
+    for (const auto& [name, value] : event_to_json(completed.event))
+      if (before[name] != value) completed.filled[name] = value;
+    return allocation;
   }
 
   /// Returns a record after the events that the dry run has applied so far.
@@ -434,6 +468,7 @@ class RequestCompleter {
       return fail(refusal.reason, json_field_path(refusal.field), refusal.message);
     }
     if (discards_changes) return {};
+    allocator_.note_changes(applied->changes);
     for (auto& [name, value] : applied->changes) changes_.insert_or_assign(name, std::move(value));
     return {};
   }
@@ -441,6 +476,7 @@ class RequestCompleter {
   /// Looks for the event on the ledger as it was before this request.
   [[nodiscard]] EarlierEvent find_earlier(const TypedEvent& one, const v1::Event& completed) const {
     const StateView state([this](std::string_view key) { return shown(context_.state, key); });
+    if (completed.other().Is<v1::StockWriteOff>()) return find_on_ledger(state, completed, party_);
     const auto content = open_event(*one.event);
     const auto resolved = open_event(completed);
     if (!is_confidential_ || !content || !resolved) return find_on_ledger(state, *one.event, party_, one.typed);
@@ -455,6 +491,7 @@ class RequestCompleter {
   const bool is_confidential_;
   RepeatFinder repeats_;
   TraderDirectory traders_;
+  Allocator allocator_;
   StateChanges changes_;
   /// The seeds in the response so far, by commitment. A later event of the request may need their values.
   std::map<std::string, std::string> seeds_;
@@ -462,7 +499,9 @@ class RequestCompleter {
   Usual usual_in_request_;
   RecordedLines recorded_;
   CorrectedLines corrected_;
+  WriteOffLines write_offs_{context_.list_records};
   const StateView pending_{[this](std::string_view key) { return pending_record(key); }};
+  const StateView visible_{[this](std::string_view key) { return redacted(key, pending_record(key)); }};
   const StateView revealed_{[this](std::string_view key) { return shown(pending_, key); }};
   v1::KeyRecord signer_;
   std::string party_;

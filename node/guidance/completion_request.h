@@ -60,6 +60,7 @@ struct LedgerStatus {
   LedgerStatus(const Status& status)  // NOLINT(google-explicit-constructor)
       : ledger_time{status.ledger_time_ms()},
         block(next_block(ledger_time, TimeMs{status.block_time_ms()}, Epoch{status.epoch()})),
+        height(status.final_height()),
         chain_id(status.chain_id()),
         is_progressing(status.progressing()),
         why(status.why()),
@@ -67,6 +68,7 @@ struct LedgerStatus {
 
   TimeMs ledger_time;
   ledger::BlockInfo block;  ///< The next block.
+  std::uint64_t height;     ///< That of the newest final block.
   std::string chain_id;
   bool is_progressing;
   std::string why;                   ///< The reason why the node is not progressing.
@@ -80,8 +82,9 @@ struct CompletionContext {
   TimeMs genesis_time;
   /// Always receives the exporter's code. If it is empty, prices and weights are not compared with usual ones.
   UsualLookup usual = {};
-  TableLookup tables = {};  ///< If it is empty, a new certificate is not compared with those on the ledger.
-  ValueOpener open = {};    ///< If it is empty, the sender may open no value.
+  /// If it is empty, a new certificate is not compared with those on the ledger, and no sources can be allocated.
+  TableLookup tables = {};
+  ValueOpener open = {};  ///< If it is empty, the sender may open no value.
   /// If it is set, `open` is used only for the values that stand in a certificate of `state` that passes.
   RevealedState::Filter may_open = {};
   /// Returns a record as the sender may see it, or nullopt to hide it. If it is empty, the sender sees every record.
@@ -106,6 +109,7 @@ struct CompletionContext {
 /// A dry run applies the events in order. An event that the ledger would refuse then also has "refusal": {"reason":
 /// ..., "field": "carats", "message": ...}. An event that is already on the ledger has "on_ledger": true instead.
 /// An event that proposes, signs or rejects a correction has "correction", from review_to_json().
+/// One whose sources were allocated has "allocation" (stock/allocation.h), and any "refusal" even without a dry run.
 ///
 /// A row of a register gets the verdict of `kimberlite import`, and "plan" from plan_to_json(). If its printed
 /// certificate must be recorded first, "record" is the entry for that event. A row with "stops" is not applied.

@@ -14,8 +14,10 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/empty_field.h"
 #include "node/guidance/rules_view.h"
+#include "node/guidance/stock/write_offs.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/origin_set.h"
@@ -76,6 +78,7 @@ ledger::OriginSet origins_after(const v1::Event& event, const v1::CertificateRec
   if (event.has_certificate_issue()) {
     // Only a rules version that stores a list of origins takes them from the sources.
     const v1::CertificateIssue& issue = event.certificate_issue();
+    if (issue.allocated() && !states_origin(issue)) return {origins.known, true};
     if (issue.basis() != v1::BASIS_REEXPORT || states_origin(issue) || ledger::listed_origins(certificate).empty())
       return ledger::origins_of(issue);
   } else if (v1::CertificateRecordPrinted printed; event.other().UnpackTo(&printed)) {
@@ -142,7 +145,9 @@ Comparison compare_event_fields(const EventContent& event, const json::object& t
   for (int index = 0; index < event.kind->type->field_count(); ++index) {
     const auto& field = *event.kind->type->field(index);
     const std::string name = json_name(field);
-    if (name.contains("origin")) continue;
+    // The user did not choose allocated sources, and a correction may have named the true ones since.
+    if (name.contains("origin") || (event_fields.contains("allocated") && (name == "sources" || name == "allocated")))
+      continue;
     const json::value* value = event_fields.if_contains(name);
     const json::value* kept = record.if_contains(name_in_record(kind, name));
     const bool is_hidden_price = is_confidential && field_option(field).price();
@@ -167,7 +172,8 @@ Comparison compare_event_fields(const EventContent& event, const json::object& t
 }  // namespace
 
 bool EarlierEvent::explains(std::string_view reason) const {
-  constexpr std::array kRepeatReasons{Reason::DUPLICATE_NUMBER, Reason::ALREADY_CONFIRMED, Reason::WRONG_STATE};
+  constexpr std::array kRepeatReasons{Reason::DUPLICATE_NUMBER, Reason::ALREADY_CONFIRMED, Reason::WRONG_STATE,
+                                      Reason::EXISTS_ALREADY};
   return !comparison.differences.empty() &&
          std::ranges::any_of(kRepeatReasons, [&](Reason one) { return reason_name(one) == reason; });
 }
@@ -190,6 +196,11 @@ std::string EarlierEvent::explain(const std::string& message) const {
 
 EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, std::string_view party,
                             const json::object& typed) {
+  if (event.other().Is<v1::StockWriteOff>() && is_in_force(state, RulesFeature::kCorrections)) {
+    v1::StockWriteOff write_off;
+    resolve_numbers_in(state, event, party).event.other().UnpackTo(&write_off);
+    return find_write_off(state, party, write_off);
+  }
   if (std::ranges::find(kComparableEvents, event_name(event)) == kComparableEvents.end()) return {};
   const v1::Event resolved = resolve_numbers_in(state, event, party).event;
   const auto content = open_event(resolved);

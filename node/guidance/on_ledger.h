@@ -38,6 +38,7 @@ struct EarlierEvent {
 /// cert.arrive, cert.void, cert.lost, cert.replace, receipt.confirm, receipt.refuse and the events of
 /// kimberlite/v1/recording.proto. `party` is the signer's party, without which the printed number of a recorded
 /// certificate is not found. `state` must show only what the signer may read, because the result quotes it.
+/// It also finds a stock.write_off that has its id or its date.
 ///
 /// Confidential prices are compared only if both the event and `state` have them in plaintext. For a reader who cannot
 /// open a value, the result therefore does not depend on the price.

@@ -419,6 +419,7 @@ std::string_view describe_default(const FieldDescriptor& field) {
     case v1::FieldOption::AS_DECLARED:
       return field_option(field).form() == v1::FieldOption::DIGEST ||
                      field_option(field).form() == v1::FieldOption::TECHNICAL_NUMBER ||
+                     field_option(*field.containing_type()->field(0)).form() == v1::FieldOption::CODE ||
                      field.containing_type()->field(0)->name() == "id"
                  ? "as recorded on the ledger"
                  : "as on the certificate";
@@ -436,6 +437,8 @@ std::string_view describe_default(const FieldDescriptor& field) {
       return "the release of this program";
     case v1::FieldOption::FROM_SOURCES:
       return "for a re-export, as in its sources";
+    case v1::FieldOption::FROM_CONTENT:
+      return "derived from the other details, so that a repeated entry is refused";
     case v1::FieldOption::PREFIX_HOLDER:
       return "the participant that holds the number's prefix";
     default:

@@ -63,6 +63,7 @@ struct Options {
   VersionsStudy versions;
   TablesStudy tables;
   TraceStudy trace;
+  AllocationStudy allocation;
   YearsStudy years;
   ImportStudy imports;
 };
@@ -148,6 +149,14 @@ CLI::App* add_versions_study(CLI::App& app, VersionsStudy& study) {
       ->check(CLI::Range(1, 100))
       ->capture_default_str();
   return versions;
+}
+
+CLI::App* add_allocation_study(CLI::App& app, AllocationStudy& study) {
+  auto* allocation = app.add_subcommand("allocation", "Measure the allocation of a re-export from a large stock");
+  allocation->add_option("--lots", study.lots, "Number of open lots")
+      ->check(CLI::Range(5'000, 1'000'000))
+      ->capture_default_str();
+  return allocation;
 }
 
 CLI::App* add_trace_study(CLI::App& app, TraceStudy& study) {
@@ -252,7 +261,7 @@ void add_options(CLI::App& app, Options& options) {
   for (auto* study :
        {add_worldwide_study(app, options), add_bulk_import_study(app, options), add_history_study(app, options),
         add_sustained_study(app, options), sizes, recovery, loss, add_documents_study(app, options.documents), soak,
-        rules, versions, tables, trace, years, imports})
+        rules, versions, tables, trace, add_allocation_study(app, options.allocation), years, imports})
     study->callback([&options, study] { options.study = study->get_name(); });
 }
 
@@ -283,6 +292,7 @@ bool run(const Options& options, ReportText& text) {
   if (options.study == "versions") return study_versions(options.versions, text);
   if (options.study == "tables") return study_tables(options.tables, text);
   if (options.study == "trace") return study_trace(options.trace, text);
+  if (options.study == "allocation") return study_allocation(options.allocation, text);
   if (options.study == "years") return study_years(options.years, text);
   if (options.study == "import") return study_import(options.imports, limits, text);
   if (options.study == "soak") return study_soak(options.soak, text);

@@ -133,6 +133,13 @@ struct TraceStudy {
 /// Measures `trace` with shares for a certificate with 1,000 ancestors. Returns false if the shares are incomplete.
 bool study_trace(const TraceStudy& study, ReportText& text);
 
+struct AllocationStudy {
+  std::size_t lots = 100'000;  ///< Open lots of one participant.
+};
+/// Measures the allocation of a re-export's sources. Returns false if a case misses its target, and throws if its
+/// result is wrong.
+bool study_allocation(const AllocationStudy& study, ReportText& text);
+
 struct YearsStudy {
   std::size_t certificates = 1'000'000;  ///< Certificates that 45 participants trade over ten years.
 };

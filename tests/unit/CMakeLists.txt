@@ -29,7 +29,7 @@ target_sources(unit_repairability PRIVATE hostile_actor/balances.cc rules_4/part
 # Tests the corrections of rules version 5, each with the abuses that it must not allow.
 kimberlite_unit_test(rules_5 1 kimberlite_guidance test_ledger Boost::headers)
 target_sources(unit_rules_5 PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
-kimberlite_unit_test(guidance 1 kimberlite_guidance test_ledger)
+kimberlite_unit_test(guidance 1 kimberlite_guidance kimberlite_tables test_ledger)
 target_sources(unit_guidance PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
 kimberlite_unit_test(access 1 kimberlite_access test_ledger)
 kimberlite_unit_test(tables 2 test_ledger kimberlite_tables)

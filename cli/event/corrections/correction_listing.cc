@@ -21,6 +21,7 @@
 #include "cli/import/keys/correction_keys.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/value_reader.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/completion_request.h"
 #include "node/guidance/corrections/offers.h"
 #include "node/guidance/rules_view.h"
@@ -59,7 +60,8 @@ Result<void> read_corrections(const Context& context, const ClientConfig& config
 Result<std::string> record_to_correct(const CorrectionKeys& keys, const std::string& typed) {
   const std::string number = parse_typed_id(typed).number;
   std::vector<std::string> candidates{ledger::key_of<v1::LicenceRecord>(absl::AsciiStrToUpper(typed)),
-                                      ledger::key_of<v1::TradeNoteRecord>(absl::AsciiStrToUpper(typed))};
+                                      ledger::key_of<v1::TradeNoteRecord>(absl::AsciiStrToUpper(typed)),
+                                      ledger::key_of<v1::WriteOffRecord>(typed)};
   if (typed.contains('/')) candidates = {typed};
   if (!number.empty()) {
     const auto signer = find_certificate_signer(keys.state, *event_kind_named("correct.certificate"),
@@ -71,8 +73,8 @@ Result<std::string> record_to_correct(const CorrectionKeys& keys, const std::str
   for (const std::string& key : candidates)
     if (keys.state.get(key)) return key;
   return fail(Reason::NOT_FOUND, typed,
-              "the ledger has no certificate, licence or note with this number or id. Check it, or see `kimberlite "
-              "correct --help`.");
+              "the ledger has no certificate, licence, note or write-off with this number or id. Check it, or see "
+              "`kimberlite correct --help`.");
 }
 
 std::string correction_title(const std::string& kind, v1::StepKind step) {

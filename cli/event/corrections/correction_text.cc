@@ -134,6 +134,7 @@ std::string remedies_without_corrections(std::uint32_t rules_version) {
 
 std::string with_commands(std::string message) {
   std::vector<std::pair<std::string, std::string>> names{
+      {"(allocated)", "(--allocated)"},
       {"(with_receipt)", "(--with-receipt)"},
       {"(receipt_date and late_cause)", "(--receipt-date and --late-cause)"},
       {"(ship_date and late_cause)", "(--ship-date and --late-cause)"},

@@ -8,6 +8,7 @@
 
 #include "node/access/refusal.h"
 #include "node/api/http/http_concerns.h"
+#include "node/api/http/http_tables.h"
 #include "node/api/http/http_values.h"
 #include "node/guidance/completion_request.h"
 #include "node/tables/query.h"
@@ -49,12 +50,16 @@ std::optional<guidance::Usual> load_usual_figures(const HttpBackend& backend, co
 guidance::CompletionContext completion_context(const HttpBackend& backend, const storage::Snapshot& snapshot,
                                                const v1::GetStatusResponse& status, const access::Reader& reader) {
   guidance::CompletionContext context{.state = snapshot, .status = status, .genesis_time = backend.genesis_time};
+  context.status.height = snapshot.tip().height.value;
   context.list_records = record_lister(snapshot, reader);
   context.host_party = status.participant();
   context.messages = audience_of(backend, snapshot, reader).messages;
   context.usual = [&](const std::string& exporter) { return load_usual_figures(backend, reader, exporter); };
-  context.tables = [&](const std::string& target) {
+  context.tables = [&, has_waited = false](const std::string& target) mutable {
     const auto query = tables::parse_query(target);
+    // The caller checks the height in the response.
+    if (query && query->wait_for != 0 && !std::exchange(has_waited, true))
+      (void)wait_for_table_height(backend, reader, query->wait_for, kHttpWaitMs);
     const auto result = query ? read_tables(backend, reader, *query) : std::nullopt;
     return result.transform([&](const tables::QueryResult& rows) {
       return guidance::TableResponse{tables::to_json(rows), !backend.readiness().tables_stale_reason.empty()};

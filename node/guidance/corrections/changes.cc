@@ -10,6 +10,7 @@
 #include <map>
 #include <utility>
 
+#include "kimberlite/v1/stock.pb.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/origin_set.h"
@@ -30,6 +31,7 @@ constexpr auto kChangeLabels = std::to_array<std::pair<std::string_view, std::st
     {"hs_carats", "carats under HS"},
     {"hs_usd", "US$ under HS"},
     {"source", "carats from"},
+    {"allocated", "allocated, not tracked"},
     {"note", "carats from note"},
     {"ship_date", "shipment date"},
     {"exporter_trader", "exporting trader"},
@@ -92,6 +94,13 @@ AmountsById carats_held_by_source(const v1::CertificateRecord& certificate) {
   return carats;
 }
 
+AmountsById carats_held_by_source(const v1::WriteOffRecord& write_off) {
+  AmountsById carats;
+  if (!write_off.cancelled())
+    for (const v1::Source& source : write_off.sources()) carats[source.number()] += source.weight_centicarats();
+  return carats;
+}
+
 std::string origins_in_copy(const v1::CertificateRecord& certificate) {
   if (certificate.number().empty()) return {};
   ledger::OriginSet origins = ledger::origins_of(certificate);
@@ -132,6 +141,7 @@ std::vector<FieldChange> changes_of_certificate(const v1::CorrectedRecord& old_c
   list.add_fields({"parcels"});
   add_changed_lines(before, after, list);
   list.add({"origins", "", origins_in_copy(before), origins_in_copy(after)});
+  list.add_fields({"allocated"});
   list.add_amounts("source", carats_held_by_source(before), carats_held_by_source(after));
   list.add_amounts("note", carats_by_note(old_copy.notes()), carats_by_note(new_copy.notes()));
   list.add_fields({"zone", "issue_date", "expiry_date"});
@@ -155,6 +165,12 @@ std::vector<FieldChange> changes_between(const v1::CorrectedRecord& before, cons
   if (after.has_licence()) {
     ChangeList list(before.licence(), after.licence());
     list.add_fields({"kind", "holder", "area", "until_date", "revoked", "cancelled"});
+    return std::move(list).take();
+  }
+  if (after.has_write_off()) {
+    ChangeList list(before.write_off(), after.write_off());
+    list.add_fields({"cancelled"});
+    list.add_amounts("source", carats_held_by_source(before.write_off()), carats_held_by_source(after.write_off()));
     return std::move(list).take();
   }
   ChangeList list(before.note(), after.note());

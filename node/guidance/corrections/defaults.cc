@@ -2,6 +2,7 @@
 
 #include <google/protobuf/message.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <set>
 #include <string>
@@ -14,6 +15,7 @@
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/controls/notes.h"
+#include "node/ledger/corrections/draws.h"
 #include "node/ledger/corrections/restatement.h"
 #include "node/ledger/transaction.h"
 #include "proto/confidential/prices.h"
@@ -105,8 +107,23 @@ void follow_sources(const StateReader& state, std::string_view party, const v1::
   const ledger::OriginSet lost = origins_removed_from_sources(state, certificate).without(*origins);
   origins->add(ledger::origins_of(certificate).without(*earlier));
   if (*origins != ledger::origins_of(certificate)) origins = origins->without(lost);
+  // The origins of an allocated re-export are the trader's declaration, which no change of sources takes back.
+  if (certificate.allocated()) origins->add(ledger::origins_of(certificate));
   event.mutable_origins()->Assign(origins->known.begin(), origins->known.end());
   if (!given.contains("unknown_origin")) event.set_unknown_origin(origins->has_unknown);
+}
+
+/// Returns true if the event changes what the allocation depended on, and does not bring other sources.
+bool outdates_allocation(const v1::CertificateRecord& certificate, const GivenFields& given,
+                         const v1::CorrectCertificate& event) {
+  const auto is_same = [](const v1::Source& a, const v1::Source& b) {
+    return a.number() == b.number() && a.weight_centicarats() == b.weight_centicarats();
+  };
+  if (given.contains("sources") && !std::ranges::equal(event.sources(), certificate.sources(), is_same)) return false;
+  return event.weight_centicarats() != certificate.weight_centicarats() ||
+         event.issue_day() < certificate.issue_day() ||
+         !ledger::origins_of(certificate).without(ledger::listed_origins(event)).empty() ||
+         !ledger::holds_its_sources(certificate);
 }
 
 /// Returns true if the receipt repeats a figure that the event changes, and has no finding of its own in any of them.
@@ -138,6 +155,8 @@ void restate_certificate(const StateReader& state, std::string_view party, const
   if (!certificate->printed_number().empty() && !given.contains("ship_date")) event.set_ship_day(event.issue_day());
   align_amounts(state, *certificate, given, event);
   follow_sources(state, party, *certificate, given, event);
+  if (given.contains("sources") && !event.sources().empty() && !given.contains("allocated")) event.clear_allocated();
+  if (event.allocated() && outdates_allocation(*certificate, given, event)) event.clear_sources();
   if (!given.contains("with_receipt") && !event.has_encrypted_value() && ledger::is_confirmed(*certificate))
     event.set_with_receipt(receipt_repeats_mistake(*certificate, event));
 }

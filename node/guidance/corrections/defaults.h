@@ -17,6 +17,8 @@ namespace kimberlite::guidance {
 /// the ledger, except that:
 /// - the totals follow new goods lines, sources or notes, and a single line, source or note follows a new total;
 /// - a re-export's origins follow its sources, and typed origins also replace an unknown one;
+/// - named sources end the mark as allocated, and an allocated re-export gets no sources if they may no longer fit, so
+///   that stock/allocator.h chooses them again;
 /// - another importer gets no trader;
 /// - the receipt changes too if it only repeated the wrong figures;
 /// - a cancelled note gets back its earlier figures.

@@ -6,6 +6,7 @@
 #include <ranges>
 #include <utility>
 
+#include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/corrections/changes.h"
@@ -85,6 +86,7 @@ std::vector<std::string> amendable_fields(const v1::CertificateRecord& certifica
   }
   fields.insert(fields.end(), {"exporter_trader", "zone", "private_digest", "seals"});
   fields.emplace_back(certificate.basis() == v1::BASIS_PRODUCTION ? "notes" : "sources");
+  if (certificate.basis() == v1::BASIS_REEXPORT) fields.emplace_back("allocated");
   if (certificate.replaces().empty()) fields.emplace_back("ship_date");
   return fields;
 }
@@ -103,6 +105,8 @@ class OfferFinder {
       if (is_ours(licence->participant())) for_licence(*licence);
     } else if (const auto note = load_if_kind<v1::TradeNoteRecord>(rules_, record_)) {
       if (is_ours(note->participant())) for_note(*note);
+    } else if (const auto write_off = load_if_kind<v1::WriteOffRecord>(rules_, record_)) {
+      if (is_ours(write_off->participant()) && !write_off->cancelled()) consider({"cancel", "correct.write_off"});
     }
     return std::move(found_);
   }
@@ -147,7 +151,8 @@ class OfferFinder {
     offer.values =
         event_to_json(complete(reader_.shown, reader_.ledger_time, {}, event_from_json(typed).value(), typed).event);
     offer.values.stable_erase("action");
-    offer.values.emplace("corrections", 0);
+    if (field_named(*event_kind_named(offer.event)->type, "corrections") != nullptr)
+      offer.values.emplace("corrections", 0);
     if (const json::object copy = message_to_json(offer.forecast.after());
         offer.event == kDetailsEvent && copy.contains("notes"))
       offer.values["notes"] = copy.at("notes");
@@ -300,6 +305,8 @@ std::optional<Proposer> proposer_of(const ledger::Context& rules, std::string_vi
     return Proposer{ledger::acting_participant(rules, licence->participant())};
   if (const auto note = load_if_kind<v1::TradeNoteRecord>(rules, record))
     return Proposer{ledger::acting_participant(rules, note->participant())};
+  if (const auto write_off = load_if_kind<v1::WriteOffRecord>(rules, record))
+    return Proposer{ledger::acting_participant(rules, write_off->participant())};
   const auto certificate = load_if_kind<v1::CertificateRecord>(rules, record);
   if (!certificate) return std::nullopt;
   if (const auto steps = ledger::steps_of(*certificate); event == kUndoEvent && !steps.empty())

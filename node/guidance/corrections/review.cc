@@ -7,6 +7,7 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/concerns/assessor.h"
 #include "node/guidance/corrections/changes.h"
 #include "node/guidance/corrections/defaults.h"
@@ -50,6 +51,7 @@ std::optional<ProposalIndex> proposal_index(const StateReader& state, std::strin
   if (auto index = proposal_index_in<v1::CertificateRecord>(state, key, "-C")) return index;
   if (auto index = proposal_index_in<v1::LicenceRecord>(state, key, "-L")) return index;
   if (auto index = proposal_index_in<v1::TradeNoteRecord>(state, key, "-N")) return index;
+  if (auto index = proposal_index_in<v1::WriteOffRecord>(state, key, "-W")) return index;
   return proposal_index_in<v1::RecordingsRecord>(state, key, "-R");
 }
 
@@ -77,6 +79,7 @@ bool states_result_of(const EventContent& event, const v1::CorrectionRecord& cor
       {"number", "corrections", "revision", "with_receipt", "revive", "cancel", "body", "exporter"});
   json::object stated = message_to_json(*event.message);
   if (text_at(stated, stated.contains("cause") ? "cause" : "correction_cause") != correction.cause()) return false;
+  if (correction.after().has_write_off()) return true;
   if (stated.contains("step")) return text_at(stated, "step") == ledger::step_label(correction.step());
   json::object details = details_as_in_event(event.kind->name, correction.after());
   if (stated.contains("cancel") != details.contains("cancelled")) return false;
@@ -128,6 +131,7 @@ bool has_answered(const v1::KeyRecord& signer, const json::object& event, const 
 std::string corrected_record_key(const v1::CorrectionRecord& correction) {
   if (correction.after().has_licence()) return ledger::key_of<v1::LicenceRecord>(correction.about());
   if (correction.after().has_note()) return ledger::key_of<v1::TradeNoteRecord>(correction.about());
+  if (correction.after().has_write_off()) return ledger::key_of<v1::WriteOffRecord>(correction.about());
   return ledger::key_of<v1::CertificateRecord>(correction.about());
 }
 

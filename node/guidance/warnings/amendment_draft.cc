@@ -26,6 +26,7 @@ std::optional<AmendmentDraft> amendment_draft(const StateReader& state, const v1
   after.set_parcels(details.parcels());
   *after.mutable_hs_lines() = details.hs_lines();
   *after.mutable_sources() = details.sources();
+  after.set_allocated(details.allocated());
   ledger::OriginSet origins = ledger::listed_origins(details);
   if (origins.empty()) origins.has_unknown = true;
   ledger::set_origins(after, origins);

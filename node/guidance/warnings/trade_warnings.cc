@@ -22,6 +22,7 @@
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/recording/printed_certificates.h"
+#include "node/ledger/stock/balances.h"
 #include "node/ledger/values/totals.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -77,6 +78,8 @@ void warn_of_hold(const ledger::Context& context, const v1::CertificateRecord& r
 /// `accepted` are the origins that need no warning even if no source has them.
 void warn_of_further_origins(const StateReader& state, const v1::CertificateRecord& certificate,
                              ledger::OriginSet accepted, std::vector<EventWarning>& warnings) {
+  // The oldest lots seldom have all the origins that the trader declared.
+  if (certificate.allocated()) return;
   v1::CertificateIssue issue;
   *issue.mutable_sources() = certificate.sources();
   const auto inherited = origins_of_sources(state, issue);
@@ -100,6 +103,7 @@ void warn_before_issue(const StateReader& state, const ledger::Context& context,
   if (context.has(RulesFeature::kFurtherOrigins) && !ledger::listed_origins(issue).empty()) {
     ledger::set_origins(certificate, ledger::listed_origins(issue));
     *certificate.mutable_sources() = issue.sources();
+    certificate.set_allocated(issue.allocated());
     warn_of_further_origins(state, certificate, {}, warnings);
   }
   warn_of_unknown_origin(certificate, warnings);
@@ -163,8 +167,7 @@ void warn_before_amendment(const StateReader& state, const ledger::Context& cont
   AmendmentDraft draft{*before, *before};
   ledger::copy_printed_fields(event, draft.after);
   // A receipt that re-exports or write-offs draw from stays, and its goods cannot be put on hold.
-  if (before->drawn_centicarats() != 0 || before->written_off_centicarats() != 0)
-    return warn_before_correction(state, context, draft, warnings);
+  if (ledger::used_centicarats(*before) != 0) return warn_before_correction(state, context, draft, warnings);
   warn_of_removed_receipt(*before, warnings);
   warn_of_hold(context, draft.after, warnings);
   warn_of_long_validity(context, draft.after, warnings);

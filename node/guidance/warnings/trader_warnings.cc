@@ -6,6 +6,7 @@
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/traders.h"
@@ -108,6 +109,7 @@ void add_trader_warnings(const StateReader& state, const v1::Event& event, const
     if (draft->changes_consignee())
       check.named("importer_trader", after.importer(), after.importer_trader(), after.importer() != party);
   }
+  if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off)) check.named("trader", party, write_off.trader());
   if (v1::ConvictionNotice notice; event.other().UnpackTo(&notice)) check.named("trader", party, notice.trader());
   if (event.key_register().kind() == v1::KEY_KIND_TRADER) check.registered(party, event.key_register().holder());
   for (const v1::NamedKey& key : event.participant_admit().traders())

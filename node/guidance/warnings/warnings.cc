@@ -15,6 +15,7 @@
 #include "node/guidance/warnings/price_warnings.h"
 #include "node/guidance/warnings/receipt_warnings.h"
 #include "node/guidance/warnings/side_effect_warnings.h"
+#include "node/guidance/warnings/stock_warnings.h"
 #include "node/guidance/warnings/territory_warnings.h"
 #include "node/guidance/warnings/trade_warnings.h"
 #include "node/guidance/warnings/trader_warnings.h"
@@ -171,6 +172,7 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
     add_proposal_warnings(state, signature.id(), lookup_usual, signer->ledger_time, warnings);
   add_side_effect_warnings(state, event, *signer, warnings);
   add_trade_warnings(state, event, *signer, warnings);
+  add_stock_warnings(state, event, signer->party, warnings);
   add_territory_warnings(state, event, signer->party, warnings);
   TraderDirectory unknown;
   add_trader_warnings(state, event, signer->party, traders != nullptr ? *traders : unknown, warnings);

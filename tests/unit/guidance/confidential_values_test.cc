@@ -2,7 +2,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <span>
 #include <string>
 #include <vector>
 
@@ -13,6 +12,7 @@
 #include "proto/messages/event.h"
 #include "proto/messages/strict.h"
 #include "proto/text/event_json.h"
+#include "tests/unit/guidance/world_status.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/confidential.h"
@@ -24,18 +24,6 @@ namespace json = boost::json;
 using namespace test;
 using testing::Contains;
 using testing::Not;
-
-/// Stands in for v1::GetStatusResponse.
-struct WorldStatus {
-  TimeMs now;
-  [[nodiscard]] std::int64_t ledger_time_ms() const { return now.value; }
-  [[nodiscard]] std::int64_t block_time_ms() const { return now.value; }
-  [[nodiscard]] static std::uint64_t epoch() { return 1; }
-  [[nodiscard]] static std::string chain_id() { return std::string(world_chain_id().view()); }
-  [[nodiscard]] static bool progressing() { return true; }
-  [[nodiscard]] static std::string why() { return {}; }
-  [[nodiscard]] static std::span<const std::string> away() { return {}; }
-};
 
 class ConfidentialCompletion : public testing::Test {
  protected:

@@ -1,0 +1,37 @@
+#include "node/guidance/stock/lot.h"
+
+#include "node/ledger/certificate/receipt.h"
+#include "node/ledger/certificate/sources.h"
+#include "node/ledger/stock/balances.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
+
+namespace kimberlite::guidance {
+
+StockLot stock_lot(const v1::CertificateRecord& import) {
+  const bool is_source = ledger::is_confirmed(import) && import.receipt_vouched_by() != v1::VOUCHER_EXPORTER_ONLY;
+  return {.id = import.number(),
+          .holder = import.importer(),
+          .owner = import.importer_trader(),
+          .day = import.receipt_day() != 0 ? import.receipt_day() : day_of(TimeMs{import.received_ms()}),
+          .origins = ledger::origins_of(import),
+          .remaining = is_source ? ledger::remaining_centicarats(import) : 0,
+          .frozen = is_source ? ledger::frozen_centicarats(import) : 0};
+}
+
+StockLot stock_lot(const v1::LotRecord& lot) {
+  return {.id = lot.lot(),
+          .holder = lot.holder(),
+          .origins = ledger::origins_of(lot),
+          .remaining = ledger::remaining_centicarats(lot)};
+}
+
+std::optional<StockLot> find_stock_lot(const StateReader& state, const std::string& id) {
+  if (!is_holder_code(id)) return std::nullopt;
+  const ledger::Transaction records(state);
+  if (const auto import = records.find<v1::CertificateRecord>(id)) return stock_lot(*import);
+  return records.find<v1::LotRecord>(id).transform([](const v1::LotRecord& lot) { return stock_lot(lot); });
+}
+
+}  // namespace kimberlite::guidance

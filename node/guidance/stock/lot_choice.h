@@ -1,0 +1,36 @@
+// Chooses lots for one weight, in the order that allocator.h describes. Not thread-safe.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/stock/allocation.h"
+#include "node/guidance/stock/candidates.h"
+#include "node/guidance/warnings/warnings.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "proto/state/state_reader.h"
+
+namespace kimberlite::guidance {
+
+/// One allocation considers at most this many matching lots.
+inline constexpr std::size_t kConsideredLotsMax = 5'000;
+
+struct StockDemand {
+  std::int64_t weight = 0;  ///< In hundredths of a carat.
+  std::int32_t day = 0;     ///< The latest date of receipt.
+  std::string trader = {};
+  ledger::OriginSet origins = {};  ///< Empty if any lot fits.
+  bool is_write_off = false;       ///< Unlike a certificate, a write-off can be entered in parts.
+  bool takes_imports = true;
+  std::optional<v1::CertificateRecord> corrected = {};  ///< The re-export before its correction.
+  std::size_t further_lots = 0;                         ///< As in Allocator::allocate().
+};
+
+/// REQUIRES: the weight, the trader and the origins are well-formed.
+Allocation choose_lots(const StateReader& state, const SigningParty& signer, const StockDemand& demand,
+                       StockCandidates& candidates);
+
+}  // namespace kimberlite::guidance
