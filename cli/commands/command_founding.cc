@@ -297,8 +297,8 @@ Result<GenesisDocument> genesis_from_offer_files(const GatherArguments& argument
 }
 
 void warn_about_old_rules(const Context& context, const GenesisDocument& document) {
-  if (const std::string warning = old_rules_warning(*document.genesis); !warning.empty())
-    context.err << "warning: " << warning << '\n';
+  for (const std::string& warning : {old_rules_warning(*document.genesis), embargo_warning(*document.genesis)})
+    if (!warning.empty()) context.err << "warning: " << warning << '\n';
 }
 
 void warn_about_participants(const Context& context, const GenesisDocument& document) {

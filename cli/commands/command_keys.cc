@@ -18,6 +18,7 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/lookups/key_roles.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
 #include "proto/crypto/digest.h"
@@ -195,7 +196,7 @@ ExitCode show_keys(const Context& context, std::vector<std::string> files, bool 
 struct KeyProofArguments {
   std::string file;
   std::string party;
-  std::string use;  ///< one of kKeyUses, or the code of an office, trader or delegate
+  std::string use;  ///< one of kKeyUses, or the code of an office, trader, administrator or delegate
   bool admission = false;
 };
 
@@ -248,16 +249,30 @@ void add_key_proof_command(CLI::App& keys, Context& context) {
   command
       ->add_option("--for", arguments->use,
                    "Use of the key: root (an applicant's root key), node, observer, assigned (a key that a motion "
-                   "assigns), or the code of an office, a trader or a delegate")
+                   "assigns), or the code of an office, a trader, an administrator or a delegate")
       ->type_name("USE")
       ->required();
   command->add_flag("--admission", arguments->admission,
                     "The key is for `kimberlite offer` or `kimberlite participant admit`");
   command->footer(
-      "The command needs no network connection. For an office, a trader or a delegate, it needs genesis.json in the "
+      "The command needs no network connection. If --for is a code, it needs genesis.json in the "
       "home folder, unless you add --admission.");
   command->callback(
       [&context, arguments] { context.action = [&context, arguments] { return prove_key(context, *arguments); }; });
+}
+
+Result<std::string> permissions_of_key(NodeClient& node, const v1::KeyRecord& key) {
+  if (key.revoked_ms() != 0) return "none (revoked)";
+  if (ledger::ends_with_root_key(key)) {
+    TRY_ASSIGN(const auto value, node.value("participant/" + key.party()));
+    v1::ParticipantRecord participant;
+    if (value && participant.ParseFromString(*value) && participant.root_replacements() != key.root_replacements())
+      return "none (ended with the root key)";
+  }
+  if (key.awaits_approval()) return "none (awaits approval)";
+  if (ledger::is_administrator(key)) return "manage office keys";
+  if (key.exporting()) return key.importing() ? "export, import" : "export";
+  return key.importing() ? "import" : "";
 }
 
 /// Prints the owner and permissions that the ledger records for each key in the home folder.
@@ -277,10 +292,11 @@ ExitCode who_am_i(const Context& context) {
     v1::KeyRecord record;
     // Skip keys that the ledger does not list, such as recovery keys and keys of other networks.
     if (!value->found() || !record.ParseFromString(value->value())) continue;
-    std::string may = record.revoked_ms() != 0 ? "none (revoked)" : record.exporting() ? "export" : "";
-    if (record.revoked_ms() == 0 && record.importing()) may += may.empty() ? "import" : ", import";
+    const auto may = call_any_node(*config, context.timeout_ms(),
+                                   [&](NodeClient& node) { return permissions_of_key(node, record); });
+    if (!may) return context.report(may.error());
     const json::object shown = message_to_json(record);
-    table.add({record.party(), record.holder(), text_at(shown, "kind"), may, file});
+    table.add({record.party(), record.holder(), text_at(shown, "kind"), *may, file});
     list.push_back(shown);
   }
   if (context.options.json)

@@ -55,4 +55,7 @@ std::string signing_key_kind(const EventKind& event);
 /// command, because `kimberlite evidence --report` submits it.
 const std::vector<EventVerb>& event_verbs();
 
+/// Returns whether the option is a flag that keeps its value on the ledger unless it is given or cleared.
+bool is_kept_flag(const EventVerb& verb, const EventOption& option);
+
 }  // namespace kimberlite::cli

@@ -21,6 +21,7 @@
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/lookups/key_roles.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
@@ -87,14 +88,17 @@ Result<std::vector<std::string>> acts_undone(NodeClient& node, const v1::Partici
     if (measure.kind() == v1::MEASURE_KIND_SELF_SUSPENSION && measure.to_ms() == replaced.value)
       undone.push_back(absl::StrCat("The self-suspension ", measure.id(), " has ended."));
   for (const v1::KeyRecord& key : keys)
-    if (key.kind() == v1::KEY_KIND_DELEGATE && can_still_sign(key, replaced) &&
+    if (ledger::ends_with_root_key(key) && can_still_sign(key, replaced) &&
         key.root_replacements() + 1 == participant.root_replacements())
-      undone.push_back(absl::StrCat("The key of the delegate ", key.holder(), " is revoked."));
+      undone.push_back(absl::StrCat(key.awaits_approval()           ? "The unapproved key of the office "
+                                    : ledger::is_administrator(key) ? "The key of the administrator "
+                                                                    : "The key of the delegate ",
+                                    key.holder(), " is revoked."));
   return undone;
 }
 
-/// Selects the keys that the previous root key registered or approved, those that its offices registered, and those
-/// whose registrant is unknown.
+/// Selects the keys that the previous root key registered or approved, those that its administrators and the offices
+/// of both registered, and those whose registrant is unknown.
 std::vector<KeyToReview> keys_to_review(const std::vector<v1::KeyRecord>& keys, TimeMs now) {
   const auto root = std::ranges::find_if(keys, [](const v1::KeyRecord& key) {
     return key.kind() == v1::KEY_KIND_ROOT && key.revoked_ms() == 0 && key.successor().empty() &&
@@ -102,12 +106,14 @@ std::vector<KeyToReview> keys_to_review(const std::vector<v1::KeyRecord>& keys, 
   });
   if (root == keys.end()) return {};
   std::map<std::string, std::string> registrants{{"", "not recorded"}, {root->replaces(), "old root key"}};
-  for (const v1::KeyRecord& key : keys)
-    if (key.kind() == v1::KEY_KIND_BODY && key.registered_by() == root->replaces())
-      registrants.emplace(key.public_key(), key.holder());
+  for (const v1::KeyKind kind : {v1::KEY_KIND_ADMINISTRATOR, v1::KEY_KIND_BODY})
+    for (const v1::KeyRecord& key : keys)
+      if (key.kind() == kind && !key.registered_by().empty() && registrants.contains(key.registered_by()))
+        registrants.emplace(key.public_key(), (ledger::is_administrator(key) ? "administrator " : "") + key.holder());
   std::vector<KeyToReview> found;
   for (const v1::KeyRecord& key : keys) {
     if ((key.kind() != v1::KEY_KIND_BODY && key.kind() != v1::KEY_KIND_TRADER) || !can_still_sign(key, now)) continue;
+    if (ledger::ends_with_root_key(key)) continue;
     if (const auto registrant = registrants.find(key.registered_by()); registrant != registrants.end())
       found.push_back({key, registrant->second});
     else if (key.approved_by() == root->replaces())

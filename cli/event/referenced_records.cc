@@ -12,6 +12,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/changed_ban.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"
@@ -82,13 +83,15 @@ Result<std::vector<ReferencedRecord>> records_behind_motion(const std::string& k
   return records;
 }
 
-Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Fetch& read) {
+Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Fetch& read,
+                                                            const std::string& party) {
   TRY_ASSIGN(const auto content, open_event(event));
   const auto* motion = dynamic_cast<const v1::MotionOpen*>(content.message);
   const std::string key = motion != nullptr ? record_of_proposed_event(motion->event()) : required_record_key(content);
   std::vector<ReferencedRecord> records;
   TRY(append_record(key, read, records));
   if (!records.empty()) TRY(check_signed_digests(content, records.front()));
+  TRY(append_record(guidance::changed_ban_key(*content.message, party), read, records));
   auto behind = records_behind_motion(key, read);
   if (!behind) return behind;
   std::ranges::move(*behind, std::back_inserter(records));

@@ -28,11 +28,12 @@ struct ReferencedRecord {
 
 /// Returns the ledger record that the event acts on (`on` in the schema). If that record is a motion, the result of
 /// records_behind_motion() follows it. For an event that opens a motion, returns the record that the proposed event
-/// acts on. Omits records that do not exist.
+/// acts on. For an event about a ban, returns that of `party`, which signs. Omits records that do not exist.
 ///
 /// Fails with the errors of the callback `read`, or with MALFORMED. Fails with WRONG_STATE if a digest in the event
 /// does not match the current record.
-Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Fetch& read);
+Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& event, const RemoteState::Fetch& read,
+                                                            const std::string& party = {});
 
 /// If `key` is the state key of a motion, returns the record that holds the proposed event, and the record that this
 /// event acts on. Returns nothing for other keys. Fails with the errors of the callback `read`, or with MALFORMED.

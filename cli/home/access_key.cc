@@ -42,7 +42,8 @@ Result<KeyLocation> locate_named_key(const std::filesystem::path& keys, const st
   std::filesystem::path file =
       keys / party / (holder.empty() ? Wallet(keys).top_level_key_file(party) : "body-" + holder + ".key");
   std::error_code status;
-  if (!holder.empty() && !std::filesystem::exists(file, status)) file = keys / party / ("trader-" + holder + ".key");
+  for (const char* kind : {"administrator-", "trader-"})
+    if (!holder.empty() && !std::filesystem::exists(file, status)) file = keys / party / (kind + holder + ".key");
   if (!std::filesystem::exists(file, status))
     return fail(Reason::BAD_REQUEST, file.string(), "the key file does not exist. Check --read-as and --home.");
   return KeyLocation{party, file};
@@ -53,6 +54,8 @@ Result<KeyLocation> locate_named_key(const std::filesystem::path& keys, const st
 /// keys.
 std::optional<int> key_preference(const std::filesystem::path& file) {
   const std::string name = file.filename().string();
+  // An administrator reads little more than its participant's keys.
+  if (name.starts_with("administrator-") && name.ends_with(".key")) return 6;
   const bool own = name == "root.key" || name == "observer.key";
   const bool is_office = name.starts_with("body-");
   if (!name.ends_with(".key") || !(own || is_office || name.starts_with("trader-"))) return std::nullopt;

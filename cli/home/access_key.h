@@ -38,9 +38,10 @@ class AccessKey {
   [[nodiscard]] Result<std::string> authorization(std::string_view node, std::int64_t clock_ahead_ms = 0) const;
 
   [[nodiscard]] const std::string& party() const { return party_; }
-  /// Returns false if the key's file is that of a trader or an observer.
+  /// Returns false if the key's file is that of a trader, an administrator or an observer.
   [[nodiscard]] bool is_governments() const {
-    return !file_.filename().string().starts_with("trader-") && file_.filename() != "observer.key";
+    const std::string name = file_.filename().string();
+    return !name.starts_with("trader-") && !name.starts_with("administrator-") && name != "observer.key";
   }
 
  private:

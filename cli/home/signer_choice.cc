@@ -80,6 +80,14 @@ bool is_key_approval(const v1::Event& event) {
   return event.other().Is<v1::KeyApprove>();
 }
 
+/// Returns true if `holder` names an administrator and no office, or if it is empty and the wallet has an
+/// administrator's key but no root key.
+bool is_administrator_meant(const Wallet& wallet, const std::string& party, const std::string& holder) {
+  const auto has = [&](const std::string& prefix) { return !wallet.key_files(party, prefix).empty(); };
+  if (holder.empty()) return has("administrator-") && !has("root.key");
+  return has("administrator-" + holder + ".key") && !wallet.has_key(party, holder);
+}
+
 }  // namespace
 
 std::string exporter_of(const GenesisDocument& genesis, std::string_view number) {
@@ -146,6 +154,9 @@ Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event&
   const std::string number = event_certificate_number(event);
   const EventKind* kind = event_kind_named(event_name(event));
   KIMBERLITE_ASSERT(kind != nullptr, "a parsed event has a known kind");
+  if (schema_lists_signer(*kind, v1::EventOption::ADMINISTRATOR, rules_version) &&
+      is_administrator_meant(wallet_, party, holder))
+    return holder.empty() ? wallet_.only_key_of_kind(party, "administrator") : wallet_.administrator(party, holder);
   switch (kind->option->signed_by()) {
     case v1::EventOption::CLOCK:
       return wallet_.clock();

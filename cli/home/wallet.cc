@@ -79,16 +79,21 @@ Result<void> Wallet::promote_recovery_key(const std::string& party) {
   return move_file(folder / "next.key", folder / key_file, IfExists::kFail);
 }
 
-Result<Signer> Wallet::only_key_of_kind(const std::string& party, const std::string& kind) {
+std::set<std::string> Wallet::key_files(const std::string& party, const std::string& prefix) const {
   std::set<std::string> names;
   const auto note = [&](const std::string& file) {
-    if (file.starts_with(kind + "-") && file.ends_with(".key")) names.insert(file);
+    if (file.starts_with(prefix) && file.ends_with(".key")) names.insert(file);
   };
   std::error_code status;
   for (const auto& entry : std::filesystem::directory_iterator(keys_ / party, status))
     note(entry.path().filename().string());
   for (const auto& [name, key] : cache_)
     if (name.starts_with(party + "/")) note(name.substr(party.size() + 1));
+  return names;
+}
+
+Result<Signer> Wallet::only_key_of_kind(const std::string& party, const std::string& kind) {
+  const std::set<std::string> names = key_files(party, kind + "-");
   if (names.size() == 1) return signer(party, *names.begin());
   const std::string noun = kind == "body" ? "office" : kind;
   const std::string option = kind == "trader" ? "--trader" : "--office";

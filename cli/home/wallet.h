@@ -1,5 +1,5 @@
 // Finds and loads the keys in a home folder. The layout under keys/ is:
-// - <PARTICIPANT>/root.key, body-<OFFICE>.key, trader-<PSEUDONYM>.key and node.key
+// - <PARTICIPANT>/root.key, body-<OFFICE>.key, trader-<PSEUDONYM>.key, administrator-<NAME>.key and node.key
 // - <OBSERVER>/observer.key, CLOCK/clock.key and UNSC/sanctions.key
 // - <PARTY>/next.key, the recovery key that can replace the party's top-level key
 //
@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <iostream>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -40,6 +41,9 @@ class Wallet {
   Result<Signer> trader(const std::string& participant, const std::string& pseudonym) {
     return signer(participant, "trader-" + pseudonym + ".key");
   }
+  Result<Signer> administrator(const std::string& participant, const std::string& name) {
+    return signer(participant, "administrator-" + name + ".key");
+  }
   Result<Signer> observer(const std::string& code) { return signer(code, "observer.key"); }
   Result<Signer> clock() { return signer("CLOCK", "clock.key"); }
   Result<Signer> sanctions() { return signer("UNSC", "sanctions.key"); }
@@ -52,8 +56,8 @@ class Wallet {
   /// Makes the recovery key the party's top-level key (such as root.key) by renaming its file. Call it after the ledger
   /// has accepted the replacement. The old key is kept as replaced-<N>.key.
   Result<void> promote_recovery_key(const std::string& party);
-  /// Returns the party's only key of the given `kind`, which is "body" (an office), "trader" or "delegate". Fails with
-  /// BAD_REQUEST if the party has none or several.
+  /// Returns the party's only key of the given `kind`, which is "body" (an office), "trader", "delegate" or
+  /// "administrator". Fails with BAD_REQUEST if the party has none or several.
   Result<Signer> only_key_of_kind(const std::string& party, const std::string& kind);
   /// Loads a key from an arbitrary path, to sign for `party`.
   Result<Signer> key_from_file(const std::string& party, const std::string& file);
@@ -63,6 +67,8 @@ class Wallet {
   /// These return whether the wallet has any key of the party, or the key of one of its offices.
   [[nodiscard]] bool has_key(const std::string& party) const;
   [[nodiscard]] bool has_key(const std::string& party, const std::string& office) const;
+  /// Returns the names of the party's key files that begin with `prefix`, including keys that are not saved yet.
+  [[nodiscard]] std::set<std::string> key_files(const std::string& party, const std::string& prefix) const;
   /// Returns the sorted codes of the parties that have a key folder.
   [[nodiscard]] std::vector<std::string> parties() const;
   /// Returns the party's offices with their public keys, and last its top-level key with an empty name. Skips

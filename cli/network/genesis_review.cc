@@ -139,6 +139,13 @@ void print_marked_fields(const v1::Genesis& genesis, const std::vector<FieldDiff
   fields.print(out);
 }
 
+const char* embargo_authority(const v1::Genesis& genesis) {
+  const bool has_key = !genesis.sanctions_key().empty();
+  if (has_feature(starting_rules_version(genesis), RulesFeature::kEmbargoByMotion))
+    return has_key ? "by motion, or by the holder of the sanctions key" : "by motion";
+  return has_key ? "only by the holder of the sanctions key" : "impossible under this rules version";
+}
+
 void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
   FieldList fields;
   fields.add("network", genesis.network_name());
@@ -147,6 +154,7 @@ void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
   fields.add("read access", genesis.log_readers() == v1::LOG_READERS_PUBLIC ? "public" : "members only");
   if (has_confidential_values(genesis))
     fields.add("values", "confidential: only the exporter and the importer can read a certificate's dollars");
+  fields.add("embargoes", embargo_authority(genesis));
   fields.add("chair",
              genesis.chair().chair() +
                  (genesis.chair().vice_chair().empty() ? "" : " (Vice-Chair: " + genesis.chair().vice_chair() + ")"));
@@ -249,6 +257,17 @@ std::string old_rules_warning(const v1::Genesis& genesis) {
                       ". To found it under the newest version, put `rules = ", newest,
                       "` in the template and run `kimberlite network gather` again. If the network already runs, "
                       "`kimberlite status` shows its current version.");
+}
+
+std::string embargo_warning(const v1::Genesis& genesis) {
+  if (!genesis.sanctions_key().empty() || has_feature(starting_rules_version(genesis), RulesFeature::kEmbargoByMotion))
+    return "";
+  return absl::StrCat(
+      "the network has no sanctions key, so nobody can impose or lift an embargo of the UN Security Council until it "
+      "has rules version ",
+      first_version_with(RulesFeature::kEmbargoByMotion),
+      ", where a motion can. Found it under that version, or put `sanctions_key` in the template. The key cannot be "
+      "added later.");
 }
 
 std::vector<std::string> unconnected_warnings(const v1::Genesis& genesis) {

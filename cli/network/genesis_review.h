@@ -30,6 +30,9 @@ Result<std::vector<FieldDifference>> differences_from_template(const v1::Genesis
 /// Returns a warning if the network starts under an older rules version than the newest, and otherwise "".
 std::string old_rules_warning(const v1::Genesis& genesis);
 
+/// Returns a warning if nobody can impose an embargo under the network's first rules version, and otherwise "".
+std::string embargo_warning(const v1::Genesis& genesis);
+
 /// Returns a warning for each unconnected participant whose trade may be restricted although no measure names it.
 /// Returns none for a replay network, which carries no real trade and may be set in another year.
 std::vector<std::string> unconnected_warnings(const v1::Genesis& genesis);

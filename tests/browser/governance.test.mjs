@@ -72,10 +72,10 @@ test('every event that a person signs is offered on a list, or on a listed recor
   const roles = [
     ['root', ['own_key', 'chair', 'delegate']], ['body-EC-AUTHORITY', ['any_body', 'exporting_body', 'importing_body']]
   ];
-  // The first six have their own pages, and only an observer signs the last.
+  // The first eight have their own pages, and only an observer signs the last.
   const elsewhere = [
     'cert.issue', 'cert.record', 'contact.publish', 'contact.withdraw', 'document.add', 'document.withdraw',
-    'observer.leave'
+    'stock.write_off', 'correct.write_off', 'observer.leave'
   ];
   for (const [key, signers] of roles) {
     await signIn('EC', key);
@@ -202,4 +202,33 @@ test('a visitor sees names and plain words, and no zero for a missing figure', a
   await browser.see('Production and trade by year');
   assert.deepEqual(await all('td[data-label=Production]', 'one.innerText'), ['Not reported']);
   assert.match(await textOf('td[data-label=Exports]'), /^[\d,]+\.\d\d ct/);
+});
+
+test('a ban is amended in a prefilled form, and an office then confirms goods as an exception', async () => {
+  const number = 'BW-0000081';
+  const scope = {origin: 'BW', instrument: 'Act 1', hs_codes: ['710210'], covers_exports: true, covers_unknown: true};
+  send('EC', {action: 'ban.impose', ...scope});
+  issue(number, 'EC');
+  send('BW', {action: 'cert.ship', number});
+  await signIn('EC', 'root');
+  await open('/record/ban/EC-BW');
+  await browser.press('Amend an import ban');
+  await browser.click('.step [name=covers_exports]:checked');
+  await browser.click('.step [name=allows_exceptions]');
+  await fill({hs_codes: ''});
+  await browser.press('Continue');
+  await browser.see('This amendment narrows the ban');
+  await browser.click('.review button.primary');
+  await browser.see('Signed and recorded');
+  const [ban] = await rowsAt(node, 'bans?key=EC-BW');
+  assert.deepEqual([ban.instrument, !!ban.covers_exports, !!ban.covers_unknown], ['Act 1', false, true]);
+
+  await signIn('EC', 'body-EC-AUTHORITY');
+  await open(`/certificate/${number}`);
+  await browser.see('Exceptions are possible');
+  await browser.act('receipt.confirm');
+  const [{weight_centicarats: weight, parcels}] = await rowsAt(node, `certificates?number=${number}`);
+  await fill({weight_centicarats: (weight / 100).toFixed(2), parcels: String(parcels), ban_exception: 'Old stock'});
+  await sign();
+  await browser.see('Reason: Old stock');
 });

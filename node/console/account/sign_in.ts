@@ -1,11 +1,11 @@
 // Determines who is signed in, and renders the account controls in the header. The sign-in form is in enrolment/.
 import {loadCompanyNames} from '../api/company_names';
+import {awaitedApproval, endedWithRootKey} from '../api/key_status';
 import {Ledger, setKey} from '../api/ledger';
 import {expiryCheckIntervalMs} from '../keys/key_session';
 import {callKeySession, onKeyClosed} from '../keys/key_session_client';
 import {dropOldSessions, KeyStore} from '../keys/key_store';
 import {canSign, Holder, Key, supportsEd25519} from '../keys/keys';
-import {Fields} from '../proof/wire';
 import {Child, h, link, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {redraw} from '../ui/router';
@@ -23,21 +23,14 @@ export function holderName({party, holder, kind}: Holder): string {
   return holder || (kind === 'root' ? translate('root_key_holder', {code: party}) : party);
 }
 
-/// Returns true for the key of a delegate whose participant has replaced its root key, which revokes all delegates.
-async function isFormerDelegate(ledger: Ledger, key: Fields): Promise<boolean> {
-  if (key['kind'] !== 'delegate') return false;
-  const [participant] = await ledger.query('participants', {code: String(key['party'])});
-  return Number(participant?.['root_replacements'] ?? 0) > Number(key['root_replacements'] ?? 0);
-}
-
 /// Returns the key's owner according to the ledger. Throws if the key is revoked or not yet approved, and throws
 /// `unknownMessage` if the ledger does not have the key.
 export async function holderOf(
     ledger: Ledger, publicKey: string, unknownMessage = translate('key_unknown')): Promise<Holder> {
   const record = await ledger.record(`key/${publicKey}`);
   if (!record) throw new Error(unknownMessage);
-  if (record['revoked'] || await isFormerDelegate(ledger, record)) throw new Error(translate('key_revoked'));
-  if (record['awaits_approval']) throw new Error(translate('key_awaits_approval'));
+  if (record['revoked'] || await endedWithRootKey(ledger, record)) throw new Error(translate('key_revoked'));
+  if (record['awaits_approval']) throw new Error(translate(awaitedApproval(record)));
   return {
     party: String(record['party']),
     holder: String(record['holder'] ?? ''),

@@ -63,7 +63,7 @@ class KeyVerifier {
     if (exporters.some((one) => one.participant === participant && toHex(one.key) === publicKey)) return true;
     if (++this.proofs > proofsMax) return false;
     const {record} = await prove(this.ledger, `key/${publicKey}`);
-    return record?.['party'] === participant && record['exporting'] === true;
+    return record?.['party'] === participant && record['exporting'] === true && !record['awaits_approval'];
   }
 }
 

@@ -60,7 +60,7 @@ export function concernTitle({code, title, source}: Concern): string {
 }
 
 /// The values that users typed, which must appear unchanged.
-const typedValues = ['cause', 'found', 'message', 'instrument', 'zone', 'licence', 'measure', 'record'];
+const typedValues = ['cause', 'found', 'message', 'instrument', 'zone', 'licence', 'measure', 'record', 'resolution'];
 
 function formatted(name: string, value: string|number, names: Names): string {
   if (typeof value === 'number') return count(value);
@@ -76,6 +76,6 @@ export function concernText({code, text, values, withheld}: Concern, names: Name
   const shown = Object.fromEntries(Object.entries(values).map(([name, one]) => [name, formatted(name, one, names)]));
   // In the console's texts {importer} is always a country, so the importing trader's figure is called {reported}.
   const own = optionalText(`concern_text_${code}`, {...shown, reported: shown['importer'] ?? ''});
-  const {cause} = shown;
-  return own && cause ? translate('concern_with_cause', {text: own, cause}) : own ?? text;
+  const extra = (['cause', 'exceptions', 'resolution'] as const).find((name) => shown[name]);
+  return own && extra ? translate(`concern_with_${extra}`, {...shown, text: own}) : own ?? text;
 }

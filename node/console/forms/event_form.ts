@@ -155,6 +155,16 @@ function offerLateEntry(error: unknown, control: HTMLElement|undefined): FieldEr
   return {control, message: translate('correct_late_record', {field}), detail};
 }
 
+/// This field is hidden unless the certificate's page or a refusal shows that the importer's bans allow an exception.
+const exceptionField = 'ban_exception';
+
+function offerException(error: unknown, control: HTMLElement|undefined): FieldError|undefined {
+  if (!control || !(error instanceof Refusal) || error.reason !== 'IMPORTER_RULE' || error.field !== exceptionField)
+    return undefined;
+  control.closest('.field')?.removeAttribute('hidden');
+  return {control, message: translate('ban_exception_needed')};
+}
+
 /// Only re-exports have source certificates, so shows the field "sources" only while the basis "reexport" is selected.
 function followBasis(form: HTMLElement, current: () => Fields): void {
   const sources = form.querySelector<HTMLElement>('fieldset[data-field=sources]');
@@ -200,7 +210,8 @@ export function eventForm(
           (field): [Field, Input] => {
             const slot = {field, scope: kind.name, name: field.name, preset: values[field.json]};
             const input = inputFor(context, {...slot, isRequired: isRequired(kind, field, presets)}, partsOf);
-            input.element.hidden = field.json === lateField && !slot.preset;
+            input.element.hidden = [lateField, exceptionField].includes(field.json) && !slot.preset &&
+                !presets.required?.includes(field.json);
             return [field, input];
           });
   let inputs = inputsWith(presets.values);
@@ -221,7 +232,10 @@ export function eventForm(
     if (errors.length > 0) return errors;
     const controls = Object.fromEntries(inputs.flatMap(([{json}, input]) => input.controls(json)));
     return done(form).then(
-        () => [], (error: unknown) => [offerLateEntry(error, controls[lateField]) ?? fieldErrorOf(error, controls)]);
+        () => [],
+        (error: unknown) =>
+            [offerLateEntry(error, controls[lateField]) ?? offerException(error, controls[exceptionField]) ??
+             fieldErrorOf(error, controls)]);
   };
   const content: Child = [
     presets.notice ? alertBox('attention', presets.notice) : null, presets.info ? h('p', {}, presets.info) : null,

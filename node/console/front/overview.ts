@@ -88,14 +88,16 @@ function networkCard(status: Status, nameOf: NameOf): HTMLElement {
 }
 
 function measuresCard(inForce: Row[], nameOf: NameOf): HTMLElement {
-  const line = ({id, target, kind, imposed_by: imposer, from}: Row) => {
+  const line = ({id, target, kind, imposed_by: imposer, from, resolution}: Row) => {
     const who = optionalText(`party_${imposer}`) ?? nameOf(imposer);
     return h(
         'li', {},
         h('div', {class: 'row'}, h('b', {}, link(`/record/measure/${id}`, nameOf(target))),
           h('span', {class: 'end'},
             tag(partialMeasures.includes(String(kind)) ? 'attention' : 'blocked', translateName(String(kind))))),
-        h('p', {}, optionalText(`effect_${kind}`)), h('small', {}, translate('front_basis', {who, day: day(from)})));
+        h('p', {}, optionalText(`effect_${kind}`)),
+        h('small', {}, translate('front_basis', {who, day: day(from)}),
+          resolution ? [' · ', h('bdi', {}, resolution)] : null));
   };
   return card(
       translate('measures'),

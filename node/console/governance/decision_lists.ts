@@ -103,7 +103,8 @@ export const measuresInForce: List = {
   events: ['measure.impose'],
   arrange: (rows, context) => rows.filter((row) => !isLifted(row, context)),
   columns: [
-    targetColumn, statusColumn('kind', 'measure'), effectColumn, partyColumn('imposed_by'), dayColumn('from', 'since')
+    targetColumn, statusColumn('kind', 'measure'), effectColumn, partyColumn('imposed_by'), textColumn('resolution'),
+    dayColumn('from', 'since')
   ]
 };
 
@@ -113,8 +114,10 @@ export const liftedMeasures: List = {
   query: {order: '-from'},
   partyColumn: 'target',
   arrange: (rows, context) => rows.filter((row) => isLifted(row, context)),
-  columns:
-      [targetColumn, choiceColumn('kind', 'measure'), partyColumn('imposed_by'), dayColumn('from'), dayColumn('to')]
+  columns: [
+    targetColumn, choiceColumn('kind', 'measure'), partyColumn('imposed_by'), textColumn('resolution'),
+    dayColumn('from'), dayColumn('to')
+  ]
 };
 
 const bans: List = {
@@ -122,7 +125,7 @@ const bans: List = {
   table: 'bans',
   record: 'ban',
   query: {order: '-from'},
-  events: ['ban.impose', 'ban.lift'],
+  events: ['ban.impose', 'ban.amend', 'ban.lift'],
   columns: [
     recordColumn('ban', 'origin', 'banned_origin', (code, {nameOf}) => nameOf(code)),
     partyColumn('importer', 'imposed_by'), textColumn('instrument'), endColumn('to', 'in force', 'lifted'),

@@ -14,6 +14,7 @@ import {alertBox} from '../ui/status';
 import {openStep} from '../ui/step';
 import {actionLabel, TextKey, translate} from '../words/words';
 
+import {amendBan} from './ban_amendment';
 import {Context} from './context';
 
 /// Returns the initial state of an event's form. An office can register only the keys of traders, which have no roles.
@@ -35,6 +36,7 @@ function showRotationHelp({ledger}: Context, place: HTMLElement): void {
 async function openForm(context: Context, kind: EventKind, values: Fields = {}): Promise<void> {
   const {ledger, done} = context;
   const place = openStep();
+  if (kind.name === 'ban.amend') return amendBan(context, place, String(values['origin'] ?? ''));
   if (kind.name === 'key.viewing') return showRotationHelp(context, place);
   if (kind.name === 'stats.trade' && isConfidential(ledger)) return startTradeReport(ledger, place, kind, values, done);
   return startEvent(ledger, place, kind.name, presetsOf(context, kind.name, values), done);

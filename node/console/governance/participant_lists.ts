@@ -34,7 +34,7 @@ function byName(rows: Row[], {nameOf}: Context): Row[] {
 const participants: List = {
   name: 'participants',
   table: 'participants',
-  events: ['participant.admit', 'participant.add_unconnected', 'key.assign'],
+  events: ['participant.admit', 'participant.add_unconnected', 'key.assign', 'stock.add'],
   arrange: byName,
   isDownloadable: true,
   columns: [

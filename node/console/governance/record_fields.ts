@@ -129,9 +129,9 @@ export class RecordFields {
   private text(name: string, text: string): Child {
     const referred = referredRecords[name] ?? name;
     if (this.schema.records.some(({prefix}) => prefix === `${referred}/`) && !partyFields.has(name) &&
-        name !== 'prefix')
+        name !== 'prefix' && name !== 'trader')
       return link(`/record/${referred}/${text}`, text);
-    if (partyFields.has(name)) return partyLink(this.context, text);
+    if (partyFields.has(name) || (name === 'holder' && this.kind === 'lot')) return partyLink(this.context, text);
     if (name === 'number' && this.kind !== 'incident' && isCertificateId(text)) return certificateLink(text);
     if (name === 'period') return periodName(text);
     if (name === 'role') return roleName(text);

@@ -1,5 +1,6 @@
 // The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
 // proof, and offers the events that act on it.
+import {awaitedApproval, endedWithRootKey} from '../api/key_status';
 import {Ledger, Row, unlessRefused} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {genesisOf, prove} from '../api/proofs';
@@ -71,6 +72,13 @@ async function actionsOf(context: Context, kind: string, id: string, possible: A
       {beside: correctionLink(`${kind}/${id}`, possible), others: proposals(context, kind, id)});
 }
 
+/// The node lists no actions on a ban, because its events name only the origin.
+function banActions(context: Context, {importer, origin, to}: Fields): Child {
+  return importer === context.ledger.key?.party && !to ?
+      eventButtons(context, ['ban.amend', 'ban.lift'], String(origin)) :
+      null;
+}
+
 /// Renders an open motion's number of supporters, and the exact event that the motion authorises.
 async function motionParts(ledger: Ledger, schema: Schema, motion: string): Promise<Child> {
   const [{record}, known, [supports]] = await Promise.all(
@@ -112,7 +120,7 @@ function notice(ledger: Ledger, kind: string, record: Fields): HTMLElement|null 
       alertBox('attention', translate(text, {time: moment(time?.toString())}));
   const {state, valid_until: validUntil, withdrawn} = record;
   if (kind === 'review' && state === 'unconfirmed') return warning('review_unconfirmed');
-  if (kind === 'key' && record['awaits_approval'] && !record['revoked']) return warning('key_awaits_approval');
+  if (kind === 'key' && record['awaits_approval']) return warning(awaitedApproval(record));
   if (kind === 'participant' && withdrawn && !ledger.hasPassed(withdrawn))
     return alertBox('attention', translate('participant_leaving', {day: day(String(withdrawn))}));
   if (kind !== 'motion' || !validUntil || record['used_for']) return null;
@@ -159,9 +167,10 @@ function leadOf(context: Context, kind: string, record: Fields): Child {
   return kind === 'motion' ? h('bdi', {}, subjectText(context, String(record['subject']))) : null;
 }
 
-function backTo({nameOf}: Context, kind: string, record: Fields|undefined): HTMLElement|null {
+function backTo({ledger, nameOf}: Context, kind: string, record: Fields|undefined): HTMLElement|null {
   const party = kind === 'key' && record ? String(record['party']) : undefined;
   if (party) return backLink(`/participant/${party}?list=keys`, nameOf(party));
+  if (kind === 'write-off' && ledger.key) return backLink('/stock?list=write-offs', translate('nav_stock'));
   const place = placeOfRecord(kind);
   return place ? backLink(place.address, translate(place.title)) : null;
 }
@@ -203,11 +212,12 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   const notes = kind === 'key' ? notesSection(ledger, key) : null;
   if (!record) return showAbsence(context, page, kind, id, translate('no_such_record'), notes);
   const message = schema.records.find(({prefix}) => prefix === key || prefix === `${kind}/`)?.message ?? '';
-  const state = stateOf(ledger, kind, record);
+  const state = kind === 'key' && await endedWithRootKey(ledger, record) ? 'revoked' : stateOf(ledger, kind, record);
   const possible: Actions = ledger.key || record['proposals'] ? await actionsOn(ledger, key) : {next: [], actions: []};
   const {corrections} = possible;
   const [names, actions, ofNote, ofTotal, sections, ofMotion] = await Promise.all([
-    corrections && loadNames(ledger), actionsOf(context, kind, id, possible),
+    corrections && loadNames(ledger),
+    kind === 'ban' ? banActions(context, record) : actionsOf(context, kind, id, possible),
     kind === 'trade-note' ? licenceNotice(ledger, record) : null,
     kind === 'proven-total' ? uncheckedNotice(ledger, record) : null,
     kind === 'annual-report' ? sectionsCard(ledger, key, record) : null,
@@ -220,8 +230,8 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   const head = {lead: leadOf(context, kind, record), status: state && statusTag(state), actions};
   replace(
       page, backTo(context, kind, record), pageHead(titleOf(context, kind, id, record), head),
-      notice(ledger, kind, record), names && openCorrections(corrections, names), ofNote, ofTotal, ofMotion,
-      kind === 'review' ? unpublishedFindings(ledger, schema, record) : null,
+      state === 'revoked' ? null : notice(ledger, kind, record), names && openCorrections(corrections, names), ofNote,
+      ofTotal, ofMotion, kind === 'review' ? unpublishedFindings(ledger, schema, record) : null,
       new RecordFields(context, schema, key).cards(message, record), sections, names && appliedCard(corrections, names),
       notes, h('div', {class: 'verification'}, verifiedMark(proven, toHex(chainId))));
 }

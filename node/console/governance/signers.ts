@@ -6,11 +6,13 @@ import {EventKind, Schema} from '../proof/wire';
 
 /// The schema's signer "own_key" covers both participants and observers. These events suit only a participant.
 const participantEvents = new Set([
-  'area.close',       'area.open',           'ban.impose',           'ban.lift',
-  'controls.require', 'key.viewing',         'node.register',        'node.retire',
-  'node.set_address', 'participant.merge',   'participant.receipts', 'participant.withdraw',
-  'prefix.register',  'recognition.declare', 'report.annual',        'review.invite',
-  'review.record',    'specimen.publish',    'stats.production',     'stats.trade',
+  'area.close',           'area.open',         'ban.amend',
+  'ban.impose',           'ban.lift',          'controls.require',
+  'key.viewing',          'node.register',     'node.retire',
+  'node.set_address',     'participant.merge', 'participant.receipts',
+  'participant.withdraw', 'prefix.register',   'recognition.declare',
+  'report.annual',        'review.invite',     'review.record',
+  'specimen.publish',     'stats.production',  'stats.trade',
   'stats.unable'
 ]);
 

@@ -144,6 +144,7 @@ const shapes = {
     7: ['coversExports', integer],
     8: ['coversUnknown', integer],
     9: ['allowsExceptions', integer],
+    10: ['enteredMs', integer],
   } as Shape,
   'unknown-origin-bans': {1: ['origins', ['text']]} as Shape,
   'closed-areas': {

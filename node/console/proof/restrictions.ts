@@ -13,8 +13,13 @@ const productionBasis = 1;
 const restrictionsVersion = 2;
 /// The first rules version in which a ban can cover exports and goods of unknown origin.
 const originSetsVersion = 4;
+/// The first rules version in which a ban spares a trader's receipt whose goods are already in use.
+const backdatedBansVersion = 5;
 /// The most records that the search for unlisted origins reads for one certificate.
 const mixedSourcesMax = 512;
+
+const knownSinceMs = (ban: Message) => Math.max(ban['fromMs'], ban['enteredMs']);
+const usedCenticarats = (goods: Message): number => goods['drawnCenticarats'] + goods['writtenOffCenticarats'];
 
 export class Restrictions {
   private readonly version: number;
@@ -27,10 +32,12 @@ export class Restrictions {
   }
 
   ofCertificate(certificate: Message): void {
-    const ban = this.ban(certificate, originsOf(certificate));
+    const ban = this.strictestBan(certificate);
     if (ban) {
-      const {importer, origin, instrument, fromMs} = ban;
-      this.found.push(concern('banned', 'stop', importer, fromMs, {importer, origin, instrument}));
+      const {importer, origin, instrument} = ban;
+      const exceptions = ban['allowsExceptions'] ? {exceptions: 'allowed'} : {};
+      this.found.push(
+          concern('banned', 'stop', importer, knownSinceMs(ban), {importer, origin, instrument, ...exceptions}));
     }
     for (const one of this.found)
       if (one.code === 'origin_removed' && this.onUnlistedOrigin(certificate, String(one.values['origin'])))
@@ -40,16 +47,17 @@ export class Restrictions {
       if (reason) this.found.push(concern('trade_barred', 'stop', '', 0, {reason}));
       return;
     }
-    const {exporter, receivedCenticarats, drawnCenticarats, measures, zone} = certificate;
+    const {exporter, receivedCenticarats, measures, zone} = certificate;
     if (!isConfirmed(certificate)) this.addMeasure(this.measureOn(exporter, tradeBarKinds), false);
-    this.ofOrigins(certificate, isConfirmed(certificate) && receivedCenticarats > drawnCenticarats);
+    this.ofOrigins(certificate, isConfirmed(certificate) ? receivedCenticarats : 0);
     for (const measure of measures as string[])
       if (!this.lists(measure)) this.found.push(concern('arrived_under_measure', 'note', '', 0, {measure}));
     this.ofArea(exporter, zone);
   }
 
-  /// `isStock` is true if the goods could otherwise be re-exported.
-  ofOrigins(goods: Message, isStock: boolean): void {
+  /// `centicarats` is the weight that entered the holder's stock.
+  ofOrigins(goods: Message, centicarats: number): void {
+    const isStock = centicarats > usedCenticarats(goods);
     for (const origin of originsOf(goods).known) this.addMeasure(this.measureOn(origin, embargoKinds), isStock);
   }
 
@@ -89,7 +97,7 @@ export class Restrictions {
     if (embargo) return hidden(embargo['imposedBy'], embargo['fromMs'], embargo['id']);
     const ban = this.ban(certificate, {known: hasUnknown ? [] : [origin], hasUnknown});
     const applies = ban && (hasUnknown ? ban['coversUnknown'] : ban['origin'] === origin);
-    return applies ? hidden(ban['importer'], ban['fromMs'], ban['instrument']) : undefined;
+    return applies ? hidden(ban['importer'], knownSinceMs(ban), ban['instrument']) : undefined;
   }
 
   private lists(measure: string): boolean {
@@ -98,9 +106,10 @@ export class Restrictions {
 
   private addMeasure(measure: Message|undefined, isStock: boolean): void {
     if (!measure || this.lists(measure['id'])) return;
-    const {id, target, imposedBy, fromMs} = measure;
-    this.found.push(concern(
-        isStock ? 'stock_embargoed' : 'measure', isStock ? 'stop' : 'check', imposedBy, fromMs, {measure: id, target}));
+    const {id, target, imposedBy, fromMs, resolution} = measure;
+    const values = {measure: id, target, ...resolution ? {resolution} : {}};
+    this.found.push(
+        concern(isStock ? 'stock_embargoed' : 'measure', isStock ? 'stop' : 'check', imposedBy, fromMs, values));
   }
 
   /// Returns the oldest measure of one of these kinds that is in force.
@@ -137,15 +146,29 @@ export class Restrictions {
     return (past as Message[]).some(({fromMs, toMs}) => fromMs <= this.nowMs && this.nowMs < toMs);
   }
 
+  /// Returns a ban on the goods that allows no exceptions, or else the first ban on them.
+  private strictestBan(certificate: Message): Message|undefined {
+    const exceptedBans: string[] = [...certificate['exceptedBans']];
+    const next = () => this.ban({...certificate, exceptedBans}, originsOf(certificate));
+    const first = next();
+    let ban = first;
+    // Each round excepts another territory. Only a forged file can name one twice.
+    for (; ban?.['allowsExceptions'] && !exceptedBans.includes(ban['origin']); ban = next())
+      exceptedBans.push(ban['origin']);
+    return ban ?? first;
+  }
+
   /// Returns the importer's ban that keeps an office from confirming goods of these origins.
   private ban(certificate: Message, {known, hasUnknown}: Origins): Message|undefined {
     if (isChecked(certificate) || this.version < restrictionsVersion) return undefined;
-    const {shippedMs, hsLines, exporter} = certificate;
+    if (this.version >= backdatedBansVersion && usedCenticarats(certificate) > 0) return undefined;
+    const {shippedMs, hsLines, exporter, exceptedBans} = certificate;
     const importer = this.actingFor(certificate['importer']);
     const firstBanOn = (territories: string[]) => {
       for (const territory of territories) {
         const ban = this.records.find('ban', `${importer}-${territory}`);
         if (!ban || ban['toMs'] !== 0 || (shippedMs !== 0 && ban['fromMs'] > shippedMs)) continue;
+        if (ban['allowsExceptions'] && exceptedBans.includes(territory)) continue;
         const {hsCodes} = ban;
         if (hsCodes.length === 0 || (hsLines as Message[]).some(({code}) => hsCodes.includes(code))) return ban;
       }

@@ -88,6 +88,7 @@ function subjectOf(duty: Row, names: Names): string {
   if (['chair.handover', 'key.viewing', 'participant.merge'].includes(event)) return countryOf(about, names);
   // The key of a total or a report ends with its quarter, as in BW-export-2007Q2.
   if (['encrypted-total', 'statistics-report'].includes(record)) return periodName(about.split('-').pop() ?? '');
+  if (duty['duty_id'] === 'office_key_to_approve') return textOf(duty['remarks']);
   if (event === 'key.approve' || event === 'key.register') return names.companies.ofTrader(duty['remarks']) || about;
   return record || isCertificateId(about) ? about : periodName(about);
 }

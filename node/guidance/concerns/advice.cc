@@ -25,6 +25,13 @@ bool releases_goods(const v1::Event& event) {
          event.has_receipt_acknowledge() || event.has_receipt_confirm() || event.has_receipt_supplement();
 }
 
+/// The rules ask for a reason to pass these stops. Giving one is the user's decision.
+bool gives_reason_for(const Concern& stop, const v1::Event& event) {
+  if (stop.code() == "presented_twice") return !event.receipt_confirm().cause().empty();
+  return stop.code() == "banned" && stop.values.contains("exceptions") &&
+         !(event.receipt_confirm().ban_exception().empty() && event.receipt_supplement().ban_exception().empty());
+}
+
 bool reports_received_weight(const v1::Event& event) {
   return event.has_receipt_acknowledge() || event.has_receipt_confirm() || event.other().Is<v1::ReceiptRecordPrinted>();
 }
@@ -118,8 +125,7 @@ Advice advise(const AdviceContext& context, const v1::Event& event) {
                                "Give the weight that was measured."});
   if (!advice.releases_goods) return advice;
   for (const Concern& concern : advice.concerns.list) {
-    // The rules ask for a reason to confirm a number that was presented twice. Giving one is the user's decision.
-    const bool is_decided = concern.code() == "presented_twice" && !event.receipt_confirm().cause().empty();
+    const bool is_decided = gives_reason_for(concern, event);
     if (concern.level == ConcernLevel::kStop && !is_decided && std::ranges::count(advice.stops, concern.code()) == 0)
       advice.stops.push_back(concern.code());
   }

@@ -169,6 +169,7 @@ class Assessor::Search {
     Concerns result;
     Findings findings;
     find_in_record(certificate, now_, findings);
+    find_ban_exceptions(certificate, findings);
     attempt(Facts::kCorrections, result, [&] { find_applied_corrections(state_, certificate, findings); });
     attempt(Facts::kCorrections, result, [&] { find_pending_corrections(state_, now_, certificate, findings); });
     attempt(Facts::kSources, result, [&] { find_missing_origins(certificate, findings, result); });

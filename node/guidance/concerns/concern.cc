@@ -10,7 +10,7 @@
 
 #include "node/ledger/concat.h"
 #include "proto/base/civil_time.h"
-#include "proto/base/json_object.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::guidance {
 namespace {

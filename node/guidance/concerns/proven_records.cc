@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <limits>
 #include <map>
 #include <string_view>
 
@@ -27,13 +28,23 @@ bool is_never_absent(std::string_view key) {
          key.starts_with(ledger::key_of<v1::CorrectionRecord>()) || key.starts_with(ledger::key_of<v1::KeyRecord>());
 }
 
+/// Returns true if the used carats of a lot or an import are not negative, and can be added up.
+template <typename Record>
+bool has_countable_use(const Record& source) {
+  return source.drawn_centicarats() >= 0 && source.written_off_centicarats() >= 0 &&
+         source.drawn_centicarats() <= std::numeric_limits<std::int64_t>::max() - source.written_off_centicarats();
+}
+
 /// Returns false for the contents that the rules and the assessment assert against.
 bool can_be_assessed(const google::protobuf::Message& record) {
   if (const auto* certificate = dynamic_cast<const v1::CertificateRecord*>(&record))
     return v1::CertificateState_IsValid(certificate->state()) &&
            certificate->state() != v1::CERTIFICATE_STATE_UNSPECIFIED &&
            std::min({certificate->weight_centicarats(), certificate->received_centicarats(),
-                     certificate->drawn_centicarats(), certificate->unattested_centicarats()}) >= 0;
+                     certificate->unattested_centicarats()}) >= 0 &&
+           has_countable_use(*certificate);
+  if (const auto* lot = dynamic_cast<const v1::LotRecord*>(&record))
+    return lot->weight_centicarats() >= 0 && has_countable_use(*lot);
   if (const auto* correction = dynamic_cast<const v1::CorrectionRecord*>(&record))
     return v1::StepKind_IsValid(correction->step());
   // The assessment reads only the key that proposed a correction.

@@ -12,6 +12,7 @@
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/stock/balances.h"
 
 namespace kimberlite::guidance {
 namespace {
@@ -33,6 +34,7 @@ void add_measure(const std::optional<v1::MeasureRecord>& measure, bool is_stock,
   findings.push_back({make_concern(is_stock ? "stock_embargoed" : "measure",
                                    is_stock ? ConcernLevel::kStop : ConcernLevel::kCheck, measure->imposed_by(),
                                    measure->from_ms(), {{"measure", measure->id()}, {"target", measure->target()}})});
+  if (!measure->resolution().empty()) findings.back().concern.values["resolution"] = measure->resolution();
 }
 
 void find_embargoes(const ledger::Context& context, const ledger::OriginSet& origins, bool is_stock,
@@ -55,8 +57,29 @@ void find_closure(const ledger::Context& context, const std::string& participant
 std::optional<ledger::ApplicableBan> ban_before_receipt(const ledger::Context& context,
                                                         const v1::CertificateRecord& certificate) {
   if (ledger::is_confirmed(certificate) && !certificate.unchecked()) return std::nullopt;
+  // The rules let an office confirm a trader's receipt whose goods are already in use.
+  if (context.has(RulesFeature::kBansStateTheirStart) && ledger::used_centicarats(certificate) > 0) return std::nullopt;
   return ledger::find_import_ban(context.transaction, context.rules_version,
                                  ledger::acting_participant(context, certificate.importer()), certificate);
+}
+
+/// A concern shows when a ban reached the ledger, which can be after its start.
+std::int64_t ban_known_since_ms(const v1::BanRecord& ban) {
+  return std::max(ban.from_ms(), ban.entered_ms());
+}
+
+/// Returns a ban on the goods that allows no exceptions, or else `first`, which is the ban that the rules find first.
+v1::BanRecord strictest_ban(const ledger::Context& context, v1::CertificateRecord certificate,
+                            const v1::BanRecord& first) {
+  v1::BanRecord ban = first;
+  // Each round excepts another territory. Only a forged file can name one twice.
+  while (ban.allows_exceptions() && std::ranges::count(certificate.excepted_bans(), ban.origin()) == 0) {
+    certificate.add_excepted_bans(ban.origin());
+    auto next = ban_before_receipt(context, certificate);
+    if (!next) return first;
+    ban = std::move(next->ban);
+  }
+  return ban;
 }
 
 void find_trade_bar(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings) {
@@ -90,7 +113,7 @@ void find_restrictions(const ledger::Context& context, const v1::CertificateReco
   const bool is_received = ledger::is_confirmed(certificate);
   if (!is_received) add_measure(ledger::trade_bar(context, certificate.exporter()), false, findings);
   find_embargoes(context, ledger::origins_of(certificate),
-                 is_received && certificate.received_centicarats() > certificate.drawn_centicarats(), findings);
+                 is_received && ledger::remaining_centicarats(certificate) > 0, findings);
   for (const std::string& id : certificate.measures())
     if (!lists_measure(findings, id))
       findings.push_back({make_concern("arrived_under_measure", ConcernLevel::kNote, "", 0, {{"measure", id}})});
@@ -98,7 +121,7 @@ void find_restrictions(const ledger::Context& context, const v1::CertificateReco
 }
 
 void find_restrictions(const ledger::Context& context, const v1::LotRecord& lot, Findings& findings) {
-  find_embargoes(context, ledger::origins_of(lot), lot.weight_centicarats() > lot.drawn_centicarats(), findings);
+  find_embargoes(context, ledger::origins_of(lot), ledger::remaining_centicarats(lot) > 0, findings);
 }
 
 void find_restrictions(const ledger::Context& context, const v1::LicenceRecord& licence, Findings& findings) {
@@ -108,10 +131,18 @@ void find_restrictions(const ledger::Context& context, const v1::LicenceRecord& 
 void find_ban(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings) {
   const auto found = ban_before_receipt(context, certificate);
   if (!found) return;
-  const v1::BanRecord& ban = found->ban;
+  const v1::BanRecord ban = strictest_ban(context, certificate, found->ban);
   findings.push_back(
-      {make_concern("banned", ConcernLevel::kStop, ban.importer(), ban.from_ms(),
+      {make_concern("banned", ConcernLevel::kStop, ban.importer(), ban_known_since_ms(ban),
                     {{"importer", ban.importer()}, {"origin", ban.origin()}, {"instrument", ban.instrument()}})});
+  if (ban.allows_exceptions()) findings.back().concern.values["exceptions"] = "allowed";
+}
+
+void find_ban_exceptions(const v1::CertificateRecord& certificate, Findings& findings) {
+  for (const std::string& origin : certificate.excepted_bans())
+    findings.push_back({make_concern(
+        "ban_exception", ConcernLevel::kNote, certificate.importer(), 0,
+        {{"importer", certificate.importer()}, {"origin", origin}, {"cause", certificate.ban_exception()}})});
 }
 
 std::optional<Concern> find_hidden_origin(const ledger::Context& context, const v1::CertificateRecord& certificate,
@@ -127,7 +158,7 @@ std::optional<Concern> find_hidden_origin(const ledger::Context& context, const 
   ledger::set_origins(listed, is_unknown ? ledger::OriginSet{{}, true} : ledger::OriginSet{{origin}, false});
   const auto found = ban_before_receipt(context, listed);
   if (!found || !(is_unknown ? found->ban.covers_unknown() : found->ban.origin() == origin)) return std::nullopt;
-  return concern(found->ban.importer(), found->ban.from_ms(), found->ban.instrument());
+  return concern(found->ban.importer(), ban_known_since_ms(found->ban), found->ban.instrument());
 }
 
 }  // namespace kimberlite::guidance

@@ -27,6 +27,8 @@ void find_restrictions(const ledger::Context& context, const v1::LicenceRecord& 
 
 /// Appends a concern if the importer bans the goods, and no office has confirmed their receipt.
 void find_ban(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings);
+/// Adds a note for each ban from which the importing office has excepted the goods, even if it was lifted since.
+void find_ban_exceptions(const v1::CertificateRecord& certificate, Findings& findings);
 
 /// Returns a concern if an embargo or a ban would cover the certificate, had it listed `origin`, which may be
 /// kUnknownOriginName.

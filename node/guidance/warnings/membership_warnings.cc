@@ -1,5 +1,6 @@
 #include "node/guidance/warnings/membership_warnings.h"
 
+#include "kimberlite/v1/keys.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
@@ -66,6 +67,21 @@ void warn_of_last_key(const StateReader& state, const v1::KeyRevoke& revocation,
                ". Until it has a new key, the trader cannot sign, and no new certificate can name it."})});
 }
 
+/// The key's record shows its registrant only as a public key.
+void warn_of_office_key(const StateReader& state, const v1::KeyApprove& approval, std::vector<EventWarning>& warnings) {
+  const ledger::Transaction records(state);
+  const auto key = records.find<v1::KeyRecord>(to_hex(approval.public_key()));
+  if (!key || key->kind() != v1::KEY_KIND_BODY || !key->awaits_approval()) return;
+  const auto registrant = records.find<v1::KeyRecord>(to_hex(key->registered_by()));
+  if (!registrant) return;
+  warnings.push_back(
+      {"office_key",
+       {{"office", key->holder()}, {"administrator", registrant->holder()}},
+       concat({registrant->holder(), " registered this key, which will sign for the office ", key->holder(),
+               " and read prices. Confirm the public key with the officer who holds it, and not with that "
+               "administrator."})});
+}
+
 }  // namespace
 
 std::string other_user_of_address(const StateReader& state, std::string_view participant, std::string_view address) {
@@ -98,6 +114,12 @@ void add_membership_warnings(const StateReader& state, const v1::Event& event, c
   if (v1::RollApply application; act.other().UnpackTo(&application))
     warn_of_unproven_root_key(state, application, warnings);
   if (act.has_key_revoke()) warn_of_last_key(state, act.key_revoke(), warnings);
+  if (v1::KeyApprove approval; act.other().UnpackTo(&approval)) warn_of_office_key(state, approval, warnings);
+  if (act.key_register().kind() == v1::KEY_KIND_ADMINISTRATOR)
+    warnings.push_back({"administrator",
+                        {},
+                        "Any two administrators can give themselves office keys, which sign certificates and read "
+                        "prices. Never give one person two administrator keys."});
 }
 
 }  // namespace kimberlite::guidance

@@ -41,7 +41,8 @@ struct Territories {
 void collect_territories(const google::protobuf::Message& message, Territories& found) {
   const auto& reflection = *message.GetReflection();
   const auto* type = message.GetDescriptor();
-  const bool is_ban = type == v1::BanImpose::descriptor() || type == v1::BanLift::descriptor();
+  const bool is_ban =
+      type == v1::BanImpose::descriptor() || type == v1::BanAmend::descriptor() || type == v1::BanLift::descriptor();
   std::vector<const FieldDescriptor*> fields;
   reflection.ListFields(message, &fields);
   for (const FieldDescriptor* field : fields) {

@@ -97,6 +97,7 @@ export const dutyTexts = {
   duty_to_replace: 'lost certificates to replace',
   duty_discrepancy: 'discrepancies reported by importing traders',
   duty_dispute: 'disputed receipts',
+  duty_office_key_to_approve: 'office keys to approve',
   duty_key_to_approve: 'traders’ signing keys to approve',
   duty_review_to_confirm: 'records of past reviews to confirm',
   duty_motion_about_you: 'open motions about you',

@@ -10,6 +10,7 @@ export const formsTexts = {
   unit_dollars: 'US dollars',
   // The hint of a field that the node fills in is `default_FIELD`, or else `default_value`.
   default_value: 'Leave empty to use the details already recorded.',
+  ban_exception_needed: 'An import ban covers these goods. Continue only if the law exempts them, and give the reason.',
   default_usd: 'Leave this empty if the value is the same as on the certificate.',
   default_parcels: 'Leave this empty if the number of parcels is the same as on the certificate.',
   default_exporter: 'Leave this empty if the certificate number already shows the exporting country’s code.',

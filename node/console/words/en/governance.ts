@@ -179,6 +179,9 @@ export const governanceTexts = {
   policy_importer_then_authority:
       'The importing trader confirms each import first. Then the importing authority confirms it.',
   policy_importer_suffices: 'Only the importing trader needs to confirm an import.',
+  ban_none: 'You have no import ban to amend.',
+  ban_amend_info: 'Origin: {origin}. Start: {day}. The new scope applies from the start, but undoes no receipt.',
+  key_kind_administrator: 'Administrator key',
   key_kind_root: 'Root key (main key)',
   key_kind_body: 'Office key',
   key_kind_node: 'Key that identifies a server',

@@ -7,6 +7,7 @@ export const governanceActionTexts = {
   do_assistance_need: 'Request assistance',
   do_assistance_offer: 'Offer assistance',
   do_assistance_progress: 'Report progress',
+  do_ban_amend: 'Amend an import ban',
   do_ban_impose: 'Impose an import ban',
   do_ban_lift: 'Lift an import ban',
   do_cert_close_incident: 'Report findings and close the incident',

@@ -6,6 +6,7 @@ export const keyTexts = {
   key_lost: 'You were signed out, and nothing was signed. Sign in again.',
   key_unknown: 'This key is not registered. Ask your Kimberley Process authority to register it.',
   key_revoked: 'This key was revoked. Ask your Kimberley Process authority for a new one.',
+  office_key_awaits_approval: 'This key cannot sign until a second administrator or the root key approves it.',
   key_awaits_approval:
       'You cannot sign with this key until it is approved. Ask for approval from a second office, or from the ' +
       'person who holds your authority’s main key (root key).',

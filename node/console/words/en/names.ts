@@ -122,6 +122,8 @@ export const nameTexts = {
   name_scan_digest: 'digital fingerprint of the scanned document',
   name_duplicate_cause: 'reason for the duplicate',
   name_hs_codes: 'limited to HS codes',
+  name_allows_exceptions: 'allows exceptions',
+  name_ban_exception: 'exception to a ban',
   name_covers_exports: 'also bans all exports from that country',
   name_covers_unknown: 'also bans goods of unknown origin',
   name_chair: 'Chair',

@@ -1,0 +1,89 @@
+#include "node/guidance/warnings/ban_warnings.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+
+#include "kimberlite/v1/measures.pb.h"
+#include "node/guidance/changed_ban.h"
+#include "node/guidance/rules_view.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/civil_time.h"
+#include "proto/rules_features.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+using ledger::concat;
+
+std::string start_date_of(const v1::BanRecord& ban) {
+  return format_date(day_of(TimeMs{ban.from_ms()}));
+}
+
+EventWarning lifted_ban_warning(bool can_amend) {
+  return {can_amend ? "ban_lifted" : "ban_lifted_final",
+          {},
+          concat({"Once the ban is lifted, the goods that are under way or held under it will pass. ",
+                  can_amend ? "To change the ban, amend it instead (kimberlite ban amend)."
+                            : "Imposing it again stops neither those goods nor any that are shipped in between. Refuse "
+                              "or seize them first, or keep the ban until rules version 5 lets you amend it."})};
+}
+
+EventWarning ban_gap_warning(const v1::BanRecord& lifted, bool can_backdate) {
+  const std::string date = start_date_of(lifted);
+  return {can_backdate ? "ban_gap" : "ban_gap_final",
+          {{"date", date}},
+          concat({"This ban starts later than the lifted ban of ", date,
+                  ". Goods that were shipped in between will pass, also those that are held under the lifted ban. ",
+                  can_backdate ? "To cover them, give that date as the start date."
+                               : "This network's rules cannot backdate a ban, so tell your offices to refuse them."})};
+}
+
+bool narrows_ban(const v1::BanRecord& ban, const v1::BanAmend& amendment) {
+  const auto is_kept = [&](const std::string& code) { return std::ranges::count(amendment.hs_codes(), code) > 0; };
+  const bool keeps_goods =
+      amendment.hs_codes().empty() || (!ban.hs_codes().empty() && std::ranges::all_of(ban.hs_codes(), is_kept));
+  return !keeps_goods || (ban.covers_exports() && !amendment.covers_exports()) ||
+         (ban.covers_unknown() && !amendment.covers_unknown());
+}
+
+void warn_of_weaker_ban(const v1::BanRecord& ban, const v1::BanAmend& amendment, std::vector<EventWarning>& warnings) {
+  if (narrows_ban(ban, amendment))
+    warnings.push_back({"ban_narrowed",
+                        {},
+                        "This amendment narrows the ban. The goods that it no longer covers will pass, also those that "
+                        "are on hold. Check the HS codes, and whether exports and unknown origins are covered."});
+  if (amendment.start_day() * kDayMs > ban.from_ms())
+    warnings.push_back({"ban_starts_later",
+                        {{"date", start_date_of(ban)}},
+                        concat({"The ban will start later than ", start_date_of(ban),
+                                ". Goods that were shipped in between will pass, also those that are on hold."})});
+  if (amendment.allows_exceptions() && !ban.allows_exceptions())
+    warnings.push_back(
+        {"ban_exceptions",
+         {},
+         "Each of your importing offices will be able to confirm banned goods, with a published reason."});
+}
+
+}  // namespace
+
+void add_ban_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
+                      std::vector<EventWarning>& warnings) {
+  const auto ban_before = [&](const google::protobuf::Message& change) {
+    const std::string key = changed_ban_key(change, signer.party);
+    return key.empty() ? std::nullopt : ledger::Transaction(state).load<v1::BanRecord>(key);
+  };
+  // This warning needs no record, so that a root key that signs offline gets it too.
+  if (event.other().Is<v1::BanLift>())
+    warnings.push_back(lifted_ban_warning(is_in_force(state, RulesFeature::kBansStateTheirStart)));
+  if (v1::BanImpose imposed; event.other().UnpackTo(&imposed)) {
+    const TimeMs start = imposed.start_day() == 0 ? signer.ledger_time : TimeMs{imposed.start_day() * kDayMs};
+    if (const auto ban = ban_before(imposed); ban && ban->to_ms() != 0 && start.value > ban->from_ms())
+      warnings.push_back(ban_gap_warning(*ban, is_in_force(state, RulesFeature::kBansStateTheirStart)));
+  }
+  if (v1::BanAmend amendment; event.other().UnpackTo(&amendment))
+    if (const auto ban = ban_before(amendment); ban && ban->to_ms() == 0) warn_of_weaker_ban(*ban, amendment, warnings);
+}
+
+}  // namespace kimberlite::guidance

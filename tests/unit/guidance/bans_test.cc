@@ -1,0 +1,86 @@
+// Tests the warnings and concerns about import bans against what the rules then do with the goods.
+#include <gtest/gtest.h>
+
+#include <boost/json.hpp>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/guidance/concerns/advice.h"
+#include "proto/base/civil_time.h"
+#include "tests/world/ledger.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+class BanAdvice : public testing::Test {
+ protected:
+  static constexpr const char* kImpose = R"({"action":"ban.impose","origin":"BW","instrument":"Act 1"})";
+  static constexpr const char* kAmend = R"({"action":"ban.amend","origin":"BW","instrument":"Act 2"})";
+  static constexpr const char* kLift = R"({"action":"ban.lift","origin":"BW"})";
+
+  static Advice advice(const test::World& world, const test::AnyEvent& event) {
+    return advise({.state = world.state(), .signer = {"EC", world.now()}, .usual = [](auto&) { return std::nullopt; }},
+                  event.event);
+  }
+
+  /// Applies the event, and returns the names of the warnings that its signer got.
+  static std::string warned(test::World& world, const test::AnyEvent& event) {
+    std::string names;
+    for (const EventWarning& warning : advice(world, event).warnings) names += warning.name;
+    test::accept(world, test::root("EC"), event);
+    return names;
+  }
+};
+
+TEST_F(BanAdvice, EveryVersionWarnsOfTheGapThatLetsGoodsPass) {
+  for (const std::uint32_t version : {2U, 4U, 5U}) {
+    test::World world = test::new_world(version);
+    EXPECT_EQ(warned(world, kImpose), "");
+    test::certificate_in(world, v1::CERTIFICATE_STATE_HELD);
+    world.advance_days(2);
+    EXPECT_EQ(warned(world, kLift), version == 5 ? "ban_lifted" : "ban_lifted_final");
+    EXPECT_EQ(warned(world, kImpose), version == 5 ? "ban_gap" : "ban_gap_final");
+    test::accept(world, test::office_key("EC"), test::confirm(test::kNumber, "EC"));
+  }
+}
+
+TEST_F(BanAdvice, TheAdvisedStartDateClosesTheGap) {
+  test::World world = test::new_world(5);
+  warned(world, kImpose);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_HELD);
+  world.advance_days(2);
+  warned(world, kLift);
+  const std::string date(advice(world, kImpose).warnings.at(0).values.at("date").as_string());
+  EXPECT_EQ(warned(world, test::with(kImpose, {{"start_day", parse_date(date).value()}})), "");
+  test::expect_refused(world, test::office_key("EC"), test::confirm(test::kNumber, "EC"), Reason::IMPORTER_RULE);
+}
+
+TEST_F(BanAdvice, OnlyAnAmendmentThatGivesSomethingUpWarns) {
+  test::World world = test::new_world(5);
+  warned(world, kImpose);
+  const auto limit_to = [&](const std::string& codes) {
+    return warned(world,
+                  (R"({"action":"ban.amend","origin":"BW","instrument":"Act 2","hs_codes":[)" + codes + "]}").c_str());
+  };
+  EXPECT_EQ(limit_to(R"("710231")"), "ban_narrowed");
+  EXPECT_EQ(limit_to(R"("710210","710231")"), "");
+  EXPECT_EQ(limit_to(R"("710210","710221")"), "ban_narrowed");
+  EXPECT_EQ(warned(world, test::with(kAmend, {{"covers_exports", true}})), "");
+  EXPECT_EQ(warned(world, test::with(kAmend, {{"covers_unknown", true}})), "ban_narrowed");
+  EXPECT_EQ(warned(world, kAmend), "ban_narrowed");
+  EXPECT_EQ(warned(world, test::with(kAmend, {{"start_day", day_of(world.now()) - 9}})), "");
+  EXPECT_EQ(warned(world, test::with(kAmend, {{"start_day", day_of(world.now()) - 8}})), "ban_starts_later");
+  EXPECT_EQ(warned(world, test::with(kAmend, {{"allows_exceptions", true}})), "ban_exceptions");
+}
+
+TEST_F(BanAdvice, ABackdatedBanRaisesNoConcernAboutAReceipt) {
+  test::World world = test::new_world(5);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED);
+  warned(world, test::with(kImpose, {{"start_day", day_of(world.now()) - 30}}));
+  EXPECT_TRUE(Assessor(world.state(), world.now()).of_id(test::kNumber).list.empty());
+}
+
+}  // namespace
+}  // namespace kimberlite::guidance
