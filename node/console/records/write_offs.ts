@@ -2,7 +2,7 @@
 import {Ledger, Row} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {hundredths} from '../proof/wire';
-import {Child, h, link} from '../ui/dom';
+import {Child, h} from '../ui/dom';
 import {card, facts} from '../ui/layout';
 import {capitalized, carats, day, translate, translateCount} from '../words/words';
 
@@ -36,8 +36,6 @@ export function writeOffSources({sources, allocated}: Row): Child {
     items.length > shownSourcesMax ? h('details', {}, summary, list) : list
   ];
 }
-
-export const writeOffLink = ({id}: Row) => link(`/record/write-off/${id}`, h('bdi', {class: 'whole'}, id));
 
 /// Returns undefined unless `record` is the state key of a write-off. Throws Refusal.
 export async function loadWriteOff(ledger: Ledger, record: string): Promise<Row|undefined> {

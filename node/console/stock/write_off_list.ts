@@ -4,7 +4,7 @@ import {choicePage, correctionPage} from '../api/corrections';
 import {responseRowsMax, Row, tableToDownload, unlessRefused} from '../api/ledger';
 import {decimalText} from '../issuing/controls';
 import {choiceLabel} from '../records/labels';
-import {mayWriteOff, originsOfRow, writeOffLink, writeOffSources} from '../records/write_offs';
+import {mayWriteOff, originsOfRow, writeOffSources} from '../records/write_offs';
 import {downloadButton, saveCsv} from '../tables/table_view';
 import {Child, h, link, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
@@ -34,8 +34,10 @@ function statusCell({ledger}: StockView, pending: Row[], {id, cancelled}: Row): 
 
 function columnsOf(view: StockView, pending: Row[], total: Row): Column<Row>[] {
   const {names, showsOwner} = view;
+  // The record lists lots that may belong to other traders, so a members-only network does not show it to a trader.
+  const name = ({id}: Row) => h('bdi', {class: 'whole'}, showsOwner ? link(`/record/write-off/${id}`, id) : id);
   const what = (row: Row) =>
-      [h('b', {}, choiceLabel(String(row['kind']))), h('small', {}, writeOffLink(row)),
+      [h('b', {}, choiceLabel(String(row['kind']))), h('small', {}, name(row)),
        row['cause'] ? h('small', {}, h('q', {dir: 'auto'}, row['cause'])) : null];
   const goods = (row: Row) => showsOwner && row['trader'] ?
       [h('bdi', {}, names.companies.ofTrader(row['trader'])), h('small', {}, originsOfRow(row, names))] :
