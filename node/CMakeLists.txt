@@ -30,7 +30,7 @@ string(CONCAT view_source
   "const std::span<const std::string_view> kimberlite::tables::kViews = kViewFiles;\n")
 file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/views.cc" @ONLY CONTENT "${view_source}")
 file(GLOB table_sources CONFIGURE_DEPENDS tables/*.cc tables/custody/*.cc tables/dollars/*.cc
-  tables/writing/*.cc)
+  tables/stock/*.cc tables/writing/*.cc)
 add_library(kimberlite_tables STATIC ${table_sources} "${CMAKE_BINARY_DIR}/generated/views.cc")
 target_link_libraries(kimberlite_tables
   PUBLIC kimberlite_proto kimberlite_access kimberlite_custody

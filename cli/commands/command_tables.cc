@@ -34,7 +34,7 @@
 #include "node/tables/dollars/unknown_dollars.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
-#include "node/tables/readable_stock.h"
+#include "node/tables/stock/readable_stock.h"
 #include "proto/base/files.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"

@@ -18,6 +18,7 @@ constexpr DisplayName kDisplayNames[] = {
     {"", "issuing body", "issuing office"},
     {"", "receiving body", "receiving office"},
     {"", "recording body", "recording office"},
+    {"", "reexported ct", "re-exported ct"},
     {"check", "order", "instruction"},
     {"check", "text", "explanation"},
     {"check", "title", "result"},
@@ -29,9 +30,14 @@ constexpr DisplayName kDisplayNames[] = {
     {"indicators", "watch", "watch from"},
     {"mining_trace", "drawn ct", "transferred ct"},
     {"mining_trace", "drawn by", "transferred to"},
+    {"stock_balances", "left ct", "remaining ct"},
+    {"stock_balances", "lots", "open lots"},
+    {"stock_balances", "owner", "trader"},
     {"trace", "drawn ct", "transferred ct"},
     {"trace", "drawn since ct", "re-exported ct"},
     {"trace", "way", "relation"},
+    {"written_off", "body", "office"},
+    {"written_off", "cancelled", "undone"},
 };
 
 }  // namespace

@@ -57,6 +57,8 @@ Result<Reader> reader_of(const ledger::Transaction& state, const v1::NetworkReco
       return Reader{.scope = AccessScope::kOwnApplication, .participant = key.party(), .role = KeyRole::kApplicant};
     case v1::KEY_KIND_TRADER:
       return Reader{AccessScope::kOwnParcels, key.party(), key.holder()};
+    case v1::KEY_KIND_ADMINISTRATOR:
+      return Reader{AccessScope::kOwnKeys, key.party()};
     case v1::KEY_KIND_OBSERVER:
       if (!ledger::has_confidential_values(network))
         return Reader{.scope = AccessScope::kWithoutDollars, .participant = key.party(), .role = KeyRole::kObserver};

@@ -12,6 +12,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/access/document_access.h"
 #include "node/access/dollar_fields.h"
 #include "node/ledger/reports/period.h"
@@ -61,6 +62,22 @@ bool is_held_by_trader(const RecordKind* kind, const std::optional<std::string>&
   if (kind == nullptr) return false;
   if (kind->type == v1::LicenceRecord::descriptor()) return holds<v1::LicenceRecord>(value, reader);
   return kind->type == v1::TradeNoteRecord::descriptor() && holds<v1::TradeNoteRecord>(value, reader);
+}
+
+/// Returns a write-off that names the reading trader, or else nullopt. It omits allocated sources, which can be the
+/// lots of competitors.
+std::optional<std::string> own_write_off(const RecordKind* kind, const std::optional<std::string>& value,
+                                         const Reader& reader) {
+  if (reader.scope != AccessScope::kOwnParcels || kind == nullptr || kind->type != v1::WriteOffRecord::descriptor())
+    return std::nullopt;
+  v1::WriteOffRecord record;
+  if (!value || !record.ParseFromString(*value) || record.participant() != reader.participant ||
+      record.trader() != reader.trader)
+    return std::nullopt;
+  if (!record.allocated()) return value;
+  record.clear_sources();
+  record.clear_salt();
+  return serialize_canonical(record);
 }
 
 /// How much of a correction a trader may read.
@@ -183,6 +200,9 @@ std::unexpected<Error> access_denied(const Reader& reader, std::string_view what
   if (reader.scope == AccessScope::kOwnApplication)
     message += " " + reader.participant +
                " has not been admitted yet, so its key can read only its own application and reviews.";
+  if (reader.scope == AccessScope::kOwnKeys)
+    message +=
+        " An administrator can read only public records and its participant's keys (kimberlite query key_status).";
   if (!reader.unrecognized_host.empty())
     message += " This node does not recognize " + quoted_excerpt(reader.unrecognized_host) +
                " as its own host name. Connect by IP address, or ask the node's operator to set listen.public_address.";
@@ -210,6 +230,7 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
   if (reader.scope == AccessScope::kOwnParcels && is_held_by_trader(kind, value, reader)) return {};
   if (reader.scope == AccessScope::kOwnParcels && is_recordings(kind) && own_recordings(value, reader) == value)
     return {};
+  if (value && own_write_off(kind, value, reader) == value) return {};
   if (correction_access(reader, kind, value, state) == CorrectionAccess::kWhole) return {};
   if (reader.scope != AccessScope::kOwnParcels || !is_certificate(kind))
     return access_denied(reader, key, "a participant");
@@ -222,6 +243,7 @@ Result<std::optional<std::string>> redacted_record(const Reader& reader, std::st
                                                    std::optional<std::string> value, const StateReader* state) {
   const RecordKind* kind = record_kind_of_key(key);
   if (reader.scope == AccessScope::kOwnParcels && is_recordings(kind)) return own_recordings(value, reader);
+  if (auto write_off = own_write_off(kind, value, reader)) return write_off;
   const bool cleared = reader.scope == AccessScope::kWithoutDollars && kind != nullptr && !kind->option->open() &&
                        value && has_dollar_fields(*kind->type);
   if (!cleared && correction_access(reader, kind, value, state) != CorrectionAccess::kWithoutPrices) {

@@ -27,15 +27,16 @@ enum class AccessScope {
   /// include decrypted values, for which may_open_values() is the gate.
   kEverything,
   kWithoutDollars,  ///< Observers: everything except dollar amounts and unpublished review reports.
-  kOwnParcels,  ///< Traders: the certificates that name them, their licences and trade notes, and the public records.
+  kOwnParcels,      ///< Traders: the certificates, licences, notes and write-offs that name them, and public records.
   kOwnApplication,  ///< Applicants: their own reviews and the public records.
+  kOwnKeys,         ///< Administrators: their participant's keys and the public records.
   /// Anonymous clients: public records such as membership, measures and decisions, and the verdict on a certificate.
   kOpenRecords,
 };
 
 /// The kind of key that a reader has shown, which decides its access to documents.
 enum class KeyRole {
-  kNone,        ///< no key, or a trader's
+  kNone,        ///< no key, or a trader's or an administrator's
   kGovernment,  ///< a root, office or node key of a current participant
   kDelegate,    ///< a delegate of a current participant
   kObserver,
@@ -44,7 +45,7 @@ enum class KeyRole {
 
 struct Reader {
   AccessScope scope = AccessScope::kOpenRecords;
-  std::string participant = {};  ///< The participant that registered a trader, or the code of an observer or applicant.
+  std::string participant = {};  ///< A trader's or administrator's participant, or an observer's or applicant's code.
   std::string trader = {};       ///< The pseudonym of a trader.
   std::optional<PublicKey> key = {};  ///< The key that the reader authenticated with, if any.
   TimeMs expires_at = {};             ///< When the access token expires, or 0 if access does not expire.
@@ -80,8 +81,8 @@ std::unexpected<Error> access_denied(const Reader& reader, std::string_view what
 Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value,
                              const StateReader* state = nullptr);
 /// Returns the record as the reader may see it, which for observers is without dollar amounts. A trader sees only
-/// its own participant's entries in a list of recorded certificates, and no prices in a correction that adds or removes
-/// it. Fails with NOT_A_PARTICIPANT if the reader may not see the record at all.
+/// its own participant's entries in a list of recorded certificates, no allocated sources of a write-off, and no prices
+/// in a correction that adds or removes it. Fails with NOT_A_PARTICIPANT if the reader may not see the record at all.
 Result<std::optional<std::string>> redacted_record(const Reader& reader, std::string_view key,
                                                    std::optional<std::string> value,
                                                    const StateReader* state = nullptr);

@@ -16,6 +16,7 @@ namespace kimberlite::tables::audiences {
 ///   another trader's price: a proposal to name that trader, and what was declared before an amendment named the
 ///   reader.
 /// - The view `own_corrections` lists the corrections that a trader may read in full, as in access::may_read_record().
+/// - The view `own_write_offs` lists the write-offs that name the reader as their trader.
 /// - The view `discussed` lists the reviews whose report is hidden from the reader. A report is hidden while it awaits
 ///   publication, unless the reader is an observer on the review team.
 /// - The view `shared_documents` lists the documents that are public, or that name the reader as their party or as a
@@ -48,6 +49,7 @@ CREATE TEMP VIEW own_corrections AS
     WHEN 'correct.licence' THEN (SELECT participant, holder FROM main.licences l WHERE l.key = k.about) IN reader
     WHEN 'correct.note' THEN (SELECT participant, holder FROM main.trade_notes n WHERE n.key = k.about) IN reader
     ELSE about IN (SELECT number FROM own) AND (action <> 'cert.record' OR state = 'applied') END;
+CREATE TEMP VIEW own_write_offs AS SELECT key, allocated FROM main.write_offs JOIN reader USING (participant, trader);
 CREATE TEMP VIEW discussed AS SELECT key FROM main.reviews WHERE state = 'reported'
   AND key NOT IN (SELECT key FROM main.reviews_observers JOIN reader ON value = participant);
 CREATE TEMP VIEW shared_documents AS SELECT key FROM main.documents WHERE audience = 'public'
@@ -109,6 +111,23 @@ inline constexpr Audience kTradeNotes{.trader = rows_where("key IN (SELECT key F
                                       .observer = kEveryRow,
                                       .member = kEveryRow};
 
+/// A trader sees the write-offs that name it.
+inline constexpr Audience kWriteOffs{
+    .trader = rows_where("key IN (SELECT key FROM own_write_offs)"), .observer = kEveryRow, .member = kEveryRow};
+
+/// Allocated sources can be the lots of a trader's competitors, so it sees only named ones.
+inline constexpr Audience kWriteOffSources{
+    .trader = rows_where("key IN (SELECT key FROM own_write_offs WHERE NOT allocated)"),
+    .observer = kEveryRow,
+    .member = kEveryRow};
+
+/// An administrator sees its participant's keys, except those of traders.
+inline constexpr Audience kKeys{
+    .administrator = rows_where(
+        "public_key IN (SELECT key FROM main.keys JOIN reader ON party = participant WHERE kind <> 'trader')"),
+    .observer = kEveryRow,
+    .member = kEveryRow};
+
 /// A trader sees the corrections of its own records, unless they add or remove it.
 inline constexpr Audience kCorrections{
     .trader = rows_where("key IN own_corrections"), .observer = kEveryRow, .member = kEveryRow};
@@ -138,6 +157,7 @@ inline constexpr RowRule kSharedDocuments = rows_where("key IN shared_documents"
 /// Each reader sees the records of the documents that it may read, as in access::may_read_document().
 inline constexpr Audience kDocuments{
     .anonymous = kSharedDocuments,
+    .administrator = rows_where("key IN (SELECT key FROM main.documents WHERE audience = 'public')"),
     .applicant = kSharedDocuments,
     .trader = kSharedDocuments,
     .observer =
@@ -195,12 +215,26 @@ inline constexpr Audience kStock{
 inline constexpr Audience kStockTotals{
     .trader = rows_of("stock_totals_counted"), .observer = kEveryRow, .member = kEveryRow};
 
+/// A trader's balances are recomputed from its imports. After a merger, another trader can have the same pseudonym.
+inline constexpr Audience kStockLots{
+    .trader = rows_where("vouched_by <> 'opening_stock' AND source IN (SELECT key FROM main.certificates "
+                         "JOIN reader r ON importer_trader = r.trader AND importer = r.participant)"),
+    .observer = kEveryRow,
+    .member = kEveryRow,
+    .listed = Audience::Listed::kNever};
+inline constexpr Audience kStockSums{.trader = rows_of("stock_sums_counted"),
+                                     .observer = kEveryRow,
+                                     .member = kEveryRow,
+                                     .listed = Audience::Listed::kNever};
+
 /// Dollar totals that observers may see, because each covers enough certificates to hide individual prices. A trader
 /// sees the totals of its own certificates.
 inline constexpr Audience kDollarTotals{.trader = kDerived, .observer = kEveryRow, .member = kEveryRow};
 
-/// The list of duties. An applicant sees the duties that arise from its own reviews.
+/// The list of duties. An applicant sees the duties that arise from its own reviews, and an administrator those
+/// about the keys that it sees.
 inline constexpr Audience kToday{
+    .administrator = rows_where("record = 'key' AND about IN (SELECT key FROM keys)"),
     .applicant = rows_where("record = 'review' AND participant = (SELECT participant FROM reader)"),
     .trader = kDerived,
     .observer = kDerived,
@@ -229,8 +263,9 @@ inline constexpr Audience kUnfilteredInternalView{.trader = rows_where("number I
 inline constexpr Audience kLookupView = kInternalSetting;
 
 /// An internal view about offices that a query can reach through one of its conditions. It is empty for the readers
-/// that may not read the table `keys`.
-inline constexpr Audience kOfficeView{.applicant = rows_where("0"),
+/// that may not read the whole table `keys`.
+inline constexpr Audience kOfficeView{.administrator = rows_where("0"),
+                                      .applicant = rows_where("0"),
                                       .trader = kNoRows,
                                       .observer = kDerived,
                                       .member = kEveryRow,

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string_view>
 #include <utility>
 
@@ -67,9 +68,10 @@ Column column_for(std::string name, std::vector<const FieldDescriptor*> path) {
 constexpr std::pair<const char*, const char*> kCorrectedFields[] = {
     {"certificate",
      "state exporter importer exporter_trader importer_trader weight_centicarats value_cents shipped_ms ship_day "
-     "received_ms receipt_day received_centicarats received_value_cents zone origin origins unknown_origin"},
+     "received_ms receipt_day received_centicarats received_value_cents zone origin origins unknown_origin allocated"},
     {"licence", "holder area kind until_day cancelled"},
     {"note", "holder licence weight_centicarats cancelled"},
+    {"write_off", "trader weight_centicarats cancelled"},
 };
 
 /// Adds columns such as `before_state` for a certificate, and `before_note_holder` for another record.
@@ -104,6 +106,20 @@ void add_columns(const Descriptor& type, const std::string& prefix,
     else
       columns.push_back(column_for(prefix + column_name(*field), std::move(path)));
   }
+}
+
+/// Moves the columns of later rules versions to the end, so that a new field of a nested message does not shift the
+/// released columns of a CSV file.
+void put_newer_columns_last(std::vector<Column>& columns) {
+  constexpr std::uint32_t kLastVersionInSchemaOrder = 4;
+  std::multimap<std::uint32_t, Column> by_version;
+  for (Column& column : columns) {
+    std::uint32_t since = kLastVersionInSchemaOrder;
+    for (const FieldDescriptor* field : column.path) since = std::max(since, field_option(*field).since());
+    by_version.emplace(since, std::move(column));
+  }
+  columns.clear();
+  for (auto& [since, column] : by_version) columns.push_back(std::move(column));
 }
 
 std::int64_t number_of(const Reflection& reflection, const Message& message, const FieldDescriptor* field) {
@@ -197,6 +213,7 @@ std::vector<MessageTable> tables_of(const Descriptor& type, const std::string& n
     if (list->message_type() == nullptr) entries.columns.push_back({"value", {list}, form_of(*list)});
     tables.push_back(std::move(entries));
   }
+  for (MessageTable& one : tables) put_newer_columns_last(one.columns);
   return tables;
 }
 

@@ -16,7 +16,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "key code name authorities laws_digest specimen_digest received recommendation admitted root_key"},
     {"applications_assessments", kPublic, "key entry by recommendation text digest at"},
     {"balance", kMembersAndObservers, "key bytes at reserve_bytes reserve_at"},
-    {"bans", kPublic, "key importer origin instrument from to covers_exports covers_unknown"},
+    {"bans", kPublic, "key importer origin instrument from to covers_exports covers_unknown allows_exceptions entered"},
     {"bans_hs_codes", kPublic, "key entry value"},
     {"candidates", kPublic, "key"},
     {"candidates_nodes", kPublic, "key entry participant node_key node_address"},
@@ -29,15 +29,19 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "receipt_date dispute_cause dispute_at dispute_closed_by dispute_decision dispute_closed unknown_origin "
      "vouched_by receipt_vouched_by receipt_digest presented_twice printed_number recording_body scan_digest revision "
      "contest_cause contest_at contest_response contest_responded corrections last_correction proposals_count "
-     "revision_envelope_id receipt_corrections unattested_centicarats replaces_corrected",
+     "revision_envelope_id receipt_corrections unattested_centicarats replaces_corrected "
+     "acknowledgement_seals_unreported written_off_centicarats allocated ban_exception",
      "value_cents received_value_cents acknowledgement_value_cents"},
     {"certificates_approvers", kCertificates, "key entry value"},
     {"certificates_bookings", kCertificates, "key entry flow period commitment omitted reversed_period"},
     {"certificates_closing", kCertificates, "key entry value"},
     {"certificates_earlier_acknowledgements", kCertificates,
-     "key entry trader weight_centicarats parcels seals_intact at", "value_cents"},
+     "key entry trader weight_centicarats parcels seals_intact at seals_unreported", "value_cents"},
+    {"certificates_excepted_bans", kCertificates, "key entry value"},
     {"certificates_former_importers", kCertificates, "key entry value"},
-    {"certificates_history", kCertificates, "key entry event by holder at cause envelope_id on_behalf_of correction"},
+    {"certificates_history", kCertificates,
+     "key entry event by holder at cause envelope_id on_behalf_of correction measured_centicarats counted_parcels "
+     "seal_condition"},
     {"certificates_hs", kCertificates, "key entry hs weight_centicarats", "value_cents"},
     {"certificates_measures", kCertificates, "key entry value"},
     {"certificates_origins", kCertificates, "key entry value"},
@@ -71,13 +75,17 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "before_licence_cancelled before_note_cancelled "
      "after_origin after_origins after_unknown_origin after_licence_kind after_licence_until_date "
      "after_licence_cancelled after_note_cancelled "
-     "after_note_holder after_note_weight_centicarats",
+     "after_note_holder after_note_weight_centicarats before_allocated before_write_off_trader "
+     "before_write_off_weight_centicarats before_write_off_cancelled after_allocated after_write_off_trader "
+     "after_write_off_weight_centicarats after_write_off_cancelled",
      "before_value_cents before_received_value_cents after_value_cents after_received_value_cents"},
     {"corrections_bookings", kCorrections, "key entry flow period commitment omitted reversed_period"},
     {"corrections_missing", kCorrections, "key entry role party"},
     {"corrections_removed_origins", kCorrections, "key entry value"},
     {"corrections_signatures", kCorrections, "key entry party holder public_key motion at envelope_id"},
-    {"corrections_undone", kCorrections, "key entry event by holder at cause envelope_id on_behalf_of correction"},
+    {"corrections_undone", kCorrections,
+     "key entry event by holder at cause envelope_id on_behalf_of correction measured_centicarats counted_parcels "
+     "seal_condition"},
     {"document_balance", kMembersAndObservers, "key bytes at"},
     {"documents", kDocuments,
      "key party digest bytes type audience added withdrawn cause review reviewed review_leader review_team_size "
@@ -103,16 +111,19 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"indications", kMembersAndObservers, "key id about state source text evidence_digest raised_by raised cause"},
     {"indications_dialogue", kMembersAndObservers, "key entry by text evidence_digest at"},
     {"inspections", kMembersAndObservers, "key number plan by photos photos_digest finding at"},
-    {"keys", kMembersAndObservers,
+    {"keys", kKeys,
      "key public_key kind party holder exporting importing from to revoked private_digest next_digest replaces "
-     "successor proven later_digest later_from registered_by registered awaits_approval approved_by root_replacements"},
+     "successor proven later_digest later_from registered_by registered awaits_approval approved_by root_replacements "
+     "last_revocation previous_revocation"},
     {"licences", kLicences,
      "key id participant kind holder area until_date revoked cause corrections last_correction proposals_count "
      "cancelled granted"},
     {"licences_inspections", kLicences, "key entry by finding at"},
-    {"lots", kMembersAndObservers, "key lot holder origin weight_centicarats drawn_centicarats unknown_origin"},
+    {"lots", kMembersAndObservers,
+     "key lot holder origin weight_centicarats drawn_centicarats unknown_origin written_off_centicarats added motion "
+     "cause"},
     {"lots_origins", kMembersAndObservers, "key entry value"},
-    {"measures", kPublic, "key id target kind imposed_by from to decision until"},
+    {"measures", kPublic, "key id target kind imposed_by from to decision until resolution"},
     {"measures_approvers", kPublic, "key entry value"},
     {"measures_on", kPublic, "key"},
     {"measures_on_measures", kPublic, "key entry value"},
@@ -205,6 +216,11 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"validators_validators", kPublic, "key entry participant node_key node_address"},
     {"viewing_keys", kPublic, "key participant serial public_key from"},
     {"viewing_keys_earlier", kPublic, "key entry serial public_key from"},
+    {"write_offs", kWriteOffs,
+     "key id participant body trader kind weight_centicarats write_off_date allocated unknown_origin cause entered "
+     "envelope_id cancelled corrections last_correction proposals_count"},
+    {"write_offs_origins", kWriteOffs, "key entry value"},
+    {"write_offs_sources", kWriteOffSources, "key entry number weight_centicarats"},
 };
 
 }  // namespace

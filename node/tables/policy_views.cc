@@ -13,7 +13,8 @@ constexpr TablePolicy kViewPolicies[] = {
      "key entry role number commitment exporter_serial importer_serial invalid_for", "value_cents"},
     {"recovery_signatures", kGovernmentTable, "epoch participant public_key height log_index at block"},
     {"stock", kStock,
-     "participant source partner origin since left_centicarats origins vouched_by frozen owner frozen_centicarats"},
+     "participant source partner origin since left_centicarats origins vouched_by frozen owner frozen_centicarats "
+     "received_date motion"},
     {"stock_totals", kStockTotals, "participant origin owner lots left_centicarats frozen_centicarats"},
     {"sums", kTotals, "what participant partner period kind certificates centicarats",
      "cents unknown_values known_cents"},
@@ -30,7 +31,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "in_words reserved_matter valid_until created_id"},
     {"diggings", kDerivedView, "number depth note kind centicarats mined licence holder area"},
     {"dollars", kDollarTotals, "participant flow quarter certificates cents first_quarter unchecked_entries"},
-    {"draws", kDerivedView, "number source centicarats"},
+    {"draws", kDerivedView, "number source centicarats allocated"},
     {"duties", kPublic, "duty event next state side duty_id"},
     {"exports", kDerivedView,
      "number exporter importer origin basis at quarter weight_centicarats state unconfirmed days_since origins "
@@ -40,14 +41,15 @@ constexpr TablePolicy kViewPolicies[] = {
      "cents price_cents"},
     {"goods", kDerivedView, "participant year hs partner certificates centicarats coverage", "cents"},
     {"history", kDerivedView,
-     "number step at event by holder centicarats cause log_index public_key on_behalf_of correction", "cents"},
+     "number step at event by holder centicarats cause log_index public_key on_behalf_of correction "
+     "measured_centicarats counted_parcels seal_condition",
+     "cents"},
     {"imports", kDerivedView,
      "number exporter importer origin at quarter certificates weight_centicarats origins vouched_by receipt_vouched_by",
      "value_cents"},
     {"indicators", kPublic, "indicator name unit watch ask urgent minimum benign_cause not_here computed_by"},
     {"issuing_keys", kPublic, "participant body public_key from to revoked"},
-    {"key_status", kMembersAndObservers,
-     "public_key participant kind holder status revoked recovery_key recovery_from"},
+    {"key_status", kKeys, "public_key participant kind holder status revoked recovery_key recovery_from"},
     {"latest_totals", kAssessment,
      "year issued issued_centicarats in_transit in_transit_centicarats imports imported_centicarats"},
     {"library", kPublic, "key party digest bytes type added action field record participant year review"},
@@ -63,7 +65,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "issuing_body issued expiry_date shipped receiving_body received received_centicarats received_parcels "
      "origins vouched_by receipt_vouched_by printed_number arrived acknowledgement_weight_centicarats "
      "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed "
-     "last_correction",
+     "last_correction acknowledgement_seals_unreported",
      "value_cents received_value_cents"},
     {"periods", kDerivedView, "kind period ended due"},
     {"presidency", kPublic, "chair vice_chair presides"},
@@ -80,6 +82,9 @@ constexpr TablePolicy kViewPolicies[] = {
     {"review_terms", kPublic, "kind report_days comment_days"},
     {"root_key_uses", kDerivedView, "participant at action public_key envelope_id"},
     {"scheme_duties", kGovernmentView, "participant duty about due partner record remarks duty_id"},
+    {"stock_balances", kDerivedView,
+     "participant owner origins lots received_centicarats reexported_centicarats written_off_centicarats "
+     "left_centicarats frozen_centicarats upper_bound"},
     {"summary", kDerivedView,
      "year participant mined_centicarats exports exported_centicarats imports imported_centicarats incomplete coverage",
      "mined_cents exported_cents imported_cents"},
@@ -109,8 +114,11 @@ constexpr TablePolicy kViewPolicies[] = {
      "shipped receiving_body received received_centicarats received_parcels origins vouched_by receipt_vouched_by "
      "printed_number arrived acknowledgement_weight_centicarats duty_id page "
      "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed "
-     "last_correction",
+     "last_correction acknowledgement_seals_unreported",
      "value_cents received_value_cents"},
+    {"written_off", kDerivedView,
+     "id participant trader write_off_date kind weight_centicarats origins sources allocated cancelled cause body "
+     "entered last_correction"},
     {"yearbook", kDerivedView, "participant name year section item certificates centicarats note", "cents price_cents"},
 
     // Anomalies, and one view for each indicator.
@@ -151,6 +159,10 @@ constexpr TablePolicy kViewPolicies[] = {
     {"a40", kAssessment, "indicator subject period quantity value detail first_number"},
     {"a41", kAssessment, "indicator subject period quantity value detail first_number"},
     {"a42", kAssessment, "indicator subject period quantity value detail observed baseline"},
+    {"a43", kAssessment, "indicator subject period quantity value detail observed baseline"},
+    {"a44", kAssessment, "indicator subject period quantity value detail"},
+    {"a45", kAssessment, "indicator subject period quantity value detail first_number"},
+    {"a46", kAssessment, "indicator subject period quantity value detail first_number"},
     {"anomalies", kAnomalies,
      "indicator subject period quantity value detail level observed baseline sample_size missing_carats "
      "first_number last_number"},
@@ -164,27 +176,31 @@ constexpr TablePolicy kViewPolicies[] = {
      "found_by number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals "
      "origin basis issuing_body issued expiry_date shipped receiving_body received received_centicarats "
      "received_parcels origins vouched_by receipt_vouched_by printed_number arrived acknowledgement_weight_centicarats "
-     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed is_exact",
+     "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed is_exact "
+     "acknowledgement_seals_unreported",
      "value_cents received_value_cents"},
     {"trace", kDerivedView,
      "way depth number drawn_centicarats state exporter importer origin weight_centicarats received_centicarats "
      "drawn_since_centicarats printed_number origins vouched_by receipt_vouched_by contested "
-     "presented_twice replaces continues"},
-    {"shares", kDerivedView, "number kind name origins centicarats basis_points method"},
+     "presented_twice replaces continues allocated sources_allocated written_off_centicarats left_centicarats added "
+     "motion cause ban_exception"},
+    {"shares", kDerivedView, "number kind name origins centicarats basis_points method allocated_centicarats"},
     {"custody_links", kDerivedView,
      "side kind record linked_kind linked_record drawn_centicarats share_centicarats record_share_centicarats "
      "weight_centicarats unlisted_centicarats origins vouched_by receipt_vouched_by state exporter importer issue_date "
      "printed_number contested presented_twice participant zone licence licence_kind holder mined licence_revoked "
-     "buyer_signed"},
+     "buyer_signed allocated sources_allocated reexported_centicarats written_off_centicarats left_centicarats added "
+     "motion cause ban_exception"},
     {"custody_corrections", kDerivedView,
      "kind record correction action step applied signed_by cause widens removed_origins before_state before_importer "
      "before_weight_centicarats before_received_centicarats before_zone before_licence "
-     "before_origins before_licence_kind before_holder before_until_date before_cancelled after_state after_importer "
+     "before_origins before_licence_kind before_holder before_until_date before_cancelled before_allocated after_state "
+     "after_importer "
      "after_weight_centicarats after_received_centicarats after_zone after_licence "
-     "after_origins after_licence_kind after_holder after_until_date after_cancelled"},
+     "after_origins after_licence_kind after_holder after_until_date after_cancelled after_allocated"},
     {"mining_trace", kDerivedView,
      "depth kind record drawn_by drawn_centicarats share_centicarats licence licence_kind holder zone mined "
-     "licence_revoked"},
+     "licence_revoked allocated"},
 
     // Temporary views over the node's own refusals (refusals.cc).
     {"refusals", kLocalRefusals, "at party public_key action number reason envelope_id"},
@@ -219,6 +235,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"duty_answer_indication", kInternalView},
     {"duty_answer_mission", kInternalView},
     {"duty_answer_statistics_query", kInternalView},
+    {"duty_approve_office_key", kInternalView},
     {"duty_approve_key", kInternalView},
     {"duty_assess_application", kInternalView},
     {"duty_attend_meeting", kInternalView},
@@ -344,6 +361,15 @@ constexpr TablePolicy kViewPolicies[] = {
     {"stock_holder", kInternalView},
     {"stock_holders", kInternalSetting, "code acting"},
     {"stock_holders_counted", kInternalView},
+    {"stock_lots", kStockLots,
+     "participant source partner origin since left_centicarats origins vouched_by frozen owner frozen_centicarats "
+     "received_date motion reexported_centicarats written_off_centicarats"},
+    {"stock_lots_counted", kInternalView},
+    {"stock_sums", kStockSums,
+     "participant owner origins lots received_centicarats reexported_centicarats written_off_centicarats "
+     "left_centicarats frozen_centicarats"},
+    {"stock_sums_counted", kInternalView},
+    {"stock_summands", kInternalView},
     {"stock_tally", kInternalView},
     {"stock_totals_counted", kInternalView},
     {"supplement_shifts", kInternalView},

@@ -19,8 +19,8 @@ namespace {
 using access::AccessScope;
 using access::Reader;
 
-/// Returns true for traders and observers, whose views are computed from filtered tables. Applicants and anonymous
-/// clients can query only a few tables, so their connections do not need the other tables filtered.
+/// Returns true for traders and observers, whose views are computed from filtered tables. Other limited
+/// readers can query only a few tables, so their connections do not need the other tables filtered.
 bool has_derived_views(AccessScope scope) {
   return scope == AccessScope::kOwnParcels || scope == AccessScope::kWithoutDollars;
 }

@@ -18,10 +18,11 @@
 #include "node/tables/columns.h"
 #include "node/tables/custody/custody_tables.h"
 #include "node/tables/dollars/readable_totals.h"
-#include "node/tables/stock_conditions.h"
+#include "node/tables/stock/stock_conditions.h"
 #include "node/tables/value_tables.h"
 #include "proto/base/formats.h"
 #include "proto/base/text_normalization.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -46,6 +47,8 @@ Result<Statement> check(Database& database, const std::string& typed) {
   // Reading from `main` bypasses the row filter, because every reader may check any certificate.
   TRY_ASSIGN(auto prepared,
              database.prepare(
+                 "WITH spellings(id) AS (SELECT ?1 UNION SELECT printf('%.3s%0*d%s', ?1, column1, substr(?1, 4),"
+                 "  ltrim(substr(?1, 4), '0123456789')) FROM (VALUES (7), (8)), main.network WHERE rules_number >= ?2) "
                  "SELECT ?1 AS number, CASE WHEN c.vouched_by = 'importer_only' THEN 'unknown'"
                  "  WHEN c.key IS NOT NULL THEN 'yes'"
                  "  WHEN EXISTS (SELECT 1 FROM main.prefixes_holders h JOIN main.participants p ON p.key = participant"
@@ -53,10 +56,10 @@ Result<Statement> check(Database& database, const std::string& typed) {
                  "  ELSE 'no' END AS genuine, c.state, c.issued,"
                  "  (SELECT max(at) FROM main.certificates_history h WHERE h.key = c.key) AS changed, clock AS as_of "
                  "FROM main.tables LEFT JOIN main.certificates c ON c.key = coalesce("
-                 "  (SELECT key FROM main.certificates WHERE key = ?1),"
-                 "  (SELECT key FROM main.certificates WHERE printed_number = ?1 AND state <> 'voided'"
+                 "  (SELECT key FROM main.certificates WHERE key IN spellings ORDER BY key <> ?1),"
+                 "  (SELECT key FROM main.certificates WHERE printed_number IN spellings AND state <> 'voided'"
                  "    ORDER BY issued, key LIMIT 1))"));
-  prepared.bind(0, std::string_view(number));
+  prepared.bind(0, std::string_view(number)).bind(1, std::int64_t{first_version_with(RulesFeature::kDigitsAsPrinted)});
   return prepared;
 }
 

@@ -60,6 +60,7 @@ constexpr std::pair<std::string_view, std::string_view> kOtherDuties[] = {
     {"merger_to_agree", "participant.merge"},
     {"key_to_renew", "key.register"},
     {"key_to_approve", "key.approve"},
+    {"office_key_to_approve", "key.approve"},
     {"meeting", "meeting.sign_in"},
     {"handover", "chair.handover"},
     {"review_to_confirm", "review.confirm"},
@@ -185,7 +186,9 @@ std::string parameters_now() {
 /// version has the feature.
 std::string rules_features_view() {
   std::vector<std::string> columns;
-  columns.reserve(kRulesFeatures.size());
+  columns.reserve(kRulesFeatures.size() + 1);
+  columns.push_back(
+      absl::StrCat("  version >= ", event_named("stock.write_off").option->since(), " AS has_write_offs"));
   for (const RulesFeatureRow& row : kRulesFeatures)
     columns.push_back(absl::StrCat("  version >= ", row.since, " AS ", std::string(row.name)));
   return absl::StrCat("CREATE VIEW rules_features AS SELECT\n", absl::StrJoin(columns, ",\n"),

@@ -70,7 +70,7 @@ class CertificateSearch {
           expiry_date, shipped, receiving_body, received, received_centicarats, received_value_cents, received_parcels,
           origins, vouched_by, receipt_vouched_by, printed_number, arrived, acknowledgement_weight_centicarats,
           acknowledgement_parcels, acknowledgement_seals_intact, acknowledgement_at, dispute_at, dispute_closed,
-          json_extract(found.value, '$[1]') AS is_exact
+          json_extract(found.value, '$[1]') AS is_exact, acknowledgement_seals_unreported
         FROM json_each(?) found CROSS JOIN parcels p ON p.number = found.key
         ORDER BY is_exact DESC, issued DESC, p.number DESC)";
     TRY_ASSIGN(auto statement, database_.prepare(kSql));
@@ -88,8 +88,10 @@ class CertificateSearch {
     const TypedNumber typed = parse_typed_id(text_);
     const std::string digits = is_numeric() && key_.size() <= kNumberDigitsMax ? key_ : "";
     return add({"number", true},
-               "WITH numbers(key) AS (SELECT ?1 UNION SELECT ?2 UNION SELECT key || '-' || printf('%0*d', digits, ?3)"
-               "  FROM prefixes, (SELECT 7 AS digits UNION SELECT 8) WHERE ?3 <> '') "
+               "WITH lengths(digits) AS (VALUES (7), (8)), typed(id) AS (VALUES (?1), (?2)), numbers(key) AS ("
+               "  SELECT id FROM typed UNION SELECT printf('%s-%0*d', key, digits, ?3) FROM prefixes, lengths"
+               "  WHERE ?3 <> '' UNION SELECT printf('%.3s%0*d%s', id, digits, substr(id, 4),"
+               "    ltrim(substr(id, 4), '0123456789')) FROM typed, lengths) "
                "SELECT key FROM numbers UNION SELECT c.key FROM numbers n CROSS JOIN certificates c"
                "  ON printed_number = n.key",
                {typed.number, typed.suggestion, digits});

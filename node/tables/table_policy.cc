@@ -27,6 +27,8 @@ const RowRule& Audience::rule_for(access::AccessScope scope) const {
       return trader;
     case access::AccessScope::kOwnApplication:
       return applicant;
+    case access::AccessScope::kOwnKeys:
+      return administrator;
     case access::AccessScope::kOpenRecords:
       break;
   }

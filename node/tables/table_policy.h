@@ -26,7 +26,8 @@ struct RowRule {
   std::string_view sql = {};
 };
 
-/// The row rules of a table, one for each access scope. A rule that is omitted denies access.
+/// The row rules of a table, one for each access scope. A rule that is omitted denies access, except that an
+/// administrator then reads what an anonymous client does.
 struct Audience {
   /// Which readers can see that the table exists. For other readers it is absent from the list of tables, and a query
   /// for it fails as it does for a misspelled name.
@@ -36,6 +37,7 @@ struct Audience {
   [[nodiscard]] const RowRule& rule_for(access::AccessScope scope) const;
 
   RowRule anonymous = {};
+  RowRule administrator = anonymous;
   RowRule applicant = {};
   RowRule trader = {};
   RowRule observer = {};

@@ -362,8 +362,9 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
   const auto check_access = [&](const access::Reader& reader) { return tables::may_query(reader, *query); };
   const auto reader = backend.authorize(request.caller, check_access);
   if (!reader) return error_response(reader.error());
-  const bool is_outsider =
-      reader->scope == access::AccessScope::kOpenRecords || reader->scope == access::AccessScope::kOwnApplication;
+  const bool is_outsider = reader->scope == access::AccessScope::kOpenRecords ||
+                           reader->scope == access::AccessScope::kOwnApplication ||
+                           reader->scope == access::AccessScope::kOwnKeys;
   if (is_outsider && query->table == tables::kCheck &&
       !rate_limiter.try_acquire(client_address(request.caller.address, request.forwarded_for)))
     return error_response({Reason::OVERLOADED, "number",

@@ -25,7 +25,7 @@ struct ExtraCondition {
   std::string_view name;
   bool is_the_only_one{};
 };
-constexpr std::array<ExtraCondition, 14> kExtraConditions{{{tables::kTrace, "number", true},
+constexpr std::array<ExtraCondition, 16> kExtraConditions{{{tables::kTrace, "number", true},
                                                            {tables::kShares, "number", true},
                                                            {tables::kMiningTrace, "number", true},
                                                            {tables::kCustodyLinks, "number", true},
@@ -35,6 +35,8 @@ constexpr std::array<ExtraCondition, 14> kExtraConditions{{{tables::kTrace, "num
                                                            {"parcels", "party"},
                                                            {"stock", "sources"},
                                                            {"stock", "mined_in"},
+                                                           {"stock", "origins_within"},
+                                                           {"stock", "not_from"},
                                                            {"stock", "text"},
                                                            {"today", "office"},
                                                            {"work_queue", "office"},

@@ -60,6 +60,7 @@ WITH k AS (
               WHEN after_importer = ?1 AND coalesce(before_shipped, after_shipped) IS NOT NULL
                 THEN after_importer_trader END AS new,
          CASE WHEN action = 'cert.record' THEN 'recorded' WHEN action = 'correct.note' THEN 'note'
+              WHEN action = 'correct.write_off' THEN 'write-off'
               WHEN after_state = 'voided' THEN iif(step IS NULL, 'record voided', 'cancelled')
               WHEN before_importer <> after_importer THEN 'redirected'
               WHEN before_received IS NOT NULL AND after_received IS NULL THEN 'receipt removed'
@@ -100,8 +101,8 @@ WHERE CASE duty_id WHEN 'discrepancy' THEN c.key IN (SELECT number FROM importer
                    WHEN 'duplicate_reported' THEN second_papers > 0 ELSE 1 END
 UNION ALL
 SELECT c.key, 'presented_twice', height
-FROM recent e CROSS JOIN certificates c ON c.key = e.number OR printed_number = e.number
-WHERE action IN ('cert.record', 'cert.issue') AND presented_twice
+FROM recent e CROSS JOIN duplicate_certificates c ON unpadded = printf('%.3s%d', number, substr(number, 4))
+WHERE action IN ('cert.record', 'cert.issue')
 UNION ALL
 SELECT id, 'correction_refused', height FROM recent CROSS JOIN event_correct_reject USING (log_index, position)
 UNION ALL
@@ -110,9 +111,9 @@ UNION ALL
 SELECT l.number, 'origin_to_add', height FROM signed CROSS JOIN odd_lacking_origins l ON source = about
 WHERE state = 'applied'
 UNION ALL
-SELECT d.key, 'presented_twice', height FROM signed k CROSS JOIN certificates c ON c.key = about
-CROSS JOIN duplicate_certificates d ON printed = coalesce(c.printed_number, c.key)
-WHERE k.state = 'applied' AND coalesce(before_state, 'voided') IN ('voided', 'expired'))";
+SELECT d.key, 'presented_twice', height FROM signed k
+CROSS JOIN duplicate_certificates d ON unpadded = printf('%.3s%d', about, substr(about, 4))
+WHERE k.state = 'applied' AND after_state IS NOT NULL AND coalesce(before_state, 'voided') IN ('voided', 'expired'))";
 
 constexpr std::string_view kTasksQuery =
     "SELECT about, duty_id, page, record IS 'correction' FROM today WHERE participant = ? ORDER BY about, duty_id";

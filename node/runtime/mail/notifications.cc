@@ -132,8 +132,7 @@ constexpr StateWording kStateWordings[] = {
      {"Shipment {number} was forfeited",
       "The seized shipment {number} has been declared forfeited, so it will not be delivered."}},
     {v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW,
-     {"Certificate {number} is closed",
-      "The exporting and importing offices have closed certificate {number}, so its goods will not be delivered."}}};
+     {"Certificate {number} is closed", "Certificate {number} has been closed, so its goods will not be delivered."}}};
 
 std::optional<Wording> wording_of_change(const LedgerNews& news) {
   if (news.change.signer == news.company.trader) return std::nullopt;
@@ -169,6 +168,8 @@ constexpr EventWording kEffectWordings[] = {
     {"note",
      {"Note {record} was corrected",
       "The office has corrected or cancelled note {record}. The buyer must sign a corrected purchase again."}},
+    {"write-off",
+     {"Write-off {record} was undone", "An office has undone write-off {record}, so its carats are back in stock."}},
     {"amended",
      {"{record} was corrected",
       "An office has corrected {record}. Sign in to see the changes, and check any printed copy against them."}}};

@@ -87,8 +87,11 @@ SELECT 'A10' AS indicator, substr(number, 1, 2) AS subject, substr(issued, 1, 4)
        printf('%s%0*d', substr(number, 1, 3), length(number) - 3, serial - 1) AS last_number
 FROM (
   SELECT *, serial - before - 1 - (
-           SELECT count(DISTINCT r.printed_number) FROM certificates r
-           WHERE r.printed_number > previous AND r.printed_number < gap.number AND length(r.printed_number) = length(previous)
+           SELECT count(DISTINCT ltrim(substr(r.printed_number, 4), '0'))
+           FROM (SELECT 7 AS digits UNION ALL SELECT 8) CROSS JOIN certificates r
+           WHERE (digits = length(previous) - 3 OR (digits >= length(serial) AND (SELECT digits_as_printed FROM rules_features)))
+             AND r.printed_number > printf('%.3s%0*d', previous, digits, before)
+             AND r.printed_number < printf('%.3s%0*d', previous, digits, serial) AND length(r.printed_number) = digits + 3
              AND r.state <> 'voided' AND r.contest_at IS NULL) AS missing
   FROM (
     SELECT *, CAST(substr(number, 4) AS INTEGER) AS serial, CAST(substr(previous, 4) AS INTEGER) AS before

@@ -1,5 +1,6 @@
 -- Anomaly indicators about corrections. indicators.sql describes the columns and has the thresholds. None of them reads
--- a value, or quotes a reason, which could state one. The subject of a corrected licence or note is its participant.
+-- a value, or quotes a reason, which could state one. The subject of a corrected licence, note or write-off is its
+-- participant.
 
 -- A36: a correction that changes the weight of a certificate or a note or, failing that, of a receipt.
 CREATE VIEW a36 AS
@@ -59,7 +60,8 @@ FROM one_sided_corrections WHERE after_shipped IS NULL OR after_importer <> befo
 CREATE VIEW a41 AS
 SELECT 'A41' AS indicator, number AS subject, substr(issued, 1, 4) || 'Q' || ((substr(issued, 6, 2) + 2) / 3) AS period,
        'lacking_origin_carats' AS quantity, printf('%.2f', weight_centicarats / 100.0) AS value,
-       'lacks ' || origins || '; see ' || source AS detail, source AS first_number
+       'lacks ' || origins || '; see ' || source || iif(allocated, ' (allocated, not tracked)', '') AS detail,
+       source AS first_number
 FROM reexports_lacking_origins;
 
 -- A42: a record whose weight was raised after its exporter had connected, until the exporter attests it. From rules

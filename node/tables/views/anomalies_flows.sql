@@ -103,7 +103,8 @@ FROM (
 )
 WHERE certificates >= 20 AND hhi >= 0.25;
 
--- A20: carats that return to their exporter within 90 days, through one or more other participants.
+-- A20: carats that return to their exporter within 90 days, through one or more other participants. Allocated sources
+-- do not show where stones went, so the search stops at them.
 CREATE VIEW a20 AS
 WITH RECURSIVE back(number, home, quarter, at, source, centicarats, legs) AS (
   SELECT e.number, e.importer, e.quarter, e.at, d.source, d.centicarats, 2
@@ -112,7 +113,7 @@ WITH RECURSIVE back(number, home, quarter, at, source, centicarats, legs) AS (
   UNION ALL
   SELECT b.number, b.home, b.quarter, b.at, d.source, min(b.centicarats, d.centicarats), b.legs + 1
   FROM back b JOIN exports e ON e.number = b.source JOIN draws d ON d.number = e.number
-  WHERE b.legs < 5 AND b.at <= date(e.at, '+91 days') AND e.exporter <> b.home
+  WHERE b.legs < 5 AND b.at <= date(e.at, '+91 days') AND e.exporter <> b.home AND d.allocated IS NOT 1
 )
 SELECT 'A20' AS indicator, home AS subject, b.quarter AS period, 'round_trip_carats' AS quantity,
        printf('%.2f', min(b.centicarats, e.weight_centicarats) / 100.0) AS value,

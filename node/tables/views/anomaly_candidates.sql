@@ -4,7 +4,8 @@
 -- A trigger on `certificates` runs for each row, so it must read only a few others. It postpones any larger work by
 -- adding a key to a queue, whose name ends with `_due`. Each transaction ends by updating the metadata table `tables`,
 -- which fires the triggers that empty the queues.
-CREATE INDEX certificates_overdrawn ON certificates (key) WHERE drawn_centicarats > received_centicarats;
+CREATE INDEX certificates_overdrawn ON certificates (key)
+  WHERE drawn_centicarats + written_off_centicarats > received_centicarats;
 CREATE INDEX certificates_slow ON certificates (key)
   WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20
     AND printed_number IS NULL;
@@ -120,7 +121,7 @@ END;
 
 -- Shipped re-exports with the cost of their sources, if the ledger has a receipt for every source. The cost is in
 -- thousandths of a cent, so that rounding errors in sums stay below a cent. It is NULL if the value of a source is
--- unknown.
+-- unknown. Allocated sources are other stones, so their price says nothing.
 CREATE VIEW odd_resales_counted AS
 SELECT e.exporter, e.quarter, e.number, e.weight_centicarats AS centicarats, e.value_cents AS cents,
        sum(d.centicarats) AS drawn_centicarats,
@@ -128,6 +129,7 @@ SELECT e.exporter, e.quarter, e.number, e.weight_centicarats AS centicarats, e.v
            CAST(round(sum(1000.0 * d.centicarats * s.received_value_cents / s.received_centicarats)) AS INTEGER), NULL)
          AS bought_millicents
 FROM exports e JOIN draws d ON d.number = e.number LEFT JOIN certificates s ON s.key = d.source
+WHERE d.allocated IS NOT 1
 GROUP BY e.number HAVING count(*) = count(s.received) AND min(s.received_centicarats) > 0;
 CREATE TABLE odd_resales (exporter TEXT, quarter TEXT, number TEXT, centicarats INTEGER, cents INTEGER, drawn_centicarats INTEGER,
                           bought_millicents INTEGER, PRIMARY KEY (exporter, quarter, number)) WITHOUT ROWID;
@@ -139,7 +141,7 @@ SELECT d.key AS number, d.number AS source, c.exporter, c.shipped
 FROM certificates_sources d JOIN certificates c ON c.key = d.number;
 CREATE VIEW odd_returns_counted AS
 SELECT c.key AS number FROM certificates c
-WHERE c.shipped IS NOT NULL AND EXISTS (
+WHERE c.shipped IS NOT NULL AND c.allocated IS NOT 1 AND EXISTS (
   SELECT 1 FROM odd_purchases p WHERE p.number = c.key AND p.shipped > date(c.shipped, '-92 days') AND (
     p.exporter = c.importer OR EXISTS (
       SELECT 1 FROM odd_purchases q WHERE q.number = p.source AND q.shipped > date(c.shipped, '-92 days') AND (

@@ -39,7 +39,7 @@ CREATE TABLE odd_lacking_origins (number TEXT, source TEXT, origin TEXT, PRIMARY
 
 -- Mixed goods from before rules version 4 name no origin, so only the origins that corrections have added count.
 CREATE VIEW reexports_lacking_origins AS
-SELECT c.key AS number, exporter, importer, issued, weight_centicarats, min(source) AS source,
+SELECT c.key AS number, exporter, importer, issued, weight_centicarats, allocated, min(source) AS source,
        replace(group_concat(DISTINCT l.origin), ',', '; ') AS origins,
        max((SELECT max(ended) FROM corrections k WHERE about = source AND +k.state = 'applied')) AS since
 FROM odd_lacking_origins l CROSS JOIN certificates c ON c.key = l.number

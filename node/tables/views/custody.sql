@@ -1,6 +1,6 @@
 -- The sources of re-exports: one row for each amount that a valid certificate draws from a receipt or lot.
 CREATE VIEW draws AS
-SELECT s.key AS number, s.number AS source, s.weight_centicarats AS centicarats
+SELECT s.key AS number, s.number AS source, s.weight_centicarats AS centicarats, c.allocated
 FROM certificates_sources s JOIN certificates c ON c.key = s.key
 WHERE c.state NOT IN ('voided', 'expired', 'returned', 'replaced');
 CREATE INDEX draws_by_source ON certificates_sources (number);
@@ -28,7 +28,9 @@ SELECT h.key AS number, h.entry AS step, h.at, h.event, h."by", h.holder,
                 v.weight_centicarats, w.weight_centicarats) AS centicarats,
        coalesce(i.value_cents, p.value_cents, o.value_cents, a.value_cents, r.value_cents, s.value_cents, n.value_cents,
                 m.value_cents, q.value_cents, v.value_cents, w.value_cents) AS cents,
-       h.cause, e.log_index, e.public_key, h.on_behalf_of, h.correction
+       h.cause, e.log_index, e.public_key, h.on_behalf_of, h.correction,
+       nullif(h.measured_centicarats, 0) AS measured_centicarats, nullif(h.counted_parcels, 0) AS counted_parcels,
+       h.seal_condition
 FROM certificates_history h
 JOIN certificates c ON c.key = h.key
 LEFT JOIN events e ON e.number IN (iif(h.event = 'cert.record', c.printed_number, h.key), c.replaced_by)

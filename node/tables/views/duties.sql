@@ -203,9 +203,13 @@ WHERE reporter NOT IN (SELECT "by" FROM incidents_answers a WHERE a.key = p.key 
        OR exporter IN (SELECT "by" FROM incidents_answers a WHERE a.key = p.key AND a.at >= p.at))
 GROUP BY key, reporter;
 
--- A measure with an end date is up for renewal by the party that is responsible for it.
+-- A measure with an end date is up for renewal by the party that is responsible for it. Without a sanctions key, a
+-- motion must renew the Security Council's measures.
 CREATE VIEW duty_renew_measure(participant, duty_id, about, due, partner, record, remarks) AS
-SELECT CASE WHEN imposed_by = 'UNSC' THEN imposed_by WHEN kind = 'self_suspension' THEN target ELSE presides END,
+SELECT CASE WHEN imposed_by = 'UNSC' AND (NOT (SELECT embargo_by_motion FROM rules_features) OR EXISTS (
+              SELECT 1 FROM tables, keys k WHERE party = 'UNSC' AND revoked IS NULL AND coalesce(k."to", '9') > clock))
+              THEN imposed_by
+            WHEN kind = 'self_suspension' THEN target ELSE presides END,
        'measure', id, substr(until, 1, 10), target, 'measure', 'on ' || target
 FROM measures, presidency WHERE "to" IS NULL AND until IS NOT NULL
   AND NOT (kind = 'self_suspension' AND target IN (SELECT code FROM partial_coverage WHERE unconnected));
@@ -230,21 +234,30 @@ FROM mergers m, presidency JOIN connected_participants p ON p.key IN (code, "int
 WHERE done IS NULL AND code IN connected_participants AND "into" IN connected_participants
   AND p.key NOT IN (SELECT value FROM mergers_agreed a WHERE a.key = m.key);
 
--- A key of an office or trader must be renewed if it expires within 30 days and its holder has no key that lasts
--- longer.
+-- A key of an office, a trader or an administrator must be renewed if it expires within 30 days and its holder has no
+-- key that lasts longer.
 CREATE VIEW duty_renew_key(participant, duty_id, about, due, partner, record, remarks) AS
 SELECT party, 'key_to_renew', public_key, substr("to", 1, 10), NULL, 'key', holder
 FROM tables, keys k
-WHERE kind IN ('body', 'trader') AND revoked IS NULL AND "to" > clock AND substr("to", 1, 10) <= date(clock, '30 days')
+WHERE (kind IN ('body', 'trader')
+       OR (kind = 'administrator' AND root_replacements = (SELECT root_replacements FROM participants WHERE key = party)))
+  AND revoked IS NULL AND "to" > clock AND substr("to", 1, 10) <= date(clock, '30 days')
   AND NOT awaits_approval AND party IN connected_participants
   AND NOT EXISTS (SELECT 1 FROM keys n WHERE n.party = k.party AND n.holder = k.holder AND n.kind = k.kind
-                    AND n.revoked IS NULL AND NOT n.awaits_approval AND coalesce(n."to", '9') > k."to");
+                    AND n.revoked IS NULL AND NOT n.awaits_approval AND coalesce(n."to", '9') > k."to"
+                    AND (n.kind <> 'administrator' OR n.root_replacements = k.root_replacements));
 
 -- A further key of a trader needs a second approval. It cannot get one if the key that registered it has been revoked.
 CREATE VIEW duty_approve_key(participant, duty_id, about, due, partner, record, remarks) AS
 SELECT party, 'key_to_approve', public_key, NULL, NULL, 'key', holder FROM tables, keys k
-WHERE awaits_approval AND revoked IS NULL AND coalesce("to", '9') > clock AND party IN connected_participants
+WHERE awaits_approval AND kind = 'trader' AND revoked IS NULL AND coalesce("to", '9') > clock AND party IN connected_participants
   AND NOT EXISTS (SELECT 1 FROM keys r WHERE r.key = k.registered_by AND r.revoked IS NOT NULL);
+
+-- An office key that an administrator registered needs a second one, or the root key, while the first is in force.
+CREATE VIEW duty_approve_office_key(participant, duty_id, about, due, partner, record, remarks) AS
+SELECT party, 'office_key_to_approve', public_key, NULL, NULL, 'key', holder FROM tables, keys
+WHERE awaits_approval AND kind = 'body' AND revoked IS NULL AND coalesce("to", '9') > clock AND party IN connected_participants
+  AND registered_by IN (SELECT public_key FROM key_status WHERE kind = 'administrator' AND status = 'in force');
 
 -- All duties and notices of this file, totals.sql, correction_duties.sql and notices.sql. The view `today` includes them.
 CREATE VIEW scheme_duties AS
@@ -274,6 +287,7 @@ SELECT participant, replace(duty_id, '_', ' ') AS duty, about, due, partner, rec
   UNION ALL SELECT * FROM duty_agree_to_merger
   UNION ALL SELECT * FROM duty_renew_key
   UNION ALL SELECT * FROM duty_approve_key
+  UNION ALL SELECT * FROM duty_approve_office_key
   UNION ALL SELECT * FROM duty_attend_meeting
   UNION ALL SELECT * FROM duty_hand_over_chair
   UNION ALL SELECT * FROM duty_confirm_review

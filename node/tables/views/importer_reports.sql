@@ -2,7 +2,8 @@
 
 -- These two indexes hold only the few certificates with an unusual acknowledgement or an open dispute.
 CREATE INDEX certificates_with_discrepancy ON certificates (state, unchecked)
-  WHERE NOT acknowledgement_seals_intact OR acknowledgement_weight_centicarats <> weight_centicarats
+  WHERE (NOT acknowledgement_seals_intact AND acknowledgement_seals_unreported IS NOT 1)
+     OR acknowledgement_weight_centicarats <> weight_centicarats
      OR (received IS NOT NULL AND acknowledgement_weight_centicarats <> received_centicarats)
      OR acknowledgement_parcels <> parcels;
 CREATE INDEX certificates_in_dispute ON certificates (key) WHERE dispute_at IS NOT NULL AND dispute_closed IS NULL;
@@ -10,23 +11,26 @@ CREATE INDEX certificates_in_dispute ON certificates (key) WHERE dispute_at IS N
 -- The acknowledgements that do not confirm intact seals, or that report another number of parcels, or a weight other
 -- than the declared or the confirmed one. Weights are in centicarats, and `confirmed` is NULL until an office has
 -- confirmed the receipt. The columns `off_declared` and `off_confirmed` are true if the importer's weight differs by
--- more than the network's tolerance.
+-- more than the network's tolerance, as in ledger::WeightTolerance. Seals that are marked as unreported are no finding.
 --
 -- This view only finds the rows for tasks and anomalies. What a report means for the goods is decided in
 -- node/guidance/concerns/.
 CREATE VIEW importer_reports AS
-SELECT *, abs(reported - declared) * 10000 > declared * tolerance AS off_declared,
-       abs(reported - confirmed) * 10000 > confirmed * tolerance AS off_confirmed,
+SELECT *, abs(reported - declared) * 10000 > max(declared * tolerance, least * 10000) AS off_declared,
+       abs(reported - confirmed) * 10000 > max(confirmed * tolerance, least * 10000) AS off_confirmed,
        reported_parcels NOT IN (declared_parcels, 0) AS off_parcels  -- Under rules version 1, 0 means not stated.
 FROM (
-  SELECT key AS number, state, unchecked, exporter, importer, NOT acknowledgement_seals_intact AS seals_unconfirmed,
+  SELECT key AS number, state, unchecked, exporter, importer,
+         (NOT acknowledgement_seals_intact AND acknowledgement_seals_unreported IS NOT 1) AS seals_unconfirmed,
          acknowledgement_parcels AS reported_parcels, parcels AS declared_parcels,
          substr(acknowledgement_at, 1, 4) || 'Q' || ((CAST(substr(acknowledgement_at, 6, 2) AS INTEGER) + 2) / 3) AS quarter,
          acknowledgement_weight_centicarats AS reported, weight_centicarats AS declared,
          iif(received IS NULL OR unchecked, NULL, received_centicarats) AS confirmed,
-         (SELECT coalesce(tolerance_basis_points, 0) FROM parameters_now) AS tolerance
+         (SELECT coalesce(tolerance_basis_points, 0) FROM parameters_now) AS tolerance,
+         iif((SELECT minimum_tolerance FROM rules_features), 1, 0) AS least
   FROM certificates INDEXED BY certificates_with_discrepancy
-  WHERE (NOT acknowledgement_seals_intact OR acknowledgement_weight_centicarats <> weight_centicarats
+  WHERE ((NOT acknowledgement_seals_intact AND acknowledgement_seals_unreported IS NOT 1)
+         OR acknowledgement_weight_centicarats <> weight_centicarats
          OR (received IS NOT NULL AND acknowledgement_weight_centicarats <> received_centicarats)
          OR acknowledgement_parcels <> parcels)
     AND state NOT IN ('replaced', 'voided')  -- A replacement certificate has a copy of the acknowledgement.

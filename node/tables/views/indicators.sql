@@ -83,7 +83,14 @@ FROM (VALUES
  'a cancelled sale, or a mistyped destination', NULL),
 ('A41', 'a re-export lacks an origin of its sources', 'carats', 0, 0, NULL, '', 'a source was corrected only recently', NULL),
 ('A42', 'the weight of a recorded certificate was raised after its exporter connected', 'carats', 0, 100, NULL, '',
- 'a typing error in the record', NULL));
+ 'a typing error in the record', NULL),
+('A43', 'much of a re-exporter''s stock has been unused for over a year', '% of its stock', 50, 75, NULL, '10,000 carats',
+ 'polishing that was not written off, or goods that are kept for better prices', NULL),
+('A44', 'an import was accepted as an exception to a ban', 'carats', 0, 1000, NULL, '', 'stock that predates the ban', NULL),
+('A45', 'a motion added declared stock', 'carats', 0, NULL, NULL, '', 'goods that arrived while a government was connecting',
+ NULL),
+('A46', 'a large write-off was undone', 'carats', 1000, 10000, NULL, '', 'a write-off that was entered twice, or mistyped',
+ NULL));
 
 -- The anomalies of all indicators. An anomaly is a reason to investigate, and is not proof of wrongdoing. The columns
 -- are:
@@ -99,7 +106,7 @@ FROM (VALUES
 -- - `sample_size` is the number of certificates examined.
 -- - `missing_carats` is the weight that was declared but not received.
 -- - `first_number` and `last_number` are certificate numbers, such as the ends of a gap or of a round trip. For an
---   anomaly about one correction, `first_number` is its id.
+--   anomaly about one correction or added lot, `first_number` is its id.
 CREATE VIEW anomalies AS
 SELECT indicator, subject, period, quantity, value, detail,
        CASE WHEN abs(CAST(value AS REAL)) >= urgent THEN 'urgent' WHEN abs(CAST(value AS REAL)) >= ask THEN 'ask'
@@ -181,4 +188,12 @@ FROM (
   SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a41
   UNION ALL
   SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a42
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a43
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a44
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a45
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a46
 ) JOIN indicators USING (indicator);

@@ -1,11 +1,12 @@
 -- The keys that sign certificates. They are public, so that the holder of a printed certificate can verify its
 -- signature.
 CREATE VIEW issuing_keys AS
-SELECT party AS participant, holder AS body, public_key, "from", "to", revoked FROM keys WHERE kind = 'body' AND exporting;
+SELECT party AS participant, holder AS body, public_key, "from", "to", revoked FROM keys
+WHERE kind = 'body' AND exporting AND awaits_approval IS NOT 1;
 
--- Whether each key can sign now, and why not. Unlike the table `keys`, this view shows a delegate as revoked once its
--- participant's root key has been replaced. The column `recovery_key` states whether a key has a recovery key, and
--- `recovery_from` is the time at which a pending one takes effect.
+-- Whether each key can sign now, and why not. Unlike the table `keys`, this view shows the keys that ended with a
+-- replaced root key as revoked, as in ledger::ends_with_root_key(). The column `recovery_key` states whether a key has a
+-- recovery key, and `recovery_from` is the time at which a pending one takes effect.
 CREATE VIEW key_status AS
 SELECT public_key, party AS participant, kind, holder,
        CASE WHEN revoked_at IS NOT NULL THEN 'revoked' WHEN has_expired THEN 'expired'
@@ -19,8 +20,8 @@ FROM (
   FROM rules_features, (
     SELECT k.*, coalesce(julianday(k."to") <= julianday(clock), 0) AS has_expired,
            julianday(k."from") > julianday(clock) AS is_early, julianday(later_from) > julianday(clock) AS is_pending,
-           coalesce(revoked, iif(kind = 'delegate' AND k.root_replacements <> p.root_replacements, root_replaced, NULL))
-             AS revoked_at
+           coalesce(revoked, iif((kind IN ('delegate', 'administrator') OR (kind = 'body' AND awaits_approval))
+                                 AND k.root_replacements <> p.root_replacements, root_replaced, NULL)) AS revoked_at
     FROM tables, keys k LEFT JOIN participants p ON p.key = k.party
   )
 );

@@ -49,8 +49,10 @@ CREATE INDEX certificates_presented_twice ON certificates (coalesce(printed_numb
 CREATE VIEW contested_certificates AS
 SELECT * FROM certificates INDEXED BY certificates_contested WHERE contest_at IS NOT NULL AND state <> 'voided';
 
+-- The column `unpadded` is the same for numbers that differ only in leading zeros.
 CREATE VIEW duplicate_certificates AS
-SELECT key, coalesce(printed_number, key) AS printed, state, exporter, importer, issued
+SELECT key, coalesce(printed_number, key) AS printed, printf('%.3s%d', key, substr(key, 4)) AS unpadded,
+       state, exporter, importer, issued
 FROM certificates INDEXED BY certificates_presented_twice WHERE presented_twice;
 
 -- A34: a recorded certificate that its exporter contests.
@@ -64,8 +66,8 @@ FROM contested_certificates;
 
 -- A35: a printed number that is in use more than once. The period is that of the latest use.
 CREATE VIEW a35 AS
-SELECT 'A35' AS indicator, printed AS subject,
+SELECT 'A35' AS indicator, min(printed) AS subject,
        substr(max(issued), 1, 4) || 'Q' || ((CAST(substr(max(issued), 6, 2) AS INTEGER) + 2) / 3) AS period,
        'times_presented' AS quantity, CAST(count(*) AS TEXT) AS value, min(key) || ' and ' || max(key) AS detail,
        min(key) AS first_number, max(key) AS last_number
-FROM duplicate_certificates GROUP BY printed;
+FROM duplicate_certificates GROUP BY unpadded;

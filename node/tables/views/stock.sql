@@ -1,6 +1,7 @@
--- The carats available for re-export: the remainder of each receipt and opening lot. Imports that are never re-exported
--- stay in stock, so it grows with history. Triggers therefore keep it in tables, from which a query reads one page or a
--- total without reading the other lots. A node fills these tables in the order of their `_counted` views.
+-- The carats in stock: what re-exports and write-offs have left of each receipt and declared lot. The lots grow with
+-- history, so triggers keep them in tables, from which a query reads one page or a total without reading the other lots.
+-- `stock_lots` has every lot, and feeds `stock` (the open ones) and `stock_sums`. A node fills these tables in the order
+-- of their `_counted` views.
 
 -- A merged participant's carats belong to its successor. This copy saves following the mergers for each receipt.
 CREATE VIEW stock_holders_counted AS SELECT code, acting FROM acting_participants;
@@ -11,57 +12,60 @@ CREATE TABLE stock_holders (code TEXT PRIMARY KEY, acting TEXT) WITHOUT ROWID;
 -- ledger::frozen_centicarats(). `frozen` is true if nothing can be drawn. The `owner` is the trader that imported the goods.
 CREATE VIEW received_stock AS
 SELECT acting AS participant, key AS source, exporter AS partner, origin, received AS since,
-       received_centicarats - drawn_centicarats AS left_centicarats, origins, voucher AS vouched_by,
-       usable <= drawn_centicarats AS frozen, importer_trader AS owner,
-       max(received_centicarats - max(usable, drawn_centicarats), 0) AS frozen_centicarats
-FROM (SELECT *, CASE WHEN contest_at IS NOT NULL THEN 0
-                     WHEN unattested_centicarats > 0 THEN weight_centicarats - unattested_centicarats
-                     ELSE received_centicarats END AS usable
+       received_centicarats - used AS left_centicarats, origins, voucher AS vouched_by, usable <= used AS frozen,
+       importer_trader AS owner, max(received_centicarats - max(usable, used), 0) AS frozen_centicarats,
+       coalesce(receipt_date, substr(received, 1, 10)) AS received_date, NULL AS motion,
+       drawn_centicarats AS reexported_centicarats, used - drawn_centicarats AS written_off_centicarats
+FROM (SELECT *, drawn_centicarats + coalesce(written_off_centicarats, 0) AS used,
+             CASE WHEN contest_at IS NOT NULL THEN 0
+                  WHEN unattested_centicarats > 0 THEN weight_centicarats - unattested_centicarats
+                  ELSE received_centicarats END AS usable
       FROM described_certificates)
 JOIN stock_holders ON code = importer
-WHERE +state IN ('confirmed', 'confirmed_short') AND received_centicarats > drawn_centicarats
-  AND receipt_vouched_by IS NOT 'exporter_only';
+WHERE +state IN ('confirmed', 'confirmed_short') AND received_centicarats > 0 AND receipt_vouched_by IS NOT 'exporter_only';
 
--- A lot dates from the start of the ledger or from its holder's admission or connection, whichever is latest.
+-- Unless a motion added it, a lot dates from the start of the ledger or from its holder's admission or connection,
+-- whichever is latest.
 CREATE VIEW opening_stock AS
-SELECT acting AS participant, key AS source, NULL AS partner, origin,
-       max((SELECT at FROM events ORDER BY log_index LIMIT 1),
-           coalesce((SELECT admitted FROM participants WHERE key = holder), ''),
-           coalesce((SELECT connected FROM participants WHERE key = holder), '')) AS since,
-       weight_centicarats - drawn_centicarats AS left_centicarats,
-       coalesce((SELECT group_concat(value, '; ') FROM lots_origins o WHERE o.key = lots.key) ||
+SELECT acting AS participant, key AS source, NULL AS partner, origin, since,
+       weight_centicarats - drawn_centicarats - written_off AS left_centicarats,
+       coalesce((SELECT group_concat(value, '; ') FROM lots_origins o WHERE o.key = l.key) ||
                   iif(unknown_origin, '; unknown', ''), origin, 'unknown') AS origins,
-       'opening_stock' AS vouched_by, 0 AS frozen, NULL AS owner, 0 AS frozen_centicarats
-FROM lots JOIN stock_holders ON code = holder WHERE weight_centicarats > drawn_centicarats;
+       'opening_stock' AS vouched_by, 0 AS frozen, NULL AS owner, 0 AS frozen_centicarats,
+       substr(since, 1, 10) AS received_date, motion, drawn_centicarats AS reexported_centicarats,
+       written_off AS written_off_centicarats
+FROM (SELECT *, coalesce(written_off_centicarats, 0) AS written_off,
+             coalesce(added, max((SELECT at FROM events ORDER BY log_index LIMIT 1),
+                                 coalesce((SELECT admitted FROM participants WHERE key = holder), ''),
+                                 coalesce((SELECT connected FROM participants WHERE key = holder), ''))) AS since
+      FROM lots) l
+JOIN stock_holders ON code = holder WHERE weight_centicarats > 0;
 
-CREATE VIEW stock_counted AS SELECT * FROM received_stock UNION ALL SELECT * FROM opening_stock;
--- The key includes `participant` so that SQLite prefers it for one participant's lot, and `vouched_by` because a lot's
--- name can have the form of a certificate number.
-CREATE TABLE stock (participant TEXT, source TEXT, partner TEXT, origin TEXT, since TEXT, left_centicarats INTEGER,
-                    origins TEXT, vouched_by TEXT, frozen INTEGER, owner TEXT, frozen_centicarats INTEGER,
-                    PRIMARY KEY (source, participant, vouched_by)) WITHOUT ROWID;
--- The last three columns let a search skip the lots that do not match without reading their rows.
-CREATE INDEX stock_by_age ON stock (participant, since, source, vouched_by, owner, partner, origins);
-CREATE INDEX stock_by_owner ON stock (participant, owner, since);
+CREATE VIEW stock_lots_counted AS SELECT * FROM received_stock UNION ALL SELECT * FROM opening_stock;
+-- The key includes `vouched_by`, because a lot's name can have the form of a certificate number.
+CREATE TABLE stock_lots (participant TEXT, source TEXT, partner TEXT, origin TEXT, since TEXT, left_centicarats INTEGER,
+                         origins TEXT, vouched_by TEXT, frozen INTEGER, owner TEXT, frozen_centicarats INTEGER,
+                         received_date TEXT, motion TEXT, reexported_centicarats INTEGER, written_off_centicarats INTEGER,
+                         PRIMARY KEY (source, participant, vouched_by)) WITHOUT ROWID;
 
 CREATE TRIGGER stock_receipt_with AFTER INSERT ON certificates WHEN NEW.received IS NOT NULL BEGIN
-  INSERT INTO stock SELECT * FROM received_stock WHERE source = NEW.key;
+  INSERT INTO stock_lots SELECT * FROM received_stock WHERE source = NEW.key;
 END;
 CREATE TRIGGER stock_receipt_after AFTER UPDATE ON certificates WHEN coalesce(OLD.received, NEW.received) IS NOT NULL BEGIN
-  DELETE FROM stock WHERE source = NEW.key AND vouched_by <> 'opening_stock';
-  INSERT INTO stock SELECT * FROM received_stock WHERE source = NEW.key;
+  DELETE FROM stock_lots WHERE source = NEW.key AND vouched_by <> 'opening_stock';
+  INSERT INTO stock_lots SELECT * FROM received_stock WHERE source = NEW.key;
 END;
 CREATE TRIGGER stock_lot_with AFTER INSERT ON lots BEGIN
-  INSERT INTO stock SELECT * FROM opening_stock WHERE source = NEW.key;
+  INSERT INTO stock_lots SELECT * FROM opening_stock WHERE source = NEW.key;
 END;
 CREATE TRIGGER stock_lot_after AFTER UPDATE ON lots BEGIN
-  DELETE FROM stock WHERE source = NEW.key AND vouched_by = 'opening_stock';
-  INSERT INTO stock SELECT * FROM opening_stock WHERE source = NEW.key;
+  DELETE FROM stock_lots WHERE source = NEW.key AND vouched_by = 'opening_stock';
+  INSERT INTO stock_lots SELECT * FROM opening_stock WHERE source = NEW.key;
 END;
 -- The transaction with the ledger's first event gives the lots of the genesis their date.
 CREATE TRIGGER stock_start AFTER UPDATE ON tables WHEN (SELECT min(log_index) FROM events) >= coalesce(OLD.log_size, 0) BEGIN
-  DELETE FROM stock WHERE source IN (SELECT key FROM lots) AND vouched_by = 'opening_stock';
-  INSERT INTO stock SELECT * FROM opening_stock;
+  DELETE FROM stock_lots WHERE source IN (SELECT key FROM lots) AND vouched_by = 'opening_stock';
+  INSERT INTO stock_lots SELECT * FROM opening_stock;
 END;
 
 -- Inserting a participant's code here recomputes its stock, or its successor's.
@@ -69,9 +73,11 @@ CREATE VIEW stock_holder AS SELECT code FROM stock_holders;
 CREATE TRIGGER stock_refill INSTEAD OF INSERT ON stock_holder BEGIN
   DELETE FROM stock_holders;
   INSERT INTO stock_holders SELECT * FROM stock_holders_counted;
-  DELETE FROM stock WHERE participant IN (NEW.code, (SELECT acting FROM stock_holders WHERE code = NEW.code));
-  INSERT INTO stock SELECT * FROM received_stock WHERE participant = (SELECT acting FROM stock_holders WHERE code = NEW.code);
-  INSERT INTO stock SELECT * FROM opening_stock WHERE participant = (SELECT acting FROM stock_holders WHERE code = NEW.code);
+  DELETE FROM stock_lots WHERE participant IN (NEW.code, (SELECT acting FROM stock_holders WHERE code = NEW.code));
+  INSERT INTO stock_lots SELECT * FROM received_stock
+  WHERE participant = (SELECT acting FROM stock_holders WHERE code = NEW.code);
+  INSERT INTO stock_lots SELECT * FROM opening_stock
+  WHERE participant = (SELECT acting FROM stock_holders WHERE code = NEW.code);
 END;
 CREATE TRIGGER stock_holder_with AFTER INSERT ON participants BEGIN
   INSERT INTO stock_holder VALUES (NEW.key);
@@ -82,6 +88,68 @@ WHEN (OLD.successor, OLD.admitted, OLD.connected) IS NOT (NEW.successor, NEW.adm
 BEGIN
   INSERT INTO stock_holder SELECT NEW.key UNION ALL SELECT OLD.successor WHERE OLD.successor IS NOT NULL;
 END;
+
+CREATE VIEW stock_counted AS
+SELECT participant, source, partner, origin, since, left_centicarats, origins, vouched_by, frozen, owner,
+       frozen_centicarats, received_date, motion
+FROM stock_lots WHERE left_centicarats > 0;
+-- The key includes `participant` so that SQLite prefers it for one participant's lot.
+CREATE TABLE stock (participant TEXT, source TEXT, partner TEXT, origin TEXT, since TEXT, left_centicarats INTEGER,
+                    origins TEXT, vouched_by TEXT, frozen INTEGER, owner TEXT, frozen_centicarats INTEGER,
+                    received_date TEXT, motion TEXT, PRIMARY KEY (source, participant, vouched_by)) WITHOUT ROWID;
+-- The columns after `vouched_by` let a search or an allocation skip lots without reading their rows.
+CREATE INDEX stock_by_age ON stock (participant, since, source, vouched_by, owner, partner, origins);
+CREATE INDEX stock_by_owner ON stock (participant, owner, since);
+CREATE INDEX stock_by_receipt ON stock (participant, received_date, source, vouched_by, origins, frozen, left_centicarats,
+                                        frozen_centicarats);
+CREATE INDEX stock_by_owners_receipt ON stock (participant, owner, received_date, source, vouched_by, origins, frozen);
+CREATE INDEX stock_declared ON stock (participant, vouched_by, source) WHERE vouched_by = 'opening_stock';
+
+-- What each lot adds to its row of `stock_sums`. Weights are capped as in `sums`, and still add up.
+CREATE VIEW stock_summands AS
+SELECT *, reexported + written_off + remaining AS received FROM (
+  SELECT source, vouched_by, participant, coalesce(owner, '') AS owner, origins, left_centicarats > 0 AS is_open,
+         min(reexported_centicarats, 1000000000000) AS reexported, min(written_off_centicarats, 1000000000000) AS written_off,
+         min(left_centicarats, 1000000000000) AS remaining, min(frozen_centicarats, 1000000000000) AS frozen
+  FROM stock_lots
+);
+CREATE VIEW stock_sums_counted AS
+SELECT participant, owner, origins, sum(is_open) AS lots, sum(received) AS received_centicarats,
+       sum(reexported) AS reexported_centicarats, sum(written_off) AS written_off_centicarats,
+       sum(remaining) AS left_centicarats, sum(frozen) AS frozen_centicarats
+FROM stock_summands GROUP BY participant, owner, origins;
+CREATE TABLE stock_sums (participant TEXT, owner TEXT, origins TEXT, lots INTEGER, received_centicarats INTEGER,
+                         reexported_centicarats INTEGER, written_off_centicarats INTEGER, left_centicarats INTEGER,
+                         frozen_centicarats INTEGER, PRIMARY KEY (participant, owner, origins)) WITHOUT ROWID;
+
+-- During a migration, `stock` may still have the row. It is recomputed afterwards.
+CREATE TRIGGER stock_lots_with AFTER INSERT ON stock_lots BEGIN
+  INSERT INTO stock SELECT * FROM stock_counted
+  WHERE (source, participant, vouched_by) = (NEW.source, NEW.participant, NEW.vouched_by)
+  ON CONFLICT (source, participant, vouched_by) DO NOTHING;
+  INSERT INTO stock_sums SELECT participant, owner, origins, is_open, received, reexported, written_off, remaining, frozen
+  FROM stock_summands WHERE (source, participant, vouched_by) = (NEW.source, NEW.participant, NEW.vouched_by)
+  ON CONFLICT (participant, owner, origins) DO UPDATE
+  SET lots = lots + excluded.lots, received_centicarats = received_centicarats + excluded.received_centicarats,
+      reexported_centicarats = reexported_centicarats + excluded.reexported_centicarats,
+      written_off_centicarats = written_off_centicarats + excluded.written_off_centicarats,
+      left_centicarats = left_centicarats + excluded.left_centicarats,
+      frozen_centicarats = frozen_centicarats + excluded.frozen_centicarats;
+END;
+CREATE TRIGGER stock_lots_without BEFORE DELETE ON stock_lots BEGIN
+  DELETE FROM stock WHERE (source, participant, vouched_by) = (OLD.source, OLD.participant, OLD.vouched_by);
+  UPDATE stock_sums
+  SET (lots, received_centicarats, reexported_centicarats, written_off_centicarats, left_centicarats, frozen_centicarats) = (
+    SELECT lots - is_open, received_centicarats - received, reexported_centicarats - reexported,
+           written_off_centicarats - written_off, left_centicarats - remaining, frozen_centicarats - frozen
+    FROM stock_summands WHERE (source, participant, vouched_by) = (OLD.source, OLD.participant, OLD.vouched_by))
+  WHERE (participant, owner, origins) = (OLD.participant, coalesce(OLD.owner, ''), OLD.origins);
+  DELETE FROM stock_sums
+  WHERE (participant, owner, origins) = (OLD.participant, coalesce(OLD.owner, ''), OLD.origins) AND received_centicarats = 0;
+END;
+
+-- Carats count for the trader that imported them, because the ledger has no domestic sales.
+CREATE VIEW stock_balances AS SELECT *, (SELECT NOT has_write_offs FROM rules_features) AS upper_bound FROM stock_sums;
 
 -- A lot counts in full for each of its origins, and for the origin 'all'. Weights are capped as in `sums`.
 CREATE VIEW stock_by_origin AS
@@ -114,3 +182,17 @@ END;
 CREATE TRIGGER stock_total_gone AFTER UPDATE ON stock_totals WHEN NEW.lots = 0 BEGIN
   DELETE FROM stock_totals WHERE (participant, origin, owner) = (NEW.participant, NEW.origin, NEW.owner);
 END;
+
+CREATE INDEX write_offs_by_date ON write_offs (participant, write_off_date);
+CREATE INDEX write_offs_by_trader ON write_offs (participant, trader, write_off_date);
+CREATE INDEX write_offs_by_source ON write_offs_sources (number);
+
+-- One row for each write-off, with its lists as text.
+CREATE VIEW written_off AS
+SELECT key AS id, participant, trader, write_off_date, kind, weight_centicarats,
+       coalesce((SELECT group_concat(value, '; ') FROM write_offs_origins o WHERE o.key = w.key) ||
+                  iif(unknown_origin, '; unknown', ''), 'unknown') AS origins,
+       (SELECT group_concat(printf('%s:%d.%02d', number, s.weight_centicarats / 100, s.weight_centicarats % 100), '; ')
+        FROM write_offs_sources s WHERE s.key = w.key) AS sources,
+       allocated, cancelled, cause, body, entered, last_correction
+FROM write_offs w;

@@ -81,7 +81,8 @@ WITH now AS (
   WHERE state IN ('pending_coapproval', 'issued') AND (state <> 'issued' OR expiry_date < day)
   UNION ALL  -- One side has agreed that the goods will not arrive, so the other side must close.
   SELECT iif(k.value = exporter, importer, exporter), 'to_close', c.key, NULL, k.value, NULL
-  FROM certificates_closing k CROSS JOIN certificates c ON c.key = k.key WHERE state IN ('refused', 'seized', 'lost')
+  FROM certificates_closing k CROSS JOIN certificates c ON c.key = k.key
+  WHERE state IN ('refused', 'seized', 'lost') OR (state = 'returning' AND (SELECT f.corrections FROM rules_features f))
   UNION ALL
   SELECT exporter, 'to_replace', key, NULL, importer, NULL FROM certificates INDEXED BY certificates_by_state
   WHERE state = 'lost' AND key NOT IN (SELECT key FROM certificates_closing)
@@ -136,7 +137,7 @@ WITH now AS (
   FROM now, (SELECT *, group_concat(key, ', ') OVER others_of_number AS others, max(issued) OVER same AS latest,
                     max(state IN ('pending_coapproval', 'issued', 'shipped', 'arrived', 'held')) OVER same AS is_undecided
              FROM duplicate_certificates
-             WINDOW same AS (PARTITION BY printed),
+             WINDOW same AS (PARTITION BY unpadded),
                     others_of_number AS (same ORDER BY key ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING
                                          EXCLUDE CURRENT ROW))
   WHERE is_undecided OR date(latest, time) >= day
@@ -196,6 +197,7 @@ WHERE participant IS NOT NULL;
 CREATE VIEW current_offices AS
 SELECT party, holder AS office, max(exporting) AS exporting, max(importing) AS importing FROM tables, keys
 WHERE kind = 'body' AND revoked IS NULL AND coalesce("from", '') <= clock AND coalesce("to", '9') > clock
+  AND awaits_approval IS NOT 1
 GROUP BY party, holder;
 
 -- The rows of `today` that are the work of each office. A query of `today` with the condition `office` reads this view.

@@ -17,6 +17,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/tables/schema_tables.h"
 #include "proto/keys/access_token.h"
 #include "proto/messages/schema.h"
@@ -78,14 +79,15 @@ const std::map<std::string, Audience>& named_tables() {
         "certificate_duties counted decisions_to_carry_out diggings dollars draws events exports flows goods history "
         "custody_corrections custody_links imports matters mining_trace shares "
         "papers parcels periods report_duties recovery_signatures reported root_key_uses scheme_duties stock summary "
-        "stock_totals sums sums_counted "
+        "stock_balances written_off stock_totals sums sums_counted "
         "certificates_values supplements supports today totals trace trade "
         "vintages work_queue "
         "yearbook");
     add(Audience::kMembers,
         "anomalies anomalies_without_values usual a01 a02 a03 a04 a05 a07 a08 a09 a10 a13 a14 a15 a16 a17 a18 "
         "a19 a20 "
-        "a21 a23 a24 a26 a27 a28 a29 a30 a31 a32 a33 a34 a35 a36 a37 a38 a39 a40 a41 a42 key_status latest_totals");
+        "a21 a23 a24 a26 a27 a28 a29 a30 a31 a32 a33 a34 a35 a36 a37 a38 a39 a40 a41 a42 a43 a44 a45 a46 "
+        "key_status latest_totals");
     return all;
   }();
   return kTables;
@@ -95,7 +97,8 @@ Audience audience_of(const RecordKind& kind) {
   if (kind.option->open()) return Audience::kEverybody;
   const bool of_traders =
       kind.type == v1::CertificateRecord::descriptor() || kind.type == v1::LicenceRecord::descriptor() ||
-      kind.type == v1::CorrectionRecord::descriptor() || kind.type == v1::TradeNoteRecord::descriptor();
+      kind.type == v1::CorrectionRecord::descriptor() || kind.type == v1::TradeNoteRecord::descriptor() ||
+      kind.type == v1::WriteOffRecord::descriptor();
   return of_traders ? Audience::kCertificates : Audience::kMembers;
 }
 

@@ -88,6 +88,30 @@ TEST_F(ReadAccessTest, ADelegateUploadsAndReadsOnlyItsOwnPartysDocuments) {
   }
 }
 
+TEST_F(ReadAccessTest, AnAdministratorReadsKeysButNoTradeOrOfficeRecords) {
+  world_ = new_world(5);
+  const test::Signer signer{"BW", &key_named("BW/administrator")};
+  accept(world_, root("BW"),
+         with(R"({"action":"key.register","kind":"administrator","holder":"BW-ADMIN"})",
+              {{"public_key", signer.public_key().hex()}}));
+  accept(world_, office_key("BW"), production(world_, kNumber, "EC"));
+  const Reader administrator = reader(make_token(signer)).value();
+  const auto reads = [&](const std::string& key) {
+    return redacted_record(administrator, key, world_.state().get(key));
+  };
+  EXPECT_TRUE(reads("key/" + office_key("BW").public_key().hex()));
+  EXPECT_THAT(test::error_of(reads("certificate/BW-0000001")).message, HasSubstr("An administrator can read only"));
+  EXPECT_FALSE(may_read_log(administrator));
+  EXPECT_TRUE(may_dry_run(administrator, signer.public_key().hex()));
+  EXPECT_FALSE(may_dry_run(administrator, root("BW").public_key().hex()));
+  for (const bool is_public : {false, true}) {
+    const Reader own = reader(make_token(signer), is_public).value();
+    EXPECT_FALSE(own.is_local);
+    EXPECT_FALSE(may_open_values(own, world_.state().certificate(kNumber)));
+    EXPECT_FALSE(may_upload_document(own, "BW"));
+  }
+}
+
 v1::Event application_of(const test::Signer& applicant) {
   return with(R"({"action":"roll.apply","name":"An applicant","authorities":"Ministry of Mining"})",
               {{"code", applicant.party}, {"root_key", applicant.public_key().hex()}});

@@ -89,6 +89,7 @@ class RandomLedger {
       record.clear_origins();
     }
     if (detail == 4 && record.sources_size() > 0) record.mutable_sources(0)->set_number("LOT-1");
+    if (detail == 1 && record.sources_size() > 0) record.set_allocated(!record.allocated());
     if (detail == 5) record.set_unattested_centicarats(record.weight_centicarats() / 2);
   }
 
@@ -207,6 +208,7 @@ class RandomLedger {
       drawn.set_number(source.number());
       drawn.set_weight_centicarats(20'000);
       source.set_drawn_centicarats(source.drawn_centicarats() + (once_in(500) ? 10'000'000 : 20'000));
+      if (at % 4 == 0) source.set_written_off_centicarats(source.written_off_centicarats() + 700);
       changed_.insert(at);
       if (once_in(5) && source.printed_number().empty())
         importer = static_cast<int>(std::ranges::find(kParticipants, source.exporter()) - kParticipants);
@@ -216,6 +218,7 @@ class RandomLedger {
       drawn.set_number("LOT-1");
       drawn.set_weight_centicarats(20'000);
     }
+    record.set_allocated(certificates_.size() % 9 == 0);
     record.set_weight_centicarats(20'000 * record.sources_size());
     return importer;
   }
@@ -441,9 +444,10 @@ TEST_F(AnomaliesTest, ObserversGetAllFiguresExceptDollars) {
 }
 
 TEST_F(AnomaliesTest, IndicatorsMatchTheReferenceDefinitions) {
+  run("UPDATE network SET rules_number = 5");
   load_reference_definitions();
   const auto names = rows("SELECT name FROM sqlite_temp_schema WHERE type = 'view'");
-  EXPECT_EQ(names.size(), 20U);
+  EXPECT_EQ(names.size(), 21U);
   for (std::string name : names) {
     name.pop_back();
     const auto expected = rows("SELECT * FROM temp." + name);

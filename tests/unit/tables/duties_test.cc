@@ -285,6 +285,12 @@ void play_newest_rules(DutyScenarios& all) {
   const ScenarioStep approved{root("EC"), with(R"({"action":"key.approve"})", {{"public_key", key}})};
   add("key to approve", {"EC", key, "key.register", {{office, further}, approved}});
 
+  const Signer administrator{"EC", &key_named("an administrator")};
+  const v1::Event appointed = with(R"({"action":"key.register","kind":"administrator","holder":"EC-ADMIN"})",
+                                   {{"public_key", administrator.public_key().hex()}});
+  const ScenarioStep registered{administrator, with(register_office("EC", "EC-PORT"), {{"public_key", key}})};
+  add("office key to approve", {"EC", key, "key.register", {{root("EC"), appointed}, registered, approved}});
+
   const Signer bw = office_key("BW");
   const ScenarioStep exported{bw, [](World& world) { return production(world, kNumber, "AO"); }};
   const ScenarioStep paper{bw, [](World& world) { return ledger::record_receipt(world, kNumber); }};

@@ -68,7 +68,7 @@ TEST_F(IndicatorsTest, FindNothingOnAnEmptyLedger) {
   auto rows = database_->prepare("SELECT indicator FROM indicators WHERE not_here IS NULL ORDER BY 1");
   int here = 0;
   for (auto more = rows->step(); more && *more; more = rows->step(), ++here) EXPECT_EQ(found(rows->text(0)), Lines());
-  EXPECT_EQ(here, 37);
+  EXPECT_EQ(here, 41);
 }
 
 TEST_F(IndicatorsTest, A01CaratsThatLeftAndArrived) {
@@ -85,7 +85,7 @@ TEST_F(IndicatorsTest, A02ValueThatChangesOnTheWay) {
 }
 
 TEST_F(IndicatorsTest, A04OverdrawnCarats) {
-  change(certificate("2007-02-01", 1'000, 1), "drawn_centicarats = 1250");
+  change(certificate("2007-02-01", 1'000, 1), "drawn_centicarats = 750, written_off_centicarats = 500");
   EXPECT_EQ(found("A04"), Lines{"EC-1000001  -2.50"});
 }
 

@@ -38,12 +38,13 @@ FROM (
 WHERE abs(pct) >= 10;
 CREATE TEMP VIEW a04 AS
 SELECT 'A04' AS indicator, lot AS subject, '' AS period, 'carats_left' AS quantity,
-       printf('%.2f', (weight_centicarats - drawn_centicarats) / 100.0) AS value, 'lot of ' || holder AS detail
-FROM lots WHERE drawn_centicarats > weight_centicarats
+       printf('%.2f', (weight_centicarats - drawn_centicarats - written_off_centicarats) / 100.0) AS value,
+       'lot of ' || holder AS detail
+FROM lots WHERE drawn_centicarats + written_off_centicarats > weight_centicarats
 UNION ALL
-SELECT 'A04', number, '', 'carats_left', printf('%.2f', (received_centicarats - drawn_centicarats) / 100.0),
+SELECT 'A04', number, '', 'carats_left', printf('%.2f', (received_centicarats - drawn_centicarats - written_off_centicarats) / 100.0),
        'received by ' || importer
-FROM certificates WHERE drawn_centicarats > received_centicarats;
+FROM certificates WHERE drawn_centicarats + written_off_centicarats > received_centicarats;
 CREATE TEMP VIEW a05 AS
 SELECT 'A05' AS indicator, participant AS subject, year AS period,
        'production_exports_over_production_pct' AS quantity,
@@ -222,6 +223,7 @@ WITH RECURSIVE trips(first, home, left, number, centicarats, legs) AS (
   SELECT t.first, t.home, t.left, e.number, min(t.centicarats, d.centicarats), t.legs + 1
   FROM trips t JOIN draws d ON d.source = t.number JOIN exports e ON e.number = d.number
   WHERE t.legs < 5 AND e.at <= date(t.left, '+91 days') AND e.exporter <> t.home
+    AND e.number NOT IN (SELECT key FROM certificates WHERE allocated)
 )
 SELECT 'A20' AS indicator, t.home AS subject, e.quarter AS period, 'round_trip_carats' AS quantity,
        printf('%.2f', t.centicarats / 100.0) AS value, t.first || ' came back as ' || t.number AS detail
@@ -260,8 +262,22 @@ FROM (
     SELECT e.number, e.exporter, e.quarter, e.weight_centicarats, e.value_cents, total(d.centicarats) AS drawn,
            sum(d.centicarats * 1.0 * s.received_value_cents / s.received_centicarats) AS cost
     FROM exports e JOIN draws d ON d.number = e.number LEFT JOIN certificates s ON s.key = d.source
+    WHERE e.number NOT IN (SELECT key FROM certificates WHERE allocated)
     GROUP BY e.number HAVING count(*) = count(s.received) AND min(s.received_centicarats) > 0
   )
   GROUP BY exporter, quarter
 )
 WHERE bought > 0 AND (sold * 10 <= bought * 6 OR sold * 10 >= bought * 16);
+CREATE TEMP VIEW a43 AS
+SELECT 'A43' AS indicator, importer AS subject, substr(clock, 1, 4) AS period, 'unused_stock_pct' AS quantity,
+       printf('%.2f', 100.0 * old / held) AS value,
+       printf('%.2f carats unused for over a year, %.2f re-exported in twelve months', old / 100.0, sent / 100.0) AS detail
+FROM (
+  SELECT importer, clock, sum(rest) AS held, sum(rest) FILTER (WHERE date(received, '1 year') < date(clock)) AS old,
+         (SELECT sum(weight_centicarats) FROM certificates e
+          WHERE e.exporter = c.importer AND basis = 'reexport' AND state <> 'replaced' AND shipped IS NOT NULL
+            AND coalesce(ship_date, shipped) >= date(clock, 'start of month', '-11 months')) AS sent
+  FROM tables, (SELECT *, received_centicarats - drawn_centicarats - written_off_centicarats AS rest FROM certificates) c
+  WHERE received IS NOT NULL AND rest > 0 AND importer IN (SELECT key FROM participants) GROUP BY importer
+)
+WHERE sent > 0 AND old >= 1000000 AND 2 * old >= held;

@@ -75,6 +75,9 @@ TEST_F(StockTest, IsSearchedByPartsOfNumbersAndByCodes) {
   EXPECT_THAT(sources("text=,BW&text=0001"), ElementsAre("BW-0000001"));
   EXPECT_THAT(sources("mined_in=BW"), ElementsAre("AE-0000002", "BW-0000001"));
   EXPECT_THAT(sources("sources=BW-0000001,BW-0000003,Open-1"), ElementsAre("Open-1", "BW-0000001"));
+  EXPECT_THAT(sources("origins_within=BW,unknown"), ElementsAre("BW-0000001"));
+  EXPECT_THAT(sources("origins_within=BW,AO"), ElementsAre("Open-1", "AE-0000002", "BW-0000001"));
+  EXPECT_THAT(sources("not_from=BW,RU"), ElementsAre("Open-1"));
   for (const char* none : {"text=", "text=%25", "text=,T", "text='%22,%5C", "text=%ff%00x", "mined_in=B", "sources="})
     EXPECT_THAT(sources(none), IsEmpty()) << none;
 }
@@ -106,13 +109,17 @@ TEST_F(StockTest, ATraderGetsTheTotalsOfItsOwnLots) {
 TEST_F(StockTest, APageOrATotalDoesNotReadTheOtherLots) {
   constexpr int kLots = 2'000;
   run(absl::StrCat("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ", kLots,
-                   ") INSERT INTO stock SELECT 'IN', 'L-' || i, 'BW', 'BW', '2007-01-01', 1, 'BW', 'exporter', 0, 'T-3'"
-                   ", 0 FROM n"));
+                   ") INSERT INTO stock_lots SELECT 'IN', 'L-' || i, 'BW', 'BW', '2007-01-01', 1, 'BW', 'exporter', 0, "
+                   "'T-3', 0, '2007-01-01', NULL, 0, 0 FROM n"));
   for (const char* target :
        {"stock?participant=IN&order=since&limit=6", "stock?participant=IN&owner=T-1&order=since&limit=6",
         "stock?participant=IN&text=,BW&order=since&limit=6", "stock?participant=IN&source=L-999",
         "stock?participant=IN&owner=T-3&source=L-999", "stock?participant=IN&sources=L-999,L-998",
-        "stock_totals?participant=IN&sums=origin"})
+        "stock_totals?participant=IN&sums=origin", "stock_balances?participant=IN",
+        "stock?participant=IN&origins_within=BW&not_from=RU&frozen=0&order=received_date&limit=6",
+        "stock?participant=IN&owner=T-1&origins_within=BW&order=received_date&limit=6",
+        "stock?participant=IN&owner=T-3&order=received_date&limit=6",
+        "stock?participant=IN&vouched_by=opening_stock&order=source"})
     EXPECT_LT(steps_of(target), kLots) << target;
   EXPECT_GT(steps_of("stock?participant=IN&sums="), kLots);
 }

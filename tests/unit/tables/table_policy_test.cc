@@ -163,6 +163,21 @@ TEST_F(TablePolicyTest, NoPublicTableDisclosesTheRestOfPeerReviewOrAShipment) {
     EXPECT_FALSE(may_query(reader, {.table = "latest_totals"})) << "live totals would disclose single shipments";
 }
 
+TEST_F(TablePolicyTest, AnAdministratorReadsOnlyKeysBeyondThePublicTables) {
+  run(kReviewRecords);
+  run("UPDATE certificates SET expiry_date = '2008-08-01';"
+      "INSERT INTO documents (key, party, audience) VALUES ('BW-SECRET', 'BW', 'members');"
+      "INSERT INTO keys (key, public_key, kind, party, holder, exporting) VALUES ('a', 'a', 'body', 'BW', 'PORT', 1),"
+      "  ('b', 'b', 'trader', 'BW', 'SECRET', 0), ('c', 'c', 'body', 'EC', 'SECRET', 0)");
+  const Reader administrator{AccessScope::kOwnKeys, "BW"};
+  for (const SchemaObject& object : expected_schema())
+    EXPECT_THAT(query_as(administrator, object.name), testing::Not(testing::ContainsRegex("SECRET|BW-0000001")))
+        << object.name;
+  for (const char* table : {"keys", "key_status"})
+    EXPECT_THAT(query_as(administrator, table), testing::HasSubstr("PORT"));
+  EXPECT_THAT(query_as(administrator, "today?office=PORT"), testing::HasSubstr("BAD_REQUEST"));
+}
+
 // The same records are served as tables and as protobuf messages, and both ways must hide the same data.
 TEST(TablePolicies, AgreeWithTheAccessRulesForRecords) {
   const Visibility observer(AccessScope::kWithoutDollars);
@@ -205,6 +220,8 @@ TEST(TablePolicies, UseOnlyRulesThatTheRowFilterEnforces) {
     for (const TablePolicy& policy : policies) {
       EXPECT_THAT(policy.audience.member.kind, testing::AnyOf(kDenied, kUnfiltered)) << policy.name;
       EXPECT_THAT(policy.audience.anonymous.kind, testing::AnyOf(kDenied, kUnfiltered, kWhere, kSubstitute))
+          << policy.name;
+      EXPECT_THAT(policy.audience.administrator.kind, testing::AnyOf(kDenied, kUnfiltered, kWhere, kSubstitute))
           << policy.name;
       EXPECT_THAT(policy.audience.applicant.kind, testing::AnyOf(kDenied, kUnfiltered, kWhere, kSubstitute))
           << policy.name;

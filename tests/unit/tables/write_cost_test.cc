@@ -190,6 +190,14 @@ class WriteCostTest : public testing::Test {
     sign_as("EC", test::with(test::confirm(mistaken, "EC"), {{"cause", "corrected"}}));
 
     sign_as("BW", test::cancel_shipment(world_, ship_production()));
+    const std::string id = "EC-W" + std::to_string(productions_);
+    sign_as(
+        "EC",
+        test::with(R"({"action":"stock.write_off","kind":"polished","carats":"1.00"})",
+                   {{"id", id},
+                    {"write_off_date", format_date(world_.today())},
+                    {"sources", boost::json::array{boost::json::object{{"number", incomplete}, {"carats", "1.00"}}}}}));
+    sign_as("EC", test::with(R"({"action":"correct.write_off","cause":"a mistake"})", {{"id", id}}));
     reexport_from(kOpeningLot);
     receive(ship_production(), "EC");  // Not every office records arrivals.
 

@@ -1,6 +1,7 @@
 // Tests the tables for the trading scenario of 2007 against its independently computed expected results.
 #include <gtest/gtest.h>
 
+#include <filesystem>
 #include <fstream>
 #include <set>
 #include <sstream>
@@ -12,6 +13,7 @@
 #include "proto/base/civil_time.h"
 #include "tests/unit/ledger/scenario_runner.h"
 #include "tests/unit/tables/year_tables.h"
+#include "tests/world/temporary_folder.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -96,6 +98,15 @@ TEST_F(YearTest, SumsMatchARecomputation) {
   const auto kept = rows(sums + "sums WHERE certificates <> 0 OR centicarats <> 0 OR cents <> 0");
   EXPECT_EQ(kept, rows(sums + "sums_counted"));
   EXPECT_GT(kept.size(), 500U);
+}
+
+TEST_F(YearTest, HonestTradeHasNoUnusedStockUnderRulesWithWriteOffs) {
+  const test::TemporaryFolder folder;
+  std::filesystem::copy_file(file(), folder.path() / "tables.sqlite");
+  Database database = Database::open(folder.path() / "tables.sqlite", Database::Mode::kWrite).value();
+  ASSERT_TRUE(database.run("UPDATE network SET rules_number = 5"));
+  Statement found = database.prepare("SELECT subject || ' ' || value || ': ' || detail FROM a43").value();
+  while (found.step().value()) ADD_FAILURE() << found.text(0);
 }
 
 TEST_F(YearTest, TheSummaryAddsUp) {

@@ -11,6 +11,8 @@ namespace kimberlite::tables {
 /// Returns true for these conditions of a query of `stock`:
 /// - `sources=A,B` selects these lots.
 /// - `mined_in=CODE` selects the lots that have this origin, also among others.
+/// - `origins_within=CODE,...` selects the lots that have no other origins than these, which may include "unknown".
+/// - `not_from=CODE,...` selects the lots that have none of these origins.
 /// - `text=PART,CODE,...` selects the lots whose source or owner contains PART in any letter case, and those whose
 ///   owner, partner or origin is one of the codes. Codes are optional, and an empty PART selects nothing.
 bool is_stock_condition(const Query& query, const Condition& condition);

@@ -1,4 +1,4 @@
-#include "node/tables/stock_conditions.h"
+#include "node/tables/stock/stock_conditions.h"
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
@@ -27,11 +27,21 @@ std::string has_part_or_code(const std::string& list, bool has_codes) {
   return absl::StrCat("(", sql, " OR (instr(origins, ';') AND EXISTS (", codes, " AND ", has_origin("value"), ")))");
 }
 
+/// Returns the SQL condition that no origin of a lot is in the JSON list, or with `relation` "NOT IN", outside it. It
+/// tests each set of origins once, however many lots have it.
+std::string has_no_origin(const char* relation, const std::string& list) {
+  return absl::StrCat(
+      "+origins IN (SELECT origins FROM (SELECT DISTINCT origins FROM main.stock_sums WHERE lots > 0) "
+      R"(WHERE NOT EXISTS (SELECT 1 FROM json_each('[' || replace(json_quote(origins), '; ', '","') || ']') )",
+      "WHERE value ", relation, " (SELECT value FROM json_each(", list, "))))");
+}
+
 }  // namespace
 
 bool is_stock_condition(const Query& query, const Condition& condition) {
   return query.table == "stock" && condition.kind == Condition::Kind::kEquals &&
-         (condition.column == "sources" || condition.column == "mined_in" || condition.column == "text");
+         (condition.column == "sources" || condition.column == "mined_in" || condition.column == "not_from" ||
+          condition.column == "origins_within" || condition.column == "text");
 }
 
 Comparison compare_stock(const Condition& condition, std::size_t parameter) {
@@ -40,9 +50,11 @@ Comparison compare_stock(const Condition& condition, std::size_t parameter) {
   std::vector<std::string> items = absl::StrSplit(condition.value, ',');
   const bool is_text = condition.column == "text";
   if (is_text) absl::AsciiStrToUpper(&items.front());
-  return {is_text ? has_part_or_code(value, items.size() > 1)
-                  : absl::StrCat("source IN (SELECT value FROM json_each(", value, "))"),
-          boost::json::serialize(boost::json::array(items.begin(), items.end()))};
+  const std::string list = boost::json::serialize(boost::json::array(items.begin(), items.end()));
+  if (is_text) return {has_part_or_code(value, items.size() > 1), list};
+  if (condition.column == "origins_within") return {has_no_origin("NOT IN", value), list};
+  if (condition.column == "not_from") return {has_no_origin("IN", value), list};
+  return {absl::StrCat("source IN (SELECT value FROM json_each(", value, "))"), list};
 }
 
 }  // namespace kimberlite::tables
