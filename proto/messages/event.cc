@@ -27,6 +27,14 @@ const FieldDescriptor* field_of(const v1::Event& event) {
              : v1::Event::descriptor()->FindFieldByNumber(static_cast<int>(event.kind_case()));
 }
 
+/// Returns the field of v1::Event for this type of event, or null if it has none.
+const FieldDescriptor* field_for_type(const Descriptor* type) {
+  const Descriptor& event = *v1::Event::descriptor();
+  for (int index = 0; index < event.field_count(); ++index)
+    if (event.field(index)->message_type() == type) return event.field(index);
+  return nullptr;
+}
+
 const EventKind* packed_kind(const google::protobuf::Any& packed) {
   const std::string& url = packed.type_url();
   if (!url.starts_with(kTypePrefix)) return nullptr;
@@ -34,7 +42,7 @@ const EventKind* packed_kind(const google::protobuf::Any& packed) {
       google::protobuf::DescriptorPool::generated_pool()->FindMessageTypeByName(url.substr(kTypePrefix.size()));
   const EventKind* kind = type == nullptr ? nullptr : event_kind_of(*type);
   // An event that has its own field in v1::Event must not be packed into an Any, or it would have two encodings.
-  return kind == nullptr || kind->type->file() == v1::Event::descriptor()->file() ? nullptr : kind;
+  return kind == nullptr || field_for_type(type) != nullptr ? nullptr : kind;
 }
 
 const EventKind* kind_of(const v1::Event& event) {
@@ -106,10 +114,8 @@ Result<EventContent> open_event(const v1::Event& event) {
 v1::Event make_event(const Message& content) {
   KIMBERLITE_ASSERT(event_kind_of(*content.GetDescriptor()) != nullptr, "the message is an event");
   v1::Event event;
-  const Descriptor& type = *v1::Event::descriptor();
-  for (int index = 0; index < type.field_count(); ++index) {
-    if (type.field(index)->message_type() != content.GetDescriptor()) continue;
-    event.GetReflection()->MutableMessage(&event, type.field(index))->CopyFrom(content);
+  if (const FieldDescriptor* field = field_for_type(content.GetDescriptor())) {
+    event.GetReflection()->MutableMessage(&event, field)->CopyFrom(content);
     return event;
   }
   event.mutable_other()->set_type_url(std::string(kTypePrefix) + content.GetDescriptor()->full_name());

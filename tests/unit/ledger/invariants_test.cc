@@ -75,8 +75,8 @@ TEST(Invariants, RandomHistoriesReachEveryEventAndEveryState) {
     for (const EventKind& kind : event_kinds()) {
       const std::string name(kind.name);
       if (name == "clock.advance") continue;  // This world uses the wall clock.
-      // Only the events of event.proto are generated.
-      if (kind.type->file() != v1::Event::descriptor()->file()) continue;
+      // Only the events of rules version 1 are generated, and no upgrade.
+      if (kind.since > 1 || name == "rules.begin") continue;
       if (!accepted.contains(name)) all.push_back(name + " was never accepted");
       if (!refused.contains(name)) all.push_back(name + " was never refused");
     }

@@ -173,7 +173,7 @@ TEST(Scenario, ReviewsAndDecisionsGetTheirVerdicts) {
   // The year has no records of these kinds.
   EXPECT_EQ(empty, (std::set<std::string>{"bans", "candidates", "contacts", "corrections", "documents",
                                           "encrypted-totals", "mergers", "notes", "prefix-requests", "proven-totals",
-                                          "recognitions", "territories", "viewing-keys"}));
+                                          "recognitions", "territories", "viewing-keys", "write-offs"}));
 }
 
 // The work count is part of consensus: builds that count differently would disagree on some blocks. The expected total

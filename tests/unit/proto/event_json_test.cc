@@ -149,9 +149,9 @@ TEST(MessageJson, DoesNotOfferTheEncryptedValueAsAnInput) {
   for (const FieldHelp& field : fields_of(*v1::ReceiptConfirm::descriptor())) EXPECT_NE(field.name, "encrypted_value");
   const json::array fields = schema_to_json().at("messages").at("ReceiptConfirm").as_array();
   EXPECT_EQ(fields.at(3).at("price"), true);
-  EXPECT_EQ(fields.back().at("json"), "encrypted_value");
-  EXPECT_EQ(fields.back().at("computed"), true);
-  EXPECT_EQ(fields.back().at("confidential_only"), true);
+  EXPECT_EQ(fields.at(9).at("json"), "encrypted_value");
+  EXPECT_EQ(fields.at(9).at("computed"), true);
+  EXPECT_EQ(fields.at(9).at("confidential_only"), true);
 }
 
 TEST(EventJson, TraderPseudonyms) {

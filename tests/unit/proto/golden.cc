@@ -132,6 +132,8 @@ std::string messages_of(const FileDescriptor& file) {
   std::string lines;
   for (int i = 0; i < file.message_type_count(); ++i) {
     const Descriptor& type = *file.message_type(i);
+    // The released vectors have the receipt events at this position.
+    if (&type == v1::TechnicalIssue::descriptor()) lines += messages_of(*v1::ReceiptConfirm::descriptor()->file());
     const int alternatives = type.real_oneof_decl_count() == 0 ? 1 : own_alternatives(*type.oneof_decl(0));
     for (int alternative = 0; alternative < alternatives; ++alternative) {
       const std::unique_ptr<Message> message(

@@ -118,6 +118,11 @@ TEST(Event, HasExactlyOneEncoding) {
   EXPECT_EQ(refused(event), "NOT_YET_IN_FORCE other") << "a record is not an event";
   event.mutable_other()->PackFrom(test::sample_issue().certificate_issue());
   EXPECT_EQ(refused(event), "NOT_YET_IN_FORCE other") << "an event with its own field must not be packed in `other`";
+  for (const EventKind& kind : event_kinds()) {
+    event.mutable_other()->PackFrom(*google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind.type));
+    const bool has_own_field = kind.since == 1 && kind.name != "rules.begin";
+    EXPECT_EQ(refused(event), has_own_field ? "NOT_YET_IN_FORCE other" : "opened") << kind.name;
+  }
   EXPECT_EQ(refused(v1::Event()), "MISSING_FIELD kind");
 }
 
