@@ -33,6 +33,7 @@
   SUBJECT(kDocuments)                \
   SUBJECT(kRecording)                \
   SUBJECT(kStock)                    \
+  SUBJECT(kWriteOffs)                \
   SUBJECT(kCorrections)              \
   SUBJECT(kCertificates)
 

@@ -92,6 +92,10 @@ Result<OriginSet> prove_reexport(Context& context, const v1::CertificateIssue& e
     return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
                 "a re-export with allocated sources must state its origins. Give those that the trader declared, or "
                 "state that they are unknown.");
+  if (event.sources().empty() && context.has(RulesFeature::kFurtherOrigins))
+    return fail(Reason::SOURCES_NOT_EQUAL, "sources",
+                "a re-export needs the lots that the goods came from. Name them, or let your client take the oldest "
+                "(allocated).");
   TRY_ASSIGN(OriginSet proven, draw_sources(context, event.sources(), event.weight_centicarats(), StockUse::kReexport));
   if (OriginSet listed = listed_origins(event); !listed.empty()) {
     const bool may_add = context.has(RulesFeature::kFurtherOrigins);

@@ -70,6 +70,14 @@ Result<void> check_importers_receipt(const Context& context, v1::CertificateReco
   return {};
 }
 
+/// Returns true if the event only verifies a trader's receipt whose goods can no longer be held. A ban that was entered
+/// since cannot stop them, and would otherwise leave the receipt unchecked for good.
+bool verifies_used_receipt(const Context& context, const v1::CertificateRecord& certificate,
+                           const v1::ReceiptConfirm& event) {
+  return context.has(RulesFeature::kBansStateTheirStart) && used_centicarats(certificate) > 0 &&
+         event.weight_centicarats() <= certificate.received_centicarats() && event.ban_exception().empty();
+}
+
 }  // namespace
 
 Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
@@ -93,7 +101,7 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
     return fail(Reason::DUPLICATE_NUMBER, "cause",
                 "another certificate with this number has been presented. Ask the exporter which one is genuine. If it "
                 "is this one, give the reason in the field \"cause\".");
-  TRY(pass_bans(context, certificate, event.ban_exception()));
+  if (!verifies_used_receipt(context, certificate, event)) TRY(pass_bans(context, certificate, event.ban_exception()));
   note_measures(context, certificate);
 
   if (is_confirmed(certificate))

@@ -41,8 +41,7 @@ Result<void> apply(Context& context, const v1::ReceiptHold& event) {
           concat({"the receipt was already confirmed by ",
                   certificate.unchecked() ? "the importing trader" : certificate.receiving_body(),
                   ". If a re-export or a write-off already uses these goods, they cannot be held. Otherwise, the "
-                  "confirming office "
-                  "must first ",
+                  "confirming office must first ",
                   context.has(RulesFeature::kCorrections)
                       ? "undo its receipt (event correct.undo)."
                       : "withdraw its receipt (event receipt.withdraw), before the deadline for withdrawals."}));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/context.h"
 #include "node/ledger/lookups/origin_set.h"

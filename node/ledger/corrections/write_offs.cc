@@ -1,4 +1,8 @@
 // Undoes a write-off.
+#include <cstdint>
+#include <map>
+#include <string_view>
+
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/corrections/change.h"
@@ -19,8 +23,10 @@ Result<void> make_change(Context& context, const v1::CorrectWriteOff& event, Cha
     return fail(Reason::WRONG_STATE, "id",
                 "the write-off has already been undone. If it was right, enter it again (event stock.write_off).");
   *change.record.mutable_before()->mutable_write_off() = *record;
-  for (const v1::Source& source : record->sources())
-    return_draw(context, source.number(), source.weight_centicarats(), StockUse::kWriteOff);
+  // No work limit applies here, as in return_draws(), so a source that is listed many times is written only once.
+  std::map<std::string_view, std::int64_t> taken;
+  for (const v1::Source& source : record->sources()) taken[source.number()] += source.weight_centicarats();
+  for (const auto& [number, weight] : taken) return_draw(context, number, weight, StockUse::kWriteOff);
   record->set_cancelled(true);
   count_correction(*record, change);
   context.transaction.store(key_of<v1::WriteOffRecord>(event.id()), *record);

@@ -20,8 +20,7 @@ namespace kimberlite::ledger {
 /// sanctions key imposes `embargo_origin`, a participant's root key imposes its own `self_suspension`, and the Chair
 /// imposes all other measures. Fails with:
 /// - SIGNER_NOT_AUTHORISED if another key imposes `embargo_origin` without a motion, or if `imposed_by` does not match
-/// the signer. For
-///   the Chair it must be PLENARY or CHAIR.
+///   the signer. For the Chair it must be PLENARY or CHAIR.
 /// - NOT_CHAIR.
 /// - DUPLICATE_MEASURE if the id exists.
 /// - NOT_A_PARTICIPANT if a non-member suspends itself, and DUPLICATE_MEASURE if a member does so twice.

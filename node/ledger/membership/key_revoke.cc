@@ -35,9 +35,8 @@ Result<void> apply(Context& context, const v1::KeyRevoke& event) {
   if (!is_registered_by_event(*record))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "public_key",
                 "a root key can revoke only the keys of offices, traders, delegates and administrators. To replace a "
-                "node key, see "
-                "manual/operations/keys.md, and for a root key, see manual/operations/lost-keys.md. To cancel a "
-                "replacement key that a motion assigned to you, sign with the recovery key.");
+                "node key, see manual/operations/keys.md, and for a root key, see manual/operations/lost-keys.md. To "
+                "cancel a replacement key that a motion assigned to you, sign with the recovery key.");
   if (record->revoked_ms() != 0)
     return fail(Reason::KEY_REVOKED, "public_key", "the key is already revoked. No action is needed.");
   if (is_administrator(context.signer)) TRY(count_revocation(context, *record));

@@ -94,6 +94,18 @@ void inherit_contest(const Context& context, const v1::RecordingsRecord& recordi
   }
 }
 
+/// A long validity does not extend the deadline. One key could otherwise date a record years back, before any ban.
+Result<void> check_printed_age(const Context& at_entry, const v1::CertificateRecord& record) {
+  const std::int32_t usual_expiry = record.issue_day() + at_entry.network.parameters().validity_days();
+  if (record.expiry_day() <= usual_expiry) return {};
+  const std::int32_t last_day = usual_expiry + late_entry_days(at_entry, usual_expiry);
+  if (today(at_entry) <= last_day) return {};
+  return fail(Reason::BAD_DATES, "issue_day",
+              concat({"the certificate was issued on ", format_date(record.issue_day()),
+                      ", so the deadline for recording it was ", format_date(last_day), ". Check the dates.",
+                      late_recording_advice(at_entry)}));
+}
+
 }  // namespace
 
 Result<void> check_printed_dates(const Context& context, const v1::CertificateRecord& record, Deadline deadline) {
@@ -102,6 +114,7 @@ Result<void> check_printed_dates(const Context& context, const v1::CertificateRe
   TRY(require_dates(
       then, record.issue_day(), record.expiry_day(), std::numeric_limits<std::int32_t>::max(),
       context.has(RulesFeature::kValidityAsPrinted) ? std::optional(kPrintedValidityDaysMax) : std::nullopt));
+  if (deadline == Deadline::kEnforced) TRY(check_printed_age(then, record));
   if (const std::int32_t days_expired = today(then) - record.expiry_day();
       days_expired > 0 && deadline == Deadline::kEnforced) {
     const std::string expired = concat({"the certificate expired on ", format_date(record.expiry_day())});

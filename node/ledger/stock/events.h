@@ -1,4 +1,4 @@
-// Event handlers that add declared stock and write stock off. Thread-safe: no state.
+// The event handler that adds declared stock. Thread-safe: no state.
 #pragma once
 
 #include "kimberlite/v1/stock.pb.h"
@@ -7,11 +7,8 @@
 
 namespace kimberlite::ledger {
 
-/// Handles `stock.write_off`. Fails with NOT_A_PARTICIPANT, WRONG_PARTY or EXISTS_ALREADY (the id), BAD_AMOUNT,
-/// BAD_DATES, UNKNOWN_TRADER, MISSING_FIELD (no source), an error of draw_sources(), ORIGIN_NOT_PROVEN, or
-/// FIELD_OUT_OF_RANGE (an import that is said to have never been there).
-Result<void> apply(Context& context, const v1::StockWriteOff& event);
-/// Handles `stock.add`. Fails with NO_ADOPTED_MOTION, NOT_A_PARTICIPANT, NOT_CONNECTED, or like store_new_lot().
+/// Handles `stock.add`. Fails with NO_ADOPTED_MOTION, NOT_A_PARTICIPANT, NOT_CONNECTED, SIGNER_NOT_AUTHORISED (the
+/// holder has not proposed, supported or submitted it), or like store_new_lot().
 Result<void> apply(Context& context, const v1::StockAdd& event);
 
 }  // namespace kimberlite::ledger

@@ -9,6 +9,7 @@
 #include "proto/messages/schema.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/rules_4/rules_4_world.h"
+#include "tests/unit/rules_5/stock_events.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -52,6 +53,9 @@ TEST(Unconnected, AreRefusedInTheFieldsThatTheSchemaMarks) {
     expect_refused(world, root(role.signer), role.event, Reason::NOT_CONNECTED);
     refused.emplace(boost::json::parse(role.event).at("action").as_string().c_str(), role.field);
   }
+  World newer = world_under(5, add_unconnected_participants);
+  expect_refused(newer, root("EC"), motion_for(newer, stock_addition("MO-1", "ADDED", "AO")), Reason::NOT_CONNECTED);
+  refused.emplace("stock.add", "holder");
   std::set<std::pair<std::string, std::string>> marked;
   for (const EventKind& kind : event_kinds())
     for (int index = 0; index < kind.type->field_count(); ++index)

@@ -24,6 +24,18 @@ class Correcting : public testing::Test {
  public:
   test::World world = world_under(5, add_unconnected_participants);
 
+  /// Replaces the world with a new one under rules version 4.
+  void start_under_4(const GenesisChange& change = {}) { world = partial_world(change); }
+  void upgrade() {
+    test::accept(world, test::root("EC"), R"({"action":"rules.begin","number":5})");
+    world.set_time(TimeMs{world.now().value + 1});
+  }
+  /// Adopts a motion for the event, which takes ten days, and lets ZA carry it out.
+  void decide(const boost::json::object& event) {
+    adopt_event(world, event);
+    test::accept(world, test::root("ZA"), proposed_in(world, std::string(event.at("motion").as_string())));
+  }
+
   template <typename... Events>
   void by(const std::string& party, const Events&... events) {
     test::accept(world, test::office_key(party), events...);
@@ -78,11 +90,10 @@ class Correcting : public testing::Test {
   }
   void sign_by_motion(const std::string& number) {
     const v1::CorrectionRecord correction = test::latest_correction(world, number);
-    adopt_event(world, {{"action", "correct.sign"},
-                        {"id", correction.id()},
-                        {"envelope_id", to_hex(correction.envelope_id())},
-                        {"motion", "MO-1"}});
-    test::accept(world, test::root("ZA"), proposed_in(world, "MO-1"));
+    decide({{"action", "correct.sign"},
+            {"id", correction.id()},
+            {"envelope_id", to_hex(correction.envelope_id())},
+            {"motion", "MO-1"}});
   }
   /// Returns the JSON of a list of sources. `key` is "note" for draws on notes.
   static boost::json::array draws(const std::vector<test::Draw>& list, const char* key = "number") {
