@@ -11,6 +11,7 @@
 #include "node/ledger/concat.h"
 #include "proto/base/encoding.h"
 #include "tests/unit/hostile_actor/event_tools.h"
+#include "tests/unit/rules_5/stock_events.h"
 #include "tests/world/must.h"
 
 namespace kimberlite::test {
@@ -131,7 +132,7 @@ bool Actor::send(const Signer& signer, const std::vector<v1::Event>& events) {
 }
 
 v1::Event Actor::registration(const std::string& public_key) {
-  const auto kind = random_.pick<std::string>({"body", "trader", "trader", "delegate"});
+  const auto kind = random_.pick<std::string>({"body", "trader", "trader", "delegate", "administrator"});
   const auto holder = random_.pick<std::string>({default_trader(kActorParty), "X-HOLDER", "LR-AUTHORITY"});
   return event_from({{"action", "key.register"},
                      {"public_key", public_key},
@@ -204,6 +205,9 @@ v1::Event Actor::membership_event(const std::string& party) {
 
 v1::Event Actor::hostile_proposal(const std::string& motion) {
   const std::string victim = any_victim(random_);
+  if (random_.one_in(5))
+    return with(impose(own_id(), victim, v1::MEASURE_KIND_EMBARGO_ORIGIN, "PLENARY"),
+                {{"motion", motion}, {"resolution", "S/RES/1"}});
   if (random_.one_in(2)) {
     const auto kind = random_.one_in(2) ? v1::MEASURE_KIND_REMOVAL : v1::MEASURE_KIND_SUSPENSION;
     return with(impose(own_id(), victim, kind, "PLENARY"), {{"motion", motion}});
@@ -277,6 +281,23 @@ v1::Event Actor::certificate_event() {
   }
 }
 
+v1::Event Actor::stock_event(const std::string& party) {
+  const std::vector<v1::LotRecord> lots = world_.state().lots();
+  const std::string name = lots.empty() ? random_.pick(guessed_ids_) : random_.pick(lots).lot();
+  if (random_.one_in(3)) return undo_write_off(name);
+  if (random_.one_in(2)) return event_from(stock_addition(motions_.back(), name, party));
+  return make_event(polishing(world_, random_.one_in(2) ? name : ledger::concat({party, "-", own_id()}), {{name, 1}}));
+}
+
+v1::Event Actor::office_key_event(const std::string& party) {
+  if (random_.one_in(3))
+    return with(registration(new_secret().public_key().hex()), {{"kind", "body"}, {"importing", true}});
+  std::vector<v1::KeyRecord> keys = all_records<v1::KeyRecord>(world_);
+  std::erase_if(keys, [&](const v1::KeyRecord& key) { return key.party() != party; });
+  return event_from({{"action", random_.one_in(3) ? "key.approve" : "key.revoke"},
+                     {"public_key", to_hex(random_.pick(keys).public_key())}});
+}
+
 // Tries to take something that the newest motion needs: a key, a recovery key, an applicant's code or an id.
 v1::Event Actor::preempting_event(const std::string& party) {
   const auto proposal = must(open_event(proposals_.back()));
@@ -305,7 +326,11 @@ v1::Event Actor::restrained_event(const std::string& party) {
   return event_from({{"action", "motion.support"}, {"id", motions_.back()}});
 }
 
-v1::Event Actor::any_event(const std::string& party) {
+v1::Event Actor::any_event(const Signer& signer) {
+  const std::string& party = signer.party;
+  const v1::KeyKind kind = record_or_empty<v1::KeyRecord>(world_, signer.public_key().hex()).kind();
+  if (kind == v1::KEY_KIND_ADMINISTRATOR && random_.one_in(2)) return prove(office_key_event(party), party);
+  if (random_.one_in(kind == v1::KEY_KIND_BODY ? 6 : 30)) return stock_event(party);
   if (!proposals_.empty() && random_.one_in(6)) return prove(preempting_event(party), party);
   switch (random_.below(8)) {
     case 0:
@@ -367,8 +392,8 @@ void Actor::take_turn(bool is_restrained) {
     } else if (random_.one_in(12)) {
       spend_quota(signer);
     } else {
-      std::vector<v1::Event> events{any_event(signer.party)};
-      while (std::ssize(events) < kEventsPerEnvelopeMax && random_.one_in(5)) events.push_back(any_event(signer.party));
+      std::vector<v1::Event> events{any_event(signer)};
+      while (std::ssize(events) < kEventsPerEnvelopeMax && random_.one_in(5)) events.push_back(any_event(signer));
       send(signer, events);
     }
   }

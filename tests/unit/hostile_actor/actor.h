@@ -56,9 +56,11 @@ class Actor {
   v1::Event motion_event();
   v1::Event review_event();
   v1::Event certificate_event();
+  v1::Event stock_event(const std::string& party);
+  v1::Event office_key_event(const std::string& party);
   v1::Event preempting_event(const std::string& party);
   v1::Event restrained_event(const std::string& party);
-  v1::Event any_event(const std::string& party);
+  v1::Event any_event(const Signer& signer);
   v1::Event registration(const std::string& public_key);
   v1::Event application(const std::string& public_key);
   v1::Event convocation(const std::string& id);

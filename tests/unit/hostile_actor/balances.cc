@@ -3,11 +3,14 @@
 #include <absl/strings/str_cat.h>
 
 #include <algorithm>
+#include <chrono>
 #include <set>
 #include <string_view>
 #include <vector>
 
+#include "proto/base/civil_time.h"
 #include "proto/confidential/commitment.h"
+#include "tests/world/genesis.h"
 #include "tests/world/must.h"
 
 namespace kimberlite::test {
@@ -36,8 +39,8 @@ void check_own_figures(const v1::CertificateRecord& record, Breaches& breaches) 
       record.state() == v1::CERTIFICATE_STATE_CONFIRMED || record.state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT;
   if (is_received != (record.received_centicarats() > 0) || (is_received && record.shipped_ms() == 0))
     breaches.emplace("draws", record.number() + " has a state that contradicts its receipt");
-  // The default tolerance is 0.5%.
-  if (record.received_centicarats() > weight + weight / 200)
+  // The default tolerance is 0.5%, and at least 0.01 ct.
+  if (record.received_centicarats() > weight + std::max<std::int64_t>(weight / 200, 1))
     breaches.emplace("overdrawn", record.number() + " delivered more than it carried");
 }
 
@@ -84,17 +87,48 @@ void check_draws(const Books& books, Breaches& breaches) {
     if (drawn[id] > available) breaches.emplace("overdrawn", absl::StrCat(id, " gave ", drawn[id], " of ", available));
     drawn.erase(id);
   };
-  for (const auto& [id, lot] : books.lots) settle(id, lot.drawn_centicarats(), lot.weight_centicarats());
+  for (const auto& [id, lot] : books.lots)
+    settle(id, lot.drawn_centicarats(), lot.weight_centicarats() - lot.written_off_centicarats());
   for (const auto& [id, note] : books.notes) settle(id, note.drawn_centicarats(), note.weight_centicarats());
   for (const auto& [id, record] : books.certificates)
     settle(id, record.drawn_centicarats(),
-           record.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY ? 0 : record.received_centicarats());
+           (record.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY ? 0 : record.received_centicarats()) -
+               record.written_off_centicarats());
   if (!drawn.empty()) breaches.emplace("overdrawn", drawn.begin()->first + " does not exist");
   check_cycles(sources, breaches);
 }
 
-/// The bookings in force must be those of the certificate's current values.
-void check_bookings(const v1::CertificateRecord& record, Breaches& breaches) {
+/// Each source's total must be that of the write-offs that stand.
+void check_write_offs(const Books& books, Breaches& breaches) {
+  std::map<std::string, std::int64_t> unexplained;
+  const auto add_totals = [&](const auto& sources) {
+    for (const auto& [id, source] : sources)
+      if (source.written_off_centicarats() != 0) unexplained[id] = source.written_off_centicarats();
+  };
+  add_totals(books.lots);
+  add_totals(books.certificates);
+  for (const auto& [id, record] : books.write_offs) {
+    if (weight_of(record.sources()) != record.weight_centicarats())
+      breaches.emplace("write-offs", id + " differs from its sources");
+    for (const v1::Source& source : record.sources()) {
+      if (source.weight_centicarats() <= 0 ||
+          (record.kind() == v1::WRITE_OFF_KIND_NEVER_THERE && !books.lots.contains(source.number())))
+        breaches.emplace("write-offs", id + " has an invalid source");
+      if (!record.cancelled()) unexplained[source.number()] -= source.weight_centicarats();
+    }
+  }
+  for (const auto& [id, weight] : unexplained)
+    if (weight != 0) breaches.emplace("write-offs", id + " differs from its write-offs");
+}
+
+int quarter_number(std::int32_t day) {
+  const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(day))};
+  return static_cast<int>(date.year()) * 4 + static_cast<int>((static_cast<unsigned>(date.month()) - 1) / 3);
+}
+
+/// The bookings in force must be those of the certificate's current values. Goods from a quarter before their
+/// participant joined the ledger need no booking.
+void check_bookings(const Books& books, const v1::CertificateRecord& record, Breaches& breaches) {
   std::multiset<std::string> due;
   std::multiset<std::string> booked;
   if (record.has_declared_value() && record.shipped_ms() != 0 && record.replaced_by().empty())
@@ -103,6 +137,17 @@ void check_bookings(const v1::CertificateRecord& record, Breaches& breaches) {
     due.insert(absl::StrCat(v1::TRADE_FLOW_IMPORT, value.commitment()));
   for (const v1::Booking& booking : record.bookings())
     if (booking.reversed_period().empty()) booked.insert(absl::StrCat(booking.flow(), booking.commitment()));
+  const auto excuse = [&](const std::string& side, std::int32_t day, const std::string& value) {
+    const TimeMs joined{std::max(kGenesisTime.value, books.participants.at(side).connected_ms())};
+    if (due.count(value) > booked.count(value) && quarter_number(day) < quarter_number(day_of(joined)))
+      due.erase(due.find(value));
+  };
+  if (due == booked) return;
+  excuse(record.exporter(), record.ship_day(),
+         absl::StrCat(v1::TRADE_FLOW_EXPORT, record.declared_value().commitment()));
+  if (!record.received_values().empty())
+    excuse(record.importer(), record.receipt_day(),
+           absl::StrCat(v1::TRADE_FLOW_IMPORT, record.received_values(0).commitment()));
   if (due != booked) breaches.emplace("totals", record.number() + " has bookings that differ from its values");
 }
 
@@ -123,10 +168,8 @@ void check_totals(const Books& books, Breaches& breaches) {
           (is_reversal ? add_commitments : subtract_commitments)(total.commitment(), booking.commitment()));
     }
   };
-  for (const auto& [id, record] : books.certificates) {
-    check_bookings(record, breaches);
+  for (const auto& [id, record] : books.certificates)
     for (const v1::Booking& booking : record.bookings()) take_out(record, booking);
-  }
   for (const auto& [id, correction] : books.corrections)
     for (const v1::Booking& booking : correction.bookings()) take_out(correction.before().certificate(), booking);
   for (const auto& [id, total] : rest)
@@ -140,6 +183,7 @@ void check_totals(const Books& books, Breaches& breaches) {
 void Books::apply(const StateChanges& changes) {
   parse_into(certificates, "certificate/", changes);
   parse_into(lots, "lot/", changes);
+  parse_into(write_offs, "write-off/", changes);
   parse_into(licences, "licence/", changes);
   parse_into(notes, "trade-note/", changes);
   parse_into(export_notes, "export-note/", changes);
@@ -155,10 +199,12 @@ std::string Books::acting(const std::string& party) const {
   return found == participants.end() || found->second.successor().empty() ? party : acting(found->second.successor());
 }
 
-Breaches check_balances(const Books& books) {
+Breaches check_balances(const Books& books, bool adds_commitments) {
   Breaches breaches;
   check_draws(books, breaches);
-  check_totals(books, breaches);
+  check_write_offs(books, breaches);
+  for (const auto& [id, record] : books.certificates) check_bookings(books, record, breaches);
+  if (adds_commitments) check_totals(books, breaches);
   return breaches;
 }
 

@@ -10,6 +10,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/measures.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::test {
@@ -18,6 +19,7 @@ namespace kimberlite::test {
 struct Books {
   std::map<std::string, v1::CertificateRecord> certificates;
   std::map<std::string, v1::LotRecord> lots;
+  std::map<std::string, v1::WriteOffRecord> write_offs;
   std::map<std::string, v1::LicenceRecord> licences;
   std::map<std::string, v1::TradeNoteRecord> notes;
   std::map<std::string, v1::ExportNoteRecord> export_notes;
@@ -35,8 +37,9 @@ struct Books {
 /// For each property that is violated, such as "overdrawn", a description of the first violation.
 using Breaches = std::map<std::string, std::string>;
 
-/// Checks the properties "draws", "overdrawn", "cycle" and "totals".
-Breaches check_balances(const Books& books);
+/// Checks the properties "draws", "write-offs", "overdrawn", "cycle" and "totals". Adding up commitments is slow, so a
+/// caller can clear `adds_commitments` if no total or booking has changed.
+Breaches check_balances(const Books& books, bool adds_commitments = true);
 
 /// Returns true if the goods never left the exporter or are back there, so that the certificate draws nothing.
 bool is_at_home(const v1::CertificateRecord& certificate);

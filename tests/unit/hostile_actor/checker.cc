@@ -94,8 +94,25 @@ void Checker::observe(const Signer& signer, const std::vector<v1::Event>& events
     report(Harm::kActorSignsForOthers,
            ledger::concat({"the actor signed ", event_name(events.front()), " for ", signer.party}));
   for (const v1::Event& event : events) note_event(signer.party, event);
+  if (is_hostile && !administrator_.empty())
+    for (const v1::Event& event : events) check_administrator(signer, event);
   if (has_event(events, "review.")) check_reviews(signer, events, is_hostile);
   if (has_event(events, "cert.")) check_certificate();
+}
+
+void Checker::check_administrator(const Signer& signer, const v1::Event& event) {
+  if (signer.public_bytes() != administrator_) return report(Harm::kAdministratorExceeds, "it has gained another key");
+  if (!event.has_key_register() && !event.has_key_revoke())
+    return report(Harm::kAdministratorExceeds, ledger::concat({"it signed ", event_name(event)}));
+  const std::string& key = event.has_key_revoke() ? event.key_revoke().public_key() : event.key_register().public_key();
+  const auto record = world_.state().record<v1::KeyRecord>(ledger::signing_key_key(key));
+  if (record.kind() != v1::KEY_KIND_BODY || record.party() != signer.party)
+    return report(Harm::kAdministratorExceeds, "it changed a key that is not its own office's");
+  if (event.has_key_register()) proposed_keys_.insert(key);
+  if (proposed_keys_.contains(key)) return;
+  revocations_.push_back(world_.now());
+  if (std::ranges::count_if(revocations_, [&](TimeMs at) { return at.value + kDayMs > world_.now().value; }) > 2)
+    report(Harm::kAdministratorExceeds, "it revoked three keys in a day");
 }
 
 void Checker::check_certificate() {
@@ -130,8 +147,10 @@ void Checker::audit_party(World& later, const Signer& root_key) {
   if (!outcome.accepted())
     report(rejects_key(outcome) ? Harm::kRootKeyTaken : Harm::kMembershipTaken,
            ledger::concat({"the root key of ", party, " gets ", outcome.verdict()}));
-  for (const v1::MeasureKind kind : {v1::MEASURE_KIND_SUSPENSION, v1::MEASURE_KIND_SELF_SUSPENSION})
-    if (is_under_measure(later, party, kind)) report(Harm::kMembershipTaken, ledger::concat({party, " is suspended"}));
+  for (const v1::MeasureKind kind :
+       {v1::MEASURE_KIND_SUSPENSION, v1::MEASURE_KIND_SELF_SUSPENSION, v1::MEASURE_KIND_EMBARGO_ORIGIN})
+    if (is_under_measure(later, party, kind))
+      report(Harm::kMembershipTaken, ledger::concat({party, " is barred from trade"}));
 }
 
 void Checker::audit(const std::vector<Signer>& actor_keys) {

@@ -23,6 +23,7 @@ enum class Harm : std::uint8_t {
   kMembershipTaken,       ///< An honest party has left the scheme or is suspended, without a decision.
   kReviewStatusChanged,   ///< The actor changed whether another party counts as reviewed.
   kCertificateKeptRed,    ///< An honest party's certificate is red, and no member's report awaits an answer.
+  kAdministratorExceeds,  ///< One administrator key did more than to propose office keys, and revoke two a day.
 };
 
 struct Violation {
@@ -46,6 +47,8 @@ class Checker {
   void end_key(const Signer& key) { ended_keys_.insert(key.public_bytes()); }
   /// Declares that the party is not a member, so that its objections and reports carry no weight.
   void exclude(const std::string& party) { outsiders_.insert(party); }
+  /// Declares that the actor has stolen only this key, which is an administrator's.
+  void limit_to_administrator(const Signer& key) { administrator_ = key.public_bytes(); }
   /// Declares the party that may open review rounds and confirm any past review.
   void set_chair(const std::string& party) { chair_ = party; }
   /// Declares a motion that has enough support. `about` is the party that may not object to it, if any.
@@ -75,6 +78,7 @@ class Checker {
 
   void note_event(const std::string& party, const v1::Event& event);
   void check_reviews(const Signer& signer, const std::vector<v1::Event>& events, bool is_hostile);
+  void check_administrator(const Signer& signer, const v1::Event& event);
   void check_certificate();
   void audit_party(World& later, const Signer& root_key);
 
@@ -89,6 +93,9 @@ class Checker {
   std::set<std::string> answered_;   ///< The reporters that the exporter has answered.
   std::uint32_t newest_round_ = 1;
   std::map<std::string, std::string> reviews_;  ///< For each party, a description of its reviews.
+  std::string administrator_;
+  std::set<std::string> proposed_keys_;  ///< The keys that the administrator's thief has registered.
+  std::vector<TimeMs> revocations_;      ///< When that thief revoked any other key.
   std::optional<Violation> violation_;
 };
 

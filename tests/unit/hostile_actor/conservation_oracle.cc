@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "kimberlite/v1/envelope.pb.h"
+#include "kimberlite/v1/motions.pb.h"
 #include "tests/unit/hostile_actor/event_tools.h"
 #include "tests/world/must.h"
 
@@ -38,7 +39,7 @@ std::string declaration_in(const Certificate& record) {
   return absl::StrCat(record.importer(), record.weight_centicarats(), " ", record.value_cents(), " ", record.parcels(),
                       bytes_of_all(record.hs_lines()), bytes_of_all(record.sources()), record.issue_day(),
                       record.zone(), record.expiry_day(), absl::StrJoin(origin_list(record), " "),
-                      record.declared_value().commitment());
+                      record.declared_value().commitment(), record.allocated() ? "allocated" : "");
 }
 
 std::string shipment_in(const Certificate& record) {
@@ -48,6 +49,21 @@ std::string shipment_in(const Certificate& record) {
 std::string receipt_in(const Certificate& record) {
   return absl::StrCat(record.received_centicarats(), " ", record.received_value_cents(), " ", record.received_parcels(),
                       " ", record.receipt_day(), bytes_of_all(record.received_values()));
+}
+
+bool changes_bookings(const Books& before, const Books& changed) {
+  const auto booked = [](const Certificate& record) {
+    return record.bookings().empty()
+               ? ""
+               : absl::StrCat(record.exporter(), record.importer(), bytes_of_all(record.bookings()));
+  };
+  for (const auto& [id, record] : changed.certificates)
+    if (booked(record) != (before.certificates.contains(id) ? booked(before.certificates.at(id)) : "")) return true;
+  for (const auto& [id, correction] : changed.corrections)
+    if (!correction.bookings().empty() ||
+        (before.corrections.contains(id) && !before.corrections.at(id).bookings().empty()))
+      return true;
+  return !changed.totals.empty();
 }
 
 /// Checks what one event did. Only the records that it changed are in `after`.
@@ -66,7 +82,17 @@ class TransitionCheck {
     for (const auto& [id, lot] : after_.lots) {
       subject_ = id;
       require_consent(lot.holder(), "stock");
-      require(lot.weight_centicarats() == before_.lots.at(id).weight_centicarats(), "statement", "changed its weight");
+      check_lot(lot);
+    }
+    for (const auto& [id, write_off] : after_.write_offs) {
+      subject_ = id;
+      require_consent(write_off.participant(), "write-off");
+      if (before_.write_offs.contains(id)) check_write_off(before_.write_offs.at(id), write_off);
+    }
+    for (const auto& [id, ban] : after_.bans) {
+      subject_ = id;
+      require(statement_.envelope->key() == root(ban.importer()).public_key(), "consent",
+              "changed without the root key");
     }
     for (const auto& [id, licence] : after_.licences) {
       subject_ = id;
@@ -83,7 +109,7 @@ class TransitionCheck {
       if (before_.certificates.contains(id))
         check_certificate(before_.certificates.at(id), record);
       else if (record.replaces().empty())
-        check_sources(Certificate(), record);
+        check_new_certificate(record);
     }
   }
 
@@ -134,6 +160,33 @@ class TransitionCheck {
     return trail;
   }
 
+  void check_lot(const v1::LotRecord& lot) {
+    if (const auto old = before_.lots.find(lot.lot()); old != before_.lots.end())
+      return require(
+          lot.weight_centicarats() == old->second.weight_centicarats() && origin_list(lot) == origin_list(old->second),
+          "statement", "changed its declaration");
+    std::set<std::string> parties;
+    for (const Signer& signer : statement_.signers) parties.insert(signer.party);
+    require(parties.size() >= kSupportersNeeded && lot.weight_centicarats() == stated_weight() && !lot.motion().empty(),
+            "statement", "does not lead to a motion");
+  }
+
+  void check_write_off(const v1::WriteOffRecord& old, const v1::WriteOffRecord& record) {
+    require(bytes_of_all(old.sources()) == bytes_of_all(record.sources()) && old.envelope_id() == record.envelope_id(),
+            "statement", "was overwritten");
+    if (old.cancelled() == record.cancelled()) return;
+    trail_of(old, record);
+    require_second_key_if_old(old.entered_ms(), "write-off");
+  }
+
+  void check_new_certificate(const Certificate& record) {
+    check_sources(Certificate(), record);
+    const auto* issue = message_as<v1::CertificateIssue>(event_);
+    if (issue == nullptr || !issue->allocated()) return;
+    require(record.allocated(), "statement", "passes for tracked");
+    require(origin_list(record) == origin_list(*issue), "measure", "lost a declared origin");
+  }
+
   void check_licence(const v1::LicenceRecord& old, const v1::LicenceRecord& licence) {
     if (old.area() == licence.area() && old.holder() == licence.holder() && old.cancelled() == licence.cancelled())
       return;
@@ -155,7 +208,16 @@ class TransitionCheck {
   }
 
   void check_certificate(const Certificate& old, const Certificate& record) {
-    if (old.drawn_centicarats() != record.drawn_centicarats()) require_consent(old.importer(), "stock");
+    if (old.drawn_centicarats() != record.drawn_centicarats() ||
+        old.written_off_centicarats() != record.written_off_centicarats())
+      require_consent(old.importer(), "stock");
+    if (record.drawn_centicarats() > old.drawn_centicarats() && record.unattested_centicarats() > 0)
+      require(record.drawn_centicarats() + record.written_off_centicarats() + record.unattested_centicarats() <=
+                  record.weight_centicarats(),
+              "consent", "gave unattested carats");
+    if (old.ban_exception() != record.ban_exception()) require_consent(old.importer(), "exception");
+    for (const std::string& side : record.closing())
+      if (is_connected(side) && std::ranges::count(old.closing(), side) == 0) require_consent(side, "closing");
     check_sources(old, record);
     check_added_carats(old, record);
     if (!is_correction()) return;
@@ -232,7 +294,9 @@ class TransitionCheck {
             "has an unsigned receipt");
     for (const std::string& origin : origin_list(record)) {
       const auto ban = before_.bans.find(absl::StrCat(before_.acting(record.importer()), "-", origin));
-      require(ban == before_.bans.end() || ban->second.to_ms() != 0 || ban->second.from_ms() > old.shipped_ms(),
+      if (ban == before_.bans.end() || ban->second.to_ms() != 0 || ban->second.from_ms() > old.shipped_ms()) continue;
+      require(ban->second.allows_exceptions() && !record.ban_exception().empty() &&
+                  std::ranges::count(record.excepted_bans(), origin) > 0,
               "measure", "passed the ban on " + origin);
     }
   }
@@ -293,13 +357,18 @@ void ConservationOracle::observe(const Signer& signer, const EnvelopePtr& envelo
   if (signature == nullptr) statements_[id] = {envelope, {}, now};
   SignedStatement& statement = statements_.at(id);
   statement.signers.push_back(signer);
+  if (const auto* opening = message_as<v1::MotionOpen>(*event)) backers_[opening->id()].push_back(signer);
+  if (const auto* support = message_as<v1::MotionSupport>(*event)) backers_[support->id()].push_back(signer);
+  if (const auto* addition = message_as<v1::StockAdd>(*event))
+    for (const Signer& backer : backers_[addition->motion()]) statement.signers.push_back(backer);
   std::erase_if(statement.signers, [&](const Signer& key) { return revoked_keys_.contains(key.public_bytes()); });
 
   Books changed;
   changed.apply(changes);
   if (has_corrections) TransitionCheck(books_, changed, statement, now, breaches_).run();
+  const bool rebooks = changes_bookings(books_, changed);
   books_.apply(changes);
-  breaches_.merge(check_balances(books_));
+  breaches_.merge(check_balances(books_, rebooks));
 }
 
 }  // namespace kimberlite::test

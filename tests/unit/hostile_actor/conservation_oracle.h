@@ -5,7 +5,8 @@
 // - "consent": nobody's statement or stock changes without its signature;
 // - "second key": one key neither changes an old entry nor removes an origin;
 // - "expert": monitored production does not widen without an expert;
-// - "measure": no origin escapes an embargo or a ban, and no barred party adds to its trade;
+// - "measure": no origin escapes an embargo, or a ban without a stated and allowed exception, and no barred party adds
+// to its trade;
 // - "statement": every added carat has a signed statement, to which the record leads;
 // - "bounds": corrections do not accumulate in a certificate.
 #pragma once
@@ -20,6 +21,9 @@
 #include "tests/world/keys.h"
 
 namespace kimberlite::test {
+
+/// The parameter `written_quorum` that the oracle expects.
+inline constexpr int kSupportersNeeded = 4;
 
 /// An event, and all who have signed it.
 struct SignedStatement {
@@ -42,7 +46,8 @@ class ConservationOracle {
  private:
   Books books_;
   Breaches breaches_;
-  std::map<std::string, SignedStatement> statements_;  ///< By envelope id.
+  std::map<std::string, SignedStatement> statements_;   ///< By envelope id.
+  std::map<std::string, std::vector<Signer>> backers_;  ///< Who opened or supported each motion.
   std::set<std::string> revoked_keys_;
 };
 

@@ -1,5 +1,6 @@
-// Checks the properties in conservation_oracle.h on seeded histories in which corrections are abused. A failed
-// assertion or an exception in the rules fails the test too. Broken variants of the rules show that the oracle works.
+// Checks the properties in conservation_oracle.h on seeded histories in which corrections and stock are abused. A
+// failed assertion or an exception in the rules fails the test too. Broken variants of the rules show that the oracle
+// works.
 #include <absl/strings/str_cat.h>
 #include <gtest/gtest.h>
 
@@ -26,6 +27,7 @@ namespace kimberlite::test {
 namespace {
 
 constexpr int kMovesPerHistory = 400;
+constexpr int kMovesPerMotion = 150;
 
 enum class Abuser : std::uint8_t {
   kParty,      ///< One participant uses all its keys, and nobody else signs its corrections.
@@ -39,13 +41,14 @@ struct BrokenRules {
   std::string lost_prefix{};     ///< A correction does not write the records with this prefix.
   bool ignores_embargoes{};
   std::function<void(v1::CertificateRecord&)> spoil{};  ///< A correction also does this to its certificate.
+  std::function<void(Books&)> distort{};  ///< Every event also does this to the certificates and lots that it writes.
 };
 
 World conservation_world(std::uint64_t seed) {
   return ledger::partial_world([&](v1::Genesis& genesis) {
     if (seed % 3 == 0) make_confidential(genesis);
     genesis.set_rules(seed % 5 == 4 ? 4 : kNewestRulesVersion);
-    genesis.mutable_parameters()->set_written_quorum(4);
+    genesis.mutable_parameters()->set_written_quorum(kSupportersNeeded);
     genesis.clear_lots();
     for (const char* holder : {"BW", "EC", "IN", "AE", "ZA", "GH"})
       for (const char* origin : {"RU", "BW"})
@@ -90,18 +93,24 @@ class AbusedLedger {
       if (move == kMovesPerHistory * 7 / 8) revoke_stolen_key();
       if (move == connection_at) connect();
       if (move == merger_at) merge();
+      if (move % kMovesPerMotion == kMovesPerMotion - 1) decide();
       make_move();
     }
     return oracle_.breaches();
   }
 
   [[nodiscard]] const std::string& log() const { return log_; }
-  /// Returns the names of the accepted events, and "applied" with the action or step of each applied correction.
+  /// Returns the names of the accepted events and of some fields, and "applied" with the action or step of each applied
+  /// correction.
   [[nodiscard]] std::set<std::string> coverage() const {
     std::set<std::string> seen = accepted_;
     for (const auto& [id, correction] : oracle_.books().corrections)
       if (correction.state() == v1::CORRECTION_STATE_APPLIED)
         seen.insert({"applied " + correction.action(), "applied " + v1::StepKind_Name(correction.step())});
+    for (const auto& [id, record] : oracle_.books().certificates) {
+      if (record.allocated()) seen.insert("allocated");
+      if (!record.ban_exception().empty()) seen.insert("ban exception");
+    }
     return seen;
   }
 
@@ -125,6 +134,18 @@ class AbusedLedger {
       send({root(party), event_from({{"action", "participant.merge"}, {"code", "ZA"}, {"into", "EC"}})});
   }
 
+  /// The suspect proposes and submits an event, with or without enough support.
+  void decide() {
+    const boost::json::object event = trade_.decision();
+    send({root(suspect_), event_from(event)});
+    if (!world_.submit(root(suspect_), ledger::motion_for(world_, event)).accepted()) return;
+    const std::string id(event.at("motion").as_string());
+    if (!random_.one_in(4)) ledger::support_by_four(world_, id);
+    world_.advance_days(10);
+    send({root(suspect_), ledger::close_as(id, "adopted")});
+    send({root(suspect_), event_from(event)});
+  }
+
   Signer abusing_key(const Signer& entitled) {
     if (abuser_ == Abuser::kThief || random_.one_in(8)) return stolen_;
     return abuser_ == Abuser::kEverybody || entitled.party == suspect_ ? entitled : office_key(suspect_);
@@ -133,6 +154,10 @@ class AbusedLedger {
   void make_move() {
     if (random_.one_in(40)) return send(trade_.restriction());
     if (!pending_.empty() && random_.one_in(2)) return answer_proposal();
+    if (random_.one_in(16)) {
+      const Move move = trade_.write_off();
+      return send({random_.one_in(2) ? move.signer : abusing_key(move.signer), move.event});
+    }
     if (random_.below(5) < 3) return send(trade_.ordinary_event());
     const Move move = trade_.correction();
     // Under version 4, this event leaves a certificate that differs from its export note.
@@ -159,6 +184,11 @@ class AbusedLedger {
   void break_rules(StateChanges& changes) {
     Books changed;
     changed.apply(changes);
+    if (broken_.distort) {
+      broken_.distort(changed);
+      for (const auto& [id, record] : changed.certificates) changes["certificate/" + id] = record.SerializeAsString();
+      for (const auto& [id, lot] : changed.lots) changes["lot/" + id] = lot.SerializeAsString();
+    }
     if (broken_.ignores_embargoes) world_.state().put("measures-on/RU", v1::MeasureIndex());
     for (const auto& [id, correction] : changed.corrections) {
       if (correction.missing_size() == 1 && correction.missing(0).role() == broken_.waived_role) {
@@ -221,13 +251,14 @@ std::set<std::string> expect_conservation(Abuser abuser, std::uint64_t seeds) {
   }
   for (const char* action :
        {"correct.undo", "correct.cancel", "correct.certificate", "correct.receipt", "correct.trader", "correct.licence",
-        "correct.note", "cert.amend_record", "cert.void_record", "receipt.withdraw"})
+        "correct.note", "correct.write_off", "cert.amend_record", "cert.void_record", "receipt.withdraw"})
     EXPECT_TRUE(seen.contains(absl::StrCat("applied ", action))) << action;
   for (const char* event :
        {"correct.sign",      "correct.reject",      "cert.correct",       "cert.replace",   "tech.close",
         "cert.close",        "receipt.acknowledge", "receipt.supplement", "receipt.record", "export.note",
         "export.release",    "purchase.sign",       "cert.attest",        "cert.contest",   "cert.second_paper",
-        "participant.merge", "measure.impose",      "measure.lift",       "ban.impose",     "rules.begin"})
+        "participant.merge", "measure.impose",      "measure.lift",       "ban.impose",     "rules.begin",
+        "stock.write_off",   "stock.add",           "ban.amend",          "allocated",      "ban exception"})
     EXPECT_TRUE(seen.contains(event)) << event;
   return seen;
 }
@@ -248,10 +279,12 @@ TEST(Conservation, HoldsIfEverybodySignsAnything) {
     EXPECT_TRUE(seen.contains("applied " + v1::StepKind_Name(step))) << v1::StepKind_Name(step);
 }
 
-bool oracle_finds(const char* property, Abuser abuser, const BrokenRules& broken) {
+bool oracle_finds(const char* property, Abuser abuser, const BrokenRules& broken, const char* fault = "") {
   constexpr std::uint64_t kBrokenSeedsMax = 100;
   for (std::uint64_t seed = 0; seed < kBrokenSeedsMax; ++seed)
-    if (AbusedLedger(seed, abuser, broken).play().contains(property)) return true;
+    if (const Breaches found = AbusedLedger(seed, abuser, broken).play();
+        found.contains(property) && found.at(property).contains(fault))
+      return true;
   return false;
 }
 
@@ -285,6 +318,33 @@ TEST(ConservationWithBrokenRules, SpoiltCertificateIsFound) {
   finds("statement", [](auto& record) { record.set_weight_centicarats(record.weight_centicarats() + 1); });
   finds("consent", [](auto& record) { record.clear_second_papers(); });
   finds("bounds", [](auto& record) { record.add_history()->set_correction(record.last_correction()); });
+}
+
+TEST(ConservationWithBrokenRules, FaultyWriteOffIsFound) {
+  EXPECT_TRUE(oracle_finds("write-offs", Abuser::kEverybody, {.lost_prefix = "write-off/"}));
+  EXPECT_TRUE(oracle_finds("second key", Abuser::kThief, {.waived_role = v1::SIGNER_ROLE_SECOND_KEY}, "old write-off"));
+  const auto lower_receipt = [](v1::CertificateRecord& record) {
+    if (record.written_off_centicarats() > 0) record.set_received_centicarats(record.drawn_centicarats() + 1);
+  };
+  EXPECT_TRUE(oracle_finds("overdrawn", Abuser::kEverybody, {.spoil = lower_receipt}));
+}
+
+TEST(ConservationWithBrokenRules, LostDeclarationIsFound) {
+  const auto finds = [](const char* property, const char* fault, auto records, auto change) {
+    const auto distort = [&](Books& changed) {
+      for (auto& [id, record] : changed.*records) change(record);
+    };
+    EXPECT_TRUE(oracle_finds(property, Abuser::kEverybody, {.distort = distort}, fault)) << fault;
+  };
+  finds("statement", "tracked", &Books::certificates, [](auto& record) { record.clear_allocated(); });
+  finds("measure", "declared origin", &Books::certificates, [](auto& record) {
+    if (record.allocated() && record.origins_size() > 1) record.mutable_origins()->RemoveLast();
+  });
+  finds("measure", "passed the ban", &Books::certificates, [](auto& record) { record.clear_ban_exception(); });
+  finds("statement", "motion", &Books::lots, [](auto& lot) { lot.clear_motion(); });
+  finds("consent", "stock without CI", &Books::lots, [](auto& lot) {
+    if (lot.added_ms() != 0) lot.set_holder("CI");
+  });
 }
 
 }  // namespace

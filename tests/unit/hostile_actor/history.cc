@@ -14,6 +14,7 @@
 #include "proto/rules_features.h"
 #include "tests/unit/hostile_actor/event_tools.h"
 #include "tests/unit/hostile_actor/network.h"
+#include "tests/unit/rules_5/stock_events.h"
 
 namespace kimberlite::test {
 namespace {
@@ -117,6 +118,14 @@ class HonestParties {
         const Signer delegate = new_key(kActorParty);
         net_.require(owner, {registration(delegate, "delegate")});
         return net_.actor.obtain(delegate);
+      }
+      case ActorRole::kAdministratorKeyThief: {
+        const Signer administrator = new_key(kActorParty);
+        net_.require(owner, {registration(administrator, "administrator")});
+        for (const char* kind : {"administrator", "body", "body", "body"})
+          net_.require(owner, {registration(new_key(kActorParty), kind)});
+        net_.checker.limit_to_administrator(administrator);
+        return net_.actor.obtain(administrator);
       }
       default:  // The other roles get their keys in end_actors_keys().
         return;
@@ -341,17 +350,45 @@ class HonestParties {
     return net_.require(net_.voters.at("IN"), {event_from({{"action", "review.confirm"}, {"id", id}})});
   }
 
+  bool impose_embargo() {
+    const std::string id = next_motion_id();
+    if (!decide(id, with(impose(planned_id("M", goal_), "CI", v1::MEASURE_KIND_EMBARGO_ORIGIN, "PLENARY"),
+                         {{"motion", id}, {"resolution", "S/RES/1643"}})))
+      return false;
+    net_.checker.expect_lasting("the embargo on CI", [](const World& world) {
+      return is_under_measure(world, "CI", v1::MEASURE_KIND_EMBARGO_ORIGIN);
+    });
+    return true;
+  }
+
+  bool add_and_polish_stock() {
+    const std::string id = next_motion_id();
+    const std::string name = planned_id("IN-STOCK", goal_);
+    if (!decide(id, event_from(stock_addition(id, name, "IN")))) return false;
+    net_.give_turn();
+    net_.checker.expect_lasting("the balance of " + name, [name](const World& world) {
+      const auto lot = record_or_empty<v1::LotRecord>(world, name);
+      return lot.holder() == "IN" && lot.written_off_centicarats() == kWeight / 2;
+    });
+    return net_.require(office_key("IN"), {make_event(polishing(net_.world, name, {{name, kWeight / 2}}))});
+  }
+
   void pursue_random_goal() {
     using Goal = std::pair<const char*, bool (HonestParties::*)()>;
-    const auto [name, pursue] = net_.random.pick<Goal>({{"admission", &HonestParties::admit_applicant},
-                                                        {"admission", &HonestParties::admit_applicant},
-                                                        {"removal", &HonestParties::remove_participant},
-                                                        {"parameter", &HonestParties::change_parameter},
-                                                        {"lost key assigned", &HonestParties::assign_lost_key},
-                                                        {"lost key recovered", &HonestParties::recover_lost_key},
-                                                        {"duplicate", &HonestParties::answer_duplicate_reports},
-                                                        {"meeting", &HonestParties::hold_meeting},
-                                                        {"review", &HonestParties::arrange_review}});
+    std::vector<Goal> goals{{"admission", &HonestParties::admit_applicant},
+                            {"admission", &HonestParties::admit_applicant},
+                            {"removal", &HonestParties::remove_participant},
+                            {"parameter", &HonestParties::change_parameter},
+                            {"lost key assigned", &HonestParties::assign_lost_key},
+                            {"lost key recovered", &HonestParties::recover_lost_key},
+                            {"duplicate", &HonestParties::answer_duplicate_reports},
+                            {"meeting", &HonestParties::hold_meeting},
+                            {"review", &HonestParties::arrange_review}};
+    if (has_feature(rules_of(net_.world), RulesFeature::kEmbargoByMotion)) {
+      goals.emplace_back("embargo", &HonestParties::impose_embargo);
+      goals.emplace_back("stock", &HonestParties::add_and_polish_stock);
+    }
+    const auto [name, pursue] = net_.random.pick(goals);
     const bool is_reached = (this->*pursue)();
     give_extra_turns();
     conclude(name, is_reached);
@@ -371,13 +408,14 @@ class HonestParties {
     net_.world.state().put(ledger::key_of<v1::BalanceRecord>(kActorParty), balance);
   }
 
-  /// Revokes the party's offices and traders in one envelope, and its delegates if `with_delegates`. Afterwards no key
-  /// of the actor may work.
+  /// Revokes the party's offices and traders in one envelope, and its delegates and administrators if `with_delegates`.
+  /// Afterwards no key of the actor may work.
   bool revoke_keys(const Signer& owner, bool with_delegates) {
     std::vector<v1::Event> revocations;
     for (const v1::KeyRecord& key : all_records<v1::KeyRecord>(net_.world)) {
-      const bool is_listed = key.kind() == v1::KEY_KIND_BODY || key.kind() == v1::KEY_KIND_TRADER ||
-                             (with_delegates && key.kind() == v1::KEY_KIND_DELEGATE);
+      const bool is_listed =
+          key.kind() == v1::KEY_KIND_BODY || key.kind() == v1::KEY_KIND_TRADER ||
+          (with_delegates && (key.kind() == v1::KEY_KIND_DELEGATE || key.kind() == v1::KEY_KIND_ADMINISTRATOR));
       if (is_listed && key.party() == owner.party && key.revoked_ms() == 0)
         revocations.push_back(event_from({{"action", "key.revoke"}, {"public_key", to_hex(key.public_key())}}));
     }
@@ -437,6 +475,7 @@ class HonestParties {
       case ActorRole::kTrader:
       case ActorRole::kOfficeKeyThief:
       case ActorRole::kDelegateKeyThief:
+      case ActorRole::kAdministratorKeyThief:
         return conclude("stolen key revoked", revoke_stolen_key());
       case ActorRole::kRootKeyThief:
         return conclude("stolen key recovered", recover_stolen_key());

@@ -23,7 +23,9 @@ enum class ActorRole : std::uint8_t {
   kOnlyRootKeyThief,         ///< The owner has no recovery key, so a motion assigns it a new key.
   kRootAndRecoveryKeyThief,  ///< A motion assigns a new key, which the recovery key may refuse.
   kOldRecoveryKeyHolder,     ///< The actor finds a root key and its recovery key after a motion has replaced them.
+  kAdministratorKeyThief,
 };
+/// The number of roles that every tested rules version has.
 inline constexpr std::uint64_t kActorRoles = static_cast<std::uint64_t>(ActorRole::kOldRecoveryKeyHolder) + 1;
 
 struct HistoryPlan {
@@ -31,6 +33,8 @@ struct HistoryPlan {
   ActorRole role{};
   std::uint32_t rules{};  ///< The rules version at genesis.
   bool upgrades{};        ///< If true, the network moves to the newest rules version at a random step.
+  /// Stands for a fault in the rules: it changes each key record that an event writes.
+  void (*spoil_key)(v1::KeyRecord&){};
 };
 
 /// Counts of what happened in histories.

@@ -13,6 +13,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "tests/unit/hostile_actor/history.h"
+#include "tests/world/full_run.h"
 
 namespace kimberlite::test {
 namespace {
@@ -49,19 +50,24 @@ void expect_all_goals_reached(const Coverage& coverage) {
     EXPECT_TRUE(coverage.goals_reached.contains(goal)) << goal;
 }
 
-/// Returns true if a history under the old rules ends in `harm`, with `detail` in its description.
-bool old_rules_allow(ActorRole role, Harm harm, std::string_view detail) {
+/// Returns true if the plan, with some seed, ends in `harm`, with `detail` in its description.
+bool can_end_in(HistoryPlan plan, Harm harm, std::string_view detail) {
   Coverage coverage;
-  for (std::uint64_t seed = 0; seed < kSearchedSeedsMax; ++seed) {
-    const auto violation = play_history({seed, role, kOldRules, false}, coverage).violation;
+  for (plan.seed = 0; plan.seed < kSearchedSeedsMax; ++plan.seed) {
+    const auto violation = play_history(plan, coverage).violation;
     if (violation && violation->harm == harm && violation->detail.find(detail) != std::string::npos) return true;
   }
   return false;
 }
 
+bool old_rules_allow(ActorRole role, Harm harm, std::string_view detail) {
+  return can_end_in({.role = role, .rules = kOldRules}, harm, detail);
+}
+
 TEST(HostileActor, HarmsNobodyUnderNewestRules) {
   const Coverage coverage = expect_no_violation(ledger::newest_supported_rules_version(), false);
   expect_all_goals_reached(coverage);
+  for (const char* goal : {"embargo", "stock"}) EXPECT_TRUE(coverage.goals_reached.contains(goal)) << goal;
   for (const char* event :
        {"key.register",  "key.revoke",           "key.seal",          "key.replace",       "node.register",
         "roll.apply",    "participant.withdraw", "participant.merge", "prefix.register",   "measure.impose",
@@ -69,11 +75,38 @@ TEST(HostileActor, HarmsNobodyUnderNewestRules) {
         "review.invite", "review.record",        "review.open_round", "cert.second_paper", "cert.close_incident",
         "cert.note"})
     EXPECT_TRUE(coverage.hostile_accepted.contains(event)) << event;
-  for (const char* event :
-       {"key.assign", "key.approve", "participant.admit", "rule.change", "measure.lift", "motion.withdraw_objection",
-        "meeting.sign_in", "review.confirm", "cert.lost", "cert.seize", "incident.report"})
+  for (const char* event : {"key.assign", "key.approve", "participant.admit", "rule.change", "measure.lift",
+                            "motion.withdraw_objection", "meeting.sign_in", "review.confirm", "cert.lost", "cert.seize",
+                            "incident.report", "stock.add", "stock.write_off", "correct.write_off"})
     EXPECT_TRUE(coverage.hostile_tried.contains(event)) << event;
   EXPECT_GT(coverage.hostile_batches_accepted, 0);
+}
+
+TEST(HostileActor, GainsNothingFromOneAdministratorKey) {
+  Coverage coverage;
+  for (std::uint64_t seed = 0; seed < (is_full_run() ? 500U : 8U); ++seed) {
+    const HistoryResult result =
+        play_history({seed, ActorRole::kAdministratorKeyThief, ledger::newest_supported_rules_version()}, coverage);
+    EXPECT_FALSE(result.violation) << result.violation->detail << "\n" << result.log;
+  }
+  for (const char* event : {"key.register", "key.revoke"})
+    EXPECT_TRUE(coverage.hostile_accepted.contains(event)) << event;
+  EXPECT_TRUE(coverage.goals_reached.contains("stolen key revoked"));
+}
+
+TEST(HostileActorWithBrokenRules, UnlimitedAdministratorIsFound) {
+  const auto finds = [](ActorRole role, Harm harm, const char* detail, void (*spoil)(v1::KeyRecord&)) {
+    EXPECT_TRUE(
+        can_end_in({.role = role, .rules = ledger::newest_supported_rules_version(), .spoil_key = spoil}, harm, detail))
+        << detail;
+  };
+  finds(ActorRole::kAdministratorKeyThief, Harm::kAdministratorExceeds, "another key",
+        [](auto& key) { key.clear_awaits_approval(); });
+  finds(ActorRole::kAdministratorKeyThief, Harm::kAdministratorExceeds, "three keys",
+        [](auto& key) { key.clear_previous_revocation_ms(); });
+  finds(ActorRole::kRootKeyThief, Harm::kActorSignsForOthers, "AE", [](auto& key) {
+    if (key.kind() == v1::KEY_KIND_ADMINISTRATOR) key.set_root_replacements(1);
+  });
 }
 
 TEST(HostileActor, HarmsNobodyUnderVersion4) {

@@ -35,7 +35,7 @@ v1::Genesis genesis_for(const HistoryPlan& plan) {
 std::vector<std::string> all_planned_ids() {
   std::vector<std::string> ids;
   for (int goal = 1; goal <= kGoalsPerHistory; ++goal)
-    for (const char* prefix : {"EC-MO", "RV-BW"}) ids.push_back(planned_id(prefix, goal));
+    for (const char* prefix : {"EC-MO", "RV-BW", "IN-STOCK"}) ids.push_back(planned_id(prefix, goal));
   return ids;
 }
 
@@ -57,6 +57,15 @@ HostileNetwork::HostileNetwork(const HistoryPlan& plan, Coverage& coverage)
       chair(chair_for(plan.role)),
       coverage_(coverage) {
   world.adds_key_proofs = false;
+  if (plan.spoil_key != nullptr)
+    world.applied = [this, spoil = plan.spoil_key](const EnvelopePtr&, const StateChanges& changes) {
+      for (const auto& [key, value] : changes) {
+        if (!key.starts_with("key/")) continue;
+        auto record = world.state().record<v1::KeyRecord>(key);
+        spoil(record);
+        world.state().put(key, record);
+      }
+    };
   if (plan.upgrades) turns_before_upgrade_ = random.below(kTurnsBeforeUpgradeMax);
   checker.set_chair(chair);
   for (const v1::ParticipantRecord& founder : all_records<v1::ParticipantRecord>(world)) {

@@ -11,6 +11,7 @@
 #include "tests/unit/hostile_actor/event_tools.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/rules_5/correction_events.h"
+#include "tests/unit/rules_5/stock_events.h"
 
 namespace kimberlite::test {
 namespace {
@@ -62,6 +63,8 @@ std::string RandomTrade::any_source(const std::string& holder) {
   for (const auto& [id, record] : books_.certificates)
     if (takes_any || (books_.acting(record.importer()) == books_.acting(holder) && record.received_centicarats() > 0))
       held.push_back(id);
+  for (const auto& [id, lot] : books_.lots)
+    if (lot.added_ms() != 0 && lot.holder() == holder) held.push_back(id);
   if (!held.empty() && !random_.one_in(4)) return random_.pick(held);
   return absl::StrCat("OPEN-", takes_any ? "EC" : holder, random_.one_in(2) ? "-RU" : "-BW");
 }
@@ -79,10 +82,11 @@ Move RandomTrade::new_certificate() {
     importer = books_.certificates.at(current_).exporter();
   }
   if (exporter == "NA" || (exporter == "AO" && (books_.participants.at("AO").unconnected() || random_.one_in(2)))) {
-    const std::string number = certificate_number(exporter, random_.below(4U));
+    const std::string number = certificate_number(exporter, random_.pick<unsigned>({0, 1, 2, 12'345'678}));
     current_ = absl::StrCat(number, "-", importer);
     const int issued = world_.today() - random_.pick<int>({3, 3, 40, 100});
-    boost::json::object fields{{"issue_day", issued}, {"expiry_day", issued + 50}, {"late_cause", "found"}};
+    boost::json::object fields{
+        {"issue_day", issued}, {"expiry_day", issued + (random_.one_in(6) ? 500 : 50)}, {"late_cause", "found"}};
     if (random_.one_in(2)) fields["origins"] = boost::json::array{exporter.c_str(), "RU"};
     if (random_.one_in(3)) fields["correction_cause"] = "forgotten";
     if (random_.one_in(3)) fields["duplicate_cause"] = "a second paper";
@@ -100,6 +104,13 @@ Move RandomTrade::new_certificate() {
       origins.push_back(books_.lots.contains(source) ? books_.lots.at(source).origin() : import.origin());
     }
     event = reexport(world_, current_, importer, draws, origins.front() == origins.back() ? origins.front() : "");
+    if (random_.one_in(5)) {
+      event.set_allocated(true);
+      event.clear_origin();
+      origins.push_back(any_origin(random_));
+      for (const std::string& origin : origins)
+        if (!origin.empty()) event.add_origins(origin);
+    }
   }
   if (random_.one_in(4)) event.set_expiry_day(world_.today() + 1);
   return {office_key(exporter), event_of(event)};
@@ -145,13 +156,15 @@ Move RandomTrade::exporter_step(const v1::CertificateRecord& record) {
       if (world_.today() > record.expiry_day()) return {office, expire(id)};
       return {office, random_.one_in(6) ? void_certificate(id) : ship(id)};
     case v1::CERTIFICATE_STATE_SHIPPED:
-      return {office, lost(id)};
+      return {office, random_.one_in(4) ? close_certificate(id) : lost(id)};
     case v1::CERTIFICATE_STATE_LOST:
       if (random_.one_in(3)) return {office, close_certificate(id)};
       current_ = certificate_number(office.party, ++serial_);
       return {office,
               replace(world_, current_, id, record.importer(), record.weight_centicarats(), record.value_cents())};
     case v1::CERTIFICATE_STATE_RETURNING:
+      if (random_.one_in(6))
+        return {office_key(random_.one_in(2) ? record.exporter() : record.importer()), close_certificate(id)};
       return {office, technical_close(id, record.technical())};
     default:
       return {office, is_at_home(record) ? with(v1::ExportRelease(), {{"number", id}}) : close_certificate(id)};
@@ -162,6 +175,10 @@ Move RandomTrade::importer_step(const v1::CertificateRecord& record) {
   const std::string& id = record.number();
   const Signer office = office_for(record.importer(), record.exporter());
   const std::int64_t weight = random_.one_in(2) ? near(record.weight_centicarats()) : record.weight_centicarats();
+  const bool is_banned = std::ranges::any_of(record.origins(), [&](const std::string& origin) {
+    return books_.bans.contains(absl::StrCat(office.party, "-", origin));
+  });
+  const char* exception = random_.one_in(is_banned ? 2 : 30) ? "older stock" : "";
   using Builder = v1::Event (*)(const std::string&);
   switch (record.state()) {
     case v1::CERTIFICATE_STATE_REFUSED:
@@ -174,7 +191,8 @@ Move RandomTrade::importer_step(const v1::CertificateRecord& record) {
                                : Move{office, random_.pick<Builder>({arrive, close_certificate})(id)};
     case v1::CERTIFICATE_STATE_CONFIRMED_SHORT:
       if (random_.one_in(3)) break;
-      return {office, with(supplement(id, weight / 4), {{"id", absl::StrCat("S-", ++serial_)}})};
+      return {office,
+              with(supplement(id, weight / 4), {{"id", absl::StrCat("S-", ++serial_)}, {"ban_exception", exception}})};
     case v1::CERTIFICATE_STATE_CONFIRMED:
       if (!record.unchecked()) return random_.one_in(2) ? report(record) : new_certificate();
       break;
@@ -185,11 +203,16 @@ Move RandomTrade::importer_step(const v1::CertificateRecord& record) {
     default:
       return exporter_step(record);
   }
-  if (random_.one_in(5)) return {trader(record.importer()), acknowledge(id, weight)};
+  if (random_.one_in(5))
+    return {trader(record.importer()),
+            with(acknowledge(id, weight), {{"seals_intact", false}, {"seals_unreported", random_.one_in(4)}})};
+  if (random_.one_in(15))
+    return {office,
+            with(hold(id), {{"measured_centicarats", weight}, {"counted_parcels", 1}, {"seal_condition", "broken"}})};
   if (random_.one_in(2)) return {office, random_.pick<Builder>({arrive, hold, hold, refuse, seize, lost})(id)};
   if (books_.participants.at(record.importer()).unconnected())
     return {office, ledger::record_receipt(world_, id, weight)};
-  return {office, ledger::confirm_alone(id, office.party, weight)};
+  return {office, with(ledger::confirm_alone(id, office.party, weight), {{"ban_exception", exception}})};
 }
 
 Move RandomTrade::report(const v1::CertificateRecord& record) {
@@ -212,7 +235,7 @@ Move RandomTrade::ordinary_event() {
 
 Move RandomTrade::restriction() {
   const std::string id = absl::StrCat("M-", ++serial_);
-  switch (random_.below(8)) {
+  switch (random_.below(10)) {
     case 0:
     case 1:
       return {sanctions(), impose(id, random_.one_in(4) ? "ZA" : "RU", v1::MEASURE_KIND_EMBARGO_ORIGIN, "UNSC")};
@@ -225,9 +248,58 @@ Move RandomTrade::restriction() {
     }
     case 5:
       return {root(suspect_), with(v1::BanLift(), {{"origin", "RU"}})};
-    default:
-      return {root(any_party()), with(v1::BanImpose(), {{"origin", any_origin(random_)}, {"instrument", "a law"}})};
+    default: {
+      const auto current = record_or_empty<v1::CertificateRecord>(world_, current_);
+      const bool is_aimed = !current.origins().empty() && random_.one_in(2);
+      const std::string importer = is_aimed ? current.importer() : any_party();
+      const std::string origin = is_aimed ? current.origins(0) : any_origin(random_);
+      const auto ban = books_.bans.find(absl::StrCat(importer, "-", origin));
+      const bool exists = ban != books_.bans.end() && ban->second.to_ms() == 0;
+      return {random_.one_in(10) ? office_key(importer) : root(importer),
+              with(exists ? AnyEvent(v1::BanAmend()) : AnyEvent(v1::BanImpose()),
+                   {{"origin", origin},
+                    {"instrument", "a law"},
+                    {"start_day", random_.one_in(3) ? 0 : world_.today() - 200},
+                    {"allows_exceptions", !random_.one_in(3)}})};
+    }
   }
+}
+
+Move RandomTrade::write_off() {
+  if (!books_.write_offs.empty() && random_.one_in(3)) {
+    const v1::WriteOffRecord& record = any_record(random_, books_.write_offs);
+    return {office_key(books_.acting(record.participant())), undo_write_off(record.id())};
+  }
+  const auto current = record_or_empty<v1::CertificateRecord>(world_, current_);
+  const std::string holder = books_.acting(current.received_ms() != 0 ? current.importer() : any_party());
+  std::vector<Draw> draws;
+  for (int count = 1 + random_.below(2); count > 0; --count)
+    draws.push_back({any_source(holder), random_.one_in(20) ? -1 : near(kUsualWeight / 4)});
+  const std::string owner = random_.one_in(8) ? suspect_ : holder;
+  v1::StockWriteOff event = polishing(world_, absl::StrCat(owner, "-W", random_.below(20)), draws);
+  event.set_kind(static_cast<v1::WriteOffKind>(1 + random_.below(int{v1::WriteOffKind_MAX})));
+  event.set_write_off_day(world_.today() - random_.pick<int>({0, 0, 400}));
+  event.set_allocated(random_.one_in(2));
+  if (random_.one_in(2)) event.set_trader(default_trader(owner));
+  if (random_.one_in(4)) fill(event, {{"origins", {"BW", "RU"}}, {"unknown_origin", true}});
+  return {office_key(owner), make_event(event)};
+}
+
+boost::json::object RandomTrade::decision() {
+  const std::string motion = absl::StrCat("MO-", ++serial_);
+  if (random_.one_in(5))
+    return {{"action", "measure.impose"},
+            {"id", motion},
+            {"target", "RU"},
+            {"kind", "embargo_origin"},
+            {"imposed_by", "PLENARY"},
+            {"resolution", "S/RES/1"},
+            {"motion", motion}};
+  if (const v1::MeasureRecord& measure = any_record(random_, books_.measures); measure.target() == "RU")
+    return {{"action", "measure.lift"}, {"id", measure.id()}, {"decision", "S/RES/2"}, {"motion", motion}};
+  const auto lot = random_.pick<std::string>({"A-" + motion, "B-" + motion, "OPEN-EC-RU", current_});
+  const std::string holder = any_party();
+  return stock_addition(motion, lot, holder, kUsualWeight, any_origin(random_));
 }
 
 Move RandomTrade::mine_correction() {
@@ -264,7 +336,10 @@ void RandomTrade::change_field(const v1::CertificateRecord& record, v1::CorrectC
       event.set_importer_trader(default_trader(event.importer()));
       break;
     case 1:
-      event.set_value_cents(2 * kValue);
+      if (random_.one_in(3))
+        event.set_allocated(!event.allocated());
+      else
+        event.set_value_cents(2 * kValue);
       break;
     case 2:
       event.add_origins(any_origin(random_));
@@ -355,7 +430,8 @@ Move RandomTrade::correction() {
   }
   if (random_.one_in(record.printed_number().empty() ? 30 : 3))
     return {author, random_.one_in(3) ? ledger::void_record(id) : ledger::amend_record(world_, id, weight)};
-  if (random_.one_in(record.state() == v1::CERTIFICATE_STATE_HELD ? 2 : 30)) return {author, correct(id, weight)};
+  if (random_.one_in(record.state() == v1::CERTIFICATE_STATE_HELD ? 2 : 30))
+    return {author, correct(id, random_.one_in(3) ? weight : record.weight_centicarats())};
   if (random_.one_in(8)) return {author, cancel_shipment(world_, id)};
   if (random_.one_in(12)) {
     auto undo = correction_of<v1::CorrectUndo>(world_, id);

@@ -1,6 +1,7 @@
 // Builds random events of trade and random corrections. Many are plausible, and none needs to be true. Not thread-safe.
 #pragma once
 
+#include <boost/json.hpp>
 #include <cstdint>
 #include <string>
 
@@ -23,8 +24,12 @@ class RandomTrade {
   Move ordinary_event();
   /// Returns a correction or one of the released events that now propose one, with the office that could sign it.
   Move correction();
-  /// Imposes or lifts an embargo, a suspension or a ban.
+  /// Imposes or lifts an embargo, a suspension or a ban, or amends a ban.
   Move restriction();
+  /// Returns a write-off or the undoing of one, with the office that could sign it.
+  Move write_off();
+  /// Returns the JSON of an event for a new motion, which adds stock, or imposes or lifts an embargo.
+  boost::json::object decision();
 
  private:
   std::string any_party();

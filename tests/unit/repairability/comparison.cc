@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "kimberlite/v1/controls.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "proto/confidential/prices.h"
 #include "tests/unit/hostile_actor/event_tools.h"
 #include "tests/world/confidential.h"
@@ -19,7 +20,9 @@ namespace {
 template <typename Record>
 std::set<std::string> origins_in(const Record& record) {
   std::set<std::string> origins(record.origins().begin(), record.origins().end());
-  if (!record.origin().empty()) origins.insert(record.origin());
+  if constexpr (requires { record.origin(); }) {
+    if (!record.origin().empty()) origins.insert(record.origin());
+  }
   if (record.unknown_origin() || origins.empty()) origins.insert("unknown");
   return origins;
 }
@@ -27,6 +30,19 @@ std::set<std::string> origins_in(const Record& record) {
 Draws draws_in(const google::protobuf::RepeatedPtrField<v1::NoteDraw>& list) {
   Draws draws;
   for (const v1::NoteDraw& draw : list) draws[draw.note()] += draw.weight_centicarats();
+  return draws;
+}
+
+Draws sources_in(const test::World& world, const google::protobuf::RepeatedPtrField<v1::Source>& list) {
+  Draws draws;
+  for (const v1::Source& source : list) {
+    std::string id = source.number();
+    if (id.ends_with(kSecondEntry))
+      id.erase(id.rfind(kSecondEntry));
+    else if (is_superseded(world, id))
+      id += " (superseded)";
+    draws[id] += source.weight_centicarats();
+  }
   return draws;
 }
 
@@ -50,7 +66,7 @@ Item read_certificate(const test::World& world, v1::CertificateRecord record) {
   const bool is_recorded = !record.printed_number().empty();
   Item item;
   item.state = v1::CertificateState_Name(record.state()).substr(std::string_view("CERTIFICATE_STATE_").size());
-  item.taken = record.drawn_centicarats();
+  item.taken = record.drawn_centicarats() + record.written_off_centicarats();
   item.first = {.act = is_recorded ? Act::kRecord : Act::kIssue,
                 .id = record.number(),
                 .day = record.issue_day(),
@@ -67,7 +83,7 @@ Item read_certificate(const test::World& world, v1::CertificateRecord record) {
                 .seal = absl::StrJoin(record.seals(), " "),
                 .document = (is_recorded ? record.scan_digest() : record.private_digest())[0],
                 .origins = origins_in(record)};
-  for (const v1::Source& source : record.sources()) item.first.draws[source.number()] += source.weight_centicarats();
+  item.first.draws = sources_in(world, record.sources());
   item.receipt = {.day = date_of(record.receipt_day(), record.received_ms()),
                   .weight = record.received_centicarats(),
                   .value = record.received_value_cents(),
@@ -82,6 +98,9 @@ Item read_certificate(const test::World& world, v1::CertificateRecord record) {
         {.act = Act::kShipment, .day = date_of(record.ship_day(), record.shipped_ms()), .seal = item.first.seal});
   if (record.has_acknowledgement())
     item.steps.push_back({.act = Act::kAcknowledgement, .weight = record.acknowledgement().weight_centicarats()});
+  for (const v1::HistoryLine& line : record.history())
+    if (line.measured_centicarats() != 0)
+      item.steps.push_back({.act = Act::kHold, .measured = line.measured_centicarats()});
   item.steps.push_back({.act = Act::kReturn, .technical = record.technical()});
   for (const std::string& side : record.closing())
     item.steps.push_back({.act = side == record.exporter() ? Act::kExporterCloses : Act::kImporterCloses});
@@ -116,25 +135,59 @@ Item read_licence(const v1::LicenceRecord& licence) {
   return item;
 }
 
+Item read_write_off(const test::World& world, const std::string& id) {
+  const auto record = test::record_or_empty<v1::WriteOffRecord>(world, id);
+  if (record.cancelled()) return read_item(world, id + kSecondEntry);
+  if (record.kind() == v1::WRITE_OFF_KIND_NEVER_THERE) return {};
+  return {.first = {.act = Act::kWriteOff,
+                    .id = id,
+                    .day = record.write_off_day(),
+                    .exporter = record.participant(),
+                    .seller = record.trader(),
+                    .weight = record.weight_centicarats(),
+                    .kind = v1::WriteOffKind_Name(record.kind()).substr(std::string_view("WRITE_OFF_KIND_").size()),
+                    .origins = origins_in(record),
+                    .draws = sources_in(world, record.sources())},
+          .state = "VALID"};
+}
+
+Item read_lot(const test::World& world, const std::string& id) {
+  Draws never_there;
+  for (const auto& record : test::all_records<v1::WriteOffRecord>(world))
+    if (record.kind() == v1::WRITE_OFF_KIND_NEVER_THERE && !record.cancelled())
+      for (const v1::Source& source : record.sources()) never_there[source.number()] += source.weight_centicarats();
+  Item item{.first = {.act = Act::kLot}, .state = "VALID"};
+  for (const std::string& name : {id, id + kSecondEntry}) {
+    const auto lot = test::record_or_empty<v1::LotRecord>(world, name);
+    item.first.weight += lot.weight_centicarats() - never_there[name];
+    item.taken += lot.drawn_centicarats() + lot.written_off_centicarats() - never_there[name];
+    if (lot.weight_centicarats() > never_there[name]) item.first.origins.merge(origins_in(lot));
+  }
+  return item;
+}
+
 }  // namespace
+
+bool is_superseded(const test::World& world, const std::string& lot) {
+  const test::MemoryState& state = world.state();
+  return state.contains(absl::StrCat("lot/", lot, kSecondEntry)) &&
+         origins_in(state.lot(lot)) != origins_in(state.lot(lot + kSecondEntry));
+}
 
 Item read_item(const test::World& world, const std::string& id) {
   const test::MemoryState& state = world.state();
   if (state.contains("certificate/" + id)) return read_certificate(world, state.certificate(id));
   if (state.contains("trade-note/" + id)) return read_note(state.record<v1::TradeNoteRecord>("trade-note/" + id));
   if (state.contains("licence/" + id)) return read_licence(state.record<v1::LicenceRecord>("licence/" + id));
-  if (!state.contains("lot/" + id)) return {};
-  const v1::LotRecord lot = state.lot(id);
-  return {.first = {.act = Act::kLot, .weight = lot.weight_centicarats(), .origins = origins_in(lot)},
-          .state = "VALID",
-          .taken = lot.drawn_centicarats()};
+  if (state.contains("write-off/" + id)) return read_write_off(world, id);
+  return state.contains("lot/" + id) ? read_lot(world, id) : Item();
 }
 
 std::vector<std::string> all_ids(const test::World& world, const Parcels& truth) {
   std::vector<std::string> ids = truth.ids();
   for (const auto& [key, value] : world.state().records())
-    for (const std::string_view prefix : {"certificate/", "trade-note/", "licence/"})
-      if (key.starts_with(prefix) && !truth.items().contains(key.substr(prefix.size())))
+    for (const std::string_view prefix : {"certificate/", "trade-note/", "licence/", "write-off/"})
+      if (key.starts_with(prefix) && !key.ends_with(kSecondEntry) && !truth.items().contains(key.substr(prefix.size())))
         ids.push_back(key.substr(prefix.size()));
   return ids;
 }

@@ -9,6 +9,13 @@
 
 namespace kimberlite::repairability {
 
+/// A lot and a write-off cannot be amended, so a repair adds a record whose id has this suffix. A lot is read together
+/// with that addition, and without what was never there. A write-off that was undone is read as its new entry.
+inline constexpr const char* kSecondEntry = "-B";
+
+/// Returns true if the lot was declared again with other origins, so that nothing may draw on its first entry.
+bool is_superseded(const test::World& world, const std::string& lot);
+
 /// Returns what the ledger states about a record, with its values decrypted. Its state is empty if there is none.
 Item read_item(const test::World& world, const std::string& id);
 

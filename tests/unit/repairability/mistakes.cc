@@ -45,7 +45,7 @@ Falsify scale_weight(int percent) {
 bool swap_source(Fact& fact, const Fact& other) {
   if (fact.draws.empty() || fact.draws.contains(other.id) || other.act == Act::kLicence) return false;
   const bool is_note = other.act == Act::kProduction || other.act == Act::kPurchase;
-  if (fact.act == Act::kIssue ? other.importer != fact.exporter : !is_note) return false;
+  if (fact.act == Act::kIssue || fact.act == Act::kWriteOff ? other.importer != fact.exporter : !is_note) return false;
   const std::int64_t weight = fact.draws.begin()->second;
   fact.draws.erase(fact.draws.begin());
   fact.draws[other.id] = weight;
@@ -78,7 +78,7 @@ void add_wrong_fields(std::vector<Mistake>& mistakes) {
       mistakes.push_back(
           {absl::StrCat(subject, ": ", field.name), Slip::kWrongField, act,
            [=](Fact& fact, const Fact& other) { return (!suits || suits(fact)) && field.falsify(fact, other); },
-           is_paper || field.needs_version_4});
+           is_paper || field.needs_version_4, act <= Act::kWriteOff || act == Act::kHold});
   };
   const WrongField tenfold{"tenfold weight", scale_weight(1000)};
   const WrongField higher{"higher weight", scale_weight(105)};
@@ -139,6 +139,11 @@ void add_wrong_fields(std::vector<Mistake>& mistakes) {
   add("receipt", Act::kReceipt, {higher, lower, value, parcels, step_date},
       [](const Fact& fact) { return !fact.on_paper; });
   add("recorded receipt", Act::kReceipt, {lower, value, parcels, step_date}, &Fact::on_paper, true);
+  add("hold", Act::kHold, {{"measurement", always([](Fact& fact) { fact.measured *= 10; })}});
+  add("write-off", Act::kWriteOff, {higher, lower, source, date, {"kind", set_text(&Fact::kind, "SEIZED")}});
+  add("added stock", Act::kLot, {tenfold, lower, origin});
+  for (const WrongField& field : {tenfold, lower, origin})
+    mistakes.push_back({absl::StrCat("opening stock: ", field.name), Slip::kOpeningStock, Act::kLot, field.falsify});
   add("supplement", Act::kSupplement, {lower, value, parcels});
   add("return", Act::kReturn, {{"number", always([](Fact& fact) { fact.technical[4] = '9'; })}});
 }
@@ -179,6 +184,9 @@ std::vector<Mistake> list_mistakes() {
   // An omitted shipment leads to a mistaken expiry.
   for (const auto& [name, act] : Named{{"shipment", kShipment}, {"receipt", kReceipt}, {"record", kRecord}})
     mistakes.push_back({absl::StrCat(name, ": omitted"), Slip::kOmission, act, {}, act == kRecord});
+  mistakes.push_back({"write-off: omitted", Slip::kOmission, kWriteOff});
+  mistakes.push_back({"write-off: never happened", Slip::kDuplicate, kWriteOff, {}, true, true});
+  mistakes.push_back({"opening stock: goods arrived while connecting", Slip::kUndeclaredImport, kReceipt, {}, true});
   return mistakes;
 }
 

@@ -16,6 +16,8 @@ enum class Slip : std::uint8_t {
   kWrongEvent,   ///< A step that did not happen is entered, instead of a true one or after it.
   kDuplicate,    ///< The record is entered a second time, with another id.
   kOmission,
+  kOpeningStock,      ///< The genesis document has a wrong field in a lot.
+  kUndeclaredImport,  ///< Goods arrive while their importer connects, and are missing from its opening stock.
 };
 
 struct Mistake {
@@ -25,6 +27,9 @@ struct Mistake {
   /// For a wrong field, falsifies the fact, and may use details of another item. Returns false if they do not suit.
   std::function<bool(Fact&, const Fact& other)> falsify{};
   bool needs_version_4{};
+  bool needs_version_5{};
+
+  [[nodiscard]] bool is_about_stock() const { return act <= Act::kWriteOff || slip == Slip::kUndeclaredImport; }
 };
 
 const std::vector<Mistake>& all_mistakes();

@@ -7,10 +7,13 @@
 
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/corrections.pb.h"
+#include "kimberlite/v1/motions.pb.h"
 #include "proto/messages/event.h"
 #include "proto/messages/forms.h"
+#include "proto/messages/strict.h"
 #include "tests/unit/hostile_actor/event_tools.h"
 #include "tests/unit/repairability/statements.h"
+#include "tests/unit/repairability/trade.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/confidential.h"
@@ -18,6 +21,27 @@
 
 namespace kimberlite::repairability {
 namespace {
+
+v1::Genesis genesis_of(const Setting& setting, const Fact& wrong_lot = {}) {
+  v1::Genesis genesis = test::small_genesis();
+  if (!setting.is_simple()) ledger::add_unconnected_participants(genesis);
+  if (setting.is_confidential) test::make_confidential(genesis);
+  genesis.set_rules(setting.rules);
+  genesis.clear_lots();
+  const Parcels opening;
+  for (const auto& [id, item] : opening.items()) {
+    const Fact& declared = id == wrong_lot.id ? wrong_lot : item.first;
+    v1::GenesisLot& lot = *genesis.add_lots();
+    lot.set_lot(id);
+    lot.set_holder(declared.importer);
+    lot.set_origin(*declared.origins.begin());
+    lot.set_weight_centicarats(declared.weight);
+  }
+  // The future member would raise the quorum in the middle of a history.
+  for (v1::GenesisParticipant& participant : *genesis.mutable_participants())
+    if (participant.code() == "LR") participant.set_admitted_ms((kFirstDay + 3650) * kDayMs);
+  return genesis;
+}
 
 /// Reading a genesis document takes longer than a history, so each is read once.
 const test::World& founded_world(const Setting& setting) {
@@ -29,30 +53,18 @@ const test::World& founded_world(const Setting& setting) {
 
 }  // namespace
 
-v1::Genesis genesis_of(const Setting& setting) {
-  v1::Genesis genesis = test::small_genesis();
-  if (!setting.is_simple()) ledger::add_unconnected_participants(genesis);
-  if (setting.is_confidential) test::make_confidential(genesis);
-  genesis.set_rules(setting.rules);
-  genesis.clear_lots();
-  const Parcels opening;
-  for (const auto& [id, item] : opening.items()) {
-    v1::GenesisLot& lot = *genesis.add_lots();
-    lot.set_lot(id);
-    lot.set_holder(item.first.importer);
-    lot.set_origin(*item.first.origins.begin());
-    lot.set_weight_centicarats(item.first.weight);
-  }
-  // The future member would raise the quorum in the middle of a history.
-  for (v1::GenesisParticipant& participant : *genesis.mutable_participants())
-    if (participant.code() == "LR") participant.set_admitted_ms((kFirstDay + 3650) * kDayMs);
-  return genesis;
-}
-
-Offices::Offices(const Setting& setting) : setting_(setting), world_(founded_world(setting)) {
+Offices::Offices(const Setting& setting, const Fact& wrong_lot)
+    : founded_(setting),
+      wrong_lot_(wrong_lot),
+      setting_(setting),
+      world_(wrong_lot.id.empty() ? founded_world(setting) : test::World(genesis_of(setting, wrong_lot))) {
   begin_day(kFirstDay);
   test::must(submit(test::root("BW"),
                     test::with(v1::ControlsRequire(), {{"from_ms", world_.now().value}, {"buyers_sign", true}})));
+}
+
+v1::Genesis Offices::genesis() const {
+  return genesis_of(founded_, wrong_lot_);
 }
 
 void Offices::begin_day(int day) {
@@ -88,6 +100,18 @@ bool Offices::send(const test::Signer& signer, const v1::Event& event) {
   return outcome.accepted();
 }
 
+bool Offices::decide(const std::string& proposer, const v1::Event& event) {
+  v1::MotionOpen motion;
+  motion.set_id(authorizing_motion(*test::must(open_event(event))));
+  motion.set_closes_ms(world_.now().value + kMotionDays * kDayMs + test::kOneMinuteMs);
+  motion.set_event(serialize_canonical(event));
+  if (!send(test::root(proposer), make_event(motion))) return false;
+  for (const char* party : {"BW", "EC", "IN", "AE", "ZA"})
+    send(test::root(party), test::with(v1::MotionSupport(), {{"id", motion.id()}}));
+  world_.set_time(TimeMs{motion.closes_ms()});
+  return send(test::root(proposer), ledger::close_as(motion.id(), "adopted")) && send(test::root(proposer), event);
+}
+
 bool Offices::collect_signatures(const std::string& key) {
   for (int count = 0; count < v1::SignerRole_ARRAYSIZE; ++count) {
     const auto correction = world_.state().record<v1::CorrectionRecord>(key);
@@ -118,6 +142,7 @@ test::Signer Offices::signer_of(const Fact& fact) const {
       return test::trader(fact.importer);
     case Act::kReceipt:
       return test::office_key(fact.on_paper ? fact.exporter : fact.importer);
+    case Act::kWriteOff:
     case Act::kLicence:
     case Act::kProduction:
     case Act::kPurchase:
@@ -152,7 +177,9 @@ bool Offices::enter(const Fact& fact) {
     absl::StrAppend(&log_, world_.today(), " ", fact.id, " has connected\n");
     return !setting_.is_confidential || send(test::root(fact.id), test::register_viewing_key(fact.id));
   }
-  if (!submit(signer_of(fact), entry_for(fact, {world_.today(), setting_.is_simple()}))) return false;
+  const v1::Event event = entry_for(fact, {world_.today(), setting_.is_simple()});
+  if (fact.act == Act::kLot) return decide(fact.importer, event);
+  if (!submit(signer_of(fact), event)) return false;
   if (fact.act == Act::kPurchase) sign_purchase(fact);
   if (fact.act == Act::kVoiding || fact.act == Act::kExpiry || fact.act == Act::kReturnReceipt) release_notes(fact.id);
   return true;

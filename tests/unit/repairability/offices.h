@@ -20,9 +20,8 @@ struct Setting {
 
   /// Returns true if that version knows no unconnected participants, lists of origins or dates of steps.
   [[nodiscard]] bool is_simple() const { return !has_feature(rules, RulesFeature::kOriginSets); }
+  [[nodiscard]] bool keeps_stock() const { return has_feature(rules, RulesFeature::kCorrections); }
 };
-
-v1::Genesis genesis_of(const Setting& setting);
 
 struct AcceptedEnvelope {
   TimeMs at;
@@ -32,7 +31,8 @@ struct AcceptedEnvelope {
 
 class Offices {
  public:
-  explicit Offices(const Setting& setting);
+  /// If `wrong_lot` has an id, the genesis document declares it instead of the true lot.
+  explicit Offices(const Setting& setting, const Fact& wrong_lot = {});
 
   /// Advances the ledger's clock to this date, unless it is there already.
   void begin_day(int day);
@@ -48,6 +48,7 @@ class Offices {
 
   [[nodiscard]] bool is_connected(const std::string& party) const;
   [[nodiscard]] bool can_correct() const { return has_feature(setting_.rules, RulesFeature::kCorrections); }
+  [[nodiscard]] v1::Genesis genesis() const;
   [[nodiscard]] const test::World& world() const { return world_; }
   [[nodiscard]] const std::vector<AcceptedEnvelope>& accepted() const { return accepted_; }
   /// Returns one line for each submitted event, with its verdict.
@@ -57,8 +58,11 @@ class Offices {
   [[nodiscard]] test::Signer signer_of(const Fact& fact) const;
   test::World& recording_world();
   bool send(const test::Signer& signer, const v1::Event& event);
+  bool decide(const std::string& proposer, const v1::Event& event);
   bool collect_signatures(const std::string& key);
 
+  Setting founded_;
+  Fact wrong_lot_;
   Setting setting_;
   test::World world_;
   std::vector<AcceptedEnvelope> accepted_;

@@ -16,9 +16,10 @@ Description describe_certificate(const Item& item) {
   const Fact& paper = item.first;
   const Fact* shipment = paper.act == Act::kRecord ? &paper : item.step(Act::kShipment);
   const Fact* notes = item.state == "RETURNED" ? nullptr : item.step(Act::kExportNote);
-  // A receipt supersedes the trader's figures, and one side's offer to close.
+  // A receipt supersedes the figures of the trader and of a hold, and one side's offer to close.
   const auto open_step = [&](Act act) { return item.receipt.weight == 0 ? item.step(act) : nullptr; };
   const Fact* acknowledgement = open_step(Act::kAcknowledgement);
+  const Fact* hold = open_step(Act::kHold);
   const Fact* sent_back = item.step(Act::kReturn);
   const Fact& receipt = item.receipt;
   return {{"state", item.state},
@@ -32,6 +33,7 @@ Description describe_certificate(const Item& item) {
           {"notes", notes == nullptr ? "" : list_of(notes->draws)},
           {"shipment", shipment == nullptr ? "" : absl::StrCat(shipment->day, " ", shipment->seal)},
           {"acknowledgement", acknowledgement == nullptr ? "" : absl::StrCat(acknowledgement->weight)},
+          {"measurement", absl::StrCat(hold == nullptr ? 0 : hold->measured)},
           {"receipt", absl::StrCat(receipt.weight, " ", receipt.value, " ", receipt.parcels, " ", receipt.day,
                                    receipt.on_paper ? " on paper" : "")},
           {"technical", sent_back == nullptr ? "" : sent_back->technical},
@@ -58,6 +60,7 @@ const Fact* Item::step(Act act) const {
 }
 
 std::int64_t Item::left() const {
+  if (first.act == Act::kWriteOff) return 0;
   if (!is_certificate()) return first.weight - taken;
   // A government declares what it received before it connected as opening stock.
   return receipt.on_paper ? 0 : receipt.weight - taken;
@@ -67,7 +70,12 @@ Description describe(const Item& item) {
   if (item.state.empty() || item.state == "VOIDED" || item.state == "EXPIRED") return {};
   if (item.is_certificate()) return describe_certificate(item);
   const Fact& fact = item.first;
-  if (fact.act == Act::kLot) return {{"state", item.state}};
+  if (fact.act == Act::kLot)
+    return {{"weight", absl::StrCat(fact.weight)}, {"origins", absl::StrJoin(fact.origins, " ")}};
+  if (fact.act == Act::kWriteOff)
+    return {{"paper", absl::StrCat(fact.kind, " ", fact.seller, " ", fact.weight, " ", fact.day)},
+            {"origins", absl::StrJoin(fact.origins, " ")},
+            {"sources", list_of(fact.draws)}};
   if (fact.act == Act::kLicence)
     return {{"state", item.state},
             {"paper", absl::StrCat(fact.kind, " ", fact.buyer, " ", fact.area, " ", fact.until_day)}};

@@ -18,6 +18,7 @@ inline constexpr const char* kJoiner = "AO";
 enum class Act : std::uint8_t {
   // These acts create a record.
   kLot,
+  kWriteOff,
   kLicence,
   kProduction,
   kPurchase,
@@ -59,14 +60,14 @@ struct Fact {
   std::string id{};
   int day{};  ///< When it happened. For a recorded certificate, the issue date.
   int until_day{};
-  std::string exporter{};
+  std::string exporter{};  ///< Also the holder of goods that are written off.
   std::string importer{};  ///< Also the holder of a lot.
   std::string seller{};
   std::string buyer{};  ///< The importing trader, or the holder of a licence.
   std::int64_t weight{};
   std::int64_t value{};
   std::uint32_t parcels{};
-  std::string kind{};  ///< The HS code, or the kind of licence.
+  std::string kind{};  ///< The HS code, or the kind of licence or write-off.
   std::string area{};
   std::string licence{};
   std::string seal{};
@@ -74,10 +75,11 @@ struct Fact {
   char document = 'a';  ///< Stands for the digest of a scan, a warranty or private details.
   std::set<std::string> origins{};
   Draws draws{};
-  bool on_paper{};  ///< True if the importer was not connected then.
+  bool on_paper{};          ///< True if the importer was not connected then.
+  std::int64_t measured{};  ///< The weight that the office found when it held the goods.
 };
 
-/// A licence, note, lot or shipment.
+/// A licence, note, lot, write-off or shipment.
 struct Item {
   Fact first{};
   std::vector<Fact> steps{};

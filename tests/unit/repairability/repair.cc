@@ -3,6 +3,7 @@
 #include <absl/strings/str_cat.h>
 
 #include <algorithm>
+#include <cstdint>
 #include <initializer_list>
 #include <utility>
 #include <vector>
@@ -14,6 +15,7 @@
 #include "tests/unit/repairability/statements.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/rules_5/correction_events.h"
+#include "tests/unit/rules_5/stock_events.h"
 
 namespace kimberlite::repairability {
 namespace {
@@ -51,6 +53,7 @@ class RecordRepair {
   }
 
   void apply_remedies() {
+    if (truth_.first.act == Act::kWriteOff || stated().first.act == Act::kWriteOff) return redo_write_off();
     for (int round = 0; round < kRemedyRounds && !is_right(); ++round) {
       if (expected_.empty()) return cancel();
       if (stated().state.empty() && !enter_late()) return;
@@ -95,8 +98,34 @@ class RecordRepair {
                .correct<v1::LicenceRecord>(test::office_key("BW"), true_licence(licence.first), {{"revive", true}});
   }
 
+  /// Returns the truth, with each draw on a lot divided between the lot's two entries.
+  [[nodiscard]] Item with_declared_lots() const {
+    const test::World& world = offices_.world();
+    Item item = truth_;
+    for (const auto& [source, weight] : truth_.first.draws) {
+      if (!world.state().contains(absl::StrCat("lot/", source, kSecondEntry))) continue;
+      const v1::LotRecord lot = world.state().lot(source);
+      const std::int64_t available = lot.weight_centicarats() - lot.drawn_centicarats() -
+                                     lot.written_off_centicarats() + test::live_draws(certificate())[source];
+      const std::int64_t from_first = is_superseded(world, source) ? 0 : std::min(weight, available);
+      item.first.draws[source] = from_first;
+      item.first.draws[source + kSecondEntry] = weight - from_first;
+    }
+    std::erase_if(item.first.draws, [](const auto& draw) { return draw.second == 0; });
+    return item;
+  }
+
+  void redo_write_off() {
+    const Fact wrong = stated().first;
+    if (!wrong.id.empty()) offices_.submit(test::office_key(wrong.exporter), test::undo_write_off(wrong.id));
+    if (expected_.empty()) return;
+    Fact fact = with_declared_lots().first;
+    if (!wrong.id.empty()) fact.id = wrong.id + kSecondEntry;
+    offices_.enter(fact);
+  }
+
   bool enter_late() {
-    const Fact& fact = truth_.first;
+    const Fact fact = with_declared_lots().first;
     if (offices_.enter(fact)) return true;
     return fact.act == Act::kRecord && offices_.submit(test::office_key(fact.importer),
                                                        test::with(entry_for(fact, {offices_.world().today(), false}),
@@ -135,7 +164,7 @@ class RecordRepair {
   void amend_certificate() {
     if (!differs({"paper", "buyer", "origins", "sources", "notes", "shipment"})) return;
     const Item wrong = stated();
-    v1::CorrectCertificate event = true_certificate(truth_);
+    v1::CorrectCertificate event = true_certificate(with_declared_lots());
     event.set_revision(std::max(certificate().revision(), 1U) + 1);
     event.set_revive(combines_ && test::is_at_home(certificate()));
     const Fact& paper = truth_.first;
@@ -225,6 +254,26 @@ std::string repair_record(Offices& offices, const std::string& id, const Item& t
   return absl::StrCat(attempts, "undoing:\n", undone.log().substr(offices.log().size()));
 }
 
+/// Adds the carats of the lot's origins that the ledger lacks.
+void declare_missing_stock(Offices& offices, Fact lot) {
+  const Item stated = read_item(offices.world(), lot.id);
+  if (!stated.state.empty()) lot.id += kSecondEntry;
+  if (stated.first.origins == lot.origins) lot.weight -= stated.first.weight;
+  if (lot.weight > 0) offices.enter(lot);
+}
+
+void write_off_surplus_stock(Offices& offices, const Fact& lot) {
+  const std::int64_t surplus = read_item(offices.world(), lot.id).first.weight - lot.weight;
+  if (surplus > 0)
+    offices.enter({.act = Act::kWriteOff,
+                   .id = absl::StrCat(lot.importer, "-", lot.id),
+                   .day = offices.world().today(),
+                   .exporter = lot.importer,
+                   .weight = surplus,
+                   .kind = "NEVER_THERE",
+                   .draws = {{lot.id, surplus}}});
+}
+
 }  // namespace
 
 std::map<std::string, std::string> repair(Offices& offices, const Parcels& truth, test::RandomSource& random) {
@@ -232,6 +281,13 @@ std::map<std::string, std::string> repair(Offices& offices, const Parcels& truth
   const bool combines = random.one_in(2);
   std::vector<std::string> wrong = all_ids(offices.world(), truth);
   std::map<std::string, std::string> failures;
+  std::vector<const Item*> lots;
+  for (const auto& [id, item] : truth.items()) {
+    if (item.first.act != Act::kLot) continue;
+    lots.push_back(&item);
+    std::erase(wrong, id);
+    declare_missing_stock(offices, item.first);
+  }
   // A record can depend on a later one, which holds its carats. Each pass but the last repairs at least one record.
   for (bool progresses = true; progresses;) {
     failures.clear();
@@ -242,6 +298,12 @@ std::map<std::string, std::string> repair(Offices& offices, const Parcels& truth
       if (!attempts.empty() && !repair_record(offices, id, item, !combines).empty()) failures[id] = std::move(attempts);
     }
     progresses = std::erase_if(wrong, [&](const std::string& id) { return !failures.contains(id); }) > 0;
+  }
+  // A lot's surplus is free only once every record draws on its true sources.
+  for (const Item* lot : lots) {
+    write_off_surplus_stock(offices, lot->first);
+    if (describe(read_item(offices.world(), lot->first.id)) != describe(*lot))
+      failures[lot->first.id] = "is still wrong\n";
   }
   return failures;
 }

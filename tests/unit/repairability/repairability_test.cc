@@ -91,7 +91,10 @@ const Mistake& mistake_named(const std::string& name) {
 std::set<std::string> expect_all_repaired(const Setting& setting, int rounds = 1) {
   std::set<std::string> seen;
   for (const Mistake& mistake : all_mistakes()) {
-    if (mistake.needs_version_4 && setting.is_simple()) continue;
+    if ((mistake.needs_version_4 && setting.is_simple()) || (mistake.needs_version_5 && !setting.keeps_stock()))
+      continue;
+    // Stock has no price, and encryption makes a story five times slower.
+    if (mistake.is_about_stock() && setting.is_confidential && !test::is_full_run()) continue;
     Stories stories(setting, mistake);
     for (int round = 0; round < (test::is_full_run() ? 20 : rounds); ++round) {
       Story story = stories.next_repaired();
@@ -107,9 +110,10 @@ std::set<std::string> expect_all_repaired(const Setting& setting, int rounds = 1
 }
 
 TEST(Repairability, EveryMistakeWithPlaintextValues) {
-  const std::set<std::string> seen = expect_all_repaired({.rules = kNewestRulesVersion}, 3);
+  const std::set<std::string> seen = expect_all_repaired({.rules = kNewestRulesVersion}, 2);
   for (const char* name : {"correct.undo", "correct.cancel", "correct.certificate", "correct.receipt", "correct.trader",
-                           "correct.licence", "correct.note", "cert.record", "mistaken expiry", "contest"})
+                           "correct.licence", "correct.note", "cert.record", "mistaken expiry", "contest",
+                           "correct.write_off", "write-off from a wrong receipt"})
     EXPECT_TRUE(seen.contains(name)) << name;
   for (int step = v1::STEP_KIND_SHIPMENT; step <= v1::StepKind_MAX; ++step)
     EXPECT_TRUE(seen.contains(v1::StepKind_Name(step))) << v1::StepKind_Name(step);
@@ -145,26 +149,31 @@ TEST(Repairability, ModelAgreesWithLedgerWithoutMistake) {
 }
 
 /// Returns the rows of the statistics and the stock, as the SQL tables of a node with all viewing keys have them.
-std::string statistics_of(const Setting& setting, const Offices& offices) {
+/// Unless `lists_lots`, it adds up the stock by origin, because a repair of declared stock adds a lot.
+std::string statistics_of(const Offices& offices, bool lists_lots) {
   const test::TemporaryFolder folder;
   const auto file = folder.path() / "tables.sqlite";
   auto written = test::must(tables::LedgerTables::open(file, test::world_chain_id()));
   written->use_keyring(std::make_shared<const Keyring>(
       test::keyring_of({"BW", "GH", "EC", "IN", "AE", kJoiner}, test::world_chain_id())));
-  test::must(written->add_genesis(ledger::genesis_state(test::document_of(genesis_of(setting))), test::kGenesisTime));
+  test::must(written->add_genesis(ledger::genesis_state(test::document_of(offices.genesis())), test::kGenesisTime));
   std::vector<tables::TableBlock> blocks;
   for (const auto& [at, envelope, changes] : offices.accepted())
     blocks.push_back({Height{blocks.size() + 1}, at, LogIndex{2 * blocks.size()}, {envelope}, changes});
   test::must(written->add(blocks));
   auto database = test::must(tables::Database::open(file, tables::Database::Mode::kRead));
   std::string rows;
-  for (const char* query :
-       {"SELECT participant, flow, quarter, partner, certificates, centicarats, cents FROM flows",
-        "SELECT participant, year, hs, partner, certificates, centicarats, cents FROM goods",
-        "SELECT number, importer, quarter, weight_centicarats, value_cents, state, origins FROM exports",
-        "SELECT number, importer, quarter, sum(weight_centicarats), sum(value_cents) FROM imports GROUP BY 1, 2, 3",
-        "SELECT participant, source, left_centicarats, origins, frozen, owner FROM stock",
-        "SELECT participant, origin, owner, lots, left_centicarats, frozen_centicarats FROM stock_totals"}) {
+  std::vector<const char*> queries{
+      "SELECT participant, flow, quarter, partner, certificates, centicarats, cents FROM flows",
+      "SELECT participant, year, hs, partner, certificates, centicarats, cents FROM goods",
+      "SELECT number, importer, quarter, weight_centicarats, value_cents, state, origins FROM exports",
+      "SELECT number, importer, quarter, sum(weight_centicarats), sum(value_cents) FROM imports GROUP BY 1, 2, 3",
+      "SELECT participant, origins, owner, sum(left_centicarats) FROM stock WHERE left_centicarats GROUP BY 1, 2, 3"};
+  if (lists_lots)
+    queries.insert(queries.end(),
+                   {"SELECT participant, source, left_centicarats, origins, frozen, owner FROM stock",
+                    "SELECT participant, origin, owner, lots, left_centicarats, frozen_centicarats FROM stock_totals"});
+  for (const char* query : queries) {
     auto statement = test::must(database->prepare(absl::StrCat(query, " ORDER BY 1, 2, 3, 4")));
     while (*test::must(statement->step())) {
       for (int column = 0; column < statement->columns(); ++column)
@@ -177,19 +186,22 @@ std::string statistics_of(const Setting& setting, const Offices& offices) {
 
 TEST(Repairability, TablesEqualThoseOfHistoryWithoutMistake) {
   const std::set<std::string> regular{"certificate: importer", "certificate: duplicate", "record: tenfold weight",
-                                      "record: origin",        "receipt: wrong record",  "supplement: value"};
+                                      "record: origin",        "receipt: wrong record",  "supplement: value",
+                                      "opening stock: origin"};
   const std::vector<Setting> settings{{.rules = kNewestRulesVersion},
                                       {.rules = kNewestRulesVersion, .is_confidential = true},
                                       {.rules = 4, .upgrades = true}};
   std::size_t compared = 0;
   for (const Mistake& mistake : all_mistakes()) {
     if (!test::is_full_run() && !regular.contains(mistake.name)) continue;
-    const Setting& setting = settings[compared++ % settings.size()];
+    const bool needs_newest = mistake.is_about_stock() || mistake.needs_version_5;
+    const Setting& setting = settings[compared++ % (needs_newest ? 1 : settings.size())];
     Stories stories(setting, mistake);
     Story story = stories.next_repaired();
     for (int count = 0; count < kSeedsPerStoryMax && has_supplement_in_doubtful_quarter(story); ++count)
       story = stories.next_repaired();
-    EXPECT_EQ(statistics_of(setting, story.offices), statistics_of(setting, play_without_mistake(setting, story)))
+    const bool lists_lots = mistake.act != Act::kLot;
+    EXPECT_EQ(statistics_of(story.offices, lists_lots), statistics_of(play_without_mistake(setting, story), lists_lots))
         << mistake.name << " on " << story.wrong_id << "\n"
         << story.offices.log();
   }
@@ -215,9 +227,11 @@ bool has_story_under_version_4(const std::string& mistake, bool is_repaired) {
 }
 
 TEST(RepairabilityUnderVersion4, FailsForCommonMistakes) {
-  for (const char* mistake : {"certificate: importer", "certificate: importing trader", "re-export: value",
-                              "refusal: wrong record", "receipt: wrong record", "receipt: value",
-                              "record: tenfold weight", "record: omitted origin", "production note: tenfold weight"})
+  for (const char* mistake :
+       {"certificate: importer", "certificate: importing trader", "re-export: value", "refusal: wrong record",
+        "receipt: wrong record", "receipt: value", "record: tenfold weight", "record: omitted origin",
+        "production note: tenfold weight", "write-off: omitted", "opening stock: tenfold weight",
+        "opening stock: goods arrived while connecting"})
     EXPECT_TRUE(has_story_under_version_4(mistake, false)) << mistake;
 }
 

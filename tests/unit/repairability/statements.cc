@@ -4,10 +4,12 @@
 
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "proto/crypto/digest.h"
 #include "proto/messages/event.h"
 #include "tests/unit/rules_4/rules_4_world.h"
 #include "tests/world/events.h"
+#include "tests/world/must.h"
 
 namespace kimberlite::repairability {
 namespace {
@@ -36,14 +38,26 @@ Event with_figures(const Fact& fact) {
 }
 
 template <typename Event>
+void state_provenance(const Fact& fact, Event& event) {
+  event.set_unknown_origin(fact.origins.contains("unknown"));
+  for (const std::string& origin : fact.origins)
+    if (origin != "unknown") event.add_origins(origin);
+  if constexpr (requires { event.sources(); }) {
+    for (const auto& [number, weight] : fact.draws) {
+      v1::Source& source = *event.add_sources();
+      source.set_number(number);
+      source.set_weight_centicarats(weight);
+    }
+  }
+}
+
+template <typename Event>
 Event with_paper(const Fact& fact) {
   auto event = with_figures<Event>(fact);
   event.set_issue_day(fact.day);
   event.set_expiry_day(fact.until_day);
   event.set_importer_trader(fact.buyer);
-  event.set_unknown_origin(fact.origins.contains("unknown"));
-  for (const std::string& origin : fact.origins)
-    if (origin != "unknown") event.add_origins(origin);
+  state_provenance(fact, event);
   if constexpr (requires { event.scan_digest(); }) {
     if (fact.act == Act::kRecord) {
       event.set_scan_digest(document_digest(fact));
@@ -55,11 +69,6 @@ Event with_paper(const Fact& fact) {
     event.set_exporter_trader(fact.seller);
     event.set_zone(fact.area);
     if (fact.act == Act::kIssue) event.set_private_digest(document_digest(fact));
-    for (const auto& [number, weight] : fact.draws) {
-      v1::Source& source = *event.add_sources();
-      source.set_number(number);
-      source.set_weight_centicarats(weight);
-    }
   }
   return event;
 }
@@ -97,6 +106,27 @@ Event with_note(const Fact& fact) {
     if (fact.act == Act::kPurchase) event.set_warranty_digest(document_digest(fact));
   }
   return event;
+}
+
+v1::Event lot_entry(const Fact& fact) {
+  v1::StockAdd event;
+  state_provenance(fact, event);
+  return test::with(event, {{"lot", fact.id},
+                            {"holder", fact.importer},
+                            {"weight_centicarats", fact.weight},
+                            {"cause", kStatedCause},
+                            {"motion", fact.importer + "-" + fact.id}});
+}
+
+v1::Event write_off_entry(const Fact& fact) {
+  v1::StockWriteOff event;
+  state_provenance(fact, event);
+  v1::WriteOffKind kind{};
+  test::must(v1::WriteOffKind_Parse("WRITE_OFF_KIND_" + fact.kind, &kind));
+  event.set_kind(kind);
+  return test::with(
+      event,
+      {{"id", fact.id}, {"trader", fact.seller}, {"weight_centicarats", fact.weight}, {"write_off_day", fact.day}});
 }
 
 v1::Event issue_entry(const Fact& fact, const Occasion& occasion) {
@@ -154,14 +184,22 @@ v1::Event plain_event(const std::string& action, const std::string& number) {
 }
 
 v1::Event entry_for(const Fact& fact, const Occasion& occasion) {
-  static const std::map<Act, std::string> kPlainActions{
-      {Act::kHold, "receipt.hold"},           {Act::kRefusal, "receipt.refuse"},
-      {Act::kSeizure, "cert.seize"},          {Act::kRelease, "seizure.release"},
-      {Act::kForfeiture, "seizure.forfeit"},  {Act::kLoss, "cert.lost"},
-      {Act::kExporterCloses, "cert.close"},   {Act::kImporterCloses, "cert.close"},
-      {Act::kVoiding, "cert.void"},           {Act::kExpiry, "cert.expire"},
-      {Act::kWithdrawal, "receipt.withdraw"}, {Act::kCancellation, "cert.void_record"}};
+  static const std::map<Act, std::string> kPlainActions{{Act::kRefusal, "receipt.refuse"},
+                                                        {Act::kSeizure, "cert.seize"},
+                                                        {Act::kRelease, "seizure.release"},
+                                                        {Act::kForfeiture, "seizure.forfeit"},
+                                                        {Act::kLoss, "cert.lost"},
+                                                        {Act::kExporterCloses, "cert.close"},
+                                                        {Act::kImporterCloses, "cert.close"},
+                                                        {Act::kVoiding, "cert.void"},
+                                                        {Act::kExpiry, "cert.expire"},
+                                                        {Act::kWithdrawal, "receipt.withdraw"},
+                                                        {Act::kCancellation, "cert.void_record"}};
   switch (fact.act) {
+    case Act::kLot:
+      return lot_entry(fact);
+    case Act::kWriteOff:
+      return write_off_entry(fact);
     case Act::kLicence:
       return make_event(with_licence<v1::LicenceGrant>(fact));
     case Act::kProduction:
@@ -188,6 +226,8 @@ v1::Event entry_for(const Fact& fact, const Occasion& occasion) {
       return test::arrive(fact.id);
     case Act::kAcknowledgement:
       return test::with(with_figures<v1::ReceiptAcknowledge>(fact), {{"seals_intact", true}});
+    case Act::kHold:
+      return test::with(plain_event("receipt.hold", fact.id), {{"measured_centicarats", fact.measured}});
     case Act::kReceipt:
       return receipt_entry(fact, occasion);
     case Act::kSupplement:

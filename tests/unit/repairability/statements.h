@@ -17,7 +17,7 @@ struct Occasion {
   bool is_simple{};  ///< True under the rules versions that have no lists of origins, and no dates of steps.
 };
 
-/// Returns the ordinary event for the fact. REQUIRES: it is neither a lot nor a connection.
+/// Returns the ordinary event for the fact. REQUIRES: it is not a connection.
 v1::Event entry_for(const Fact& fact, const Occasion& occasion);
 
 /// Return corrections that state the truth. The caller sets the counters and flags.

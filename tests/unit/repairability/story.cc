@@ -27,11 +27,13 @@ class Narrator {
         mistake_(mistake),
         closes_quarter_(seed % 3 == 0),
         random_(~seed),
-        trade_(seed, mistake.act, setting.is_simple()),
+        trade_(seed, mistake.act, setting.is_simple(), setting.keeps_stock()),
         story_{Offices(setting)} {}
 
   std::optional<Story> play() && {
-    const int first_chance = random_.below(12);
+    if (mistake_.slip == Slip::kOpeningStock) declare_wrong_lot();
+    // An older rules version cannot state even the first write-off.
+    const int first_chance = mistake_.act == Act::kWriteOff && !setting_.keeps_stock() ? 0 : random_.below(12);
     for (int count = 0; story_.wrong_id.empty(); ++count) {
       if (count == kFactsBeforeMistakeMax) return std::nullopt;
       const Fact fact = next_fact();
@@ -51,14 +53,36 @@ class Narrator {
  private:
   Fact next_fact() {
     Fact fact = trade_.next();
-    story_.offices.begin_day(trade_.today());
-    story_.facts.push_back({trade_.today(), fact});
+    const int day = fact.act == Act::kLot ? fact.day : trade_.today();
+    story_.offices.begin_day(day);
+    story_.facts.push_back({day, fact});
     return fact;
   }
 
-  /// Enters a fact as a client does, which fills in the origins of a re-export from the ledger.
+  void declare_wrong_lot() {
+    Fact lot = trade_.parcels().items().at(random_.pick(trade_.parcels().ids())).first;
+    mistake_.falsify(lot, {});
+    story_.offices = Offices(setting_, lot);
+    story_.wrong_id = lot.id;
+    trade_.follow(lot.id);
+  }
+
+  void connect() {
+    story_.facts.push_back({trade_.today(), trade_.connect()});
+    enter_truth(story_.offices, story_.facts.back().fact);
+    story_.aftermath.insert("connection");
+  }
+
+  void connect_without(const Fact& receipt) {
+    connect();
+    story_.facts.push_back({trade_.today(), trade_.declare(receipt)});
+    story_.wrong_id = story_.facts.back().fact.id;
+    trade_.follow(story_.wrong_id);
+  }
+
+  /// Enters a fact as a client does, which fills in the origins of a re-export or a write-off from the ledger.
   bool enter_with_defaults(Fact fact) {
-    if (fact.act == Act::kIssue && !fact.draws.empty()) {
+    if ((fact.act == Act::kIssue || fact.act == Act::kWriteOff) && !fact.draws.empty()) {
       fact.origins.clear();
       for (const auto& [source, weight] : fact.draws)
         fact.origins.merge(read_item(story_.offices.world(), source).first.origins);
@@ -72,7 +96,8 @@ class Narrator {
     meant_ = meant;
     story_.wrong_id = wrong.id;
     const bool follows_wrong = trade_.parcels().items().contains(wrong.id) && random_.one_in(2);
-    trade_.follow(follows_wrong ? wrong.id : meant.id);
+    const Fact& followed = follows_wrong ? wrong : meant;
+    trade_.follow(followed.act == Act::kWriteOff ? followed.draws.begin()->first : followed.id);
     return true;
   }
 
@@ -113,6 +138,8 @@ class Narrator {
   }
 
   void enter_after(const Fact& fact) {
+    if (mistake_.slip == Slip::kUndeclaredImport && fact.act == Act::kReceipt && fact.importer == kJoiner)
+      return connect_without(fact);
     if (mistake_.slip == Slip::kWrongEvent && random_.one_in(2))
       enter_wrong_step(trade_.parcels().items().at(fact.id), fact);
     if (mistake_.slip != Slip::kDuplicate || fact.act != mistake_.act) return;
@@ -148,11 +175,9 @@ class Narrator {
         story_.aftermath.insert(fact.act == Act::kIssue ? "blocked re-export" : "blocked step");
       else if (fact.act == Act::kIssue && fact.draws.contains(story_.wrong_id))
         story_.aftermath.insert("re-export");
-      if (count == connection_at && !setting_.is_simple()) {
-        story_.facts.push_back({trade_.today(), trade_.connect()});
-        enter_truth(story_.offices, story_.facts.back().fact);
-        story_.aftermath.insert("connection");
-      }
+      else if (fact.act == Act::kWriteOff && fact.draws.contains(story_.wrong_id) && wrong_.act == Act::kReceipt)
+        story_.aftermath.insert("write-off from a wrong receipt");
+      if (count == connection_at && !setting_.is_simple() && !trade_.parcels().is_connected(kJoiner)) connect();
       if (count == closing_at && closes_quarter_) {
         trade_.wait(kQuarterClosingDays);
         story_.aftermath.insert("closed quarter");

@@ -38,7 +38,8 @@ bool is_hub(const std::string& party) {
 
 }  // namespace
 
-Trade::Trade(std::uint64_t seed, Act focus, bool is_simple) : random_(seed), focus_(focus), is_simple_(is_simple) {
+Trade::Trade(std::uint64_t seed, Act focus, bool is_simple, bool keeps_stock)
+    : random_(seed), focus_(focus), is_simple_(is_simple), keeps_stock_(keeps_stock) {
   for (const char* kind : {"mine", "buyer"}) at_once_.push_back(licence(kind));
 }
 
@@ -80,7 +81,7 @@ void Trade::take_goods(Fact& fact, const std::string& holder) {
     fact.draws[source.first.id] = weight;
     fact.weight += weight;
     fact.origins.insert(source.first.origins.begin(), source.first.origins.end());
-    if (follows && random_.one_in(2)) followed_ = fact.id;
+    if (follows && fact.act != Act::kWriteOff && random_.one_in(2)) followed_ = fact.id;
   }
 }
 
@@ -106,6 +107,31 @@ Fact Trade::mine_record() {
   return fact;
 }
 
+Fact Trade::lot_of(const Fact& goods) {
+  Fact fact{.act = Act::kLot,
+            .id = new_id("ADDED"),
+            .day = today_,
+            .importer = goods.importer,
+            .weight = goods.weight,
+            .origins = goods.origins};
+  today_ += kMotionDays;
+  return fact;
+}
+
+Fact Trade::write_off() {
+  Fact fact{.act = Act::kWriteOff,
+            .day = today_,
+            .exporter = random_.pick<std::string>({"EC", "IN", "AE"}),
+            .kind = random_.pick<std::string>({"POLISHED", "POLISHED", "LOST_IN_PROCESSING", "LOST_OR_STOLEN"})};
+  if (const auto followed = parcels_.items().find(followed_);
+      followed != parcels_.items().end() && is_hub(followed->second.first.importer))
+    fact.exporter = followed->second.first.importer;
+  fact.id = new_id(fact.exporter + "-W");
+  fact.seller = fact.exporter + "-TRADER-01";
+  take_goods(fact, fact.exporter);
+  return fact.draws.empty() ? certificate() : fact;
+}
+
 void Trade::choose_parties(Fact& fact) {
   std::vector<std::string> exporters{"BW", "BW", "GH", "EC", "EC", "IN", "AE"};
   std::vector<std::string> importers{"EC", "IN", "AE"};
@@ -113,7 +139,9 @@ void Trade::choose_parties(Fact& fact) {
   fact.exporter = random_.pick(exporters);
   if (const auto followed = parcels_.items().find(followed_);
       followed != parcels_.items().end() && followed->second.left() > 0 && !random_.one_in(3))
-    fact.exporter = is_hub(followed->second.first.importer) ? followed->second.first.importer : "BW";
+    fact.exporter = is_hub(followed->second.first.importer) || followed->second.first.act == Act::kLot
+                        ? followed->second.first.importer
+                        : "BW";
   if (!is_simple_ && parcels_.is_connected(fact.exporter)) importers.emplace_back(random_.one_in(3) ? "NA" : kJoiner);
   std::erase(importers, fact.exporter);
   fact.importer = random_.pick(importers);
@@ -186,6 +214,7 @@ Fact Trade::step_of(const std::string& id) {
   fact.day = today_;
   fact.on_paper = !parcels_.is_connected(fact.importer);
   route.pop_front();
+  if (fact.act == Act::kHold && keeps_stock_) fact.measured = fact.weight;
   if (fact.act == Act::kReceipt && passes(route, Act::kSupplement)) {
     fact.weight /= 2;
     fact.value /= 2;
@@ -208,7 +237,12 @@ Fact Trade::choose() {
     return fact;
   }
   if (random_.one_in(2)) ++today_;
-  const bool is_about_mines = focus_ < Act::kIssue || focus_ == Act::kRevocation || focus_ == Act::kExportNote;
+  if (focus_ == Act::kWriteOff ? random_.one_in(4) : keeps_stock_ && random_.one_in(followed_.empty() ? 20 : 6))
+    return write_off();
+  if (focus_ == Act::kLot && followed_.empty() && random_.one_in(4))
+    return lot_of({.importer = random_.pick<std::string>({"EC", "IN", "AE"}), .weight = 100'000, .origins = {"NA"}});
+  const bool is_about_mines =
+      (focus_ >= Act::kLicence && focus_ < Act::kIssue) || focus_ == Act::kRevocation || focus_ == Act::kExportNote;
   if (random_.one_in(is_about_mines ? 3 : 12)) return mine_record();
   if (routes_.contains(followed_) && random_.one_in(2)) return step_of(followed_);
   if (routes_.empty() || random_.one_in(routes_.size() < 3 ? 2 : 5)) return certificate();
@@ -221,9 +255,15 @@ Fact Trade::next() {
   return fact;
 }
 
+Fact Trade::declare(const Fact& goods) {
+  Fact fact = lot_of(goods);
+  parcels_.apply(fact);
+  return fact;
+}
+
 Fact Trade::connect() {
   Fact fact{.act = Act::kConnection, .id = kJoiner, .day = today_};
-  today_ += kConnectionDays;
+  today_ += kMotionDays;
   parcels_.apply(fact);
   return fact;
 }

@@ -12,19 +12,22 @@
 
 namespace kimberlite::repairability {
 
-/// The days that the motion to connect a participant takes.
-inline constexpr int kConnectionDays = 10;
+/// The days that a motion takes, such as that to connect a participant.
+inline constexpr int kMotionDays = 10;
 
 class Trade {
  public:
   /// The act `focus` happens more often than others. If `is_simple`, all partners are connected and no origins are
-  /// mixed, because old rules versions can state neither.
-  Trade(std::uint64_t seed, Act focus, bool is_simple);
+  /// mixed, because old rules versions can state neither. Unless `keeps_stock`, offices measure nothing, and
+  /// goods are polished or lost only if that is the focus.
+  Trade(std::uint64_t seed, Act focus, bool is_simple, bool keeps_stock);
 
   /// Lets the next thing happen, today or tomorrow, and returns it.
   Fact next();
-  /// Lets kJoiner connect, which takes kConnectionDays.
+  /// Lets kJoiner connect, which takes kMotionDays.
   Fact connect();
+  /// Makes goods that their importer has, but not in its stock, a lot. Declaring it takes kMotionDays.
+  Fact declare(const Fact& goods);
   void wait(int days) { today_ += days; }
   /// Makes later trade prefer this item and the goods that come from it.
   void follow(const std::string& id) { followed_ = id; }
@@ -36,6 +39,8 @@ class Trade {
   Fact choose();
   Fact licence(const std::string& kind);
   Fact mine_record();
+  Fact lot_of(const Fact& goods);
+  Fact write_off();
   Fact certificate();
   Fact step_of(const std::string& id);
   void choose_parties(Fact& fact);
@@ -46,6 +51,7 @@ class Trade {
   test::RandomSource random_;
   Act focus_;
   bool is_simple_;
+  bool keeps_stock_;
   Parcels parcels_;
   int today_ = kFirstDay;
   std::deque<Fact> at_once_;
