@@ -3,6 +3,7 @@
 import {Ledger, Row as Participant} from '../api/ledger';
 import {namesByCode} from '../api/participant_names';
 import {afterPriceWarning} from '../forms/price_warning';
+import {mayWriteOff} from '../records/write_offs';
 import {warningsAboutCancelled} from '../signing/completion';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
@@ -20,7 +21,6 @@ import {columnMapping, FieldsByName, questionForm, refusedFields} from './regist
 import {Answer, emptyRegister, isStatistics, Reading, Register, Request, SavedFile} from './register_reading';
 import {CheckedRegister, fileSummary, reviewRegister} from './register_review';
 import {dryRunRegister, Row} from './register_rows';
-import {writeOffEvent} from './register_stock';
 import {loadVocabulary} from './register_values';
 
 const accepted = '.csv,.tsv,.txt,.xlsx,.xlsm,.ods,text/csv';
@@ -223,11 +223,7 @@ export function registerUpload(ledger: Ledger): HTMLElement {
     const input: HTMLInputElement = h('input', {type: 'file', id: 'register', accept: accepted, change});
     const template =
         ledger.key?.exporting ? fileButton(translate('register_empty'), () => emptyRegister(ledger)) : null;
-    const hint = h('p', {class: 'soft', hidden: true}, translate('register_text_write_offs'));
-    void ledger.schema().then(
-        ({events}) => hint.hidden =
-            ledger.key?.kind !== 'body' || !events.some((kind) => kind.name === writeOffEvent && ledger.supports(kind)),
-        () => undefined);
+    const hint = mayWriteOff(ledger) ? h('p', {class: 'soft'}, translate('register_text_write_offs')) : null;
     const area =
         h('section', {class: 'card pad stack drop', dragover: (event) => event.preventDefault(), drop},
           h('p', {}, translate(ledger.key?.kind === 'root' ? 'register_text_statistics' : 'register_text')), hint,

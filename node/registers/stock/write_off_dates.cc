@@ -30,16 +30,17 @@ struct MonthWords {
   bool has_others = false;
 
   explicit MonthWords(std::string_view text) {
-    for (const std::string& word : period_words(text))
+    for (const std::string& word : period_words(text)) {
       if (is_word(Word::kConnective, word)) continue;
-    if (is_year(word))
-      years.push_back(std::stoi(word));
-    else if (only_digits(word) && word.size() <= 2)
-      numbers.push_back(std::stoi(word));
-    else if (const int month = month_number(word); month > 0)
-      names.push_back(month);
-    else
-      has_others = true;
+      if (is_year(word))
+        years.push_back(std::stoi(word));
+      else if (only_digits(word) && word.size() <= 2)
+        numbers.push_back(std::stoi(word));
+      else if (const int month = month_number(word); month > 0)
+        names.push_back(month);
+      else
+        has_others = true;
+    }
   }
 
   /// Returns the last day of the one month that the words name, or "".
