@@ -50,7 +50,7 @@ WriteOffHeading write_off_heading(const std::string& name) {
     return {"carats", is_rough};
   if (means("carats")) return {"carats", is_rough};
   if (is_bare_date_heading(name) || is_bare_date_heading(rest)) return {std::string(kWriteOffDateKey), true};
-  const std::string period = statistics_key_of(rest);
+  const std::string period = statistics_key_of(statistics_key_of(name).empty() ? rest : name);
   if (period == "month" || period == "period") return {std::string(kWriteOffDateKey)};
   if (period == "year") return {period};
   if (is(Word::kReason)) return {"kind", true};
