@@ -357,7 +357,7 @@ test('the page explains a rejected file, and shows no chain', async () => {
   const signature = file.subarray(file.lastIndexOf('kimberlite.example/pages ') + 50);
   const cases = [
     [withAlteredWeight(file, left), `differs from what the network’s servers signed: certificate ${left}`],
-    [without(file, 'lot/OPEN-IN-01'), 'the file omits it: opening stock OPEN-IN-01'],
+    [without(file, 'lot/OPEN-IN-01'), 'the file omits it: declared stock OPEN-IN-01'],
     [without(file, `certificate/${last}`), `re-export of the goods of this record: certificate ${merged}`],
     [withAddedRecord(), 'Rejected: a record was added'],
     [file.subarray(0, 1_000), 'Rejected: the file is damaged or cut off'],
