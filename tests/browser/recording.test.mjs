@@ -412,7 +412,7 @@ test('a short number works in commands, and the office measures goods that are a
   run(`acknowledge ${typed} --carats 9 --seals-broken`);
   assert.match(run(`show ${typed}`), /did not confirm intact seals/);
   await open(`several/receipt.confirm?numbers=${id}`);
-  await fill({[id]: '8.50'});
+  await fill({[id]: '8.50', [`parcels-${id}`]: '1'});
   await browser.choose(`seals-${id}`, 'no');
   await browser.press('Continue');
   await browser.press('Record what you measured');
