@@ -9,7 +9,7 @@ add_executable(kimberlite-bench
   distances.cc sustained_study.cc worldwide_study.cc
   allocation_study.cc bulk_import_study.cc history_study.cc relayed_links.cc single_events.cc)
 target_link_libraries(kimberlite-bench PRIVATE
-  kimberlite_warnings bench_load chaos_links kimberlite_consensus test_ledger
+  kimberlite_warnings bench_load chaos_links kimberlite_consensus kimberlite_storage test_ledger
   RocksDB::rocksdb-shared OpenSSL::SSL CLI11::CLI11 absl::synchronization PkgConfig::zip)
 # Use the same allocator as the nodes, because the clients compete with them for the machine.
 kimberlite_use_jemalloc(kimberlite-bench)
