@@ -68,7 +68,8 @@ function writeOff(name, weight) {
   return id;
 }
 
-function evidenceOf(number) {
+async function evidenceOf(number) {
+  await query('trace', {number});  // waits for the tables, which can lag on a busy machine
   const summary = JSON.parse(office.kimberlite('--json', 'prove', '--custody', number, '--out', path));
   return {summary, file: readFileSync(path)};
 }
@@ -92,10 +93,10 @@ test('a write-off needs the second format for as long as it stands', async () =>
   deliver(mined, 'EC');
   enter(mined, {holder: 'EC', weight: 90_000, origins: ['BW']});
   const id = writeOff(mined, 90_000);
-  await assertFormat(evidenceOf(mined).file, 2);
+  await assertFormat((await evidenceOf(mined)).file, 2);
   send('EC', 'correct.write_off', {id, cause: 'Wrong lot'});
   model.get(mined).writtenOff = 0;
-  await assertFormat(evidenceOf(mined).file, 1);
+  await assertFormat((await evidenceOf(mined)).file, 1);
 });
 
 test('so do a ban’s new fields and the minimum tolerance, unless the related records are removed', async () => {
@@ -106,7 +107,7 @@ test('so do a ban’s new fields and the minimum tolerance, unless the related r
   send('EC', 'ban.impose', {origin: 'ZA', instrument: 'Example Act', allows_exceptions: true});
   office.issue(excepted, 'EC', goods(10_000));
   for (const number of [small, excepted]) {
-    const {file} = evidenceOf(number);
+    const {file} = await evidenceOf(number);
     await assertFormat(file, 2);
     await assertFormat(labelled(withRelated(file, []), 1), 1);
   }
@@ -164,7 +165,7 @@ function buildHub() {
 
 test('the page, the standalone verifier and the commands state each fact', async () => {
   buildHub();
-  evidenceOf(mixed);
+  await evidenceOf(mixed);
   browser = await Browser.open();
   const textOf = (selector) => browser.run(`return document.querySelector('${selector}').innerText`);
   await browser.go(`http://${node}/certificate/${mixed}`);
@@ -240,7 +241,7 @@ test('the tables and both verifiers agree with the oracle', async () => {
   }
   const withoutNulls = (rows) => rows.map((row) => Object.entries(row).filter(([, cell]) => cell !== null));
   for (const [number, record] of [...model, ['EC-0000001', model.get(hub)]].filter(([name]) => name !== added)) {
-    const {summary, file} = evidenceOf(number);
+    const {summary, file} = await evidenceOf(number);
     const {chain} = await verifyEvidence(file);
     assert.ok(isSameChain(await loadChain({query}, number), chain, false), number);
     for (const [name, table] of [['shares', 'shares'], ['links', 'custody_links']])
@@ -265,7 +266,7 @@ test('a correction that declares allocated sources to be tracked is listed as su
   const number = 'EC-0000099';
   reexport(number, 'IN', {[mined]: 1}, []);
   send('EC', 'correct.certificate', {number, allocated: false, cause: 'The trader named the import'});
-  const {chain} = await verifyEvidence(evidenceOf(number).file);
+  const {chain} = await verifyEvidence((await evidenceOf(number)).file);
   assert.deepEqual(chain.corrections.map(({before, after}) => [before.allocated, after.allocated]), [[true, false]]);
   assert.ok(isSameChain(await loadChain({query}, number), chain, false));
   for (const text of [office.kimberlite('trace', number), office.kimberlite('verify', path)])
