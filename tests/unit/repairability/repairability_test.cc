@@ -110,7 +110,7 @@ std::set<std::string> expect_all_repaired(const Setting& setting, int rounds = 1
 }
 
 TEST(Repairability, EveryMistakeWithPlaintextValues) {
-  const std::set<std::string> seen = expect_all_repaired({.rules = kNewestRulesVersion}, 2);
+  const std::set<std::string> seen = expect_all_repaired({.rules = kNewestRulesVersion}, 3);
   for (const char* name : {"correct.undo", "correct.cancel", "correct.certificate", "correct.receipt", "correct.trader",
                            "correct.licence", "correct.note", "cert.record", "mistaken expiry", "contest",
                            "correct.write_off", "write-off from a wrong receipt"})
