@@ -8,6 +8,7 @@
 #include "node/guidance/changed_ban.h"
 #include "node/guidance/rules_view.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/import_bans.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/rules_features.h"
@@ -78,8 +79,12 @@ void add_ban_warnings(const StateReader& state, const v1::Event& event, const Si
   if (event.other().Is<v1::BanLift>())
     warnings.push_back(lifted_ban_warning(is_in_force(state, RulesFeature::kBansStateTheirStart)));
   if (v1::BanImpose imposed; event.other().UnpackTo(&imposed)) {
-    const TimeMs start = imposed.start_day() == 0 ? signer.ledger_time : TimeMs{imposed.start_day() * kDayMs};
-    if (const auto ban = ban_before(imposed); ban && ban->to_ms() != 0 && start.value > ban->from_ms())
+    const auto start_after = [&](const v1::BanRecord& lifted) {
+      if (imposed.start_day() != 0) return TimeMs{imposed.start_day() * kDayMs};
+      return ledger::start_after_lifting(lifted, signer.ledger_time,
+                                         RulesView(state, signer.ledger_time).context().rules_version);
+    };
+    if (const auto ban = ban_before(imposed); ban && ban->to_ms() != 0 && start_after(*ban).value > ban->from_ms())
       warnings.push_back(ban_gap_warning(*ban, is_in_force(state, RulesFeature::kBansStateTheirStart)));
   }
   if (v1::BanAmend amendment; event.other().UnpackTo(&amendment))

@@ -5,6 +5,7 @@
 
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/origin_set.h"
+#include "proto/base/civil_time.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::ledger {
@@ -47,6 +48,12 @@ std::optional<ApplicableBan> find_import_ban(const Transaction& transaction, std
     if (auto ban = ban_in_force(transaction, importer, origin, certificate))
       return describe_ban(*std::move(ban), "of unknown origin");
   return std::nullopt;
+}
+
+TimeMs start_after_lifting(const v1::BanRecord& lifted, TimeMs now, std::uint32_t rules_version) {
+  const bool continues =
+      has_feature(rules_version, RulesFeature::kBansStateTheirStart) && now.value < lifted.to_ms() + kDayMs;
+  return continues ? TimeMs{lifted.from_ms()} : now;
 }
 
 }  // namespace kimberlite::ledger

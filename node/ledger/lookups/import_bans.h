@@ -8,6 +8,7 @@
 #include "kimberlite/v1/measures.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/transaction.h"
+#include "proto/base/types.h"
 
 namespace kimberlite::ledger {
 
@@ -23,5 +24,10 @@ struct ApplicableBan {
 /// allows exceptions does not cover a receipt that states one for it.
 std::optional<ApplicableBan> find_import_ban(const Transaction& transaction, std::uint32_t rules_version,
                                              std::string_view importer, const v1::CertificateRecord& certificate);
+
+/// Returns the start of a ban that is imposed at `now` without a stated start, after the `lifted` ban on the same
+/// origin. Before bans could be amended, their scope was changed by lifting and imposing them. Under
+/// RulesFeature::kBansStateTheirStart, doing so within 24 hours therefore keeps the start.
+TimeMs start_after_lifting(const v1::BanRecord& lifted, TimeMs now, std::uint32_t rules_version);
 
 }  // namespace kimberlite::ledger

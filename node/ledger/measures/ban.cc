@@ -8,6 +8,7 @@
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/amounts.h"
+#include "node/ledger/lookups/import_bans.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/measures/events.h"
 #include "node/ledger/state_key.h"
@@ -63,8 +64,8 @@ Result<void> set_ban_scope(const Context& context, const Event& event, v1::BanRe
 Result<void> apply(Context& context, const v1::BanImpose& event) {
   TRY(require_participant(context));
   const bool states_start = context.has(RulesFeature::kBansStateTheirStart);
-  if (const auto existing = context.transaction.load<v1::BanRecord>(ban_key(context, event.origin()));
-      existing && existing->to_ms() == 0)
+  const auto existing = context.transaction.load<v1::BanRecord>(ban_key(context, event.origin()));
+  if (existing && existing->to_ms() == 0)
     return fail(Reason::EXISTS_ALREADY, "origin",
                 concat({context.signer.party(), " already bans imports of diamonds from ", event.origin(),
                         states_start ? ". To change the ban's scope or start, amend it (event ban.amend)."
@@ -73,7 +74,7 @@ Result<void> apply(Context& context, const v1::BanImpose& event) {
   v1::BanRecord ban;
   ban.set_importer(context.signer.party());
   ban.set_origin(event.origin());
-  ban.set_from_ms(context.now.value);
+  ban.set_from_ms((existing ? start_after_lifting(*existing, context.now, context.rules_version) : context.now).value);
   TRY(set_ban_scope(context, event, ban));
   if (states_start) ban.set_entered_ms(context.now.value);
   store_ban(context, ban, false);

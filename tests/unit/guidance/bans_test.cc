@@ -41,9 +41,20 @@ TEST_F(BanAdvice, EveryVersionWarnsOfTheGapThatLetsGoodsPass) {
     test::certificate_in(world, v1::CERTIFICATE_STATE_HELD);
     world.advance_days(2);
     EXPECT_EQ(warned(world, kLift), version == 5 ? "ban_lifted" : "ban_lifted_final");
+    if (version == 5) world.advance_days(1);
     EXPECT_EQ(warned(world, kImpose), version == 5 ? "ban_gap" : "ban_gap_final");
     test::accept(world, test::office_key("EC"), test::confirm(test::kNumber, "EC"));
   }
+}
+
+TEST_F(BanAdvice, ImposingAgainAtOnceLeavesNoGapUnderVersion5) {
+  test::World world = test::new_world(5);
+  warned(world, kImpose);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_HELD);
+  world.advance_days(2);
+  warned(world, kLift);
+  EXPECT_EQ(warned(world, kImpose), "");
+  test::expect_refused(world, test::office_key("EC"), test::confirm(test::kNumber, "EC"), Reason::IMPORTER_RULE);
 }
 
 TEST_F(BanAdvice, TheAdvisedStartDateClosesTheGap) {
@@ -52,6 +63,7 @@ TEST_F(BanAdvice, TheAdvisedStartDateClosesTheGap) {
   test::certificate_in(world, v1::CERTIFICATE_STATE_HELD);
   world.advance_days(2);
   warned(world, kLift);
+  world.advance_days(1);
   const std::string date(advice(world, kImpose).warnings.at(0).values.at("date").as_string());
   EXPECT_EQ(warned(world, test::with(kImpose, {{"start_day", parse_date(date).value()}})), "");
   test::expect_refused(world, test::office_key("EC"), test::confirm(test::kNumber, "EC"), Reason::IMPORTER_RULE);
