@@ -35,8 +35,6 @@ const laterKeyKinds: Partial<Record<string, number>> = {
 
 /// Returns true if the ledger would refuse the event without this field.
 export function isMandatory(field: Field): boolean {
-  // The rules require every other choice, even where the schema does not.
-  if (field.name === 'seal_condition') return false;
   return !field.optional && !field.default && Boolean(field.form || field.asked || field.choices?.length);
 }
 
