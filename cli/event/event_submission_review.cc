@@ -14,7 +14,9 @@
 #include "cli/event/offline_completion.h"
 #include "cli/import/validator_change.h"
 #include "cli/nodes/advisory_tables.h"
+#include "cli/nodes/record_pages.h"
 #include "cli/terminal/table.h"
+#include "node/guidance/rows/write_off_lines.h"
 #include "node/guidance/seals.h"
 #include "node/guidance/stock/allocator.h"
 #include "node/guidance/verdicts/certificate_ids.h"
@@ -98,6 +100,11 @@ void EventSubmission::fetch_advice(const v1::Event& event) {
     if (auto advice = completion_.advise(signer, event, as_declared_.contains("carats"))) {
       advice_ = *std::move(advice);
       if (allocation_) std::ranges::move(guidance::warnings_about(*allocation_), std::back_inserter(advice_.warnings));
+      if (!guidance::is_write_off_line(event)) return;
+      const auto similar =
+          guidance::WriteOffLines(record_lister(config_, context_.timeout_ms())).check_single(party_, event);
+      if (!similar) return warn("the earlier write-offs could not be read. Check that this one repeats none of them.");
+      if (const auto& warning = *similar) advice_.warnings.push_back(*warning);
       return;
     }
   // Some warnings need only the event and the genesis document.

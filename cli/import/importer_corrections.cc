@@ -43,6 +43,7 @@ Result<bool> Importer::skip_if_corrected(ActiveLine& active) {
       found.rejection = amended_since_sent(state, result.party, line);
     return found;
   }));
+  if (match.warning) result.advice.warnings.push_back(*match.warning);
   if (match.rejection) leave_out(active, *match.rejection);
   if (!match.is_on_ledger) return match.rejection.has_value();
   TRY(claim_recording(active));

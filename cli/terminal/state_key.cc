@@ -25,6 +25,16 @@ bool has_correction_suffix(std::string_view id) {
          std::string_view("CLNRW").contains(id[letter]);
 }
 
+/// Returns true for an id that a client derived for a write-off, such as IN-20270131-5F3A9C1E, but not for its undoing.
+bool is_derived_write_off_id(std::string_view id) {
+  constexpr std::string_view kExample = "IN-20270131-5F3A9C1E";
+  constexpr std::size_t kDateStart = kExample.find('-') + 1;
+  constexpr std::size_t kDateEnd = kExample.rfind('-');
+  return id.size() >= kExample.size() && id[kDateStart - 1] == '-' && id[kDateEnd] == '-' &&
+         id.find_first_not_of("0123456789", kDateStart) == kDateEnd && id.find('-', kDateEnd + 1) >= kExample.size() &&
+         !id.contains("-W");
+}
+
 }  // namespace
 
 Result<std::string> state_key_of(std::string_view typed) {
@@ -36,6 +46,8 @@ Result<std::string> state_key_of(std::string_view typed) {
   const std::string_view own = of_certificate ? typed.substr(kOfCertificate.size()) : typed;
   const auto [known_number, meant] = parse_typed_id(own);
   if (!known_number.empty()) return std::string(kOfCertificate).append(known_number);
+  if (const std::string id = absl::AsciiStrToUpper(std::string(typed)); !is_key && is_derived_write_off_id(id))
+    return "write-off/" + id;
   if (const std::string id = absl::AsciiStrToUpper(std::string(typed)); !is_key && has_correction_suffix(id))
     return "correction/" + id;
   if (!meant.empty()) return fail(Reason::MALFORMED_NUMBER, std::string(typed), invalid_number_message(own));
@@ -56,7 +68,7 @@ Result<std::string> state_key_of(std::string_view typed) {
   return fail(Reason::MALFORMED_NUMBER, std::string(typed),
               "this is not a certificate number or the key of a ledger record. Give a number such as BW-0002601 or "
               "IN-T000017, or a "
-              "key such as participant/BW or review/RV-BW-2007.");
+              "key such as participant/BW, write-off/IN-2027-014 or review/RV-BW-2007.");
 }
 
 }  // namespace kimberlite::cli

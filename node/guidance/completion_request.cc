@@ -236,12 +236,16 @@ class RequestCompleter {
     const LineMatch match = is_write_off_line(*one.event) ? write_offs_.match(revealed_, party_, *one.event)
                             : is_concerned                ? corrected_.match(revealed_, party_, *one.event, one.typed)
                                                           : LineMatch();
+    const auto with_warning = [&](json::object result) {
+      if (match.warning) result.at("doubts").as_array().push_back(warnings_to_json({*match.warning}).at(0));
+      return result;
+    };
     if (match.rejection) return reject(*match.rejection);
     if (auto unfinished = unfinished_correction(pending_, now_, match.correction))
       return reject(*std::move(unfinished));
     if (claim() || match.is_on_ledger) {
       plan.comparison.uncompared.merge(find_on_ledger(revealed_, *one.event, party_).comparison.uncompared);
-      return unsent_entry(one, "on_ledger", true);
+      return with_warning(unsent_entry(one, "on_ledger", true));
     }
     TRY_ASSIGN(json::object entry, entry_for_event(one, &plan));
     if (entry.contains("refusal")) return entry;
@@ -255,7 +259,7 @@ class RequestCompleter {
       return reject(*std::move(unfinished));
     }
     claim();
-    return entry;
+    return with_warning(std::move(entry));
   }
 
   /// If the event repeats one on the ledger, adds the result of comparing them to `plan`, unless that is null.
@@ -279,6 +283,9 @@ class RequestCompleter {
                 .repeats = &repeats_,
                 .traders = &traders_},
                completed.event);
+    if (!one.row)
+      if (auto similar = write_offs_.check_single(party_, completed.event).value_or(std::nullopt))
+        advice.warnings.push_back(*std::move(similar));
     if (auto warning = warning_about_quorum(completed.event)) advice.warnings.push_back(*std::move(warning));
     json::object entry{{"event", completed_to_json(completed.event, one.typed)}, {"filled", std::move(filled)}};
     // The zeros of an allocation that could not read the tables would pass for an empty stock.

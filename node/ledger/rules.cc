@@ -22,10 +22,24 @@
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 #include "proto/messages/forms.h"
+#include "proto/messages/schema.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::ledger {
 namespace {
+
+/// Names the part of the event that requires the rules version `needed`.
+std::string too_new_part(const EventContent& event, std::uint32_t needed) {
+  if (event.kind->since == needed) return std::string(event.kind->name);
+  const auto& reflection = *event.message->GetReflection();
+  for (const auto* field : event.kind->newer_fields) {
+    const bool is_set = field->is_repeated() ? reflection.FieldSize(*event.message, field) > 0
+                                             : reflection.HasField(*event.message, field);
+    if (is_set && field_option(*field).since() == needed)
+      return concat({"the field \"", field->name(), "\" of ", event.kind->name});
+  }
+  return concat({"a value that you gave in ", event.kind->name});
+}
 
 std::unexpected<Refusal> refuse(Error error) {
   return std::unexpected(Refusal{error.reason, 0, std::move(error.field), std::move(error.message)});
@@ -98,8 +112,8 @@ Result<void> check_allowed_by_version(const OpenedEnvelope& envelope, const Even
   if (needed > version) {
     TRY(check_number_length(long_certificate_number(event), version));
     return fail(Reason::NOT_YET_IN_FORCE, "",
-                concat({event.kind->name, ", or a value that you gave in this event, requires rules version ",
-                        std::to_string(needed), ", but the network uses version ", std::to_string(version)}));
+                concat({too_new_part(event, needed), " requires rules version ", std::to_string(needed),
+                        ", but the network uses version ", std::to_string(version)}));
   }
   if (!has_feature(version, RulesFeature::kPrintableTextOnly) || envelope.is_fully_visible()) return {};
   return has_feature(version, RulesFeature::kVisibleTextOnly) ? check_fully_visible(*event.message)

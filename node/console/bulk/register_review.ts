@@ -100,6 +100,7 @@ export function fileSummary({reading, rows}: CheckedRegister): HTMLElement {
   const {table, notices} = reading;
   const recordsFirst = openRows(rows).some(({record, isOnlyRecorded}) => record && !isOnlyRecorded);
   const known = rows.filter(({onLedger}) => onLedger);
+  const assumed = known.filter(({warnings}) => warnings.some(({code}) => code === 'write_off_assumed'));
   const allocated = openRows(rows).filter(({source}) => awaitsSources(source)).length;
   const waiting = rows.filter(({waits}) => waits).length;
   const isAllSkipped = rows.length === 0 && Boolean(table?.left_out.length);
@@ -108,7 +109,8 @@ export function fileSummary({reading, rows}: CheckedRegister): HTMLElement {
       rows.length > 0 && table?.event && !isStatistics(table.event) ? fileTotals(table, rows) : null,
       known.length > 0 ? h('p', {}, translate('register_known', {count: count(known.length)}), ' ', printLink(known)) :
                          null,
-      notices.map((notice) => h('p', {}, notice)), table ? notImported(table) : null, uncomparedColumns(reading, rows),
+      warningsOfRows(assumed).map((warning) => h('p', {}, warning)), notices.map((notice) => h('p', {}, notice)),
+      table ? notImported(table) : null, uncomparedColumns(reading, rows),
       allocated > 0 ? h('p', {}, h('b', {}, translate('register_allocated', {count: count(allocated)}))) : null,
       waiting > 0 ? h('p', {}, h('b', {}, translate('register_waiting', {count: count(waiting)}))) : null,
       recordsFirst ? h('p', {}, translate('register_records')) : null,

@@ -8,6 +8,7 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/corrections/review.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/source_origins.h"
@@ -21,6 +22,9 @@ namespace kimberlite::guidance {
 namespace {
 
 bool releases_goods(const v1::Event& event) {
+  // An allocation has already left out the stopped goods.
+  if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off))
+    return write_off.kind() != v1::WRITE_OFF_KIND_SEIZED && !write_off.allocated();
   return event.has_certificate_issue() || event.has_certificate_coapprove() || event.has_certificate_ship() ||
          event.has_receipt_acknowledge() || event.has_receipt_confirm() || event.has_receipt_supplement();
 }
@@ -83,10 +87,36 @@ void drop_if_corrected(const v1::Event& event, const std::string& party, Concern
   });
 }
 
+/// Returns the stops and checks of the sources. A seizure has none, because it is the proper end of stopped goods.
+Concerns concerns_of_write_off(const StateReader& state, Assessor& assessor, const v1::StockWriteOff& event) {
+  Concerns result;
+  if (event.kind() == v1::WRITE_OFF_KIND_SEIZED) return result;
+  for (const v1::Source& source : event.sources()) {
+    if (!is_holder_code(source.number())) continue;
+    const auto certificate = is_certificate_id(source.number())
+                                 ? ledger::Transaction(state).find<v1::CertificateRecord>(source.number())
+                                 : std::nullopt;
+    Concerns found = certificate ? assessor.own(*certificate) : assessor.of_id(source.number());
+    if (!found.missing.empty()) result.missing.insert(Facts::kSources);
+    if (!found.hidden.empty()) result.hidden.insert(Facts::kSources);
+    for (Concern& concern : found.list) {
+      if (concern.level == ConcernLevel::kNote) continue;
+      concern.source = source.number();
+      const auto place = concern.level == ConcernLevel::kStop
+                             ? std::ranges::find(result.list, ConcernLevel::kCheck, &Concern::level)
+                             : result.list.end();
+      result.list.insert(place, std::move(concern));
+    }
+  }
+  return result;
+}
+
 Concerns concerns_before(const AdviceContext& context, const v1::Event& event) {
   const StateReader& state = context.whole_state != nullptr ? *context.whole_state : context.state;
   Assessor assessor(state, context.signer.ledger_time, context.audience);
   if (event.has_certificate_issue()) return assessor.of_draft(draft_of(context, event.certificate_issue()));
+  if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off))
+    return concerns_of_write_off(state, assessor, write_off);
   // The rules put a recorded certificate on hold if a restriction covers it, and the warnings announce that.
   if (v1::CertificateRecordPrinted record; event.other().UnpackTo(&record)) {
     v1::CertificateRecord draft;

@@ -15,6 +15,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/rows/row_plan.h"
+#include "node/guidance/warnings/warnings.h"
 #include "proto/base/types.h"
 #include "proto/state/state_reader.h"
 
@@ -25,7 +26,8 @@ struct LineMatch {
   bool is_on_ledger = false;
   /// The id of the correction that the line proposed or signed, which may not have taken effect.
   std::string correction = {};
-  std::optional<RowPlan> rejection = {};  ///< Set if the line would repeat what a correction has removed.
+  std::optional<RowPlan> rejection = {};     ///< Set if the line would repeat what a correction has removed.
+  std::optional<EventWarning> warning = {};  ///< Set if the line may or may not be an entry on the ledger.
 };
 
 /// Returns false if the line must not, or need not, go to CorrectedLines::match(). It needs no prices in `state`.

@@ -57,10 +57,10 @@ LineMatch reject_edited_write_off(const v1::StockWriteOff& row, const v1::WriteO
   Comparison comparison = compare_write_off_row(row, record);
   std::string message = absl::StrCat(
       "the row may be an edited version of the write-off ", record.id(), ", from which it differs in ",
-      comparison.differences.empty() ? "its reference" : comparison.describe(),
-      ". If that entry is wrong, run `kimberlite correct write-off ", record.id(), " --cause REASON`, and ",
+      comparison.describe(), ". If that entry is wrong, run `kimberlite correct write-off ", record.id(),
+      " --cause REASON`, and ",
       row.id() == record.id() ? "give the row a new id."
-                              : "import the file again. If both are right, list both in one file.");
+                              : "import the file again. If both are right, give the row a new reference or id.");
   return {.rejection = RowPlan{RowPlan::Step::kReject,
                                {Reason::EXISTS_ALREADY, "", std::move(message)},
                                "write_off_edited",
@@ -89,16 +89,54 @@ bool has_other_reference(const v1::StockWriteOff& row, const v1::WriteOffRecord&
   return !own.empty() && !other.empty() && own != other;
 }
 
-/// Returns true if the row may be an edit of `record`, which the file lacks. In a later version of an imported file,
-/// that absence is itself a sign of an edit, so less similarity suffices.
-bool may_be_edit_of(const v1::StockWriteOff& row, const v1::WriteOffRecord& record, bool is_later_version) {
+bool shares_reference(const v1::StockWriteOff& row, const v1::WriteOffRecord& record) {
+  const std::string_view own = reference_of_row_id(row.id());
+  return !own.empty() && own == reference_of_row_id(record.id()) && row.trader() == record.trader();
+}
+
+/// Returns true if the row deserves a warning about `record`, which the file lacks. In a later version of an imported
+/// file, that absence is itself a sign of an edit, so less similarity suffices.
+bool resembles_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord& record, bool is_later_version) {
   const int differences = main_differences(row, record);
-  if (has_other_reference(row, record)) return is_later_version && differences == 0;
-  if (differences <= 1) return true;
-  if (month_of_row_id(row.id()) != month_of_row_id(record.id())) return false;
-  if (!reference_of_row_id(row.id()).empty() && !reference_of_row_id(record.id()).empty()) return true;
-  return is_later_version && differences == 2 && is_row_id(record.id()) &&
+  if (differences <= 1 || shares_reference(row, record)) return true;
+  return is_later_version && differences == 2 && is_row_id(record.id()) && !has_other_reference(row, record) &&
          (row.trader() == record.trader() || row.weight_centicarats() == record.weight_centicarats());
+}
+
+/// Returns true if the evidence suffices to reject the row. A new reference always makes it false.
+bool is_likely_edit_of(const v1::StockWriteOff& row, const v1::WriteOffRecord& record, bool is_later_version) {
+  if (!is_row_id(record.id()) || reference_of_row_id(row.id()) != reference_of_row_id(record.id()) ||
+      row.trader() != record.trader() || main_differences(row, record) > 1)
+    return false;
+  // Both a weight and a reference can recur in next month's return.
+  if (month_of_row_id(row.id()) != month_of_row_id(record.id())) return false;
+  return row.write_off_day() == record.write_off_day() || is_later_version || shares_reference(row, record);
+}
+
+void keep_closer_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord& record,
+                           std::optional<v1::WriteOffRecord>& closest) {
+  if (!closest || main_differences(row, record) < main_differences(row, *closest)) closest = record;
+}
+
+EventWarning similar_write_off_warning(const v1::WriteOffRecord& record) {
+  const std::string carats = format_hundredths(record.weight_centicarats());
+  const std::string date = format_date(record.write_off_day());
+  return {"write_off_similar",
+          {{"id", record.id()}, {"carats", carats}, {"date", date}},
+          absl::StrCat("The similar write-off ", record.id(), " (", carats, " ct on ", date,
+                       ") is already recorded, and both will count. If they are the same goods, keep only one: "
+                       "`kimberlite correct write-off ID --cause REASON` undoes an entry.")};
+}
+
+/// The ledger cannot tell for which of several references an entry without one stands.
+LineMatch match_equal_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord& record) {
+  if (reference_of_row_id(row.id()) == reference_of_row_id(record.id())) return {.is_on_ledger = true};
+  return {.is_on_ledger = true,
+          .warning = EventWarning{"write_off_assumed",
+                                  {{"id", record.id()}},
+                                  absl::StrCat("This row is not entered, because the write-off ", record.id(),
+                                               " has the same details, apart from the reference. If these are two "
+                                               "write-offs, list both in one file.")}};
 }
 
 }  // namespace
@@ -122,7 +160,8 @@ LineMatch WriteOffLines::match(const StateReader& state, const std::string& part
                                  {Reason::EXISTS_ALREADY, "id",
                                   "another row has the same id. Give each write-off an id of its own, or none."}}};
   const auto record = ledger::Transaction(state).find<v1::WriteOffRecord>(row.id());
-  if (!record) return is_row_id(row.id()) ? match_content(state, party, row) : LineMatch();
+  if (!record && is_row_id(row.id())) return match_content(state, party, row);
+  if (!record) return {.warning = check_single(party, event).value_or(std::nullopt)};
   const bool is_same = compare_write_off_row(row, *record).differences.empty();
   if (!record->cancelled() || undone_in_file_.contains(row.id()))
     return is_same ? LineMatch{.is_on_ledger = true} : reject_edited_write_off(row, *record);
@@ -134,16 +173,14 @@ LineMatch WriteOffLines::match(const StateReader& state, const std::string& part
 
 LineMatch WriteOffLines::match_content(const StateReader& state, const std::string& party,
                                        const v1::StockWriteOff& row) {
-  constexpr std::int64_t kCarat = 100;
+  std::optional<v1::WriteOffRecord> similar;
   std::optional<v1::WriteOffRecord> undone;
   std::optional<v1::WriteOffRecord> edited;
   for (const std::string& prefix : id_months_around(party, row.write_off_day())) {
-    // A whole number of carats can well recur in next month's file.
-    if (!lists_month(prefix) && row.weight_centicarats() % kCarat == 0) continue;
     const auto known = month(prefix);
     if (!known) return {.rejection = RowPlan{RowPlan::Step::kReject, known.error()}};
     for (const v1::WriteOffRecord& listed : (*known)->others) {
-      if (!may_be_edit_of(row, listed, (*known)->has_row_of_file) || claimed_.contains(listed.id())) continue;
+      if (!resembles_write_off(row, listed, (*known)->has_row_of_file) || claimed_.contains(listed.id())) continue;
       // An earlier line may have undone it.
       auto record = ledger::Transaction(state).find<v1::WriteOffRecord>(listed.id()).value_or(listed);
       const bool is_same = !has_other_reference(row, record) && compare_write_off_row(row, record).differences.empty();
@@ -151,19 +188,32 @@ LineMatch WriteOffLines::match_content(const StateReader& state, const std::stri
         if (is_same) undone = std::move(record);
       } else if (is_same) {
         claimed_.insert(record.id());
-        return {.is_on_ledger = true};
-      } else if (!edited || main_differences(row, record) < main_differences(row, *edited)) {
-        edited = std::move(record);
+        return match_equal_write_off(row, record);
+      } else {
+        keep_closer_write_off(row, record,
+                              is_likely_edit_of(row, record, (*known)->has_row_of_file) ? edited : similar);
       }
     }
   }
   if (undone) return reject_undone_write_off(*undone);
-  return edited ? reject_edited_write_off(row, *edited) : LineMatch();
+  if (edited) return reject_edited_write_off(row, *edited);
+  return {.warning = similar.transform(similar_write_off_warning)};
 }
 
-bool WriteOffLines::lists_month(const std::string& prefix) const {
-  const auto next = in_file_.lower_bound(prefix);
-  return next != in_file_.end() && next->starts_with(prefix);
+Result<std::optional<EventWarning>> WriteOffLines::check_single(const std::string& party, const v1::Event& event) {
+  v1::StockWriteOff entry;
+  if (!event.other().UnpackTo(&entry) || party.empty()) return std::nullopt;
+  std::optional<v1::WriteOffRecord> similar;
+  for (const std::string& prefix : id_months_around(party, entry.write_off_day())) {
+    TRY_ASSIGN(const Month* known, month(prefix));
+    for (const v1::WriteOffRecord& record : known->others) {
+      // The rules refuse the entry, so it cannot count twice.
+      if (record.id() == entry.id()) return std::nullopt;
+      if (!record.cancelled() && !undone_in_file_.contains(record.id()) && resembles_write_off(entry, record, false))
+        keep_closer_write_off(entry, record, similar);
+    }
+  }
+  return similar.transform(similar_write_off_warning);
 }
 
 Result<const WriteOffLines::Month*> WriteOffLines::month(const std::string& prefix) {

@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -16,6 +17,7 @@
 #include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/rows/corrected_lines.h"
 #include "node/guidance/warnings/trader_directory.h"
+#include "node/guidance/warnings/warnings.h"
 #include "proto/base/error.h"
 #include "proto/state/state_reader.h"
 
@@ -42,6 +44,10 @@ class WriteOffLines {
   /// "write_off_edited" or empty. REQUIRES: is_write_off_line(event).
   LineMatch match(const StateReader& state, const std::string& party, const v1::Event& event);
 
+  /// Returns "write_off_similar" if a completed event that is no row resembles a write-off on the ledger. Fails with
+  /// UNAVAILABLE if the write-offs cannot be listed.
+  Result<std::optional<EventWarning>> check_single(const std::string& party, const v1::Event& event);
+
  private:
   /// The ledger's write-offs of one month, before the file added any.
   struct Month {
@@ -50,7 +56,6 @@ class WriteOffLines {
   };
 
   Result<const Month*> month(const std::string& prefix);
-  [[nodiscard]] bool lists_month(const std::string& prefix) const;
   LineMatch match_content(const StateReader& state, const std::string& party, const v1::StockWriteOff& row);
 
   RecordLister list_;

@@ -1,5 +1,6 @@
 #include "node/registers/stock/write_off_rows.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <memory>
 #include <optional>
@@ -24,6 +25,7 @@
 #include "node/registers/sheet/side_text.h"
 #include "node/registers/stock/allocated_rows.h"
 #include "node/registers/stock/write_off_map.h"
+#include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"
 #include "proto/messages/schema.h"
 #include "proto/text/event_json.h"
@@ -52,6 +54,11 @@ std::optional<Error> missing_write_off_value(const std::string& key) {
   return Error{Reason::BAD_REQUEST, key, "the row has no reason. Enter one, such as polished, in a column \"Reason\"."};
 }
 
+bool is_nil_return(const std::string& cell) {
+  constexpr std::string_view kNilMarks[] = {"-", "--", "–", "—", "NIL", "NONE", "NIL RETURN"};
+  return std::ranges::count(kNilMarks, std::string_view(to_upper_ascii(cell))) > 0;
+}
+
 class WriteOffReader {
  public:
   WriteOffReader(const Table& table, const ReadingOptions& options, SheetReading& reading)
@@ -69,13 +76,14 @@ class WriteOffReader {
       sums_.compare(row, reading_);
       return side_text_.review_total(row);
     }
+    const std::size_t weight = columns_.find("carats");
+    if (weight < columns_.all().size() && is_nil_return(cell_text(row, weight))) row.cells[weight].assign(1, '0');
     const std::string_view skipped = reason_to_skip(row, columns_, reading_);
     sums_.add(row, skipped.empty());
     if (!skipped.empty()) return reading_.skip(row.line, skipped);
     ImportLine line = line_of(row);
-    const std::size_t weight = columns_.find("carats");
     if (weight < columns_.all().size() && row.cells.size() == columns_.all().size() &&
-        (cell_text(row, weight) == "-" || columns_.amount(row, weight).value_or(1) == 0))
+        columns_.amount(row, weight).value_or(1) == 0)
       return reading_.skip(row.line, "no_figures");
     if (row.is_merged(weight)) {
       const Error fault{Reason::BAD_AMOUNT, "carats",

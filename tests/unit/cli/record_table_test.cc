@@ -113,6 +113,10 @@ TEST(StateRecord, ConvertsNumbersToStateKeys) {
   EXPECT_EQ(state_key_of("IN-T000017"), "technical/IN-T000017");
   EXPECT_EQ(state_key_of("technical/IN-T000017"), "technical/IN-T000017");
   EXPECT_EQ(state_key_of("bw-0000001"), "certificate/BW-0000001");
+  for (const std::string id : {"IN-20270131-5F3A9C1E", "IN-20270131-C1234567", "IN-20270131-S5F3A9C1E-R123456"}) {
+    EXPECT_EQ(state_key_of(id), "write-off/" + id);
+    EXPECT_EQ(state_key_of(id + "-W1"), "correction/" + id + "-W1");
+  }
   EXPECT_EQ(state_key_of("clock"), "clock");
   EXPECT_EQ(state_key_of("participant/BW"), "participant/BW");
   for (const std::string typed : {"certificates/BW-0000001", "participants", "participant/bw", "nothing/at-all"})

@@ -85,6 +85,12 @@ TEST_F(StockSheets, TotalsAreCheckedAndDoubtfulRowsFail) {
   EXPECT_THAT(column("Write-offs, March 2027\nReason,Carats\ncut,1\nApril,\ncut,2\n", "carats"), ElementsAre("!", "!"));
 }
 
+TEST_F(StockSheets, ANilReturnIsSkippedLikeZero) {
+  const std::string rows = "Date,Reason,Rough carats\n2027-03-20,polished,1.50\n2027-03-21,polished,";
+  for (const char* nil : {"NIL", "Nil", "-", "–"})
+    EXPECT_EQ(office_.read(rows + nil + "\n"), office_.read(rows + "0.00\n")) << nil;
+}
+
 TEST_F(StockSheets, IdsTellEqualRowsApartAndSurviveTheFileOfFailedRows) {
   const std::string sheet = "Write-offs, March 2027\nReason,Carats,Ref,Remark\ncut,1.50,,\ncut,1.50,,\ncut,1.50,D/7,";
   const std::vector<std::string> ids = column(sheet, "id");

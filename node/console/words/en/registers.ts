@@ -51,7 +51,7 @@ export const registerTexts = {
   register_write_off_undone:
       'The write-off {id} was undone. Correct or remove this row. If it is right, enter it on the stock page.',
   register_write_off_edited:
-      'This row may be an edited version of the write-off {id}. If that one is wrong, undo it on the stock page, and import the file again. If both are right, list both in one file.',
+      'This row may be an edited version of the write-off {id}. If that one is wrong, undo it on the stock page, and import the file again. If both are right, give the row a new reference.',
   register_no_sources: 'This re-export names no sources. Add them, or go back and choose to allocate them.',
   register_no_allocation: 'This re-export names no sources. Add them, because allocation needs rules version 5.',
   why_no_sources:

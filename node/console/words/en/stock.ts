@@ -120,6 +120,10 @@ export const stockTexts = {
   do_fix_cancel_write_off: 'Undo a write-off',
   fix_cancel_write_off: 'The carats return to their lots. To change a write-off, undo it and enter it again.',
   step_correct_write_off: 'write-off undone',
+  doubt_write_off_similar:
+      'The similar write-off {id} ({carats} ct on {date}) is already recorded, and both will count. If they are the same goods, keep only one.',
+  doubt_write_off_assumed:
+      'This row is not entered, because the write-off {id} has the same details, apart from the reference. If these are two write-offs, list both in one file.',
   doubt_write_off_undone:
       'The same write-off was entered as {id}, and then undone. Check that you want to enter it again.',
   doubt_written_off_before_receipt:
