@@ -223,12 +223,13 @@ bool was_corrected_since(const PrintedCode& code, const Result<LedgerReport>& re
 
 /// Checks a number and a revision, which were typed or are all that the code has.
 ExitCode check_revision(const Context& context, const std::string& typed_number, const std::string& typed_revision) {
-  const std::string number = parse_typed_id(typed_number).number;
+  const auto config = load_client_config(context.options);
+  const std::string number =
+      parse_typed_id(config ? padded_if_recorded(*config, context.timeout_ms(), typed_number) : typed_number).number;
   if (number.empty())
     return context.report({Reason::MALFORMED_NUMBER, "CODE", invalid_number_message(typed_number)}, ExitCode::kUsage);
   const auto revision = guidance::parse_revision(typed_revision);
   if (!revision) return context.report(revision.error(), ExitCode::kUsage);
-  const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
   const auto report =
       ask_ledger(context, *config, {.number = number, .stated_centicarats = {}, .revision = *revision}, nullptr, "");

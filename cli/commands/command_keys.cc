@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "cli/commands/commands.h"
+#include "cli/event/key_review.h"
 #include "cli/home/passphrase.h"
 #include "cli/home/token_key.h"
 #include "cli/home/viewing_keys.h"
@@ -263,12 +264,8 @@ void add_key_proof_command(CLI::App& keys, Context& context) {
 
 Result<std::string> permissions_of_key(NodeClient& node, const v1::KeyRecord& key) {
   if (key.revoked_ms() != 0) return "none (revoked)";
-  if (ledger::ends_with_root_key(key)) {
-    TRY_ASSIGN(const auto value, node.value("participant/" + key.party()));
-    v1::ParticipantRecord participant;
-    if (value && participant.ParseFromString(*value) && participant.root_replacements() != key.root_replacements())
-      return "none (ended with the root key)";
-  }
+  TRY_ASSIGN(const bool has_ended, has_ended_with_root_key(node, key));
+  if (has_ended) return "none (ended with the root key)";
   if (key.awaits_approval()) return "none (awaits approval)";
   if (ledger::is_administrator(key)) return "manage office keys";
   if (key.exporting()) return key.importing() ? "export, import" : "export";

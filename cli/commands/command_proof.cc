@@ -11,6 +11,7 @@
 #include "cli/commands/commands.h"
 #include "cli/custody/evidence_file.h"
 #include "cli/custody/evidence_summary.h"
+#include "cli/custody/number_spelling.h"
 #include "cli/event/certificate_records.h"
 #include "cli/event/offline_completion.h"
 #include "cli/event/value_display.h"
@@ -309,7 +310,7 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
 }
 
 ExitCode prove_custody(const Context& context, const ProveOptions& options) {
-  const auto key = state_key_of(options.key);
+  const auto key = state_key_of(spelling_in_tables(context, options.key));
   if (!key || !key->starts_with(kProvenCertificate))
     return context.report(Error{Reason::BAD_REQUEST, "NUMBER",
                                 "only a certificate has a chain of custody. Give its number, such as BW-0002601."},

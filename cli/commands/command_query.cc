@@ -20,6 +20,7 @@
 #include "cli/event/corrections/correction_listing.h"
 #include "cli/event/corrections/correction_text.h"
 #include "cli/event/current_parameters.h"
+#include "cli/event/key_review.h"
 #include "cli/event/referenced_records.h"
 #include "cli/event/value_display.h"
 #include "cli/nodes/any_node.h"
@@ -69,9 +70,11 @@ const RecordList& list_named(std::string_view plural) {
   return *found;
 }
 
-/// Returns certificate_notes() at the ledger's current time. Returns nothing for other records or if no node responds.
-std::vector<std::string> fetch_certificate_notes(const Context& context, const ClientConfig& config,
-                                                 const std::string& key, const std::string& value) {
+/// Returns the notes on a key or, if a node responds, on a certificate. Returns nothing for other records.
+std::vector<std::string> fetch_record_notes(const Context& context, const ClientConfig& config, const std::string& key,
+                                            const std::string& value) {
+  if (v1::KeyRecord record; key.starts_with("key/") && record.ParseFromString(value))
+    return fetch_key_notes(context, config, record);
   v1::CertificateRecord certificate;
   if (!key.starts_with(kCertificateKey) || !certificate.ParseFromString(value)) return {};
   const auto status = recent_status_of_any_node(config, context.timeout_ms());
@@ -252,7 +255,7 @@ ExitCode show(const Context& context, const std::string& typed) {
     return call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.value(other); });
   });
   if (!behind) return context.report(behind.error());
-  const std::vector<std::string> notes = fetch_certificate_notes(context, *config, *key, value->value());
+  const std::vector<std::string> notes = fetch_record_notes(context, *config, *key, value->value());
   const auto lot_concerns = fetch_lot_concerns(context, *config, *key);
   const auto corrections = fetch_corrections(context, *config, *key, **message);
   if (!corrections) return context.report(corrections.error());
@@ -281,7 +284,8 @@ ExitCode show(const Context& context, const std::string& typed) {
     const bool has_voucher = print_vouching(context.out, **message);
     for (const std::string& note : notes) context.out << "NOTE: " << printable(note) << '\n';
     if (has_voucher) context.out << '\n';
-    const json::object fields = with_correction_fields(**message, values->fields(**message));
+    json::object fields = with_correction_fields(**message, values->fields(**message));
+    if (!notes.empty() || fields.contains("revoked")) fields.stable_erase("awaits_approval");  // The key has ended.
     record_fields(fields).print(context.out);
     print_history(context.out, fields);
     if (*corrections) print_corrections(context.out, **corrections);

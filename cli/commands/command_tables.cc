@@ -18,6 +18,7 @@
 
 #include "cli/commands/commands.h"
 #include "cli/custody/chain_concerns.h"
+#include "cli/custody/number_spelling.h"
 #include "cli/custody/trace_text.h"
 #include "cli/nodes/listed_concerns.h"
 #include "cli/nodes/stale_warning.h"
@@ -181,11 +182,6 @@ Result<void> check_certificate_visible(const Context& context, const TableOption
               "participant, or of a trader named on the certificate.");
 }
 
-std::string in_fewest_digits(std::string_view number) {
-  const TypedNumber parsed = parse_typed_number(number);
-  return parsed.suggestion.empty() ? parsed.number : parsed.suggestion;
-}
-
 /// Returns the id of the recorded certificate that has the printed number `options.subject`. Returns the subject itself
 /// if it was issued on the ledger, or if the reader sees no such record. Fails with BAD_REQUEST if several records fit.
 Result<std::string> history_subject(const Context& context, const TableOptions& options) {
@@ -200,7 +196,7 @@ Result<std::string> history_subject(const Context& context, const TableOptions& 
   for (const auto& row : found->rows) {
     const std::string& id = row.at(number).text;
     if (id == options.subject) return id;
-    if (in_fewest_digits(printed_number_of(id)) != in_fewest_digits(options.subject)) continue;
+    if (!has_same_serial(id, options.subject)) continue;
     if (newest.empty()) newest = id;
     if (row.at(state).text != "voided") in_use.push_back(id);
   }
@@ -502,6 +498,8 @@ void add_table_commands(CLI::App& app, Context& context) {
     add_options(*command, *options);
     command->callback([&context, options, &shortcut] {
       context.action = [&context, options, &shortcut] {
+        if (shortcut.column == "number")
+          options->subject = spelling_in_tables(context, options->subject, options->file);
         if (shortcut.table == "history") {
           const auto id = history_subject(context, *options);
           if (!id) return context.report(id.error());

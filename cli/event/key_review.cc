@@ -254,4 +254,19 @@ Result<boost::json::object> review_keys(const Context& context, const KeyReviewA
   return key_review_to_json(review, count);
 }
 
+Result<bool> has_ended_with_root_key(NodeClient& node, const v1::KeyRecord& key) {
+  if (key.revoked_ms() != 0 || !ledger::ends_with_root_key(key)) return false;
+  TRY_ASSIGN(const auto value, node.value("participant/" + key.party()));
+  v1::ParticipantRecord participant;
+  return value && participant.ParseFromString(*value) && participant.root_replacements() != key.root_replacements();
+}
+
+std::vector<std::string> fetch_key_notes(const Context& context, const ClientConfig& config, const v1::KeyRecord& key) {
+  const auto has_ended =
+      call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return has_ended_with_root_key(node, key); });
+  if (!has_ended) context.err << "warning: could not check whether this key has ended with the root key.\n";
+  if (!has_ended.value_or(false)) return {};
+  return {"This key was revoked when the root key of " + key.party() + " was replaced. It can no longer sign."};
+}
+
 }  // namespace kimberlite::cli

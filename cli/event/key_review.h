@@ -5,8 +5,12 @@
 #include <boost/json/object.hpp>
 #include <cstdint>
 #include <string>
+#include <vector>
 
+#include "cli/home/home.h"
+#include "cli/nodes/client.h"
 #include "cli/terminal/context.h"
+#include "kimberlite/v1/state.pb.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 
@@ -27,5 +31,12 @@ Result<TimeMs> parse_revoke_since(const std::string& text, std::uint32_t rules_v
 /// The revocations share one envelope, unless there are more than kEnvelopeEventsMax. Fails with NOT_FOUND if the party
 /// is not a participant whose root key was replaced under rules that record this, or with the errors of the nodes.
 Result<boost::json::object> review_keys(const Context& context, const KeyReviewArguments& arguments);
+
+/// Returns true if a replacement of the root key has ended this key, which its own record does not show. Fails with the
+/// node's error.
+Result<bool> has_ended_with_root_key(NodeClient& node, const v1::KeyRecord& key);
+
+/// Returns a note for `show` if the key has ended with the root key. Prints a warning if that cannot be checked.
+std::vector<std::string> fetch_key_notes(const Context& context, const ClientConfig& config, const v1::KeyRecord& key);
 
 }  // namespace kimberlite::cli

@@ -23,6 +23,7 @@
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
+#include "proto/messages/schema.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::cli {
@@ -170,11 +171,14 @@ std::string next_step(const v1::CertificateRecord& certificate, guidance::Unconn
   std::string text = certificate.number() + ": " +
                      (was_attested ? guidance::describe_voucher(certificate)
                                    : guidance::fill_placeholders(assessment.text, assessment));
-  if (const std::string cause = cause_of_recorded_hold(certificate); !cause.empty())
-    text += " The goods are on hold: " + printable(cause) + (cause.ends_with('.') ? "" : ".");
+  const std::string cause = cause_of_recorded_hold(certificate);
+  if (!cause.empty()) text += " The goods are on hold: " + printable(cause) + (cause.ends_with('.') ? "" : ".");
   if (certificate.presented_twice())
     text += " Ask the exporter which certificate is genuine (kimberlite show " +
             std::string(printed_number_of(certificate.number())) + "). A confirmation needs --cause.";
+  else if (!cause.empty() && !certificate.has_contest())
+    return text + " Next for " + certificate.importer() + ": check whether the goods may be imported. If not, run " +
+           command_of(*event_kind_named("receipt.refuse")) + " or " + command_of(*event_kind_named("cert.seize")) + ".";
   const std::int64_t less = certificate.weight_centicarats() - certificate.received_centicarats();
   if (certificate.received_ms() != 0 && less > 0)
     text += " The received weight is " + format_hundredths(less) + " ct less than declared.";

@@ -3,6 +3,7 @@
 #include <absl/strings/str_cat.h>
 
 #include <algorithm>
+#include <set>
 
 #include "cli/home/token_key.h"
 #include "kimberlite/v1/documents.pb.h"
@@ -53,6 +54,18 @@ Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& w
   return fail(Reason::BAD_REQUEST, "--office",
               "the genesis document lists no office of " + party +
                   " that may sign this event. Name the signing office with --office.");
+}
+
+/// Returns the party's offices whose keys are in the wallet, and that the genesis document does not list.
+std::set<std::string> later_offices(const GenesisDocument& genesis, const Wallet& wallet, const std::string& party) {
+  const std::string prefix = "body-";
+  std::set<std::string> offices;
+  for (const std::string& file : wallet.key_files(party, prefix))
+    offices.insert(file.substr(prefix.size(), file.rfind('.') - prefix.size()));
+  for (const auto& participant : genesis.genesis->participants())
+    if (participant.code() == party)
+      for (const auto& office : participant.bodies()) offices.erase(office.holder());
+  return offices;
 }
 
 bool schema_lists_signer(const EventKind& kind, v1::EventOption::Signer signer, std::uint32_t rules_version) {
@@ -118,6 +131,11 @@ Result<Signer> SignerChoice::office_with_role(const std::string& party, OfficeRo
   if (!is_founder && !party.empty() && wallet_.has_key(party))
     return wallet_.only_key_of_kind(party, "body");  // The party joined after genesis.
   const auto office = first_office(genesis_, wallet_, party, role);
+  if (is_founder && !(office && wallet_.has_key(party, *office))) {
+    const std::set<std::string> later = later_offices(genesis_, wallet_, party);
+    if (later.size() == 1) return wallet_.office(party, *later.begin());
+    if (!later.empty()) return wallet_.only_key_of_kind(party, "body");  // This fails, and asks for --office.
+  }
   return office ? wallet_.office(party, *office) : std::unexpected(office.error());
 }
 

@@ -107,6 +107,8 @@ TypedNumber parse_typed_number(std::string_view text) {
   const bool is_whole = rest.size() == digits.size() && is_certificate_number(prefix + "-" + digits);
   const std::string number = is_whole ? prefix + "-" + digits : "";
   digits.erase(0, digits.find_first_not_of('0'));
+  if (number.empty() && digits.size() == kNumberDigitsMax && std::ranges::all_of(rest, is_digit))
+    return {.number = {}, .suggestion = prefix + "-" + digits};
   if (number.size() == kPrefixLetters + 1 + kNumberDigits || !is_one_serial(rest) || digits.size() > kNumberDigits)
     return {.number = number, .suggestion = {}};
   return {.number = number, .suggestion = prefix + "-" + std::string(kNumberDigits - digits.size(), '0') + digits};

@@ -157,11 +157,15 @@ Result<void> list_corrections(const Context& context, const std::string& typed, 
                               const std::string& office) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   const Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
+  const std::string padded = padded_if_recorded(config, context.timeout_ms(), typed);
   const auto list = [&](const guidance::CorrectionReader& reader, const v1::GetStatusResponse& status) -> Result<void> {
     if (!has_feature(status.rules(), RulesFeature::kCorrections))
       return fail(Reason::BAD_REQUEST, "arguments", remedies_without_corrections(status.rules()));
     const CorrectionKeys keys{reader.state, reader.ledger_time, wallet, party, office};
-    TRY_ASSIGN(const std::string record, record_to_correct(keys, typed));
+    // The id of a licence or a note can look like a short number, and comes first.
+    auto found = record_to_correct(keys, typed);
+    if (!found && padded != typed) found = record_to_correct(keys, padded);
+    TRY_ASSIGN(const std::string record, std::move(found));
     print_correction_listing(context, reader, guidance::LedgerStatus(status).block, keys, record);
     return {};
   };

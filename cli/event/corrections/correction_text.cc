@@ -135,6 +135,9 @@ std::string remedies_without_corrections(std::uint32_t rules_version) {
 std::string with_commands(std::string message) {
   std::vector<std::pair<std::string, std::string>> names{
       {"(allocated)", "(--allocated)"},
+      {"(ban_exception)", "(--ban-exception)"},
+      {"(resolution)", "(--resolution)"},
+      {"(decision)", "(--decision)"},
       {"(with_receipt)", "(--with-receipt)"},
       {"(receipt_date and late_cause)", "(--receipt-date and --late-cause)"},
       {"(ship_date and late_cause)", "(--ship-date and --late-cause)"},

@@ -52,6 +52,7 @@ export function certificateNumber(text: string): {number?: string, meant?: strin
   const number = (those: string) => `${letters.replace(/0/g, 'O')}-${those}`;
   const isWhole = rest.length === digits.length && digits.length >= numberDigits && digits.length <= numberDigitsMost;
   const whole = isWhole ? {number: number(digits)} : {};
+  if (/^0+[1-9]\d{7}$/.test(rest)) return {meant: number(digits.slice(-numberDigitsMost))};
   // A further group of digits may be a year, and a letter may belong to a code, so joining them would name another
   // certificate. Only the leading zeros, and the spaces between the thousands of a complete number, may change.
   if ((isWhole && digits.length === numberDigits) || !+digits || !/^([0 ._/:-]*\d{1,7}|(\d *){4} \d{3})$/.test(rest))

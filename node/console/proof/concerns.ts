@@ -68,7 +68,7 @@ function findInState(certificate: Message, found: ProvenConcern[]): void {
 }
 
 function findInMeasurement(certificate: Message, found: ProvenConcern[]): void {
-  const {history, parcels, centicarats} = certificate;
+  const {history, parcels, centicarats, receivedParcels, receivedCenticarats} = certificate;
   const hold = newestFirst(history).find(
       (line) => line['measuredCenticarats'] || line['countedParcels'] || line['sealCondition']);
   if (!hold) return;
@@ -76,9 +76,10 @@ function findInMeasurement(certificate: Message, found: ProvenConcern[]): void {
   const isOpen = isUnderWay(certificate);
   const add = (code: string, values = {}) => found.push(concern(code, isOpen ? 'check' : 'note', by, atMs, values));
   if (sealCondition === sealConditionBroken) add('office_seals');
-  if (!isOpen) return;
-  if (counted !== 0 && counted !== parcels) add('office_parcels', {counted, declared: parcels});
-  if (measured !== 0 && measured !== centicarats)
+  const isUnexplained = (figure: number, declared: number, received: number) =>
+      figure !== 0 && figure !== declared && (isOpen || (isConfirmed(certificate) && figure !== received));
+  if (isUnexplained(counted, parcels, receivedParcels)) add('office_parcels', {counted, declared: parcels});
+  if (isUnexplained(measured, centicarats, receivedCenticarats))
     add('office_weight', {measured: caratsText(measured), declared: caratsText(centicarats)});
 }
 

@@ -135,6 +135,8 @@ Concerns concerns_before(const AdviceContext& context, const v1::Event& event) {
   drop_if_in_time(event, *certificate, concerns);
   if (event.has_certificate_replace())
     std::erase_if(concerns.list, [](const Concern& one) { return one.code() == "lost" && one.source.empty(); });
+  std::erase_if(concerns.list,
+                [&](const Concern& one) { return one.code() == "banned" && gives_reason_for(one, event); });
   drop_if_corrected(event, context.signer.party, concerns);
   return concerns;
 }

@@ -1,6 +1,7 @@
 #include "node/guidance/concerns/record_concerns.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <ranges>
 #include <utility>
 
@@ -51,7 +52,7 @@ void find_in_state(const v1::CertificateRecord& certificate, Findings& findings)
   }
 }
 
-/// The goods are on hold anyway, so no tolerance applies. A receipt replaces the figures, but says nothing about seals.
+/// The goods are on hold anyway, so no tolerance applies. A figure that the receipt contradicts stays as a note.
 void find_in_measurement(const v1::CertificateRecord& certificate, Findings& findings) {
   const auto newest_first = std::views::reverse(certificate.history());
   const auto hold = std::ranges::find_if(newest_first, ledger::has_measurement);
@@ -61,10 +62,13 @@ void find_in_measurement(const v1::CertificateRecord& certificate, Findings& fin
     findings.push_back({make_concern(code, is_open ? kCheck : kNote, hold->by(), hold->at_ms(), std::move(values))});
   };
   if (hold->seal_condition() == v1::SEAL_CONDITION_BROKEN) add("office_seals", {});
-  if (!is_open) return;
-  if (hold->counted_parcels() != 0 && hold->counted_parcels() != certificate.parcels())
+  const auto is_unexplained = [&](std::int64_t found, std::int64_t declared, std::int64_t received) {
+    return found != 0 && found != declared && (is_open || (ledger::is_confirmed(certificate) && found != received));
+  };
+  if (is_unexplained(hold->counted_parcels(), certificate.parcels(), certificate.received_parcels()))
     add("office_parcels", {{"counted", hold->counted_parcels()}, {"declared", certificate.parcels()}});
-  if (hold->measured_centicarats() != 0 && hold->measured_centicarats() != certificate.weight_centicarats())
+  if (is_unexplained(hold->measured_centicarats(), certificate.weight_centicarats(),
+                     certificate.received_centicarats()))
     add("office_weight", {{"measured", format_hundredths(hold->measured_centicarats())},
                           {"declared", format_hundredths(certificate.weight_centicarats())}});
 }

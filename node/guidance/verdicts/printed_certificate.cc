@@ -47,6 +47,15 @@ CertificateAssessment make_assessment(v1::PaperVerdict verdict, const v1::Histor
   return result;
 }
 
+/// Returns the day that the certificate states for a step, which may have been entered later, or 0 if it states none.
+std::int32_t stated_day_of(const v1::CertificateRecord& certificate, const v1::HistoryLine& step) {
+  if (step.event() == "cert.issue")
+    return certificate.state() == v1::CERTIFICATE_STATE_ISSUED ? certificate.issue_day() : 0;
+  if (step.event() == "cert.ship") return certificate.ship_day();
+  const bool is_receipt = step.event() == "receipt.confirm" || step.event() == "receipt.record";
+  return is_receipt && ledger::is_confirmed(certificate) ? certificate.receipt_day() : 0;
+}
+
 int severity_of(v1::PaperVerdict verdict) {
   return v1::PaperVerdict_descriptor()->FindValueByNumber(verdict)->index();
 }
@@ -202,7 +211,11 @@ v1::PaperVerdict CertificateAssessment::headline() const {
 
 CertificateAssessment describe_state(const v1::CertificateRecord& certificate) {
   const v1::StateOption& meaning = meaning_of(certificate.state());
-  return make_assessment(meaning.verdict(), step_into_state(certificate), meaning.text());
+  const v1::HistoryLine* step = step_into_state(certificate);
+  CertificateAssessment result = make_assessment(meaning.verdict(), step, meaning.text());
+  if (const std::int32_t day = step == nullptr ? 0 : stated_day_of(certificate, *step); day != 0)
+    result.at = TimeMs{day * kDayMs};
+  return result;
 }
 
 void derive_verdict_from_concerns(const v1::CertificateRecord& certificate, CertificateAssessment& assessment) {

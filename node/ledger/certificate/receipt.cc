@@ -74,10 +74,14 @@ bool is_incomplete(const Context& context, const v1::CertificateRecord& certific
 Result<void> require_no_excess(const Context& context, const v1::CertificateRecord& certificate,
                                std::int64_t received) {
   if (!exceeds_declared(context, certificate, received)) return {};
+  const std::int64_t declared = certificate.weight_centicarats();
+  const std::int32_t basis_points = context.network.parameters().tolerance_basis_points();
+  const bool is_minimum =
+      context.has(RulesFeature::kMinimumTolerance) && exceeds_tolerance(declared + 1, declared, basis_points);
+  const std::string tolerance = is_minimum ? "0.01 ct" : format_hundredths(basis_points) + "%";
   return fail(Reason::EXCESS_OVER_TOLERANCE, "weight_centicarats",
               concat({"the received weight of ", format_hundredths(received), " ct exceeds the declared ",
-                      format_hundredths(certificate.weight_centicarats()), " ct by more than the tolerance of ",
-                      format_hundredths(context.network.parameters().tolerance_basis_points()), "%"}));
+                      format_hundredths(declared), " ct by more than the tolerance of ", tolerance}));
 }
 
 void confirm_with(const Context& context, v1::CertificateRecord& certificate, const ReceivedFigures& figures,

@@ -42,8 +42,8 @@ Result<void> check_may_impose(const Context& context, const v1::MeasureImpose& e
     if (motion_suffices && context.decision != nullptr) {
       if (!event.resolution().empty()) return {};
       return fail(Reason::MISSING_FIELD, "resolution",
-                  "an embargo by motion must cite the resolution that it carries out. Give its number, such as "
-                  "S/RES/1643 (2005).");
+                  "an embargo by motion must cite the resolution that it carries out. Give its number "
+                  "(resolution), such as S/RES/1643 (2005).");
     }
     if (!signed_by_security_council(context))
       return fail(Reason::SIGNER_NOT_AUTHORISED, "kind",

@@ -26,8 +26,8 @@ Result<void> apply(Context& context, const v1::MeasureLift& event) {
   const bool rests_on_resolution = measure.imposed_by() == kSecurityCouncil || !measure.resolution().empty();
   if (context.decision != nullptr && rests_on_resolution && event.decision().empty())
     return fail(Reason::MISSING_FIELD, "decision",
-                "a motion that lifts this measure must cite the resolution that ends it. Give its number, such as "
-                "S/RES/2153 (2014).");
+                "a motion that lifts this measure must cite the resolution that ends it. Give its number "
+                "(decision), such as S/RES/2153 (2014).");
   measure.set_to_ms(context.now.value);
   measure.set_decision(event.decision());
   context.transaction.store(key_of<v1::MeasureRecord>(event.id()), measure);

@@ -225,7 +225,10 @@ Result<void> use_adopted_motion(Context& context, const google::protobuf::Messag
     return fail(Reason::NO_ADOPTED_MOTION, "motion",
                 concat({"this event requires an adopted motion with the subject ", subject, why}));
   };
-  if (id.empty()) return refuse(", but names no motion");
+  if (id.empty())
+    return refuse(
+        concat({", but names no motion",
+                context.has(RulesFeature::kMotionsLapse) ? ". To open one, run the command with `--propose`." : ""}));
   auto motion = context.transaction.find<v1::MotionRecord>(id);
   if (!motion || motion->subject() != subject || motion->in_words())
     return refuse(concat({", but ", id, " is not such a motion"}));

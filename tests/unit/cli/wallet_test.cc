@@ -191,6 +191,17 @@ TEST_F(SignerChoiceTest, PrefersOfficeWhoseKeyIsPresent) {
   EXPECT_EQ(test::must(SignerChoice(wallet, document).choose("BW", issue))->holder, "BW-SECOND");
 }
 
+TEST_F(SignerChoiceTest, UsesTheOnlyOfficeThatWasRegisteredLater) {
+  const test::TemporaryFolder keys;
+  ASSERT_TRUE(save_new_key(keys.path() / "EC" / "body-EC-O4.key", test::sample_key(9)));
+  v1::Event confirm;
+  confirm.mutable_receipt_confirm();
+  Wallet wallet(keys.path());
+  EXPECT_EQ(test::must(SignerChoice(wallet, genesis_).choose("EC", confirm))->holder, "EC-O4");
+  ASSERT_TRUE(save_new_key(keys.path() / "EC" / "body-EC-O5.key", test::sample_key(8)));
+  EXPECT_EQ(test::error_of(SignerChoice(wallet, genesis_).choose("EC", confirm)).field, "--office");
+}
+
 TEST_F(SignerChoiceTest, IssuingOfficeSignsShipment) {
   v1::Event ship;
   ship.mutable_certificate_ship()->set_number("BW-0000001");

@@ -137,7 +137,31 @@ TEST_P(PaperAndFindings, HeldGoodsAreMeasuredOnce) {
   EXPECT_FALSE(offers("EC", "receipt.hold"));
   EXPECT_THAT(concern_codes(), ElementsAre("held", "office_seals", "office_parcels", "office_weight"));
   accept(world_, office_key("EC"), ledger::confirm_alone(kNumber, "EC"));
-  EXPECT_THAT(concern_codes(), ElementsAre("office_seals"));
+  EXPECT_THAT(concern_codes(), ElementsAre("office_seals", "office_parcels", "office_weight"));
+}
+
+TEST_P(PaperAndFindings, AReceiptWithTheMeasuredWeightEndsItsConcern) {
+  if (!is_version_5()) return;
+  export_to("EC");
+  accept(world_, office_key("EC"), with(hold(kNumber), {{"measured_carats", "9000"}}));
+  accept(world_, office_key("EC"), ledger::confirm_alone(kNumber, "EC", 900'000));
+  EXPECT_THAT(concern_codes(), ElementsAre("short_delivery"));
+}
+
+TEST_P(PaperAndFindings, TheStateNamesTheStatedDayOfEachStep) {
+  const auto text = [&] {
+    v1::CertificateRecord certificate = world_.state().certificate(kNumber);
+    certificate.set_issue_day(1);
+    certificate.set_ship_day(2);
+    certificate.set_receipt_day(3);
+    return fill_placeholders("{day}", describe_state(certificate));
+  };
+  accept(world_, office_key("BW"), production(world_.today(), kNumber, "AO", kWeight, 100));
+  EXPECT_EQ(text(), "1970-01-02");
+  accept(world_, office_key("BW"), ship(kNumber));
+  EXPECT_EQ(text(), "1970-01-03");
+  accept(world_, office_key("BW"), ledger::record_receipt(world_, kNumber));
+  EXPECT_EQ(text(), "1970-01-04");
 }
 
 TEST_P(PaperAndFindings, OmittedSealsAreNoAccusation) {
