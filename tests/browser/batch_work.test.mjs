@@ -119,8 +119,16 @@ test('the officer holds goods with broken seals and records a shortfall from the
   assert.deepEqual([record(short).received_carats, record(short).received_parcels], ['150.00', 1]);
   await browser.visit(`http://${nodes.AE}/certificate/${broken}`);
   await browser.see('Weighed by the office: 1,500.00 ct. Parcels counted: 2. Seals broken.');
-  assert.deepEqual(
-      (await texts('.compare tbody td:last-child')).map((text) => text.trim()), ['1,500.00', 'Broken', '2']);
+  const byOffice = async (within) => (await texts(`${within} .compare tbody td:last-child`)).map((text) => text.trim());
+  assert.deepEqual(await byOffice('main'), ['1,500.00', 'Broken', '2']);
+  await browser.act('receipt.confirm');
+  await browser.find('form.event');
+  assert.deepEqual(await byOffice('.step'), ['1,500.00', 'Broken', '2']);
+  await browser.type('.step [name=weight_centicarats]', '1500');
+  await browser.type('.step [name=parcels]', '2');
+  await browser.press('Continue');
+  await browser.find('.review');
+  assert.deepEqual(await byOffice('.review'), ['1,500.00', 'Broken', '2']);
 });
 
 test('shipments and arrivals are signed in batches, and a reason goes only where it is needed', async () => {

@@ -215,6 +215,6 @@ test('a refusal shows localised advice at its field', async () => {
 test('a form offers only the choices that its event allows, and preselects none', async () => {
   await browser.signIn(nodes.IN, keyFile('IN', 'root'));
   await openForm('/events/key.register');
-  assert.deepEqual(await values('[name=kind]'), ['body', 'trader', 'delegate']);
+  assert.deepEqual(await values('[name=kind]'), ['body', 'trader', 'delegate', 'administrator']);
   assert.deepEqual(await values('[name=kind]:checked'), []);
 });

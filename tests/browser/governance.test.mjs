@@ -229,6 +229,7 @@ test('a ban is amended in a prefilled form, and an office then confirms goods as
   await browser.act('receipt.confirm');
   const [{weight_centicarats: weight, parcels}] = await rowsAt(node, `certificates?number=${number}`);
   await fill({weight_centicarats: (weight / 100).toFixed(2), parcels: String(parcels), ban_exception: 'Old stock'});
+  assert.equal((await browser.text()).match(/Reason for .*exception/g).length, 1);
   await sign();
   await browser.see('Reason: Old stock');
 });

@@ -41,7 +41,7 @@ export function paged<Item>(items: Item[], render: (items: Item[]) => Child): HT
 /// Formats ascending line numbers, as in "2–5, 9".
 export function lineRanges(lines: number[]): string {
   const ranges: [number, number][] = [];
-  for (const line of lines) {
+  for (const line of [...lines].sort((one, other) => one - other)) {
     const last = ranges[ranges.length - 1];
     if (last && line === last[1] + 1)
       last[1] = line;

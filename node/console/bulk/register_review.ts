@@ -40,7 +40,9 @@ export interface CheckedRegister {
 const areReports = (rows: Row[]) => isStatistics(rows[0]?.event['action']);
 const areWriteOffs = (rows: Row[]) => rows.every(isWriteOff);
 const isStopped = ({stops}: Row) => stops.length > 0;
-const faultyRows = (rows: Row[]) => rows.filter(({fault}) => fault);
+/// Rows are signed in the order of their dates, but the user looks them up by line.
+const byLine = (rows: Row[]) => [...rows].sort((one, other) => one.line - other.line);
+const faultyRows = (rows: Row[]) => byLine(rows.filter(({fault}) => fault));
 
 /// Renders the file's totals, for comparison with the office's register.
 function fileTotals({totals}: TableReading, rows: Row[]): HTMLElement {
@@ -137,7 +139,7 @@ function faultText(row: Row, {reading, vocabulary: {countries}}: CheckedRegister
 function concernsOfRows(rows: Row[], countries: Map<string, string>): Child {
   const alerts = ({assessment}: Row) => assessment.concerns.filter(({level}) => level !== 'note');
   const panel = (row: Row) => concernPanel({concerns: alerts(row), unchecked: []}, countries, {heading: rowName(row)});
-  const concerned = rows.filter((row) => alerts(row).length > 0);
+  const concerned = byLine(rows).filter((row) => alerts(row).length > 0);
   const failed = rows.find(({assessment}) => assessment.failed);
   return [
     failed ? concernPanel(failed.assessment, countries) : null,
@@ -163,7 +165,7 @@ function omittedRows(register: CheckedRegister): OmittedRow[] {
 
 /// Lists the warnings by row. Repeated ones are listed once, so that they do not bury the others.
 function warningsOfRows(rows: Row[]): Child[] {
-  const all = rows.flatMap((row) => row.warnings.map((warning) => ({row, ...warning})));
+  const all = byLine(rows).flatMap((row) => row.warnings.map((warning) => ({row, ...warning})));
   const unchecked = all.find(({code}) => code === 'repeat_unchecked');
   const others = all.filter(({code}) => code !== unchecked?.code);
   const lines: Record<string, number[]> = {};

@@ -1,5 +1,5 @@
 // The full view of an assessment: one item for each concern, with its level, its text and who recorded it.
-import {Child, h} from '../ui/dom';
+import {Child, h, withWholeIds} from '../ui/dom';
 import {icon, IconName} from '../ui/icons';
 import {tag, Tone} from '../ui/status';
 import {moment, optionalText, translate, translateCount} from '../words/words';
@@ -33,8 +33,8 @@ export function concernList(concerns: Concern[], names: Names, {detail, action}:
     const byline = party && at ? translate('concern_origin_line', {who: names.get(party) ?? party, time}) : time;
     return h(
         'li', {class: `concern ${level}`, 'data-concern': code}, levelTag(level),
-        h('div', {}, h('h3', {}, concernTitle(concern)), h('p', {}, concernText(concern, names)), detail?.(concern),
-          h('small', {}, byline)),
+        h('div', {}, h('h3', {}, withWholeIds(concernTitle(concern))),
+          h('p', {}, withWholeIds(concernText(concern, names))), detail?.(concern), h('small', {}, byline)),
         action?.(concern));
   };
   return concerns.length > 0 ? h('ul', {class: 'list'}, concerns.map(item)) : null;

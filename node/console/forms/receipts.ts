@@ -1,7 +1,7 @@
 // The parts of generated forms that concern the goods as they arrived.
 import {Ledger} from '../api/ledger';
 import {Fields, hundredths, Json} from '../proof/wire';
-import {areSealsIntact, comparison} from '../records/comparison';
+import {areSealsIntact, comparison, statedByOffice} from '../records/comparison';
 import {card} from '../ui/layout';
 import {translate} from '../words/words';
 
@@ -27,23 +27,30 @@ export function withoutMeasurements(event: string, presets: Presets): Presets {
 }
 
 /// For an office's event on arrived goods, returns a function that renders the declared figures beside the importer's
-/// and those of the typed event. Returns undefined for other events, and for an unknown certificate.
+/// and the office's, which the typed event updates. Returns undefined for other events, and for an unknown certificate.
 export async function loadFigures(
     ledger: Ledger, event: string, number: Json|undefined): Promise<((typed: Fields) => HTMLElement)|undefined> {
   if (!comparingEvents.includes(event) || !number) return undefined;
   const query = {number: String(number), limit: 1};
-  const [[certificate], [parcel]] =
-      await Promise.all([ledger.query('certificates', query), ledger.query('parcels', query)]);
+  const [[certificate], [parcel], steps] = await Promise.all([
+    ledger.query('certificates', query), ledger.query('parcels', query),
+    ledger.query('history', {number: query.number, order: 'step'})
+  ]);
   if (!certificate) return undefined;
   const measured = (carats?: Json, parcels?: Json, seals?: Json) => ({
     centicarats: carats ? Number(hundredths(String(carats))) : undefined,
     parcels: parcels ? Number(parcels) : undefined,
     sealsIntact: areSealsIntact(seals)
   });
+  const stated = statedByOffice(certificate, steps);
   const byOffice = (typed: Fields) => {
-    if (event === 'receipt.hold')
-      return measured(typed['measured_carats'], typed['counted_parcels'], typed['seal_condition']);
-    return confirmingEvents.includes(event) ? measured(typed['carats'], typed['parcels']) : undefined;
+    if (event === 'receipt.hold') {
+      const found = measured(typed['measured_carats'], typed['counted_parcels'], typed['seal_condition']);
+      return Object.values(found).some((value) => value !== undefined) ? found : stated;
+    }
+    if (!confirmingEvents.includes(event) || !(typed['carats'] || typed['parcels'])) return stated;
+    const {centicarats = stated?.centicarats, parcels = stated?.parcels} = measured(typed['carats'], typed['parcels']);
+    return {centicarats, parcels, sealsIntact: stated?.sealsIntact};
   };
   return (typed) => card(
              translate('figures_compared'), comparison({...certificate, seals: parcel?.['seals']}, byOffice(typed)));

@@ -103,6 +103,7 @@ export function fieldErrorOf(error: unknown, controls: Record<string, HTMLElemen
     control,
     message: (isOutOfRange && optionalText(`malformed_${subject}`)) || message,
     detail: withoutEventNames(detail.join(' ')).replace(/ \(\w+_cause\)/, ''),
-    remedy: remedyLink(error)
+    remedy: remedyLink(error),
+    spansFields: error instanceof Refusal && ['SOURCE_OVERDRAWN', 'TOO_COSTLY'].includes(error.reason)
   };
 }

@@ -12,6 +12,7 @@ import {loadNames} from '../records/correction_changes';
 import {appliedCard, openCorrections} from '../records/correction_status';
 import {eventTable} from '../records/event_table';
 import {withOriginNames} from '../records/origins';
+import {lotWriteOffsCard} from '../records/write_offs';
 import {actionButtons, Actions, actionsOn, correctionLink} from '../signing/actions';
 import {propose} from '../signing/event_workflow';
 import {unpublishedFindings} from '../signing/unpublished_texts';
@@ -215,12 +216,13 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   const state = kind === 'key' && await endedWithRootKey(ledger, record) ? 'revoked' : stateOf(ledger, kind, record);
   const possible: Actions = ledger.key || record['proposals'] ? await actionsOn(ledger, key) : {next: [], actions: []};
   const {corrections} = possible;
-  const [names, actions, ofNote, ofTotal, sections, ofMotion] = await Promise.all([
+  const [names, actions, ofNote, ofTotal, sections, writeOffs, ofMotion] = await Promise.all([
     corrections && loadNames(ledger),
     kind === 'ban' ? banActions(context, record) : actionsOf(context, kind, id, possible),
     kind === 'trade-note' ? licenceNotice(ledger, record) : null,
     kind === 'proven-total' ? uncheckedNotice(ledger, record) : null,
     kind === 'annual-report' ? sectionsCard(ledger, key, record) : null,
+    kind === 'lot' ? lotWriteOffsCard(ledger, id) : null,
     kind === 'motion' ? motionParts(ledger, schema, id).catch((error: unknown) => {
       if (!isForbidden(error)) throw error;
       return null;
@@ -232,6 +234,7 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
       page, backTo(context, kind, record), pageHead(titleOf(context, kind, id, record), head),
       state === 'revoked' ? null : notice(ledger, kind, record), names && openCorrections(corrections, names), ofNote,
       ofTotal, ofMotion, kind === 'review' ? unpublishedFindings(ledger, schema, record) : null,
-      new RecordFields(context, schema, key).cards(message, record), sections, names && appliedCard(corrections, names),
-      notes, h('div', {class: 'verification'}, verifiedMark(proven, toHex(chainId))));
+      new RecordFields(context, schema, key).cards(message, record), sections, writeOffs,
+      names && appliedCard(corrections, names), notes,
+      h('div', {class: 'verification'}, verifiedMark(proven, toHex(chainId))));
 }

@@ -52,7 +52,7 @@ export class Sources {
       private readonly context: FormContext, values: Fields, private readonly goodsWeight: () => bigint,
       private readonly use: StockUse, private readonly held = new Map<string, number>()) {
     for (const entry of entriesOf(values['sources'])) this.addLine(entry);
-    this.picker = stockPicker(context, use, () => this.numbers(), (lot) => this.addLot(lot));
+    this.picker = stockPicker(context, use, held, () => this.numbers(), (lot) => this.addLot(lot));
     const addTyped = () => this.addLine({}).controls.number.focus();
     // Most corrections keep their sources.
     const picker = held.size > 0 && this.lines.all.length > 0 ?
@@ -122,8 +122,8 @@ export class Sources {
     if (sources.length === 0) {
       answers.reject(this.element, translate('sources_missing'));
     } else if (answers.errors.length === errorsBefore && goods > 0n && goods !== drawn) {
-      answers.reject(
-          this.element, translate('sources_differ', {drawn: carats(Number(drawn)), weight: carats(Number(goods))}));
+      const message = translate('sources_differ', {drawn: carats(Number(drawn)), weight: carats(Number(goods))});
+      answers.errors.push({control: this.element, message, spansFields: true});
     }
     return sources;
   }

@@ -89,6 +89,11 @@ const sourceBytesPerRequestMax = 3_000;
 const searchable = (text: string) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 const wordsOf = (text: string) => searchable(text).split(/[\s,]+/).filter(Boolean);
 
+function hasWords({source, owner, ownerName, partnerName, originNames: origins}: Lot, text: string): boolean {
+  const all = searchable([source, owner, ownerName, partnerName, ...origins].join(' '));
+  return wordsOf(text).every((word) => all.includes(word));
+}
+
 /// Returns true for the response of a node of release 0.4.0 to the conditions `sources` and `text`, which it lacks. The
 /// local console may relay to such a node.
 const lacksCondition = (error: unknown) => error instanceof Refusal && error.field === 'column';
@@ -97,6 +102,7 @@ const lacksCondition = (error: unknown) => error instanceof Refusal && error.fie
 export class Stock {
   /// The sources that were loaded. Those that are not in stock have no lot.
   private readonly known = new Map<string, Lot|undefined>();
+  private readonly usedUp = new Map<string, Lot>();
   private wholeStock: Lot[]|undefined;   ///< only for searchInBrowser()
   readonly own: Record<string, string>;  ///< the conditions that select this stock in a table
 
@@ -181,6 +187,14 @@ export class Stock {
     return this.known.get(source);
   }
 
+  /// Returns the lots of a certificate's `sources` that match `text`, including those of which nothing is left.
+  async drawnLots(sources: string[], text: string): Promise<Lot[]> {
+    await this.load(sources);
+    const find = (source: string) => this.lot(source) ?? this.usedUp.get(source);
+    await forEachConcurrently(sources.filter((source) => !find(source)), (source) => this.loadUsedUp(source));
+    return sources.flatMap((source) => find(source) ?? []).filter((lot) => hasWords(lot, text));
+  }
+
   /// Returns the origin that all of these sources share. Returns undefined if the goods are mixed, or if a source is
   /// not in stock. The node derives origins too, but not under older rules versions.
   async sharedOrigin(sources: string[]): Promise<string|undefined> {
@@ -213,10 +227,23 @@ export class Stock {
   /// Searches for the text at a node that cannot, which takes its whole stock.
   private async searchInBrowser({text = ''}: StockFilter): Promise<Lot[]> {
     this.wholeStock ??= await this.lotsToDownload({});
-    return this.wholeStock.filter(({source, owner, ownerName, partnerName, originNames: origins}) => {
-      const all = searchable([source, owner, ownerName, partnerName, ...origins].join(' '));
-      return wordsOf(text).every((word) => all.includes(word));
-    });
+    return this.wholeStock.filter((lot) => hasWords(lot, text));
+  }
+
+  /// The table `stock` omits a lot of which nothing is left, so this reads its record.
+  private async loadUsedUp(source: string): Promise<void> {
+    for (const table of isCertificateId(source) ? ['certificates', 'lots'] : ['lots']) {
+      const [[record], listed] = await Promise.all(
+          [this.ledger.query(table, {key: source}), this.ledger.query(`${table}_origins`, {key: source})]);
+      if (!record) continue;
+      const codes = listed.map(({value}) => value);
+      const origins = record['origin'] ??
+          [...codes, ...record['unknown_origin'] || codes.length === 0 ? ['unknown'] : []].join('; ');
+      const {importer_trader: owner, exporter: partner, received: since = record['added']} = record;
+      const row = {...record, source, owner, partner, since, origins, left_centicarats: 0};
+      this.usedUp.set(source, lotOf(row, this.countries, this.companies));
+      return;
+    }
   }
 
   private remember(rows: Row[]): Lot[] {

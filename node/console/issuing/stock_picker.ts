@@ -16,9 +16,10 @@ import {blockedTag, caratsLeft, isBlocked, isStopped, Lot, lotName, StockUse} fr
 const shownMax = 6;
 
 /// `chosen` returns the sources that the form already has. `add` is called with the lot that the user picks. Call
-/// `update` to load the list, and again after the sources have changed.
+/// `update` to load the list, and again after the sources have changed. `held` is as in Sources: those lots come
+/// first, and their held carats count as available.
 export function stockPicker(
-    {ledger, stock, isTrader}: FormContext, use: StockUse, chosen: () => string[],
+    {ledger, stock, isTrader}: FormContext, use: StockUse, held: Map<string, number>, chosen: () => string[],
     add: (lot: Lot) => void): {element: HTMLElement, update: () => void} {
   const label = translate('stock_filter');
   const filter = h('input', {type: 'search', name: 'stock_filter', 'aria-label': label, placeholder: label});
@@ -32,7 +33,7 @@ export function stockPicker(
       },
         translate('source_add'));
   const action = (lot: Lot, assessments: Assessments) => {
-    if (use === 'write_off') return addButton(lot);
+    if (use === 'write_off' || held.has(lot.source)) return addButton(lot);
     if (isBlocked(lot, assessments)) return blockedTag();
     return isStopped(lot, assessments) ? null : addButton(lot);
   };
@@ -58,7 +59,11 @@ export function stockPicker(
     // A search also finds frozen lots, so that the user learns why a lot cannot be added.
     const omitsFrozen = use === 'reexport' && text.trim() === '';
     const page = await stock.page({text, omitsFrozen}, Math.min(shownMax + sources.length, responseRowsMax));
-    const lots = page.lots.filter(({source}) => !sources.includes(source));
+    const unchosen = [...held.keys()].filter((source) => !sources.includes(source));
+    const own = await stock.drawnLots(text.trim() ? unchosen : unchosen.slice(0, shownMax + 1), text);
+    const listed = [...sources, ...own.map(({source}) => source)];
+    const lots = [...own, ...page.lots.filter(({source}) => !listed.includes(source))].map(
+        (lot) => ({...lot, leftCenticarats: lot.leftCenticarats + (held.get(lot.source) ?? 0)}));
     if (lots.length === 0) return emptyState(translate(text ? 'stock_no_match' : 'stock_none_to_add'));
     const shown = lots.slice(0, shownMax);
     const assessments = await loadConcerns(ledger, shown.map(({source}) => source));

@@ -1,6 +1,7 @@
 // The page of one certificate: its progress, weights, details, origin and history, and the actions open to the user.
 import {isConfidential} from '../api/confidentiality';
 import {Ledger, Refusal, Row} from '../api/ledger';
+import {optional} from '../api/optional_data';
 import {catchUp} from '../api/table_lag';
 import {certificateActions} from '../certificate/actions';
 import {concernsCard} from '../certificate/concerns_card';
@@ -20,6 +21,7 @@ import {navigationOf} from '../frame/navigation';
 import {stateTag} from '../records/certificate_link';
 import {openCorrections} from '../records/correction_status';
 import {loadCertificate, territoryName} from '../records/origins';
+import {lotWriteOffsCard} from '../records/write_offs';
 import {Child, h, replace} from '../ui/dom';
 import {backLink, pageHead} from '../ui/layout';
 import {redraw} from '../ui/router';
@@ -38,12 +40,13 @@ function heading(ledger: Ledger, {certificate, participants}: Contents, verifica
   ];
 }
 
-function columns(ledger: Ledger, contents: Contents, documents: Child, done: () => void): HTMLElement {
+function columns(
+    ledger: Ledger, contents: Contents, documents: Child, writeOffs: Child, done: () => void): HTMLElement {
   const {certificate} = contents;
   return h(
       'div', {class: 'cols side'},
       h('div', {class: 'stack'}, measurementsCard(contents), remarksCard(ledger, contents, done), detailsCard(contents),
-        originsCard(contents)),
+        writeOffs, originsCard(contents)),
       h('div', {class: 'stack'}, historyCard(contents), documents,
         notesSection(ledger, String(certificate['number']))));
 }
@@ -83,15 +86,17 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     const hasProof = ledger.key?.kind !== 'observer' || isConfidential(ledger) || stored['value_cents'] !== undefined;
     const verification = h('div', {class: 'verification', 'aria-live': 'polite'});
     const done = () => void draw();
-    const [buttons, documents] =
-        await Promise.all([certificateActions(ledger, contents, hasProof, done), documentsCard(ledger, stored)]);
+    const [buttons, documents, writeOffs] = await Promise.all([
+      certificateActions(ledger, contents, hasProof, done), documentsCard(ledger, stored),
+      stored['received'] || stored['last_correction'] ? optional(lotWriteOffsCard(ledger, number), null) : null
+    ]);
     // Keep the page as it is if the user opened a form while the data was loading.
     if (inUse() && inUse() !== inUseBefore) return;
     replace(
         page, heading(ledger, contents, verification), concernsCard(ledger, contents, done),
         openCorrections(contents.actions.corrections, contents), values.advice(ledger),
         hasProof ? null : alertBox('progress', translate('observer_no_proof')), closedDispute(stored),
-        progressCard(ledger, contents, buttons), columns(ledger, contents, documents, done));
+        progressCard(ledger, contents, buttons), columns(ledger, contents, documents, writeOffs, done));
     openConfirmation(page, stored);
     const reload = async () => {
       const next = await loadCertificate(ledger, number);

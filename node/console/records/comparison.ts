@@ -49,13 +49,29 @@ export function measurementText({centicarats, parcels, sealsIntact}: Measured): 
 }
 
 /// Returns the figures that an office has confirmed. A receipt that only the trader confirmed has none.
-export function confirmedIn(certificate: Row): Measured|undefined {
+function confirmedIn(certificate: Row): Measured|undefined {
   if (!certificate['received'] || certificate['unchecked']) return undefined;
   return {
     at: certificate['receipt_date'] ?? certificate['received'],
     centicarats: Number(certificate['received_centicarats'] ?? 0),
     parcels: Number(certificate['received_parcels']) || undefined
   };
+}
+
+/// Returns the step that put the goods on hold, if they still are. `steps` has the history, oldest first.
+export function holdingStep(certificate: Row, steps: Row[]): Row|undefined {
+  if (certificate['state'] !== 'held') return undefined;
+  return steps.filter(({event}) => ['receipt.confirm', 'receipt.withdraw', 'receipt.hold'].includes(String(event)))
+      .pop();
+}
+
+/// Returns what the office stated last. Only a hold states the condition of the seals.
+export function statedByOffice(certificate: Row, steps: Row[]): Measured|undefined {
+  const hold = holdingStep(certificate, steps);
+  const measured = steps.flatMap((step) => measurementIn(step) ?? []).pop();
+  const later =
+      hold?.['centicarats'] ? {centicarats: Number(hold['centicarats']), at: hold['at']} : confirmedIn(certificate);
+  return later ? {...later, sealsIntact: measured?.sealsIntact} : measured;
 }
 
 const notReported = (text = translate('not_reported')) => h('span', {class: 'soft'}, text);
@@ -77,10 +93,10 @@ function sealsCell(isIntact: boolean|undefined, isOffice: boolean): Child {
                     flagged(translate(isOffice ? 'compare_broken' : 'compare_unconfirmed'));
 }
 
-/// Renders the comparison for a row of the table `certificates`. The row may list its `seals` as text. `office` and
-/// `importer` replace the figures on the ledger, for example with those that the user is about to sign.
+/// Renders the comparison for a row of the table `certificates`. The row may list its `seals` as text. `importer`
+/// replaces the figures on the ledger, for example with those that the user is about to sign.
 export function comparison(
-    certificate: Row, office = confirmedIn(certificate), importer = acknowledgementIn(certificate)): HTMLElement {
+    certificate: Row, office: Measured|undefined, importer = acknowledgementIn(certificate)): HTMLElement {
   const heading = (text: TextKey, at: Row[string]) =>
       h('th', {scope: 'col', class: 'n'}, translate(text), h('small', {}, day(at)));
   const row = (label: Child, declared: Child, cell: (found: Measured) => Child) =>

@@ -1,10 +1,13 @@
 // Who may enter a write-off, and how one appears on a page. The rows are those of the table `written_off`.
-import {Ledger, Row} from '../api/ledger';
+import {forEachConcurrently} from '../api/batches';
+import {correctionPage} from '../api/corrections';
+import {Ledger, Row, unlessRefused} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {hundredths} from '../proof/wire';
-import {Child, h} from '../ui/dom';
+import {Child, h, link} from '../ui/dom';
 import {card, facts} from '../ui/layout';
-import {capitalized, carats, day, translate, translateCount} from '../words/words';
+import {Column, dataTable} from '../ui/table';
+import {amount, capitalized, carats, day, translate, translateCount} from '../words/words';
 
 import {certificateLink} from './certificate_link';
 import {Names} from './correction_changes';
@@ -15,12 +18,22 @@ export const writeOffsPage = '/stock?list=write-offs';
 export const writeOffFormPage = '/stock/write-off';
 /// A longer list of sources is folded.
 const shownSourcesMax = 2;
+/// A lot's page lists this many write-offs, each of which takes a request, and links to the others.
+const lotWriteOffsMax = 25;
 
 export const hasWriteOffs = (ledger: Ledger) => ledger.supports({since: 5});
 export const mayWriteOff = (ledger: Ledger) => hasWriteOffs(ledger) && ledger.key?.kind === 'body';
 
 export function originsOfRow(row: Row, {participants}: Names): string {
   return capitalized(originsText(originsIn(row), (code) => territoryName(code, participants)));
+}
+
+/// Sorts `rows` by date, and then by time of entry.
+export function newestFirst(rows: Row[]): Row[] {
+  const timeOf = (row: Row, column: string) => Date.parse(String(row[column]));
+  return rows.sort(
+      (one, other) => timeOf(other, 'write_off_date') - timeOf(one, 'write_off_date') ||
+          timeOf(other, 'entered') - timeOf(one, 'entered'));
 }
 
 export function writeOffSources({sources, allocated}: Row): Child {
@@ -54,4 +67,31 @@ export function writeOffCard(row: Row, names: Names): HTMLElement {
     [translate('field_stock_write_off_cause'), cause && h('bdi', {}, cause)],
   ];
   return card(translate('kind_write_off'), facts(pairs));
+}
+
+/// Lists the write-offs of an import or a declared lot, including undone ones. Returns null if the reader sees none,
+/// and for a trader, who cannot see them all. Throws Refusal.
+export async function lotWriteOffsCard(ledger: Ledger, number: string): Promise<Child> {
+  if (!hasWriteOffs(ledger) || ledger.key?.kind === 'trader') return null;
+  const draws =
+      await unlessRefused(ledger.query('write_offs_sources', {number, order: '-key', limit: lotWriteOffsMax + 1}), []);
+  if (draws.length === 0) return null;
+  const rows: Row[] = [];
+  await forEachConcurrently(draws.slice(0, lotWriteOffsMax), async (draw) => {
+    rows.push({...await loadWriteOff(ledger, `write-off/${draw['key']}`), ...draw});
+  });
+  const name =
+      ({key,
+        kind}: Row) => [link(`/record/write-off/${key}`, h('bdi', {}, key)), h('small', {}, choiceLabel(String(kind)))];
+  const weight = ({weight_centicarats: taken, cancelled, last_correction: undo}: Row) => cancelled ?
+      [h('del', {}, amount(taken)), h('small', {}, link(correctionPage(String(undo)), translate('write_off_undone')))] :
+      amount(taken);
+  const columns: Column<Row>[] = [
+    {label: translate('kind_write_off'), cell: name, isUnlabelled: true},
+    {label: translate('list_date'), cell: (row) => day(row['write_off_date'])},
+    {label: translate('goods_weight'), cell: weight, isNumber: true},
+  ];
+  const all = h('footer', {}, link(`/table/write_offs_sources?number=${number}`, translate('list_show_more')));
+  return card(
+      translate('stock_write_offs'), [dataTable(columns, newestFirst(rows)), draws.length > rows.length ? all : null]);
 }

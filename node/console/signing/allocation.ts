@@ -75,7 +75,8 @@ function matchingText(allocation: Allocation): string {
   const stock = translateCount('stock_in_lots', lots, {weight: weightOf(matching)});
   return [
     translate(more ? 'allocation_matching_least' : 'allocation_matching', {stock}),
-    centicarats(excluded) > 0 ? translate('allocation_excluded', {weight: weightOf(excluded)}) : ''
+    centicarats(excluded) > 0 ? translate('allocation_excluded', {weight: weightOf(excluded)}) : '',
+    translate('allocation_scope')
   ].join(' ');
 }
 

@@ -5,7 +5,7 @@ import {localizedNames} from '../api/participant_names';
 import {concernTitle, hasStop} from '../concerns/concern';
 import {Lot, Stock} from '../issuing/stock';
 import {hasWriteOffs, mayWriteOff, writeOffFormPage} from '../records/write_offs';
-import {Child, h, link, replace} from '../ui/dom';
+import {Child, h, link, replace, withWholeIds} from '../ui/dom';
 import {pageHead, Tab, tabs} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {actionLabel, carats, count, day, translate} from '../words/words';
@@ -50,8 +50,8 @@ function stopsAlert({showsOwner}: StockView, {lots, more, assessments}: Listing)
     const stops = assessments(source).concerns.filter(({level}) => level === 'stop').map(concernTitle);
     const details = [...stops, showsOwner ? ownerName : '', carats(leftCenticarats)].filter(Boolean);
     return h(
-        'p', {}, h('b', {}, translate('stock_do_not_reexport', {number: source})), ' ',
-        details.map((text) => [h('bdi', {}, text), ' · ']),
+        'p', {}, h('b', {}, withWholeIds(translate('stock_do_not_reexport', {number: source}))), ' ',
+        details.map((text) => [h('bdi', {}, withWholeIds(text)), ' · ']),
         link(partnerName ? `/certificate/${source}` : lotsPage, translate('stock_view_concerns')));
   };
   const others = stopped.length - namedStopsMax;

@@ -4,7 +4,7 @@ import {choicePage, correctionPage} from '../api/corrections';
 import {responseRowsMax, Row, tableToDownload, unlessRefused} from '../api/ledger';
 import {decimalText} from '../issuing/controls';
 import {choiceLabel} from '../records/labels';
-import {mayWriteOff, originsOfRow, writeOffSources} from '../records/write_offs';
+import {mayWriteOff, newestFirst, originsOfRow, writeOffSources} from '../records/write_offs';
 import {downloadButton, saveCsv} from '../tables/table_view';
 import {Child, h, link, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
@@ -20,6 +20,22 @@ const order = '-write_off_date';
 function conditionsOf({stock}: StockView, {filter}: StockInput): Query {
   const {participant = '', owner: trader = filter.owner} = stock.own;
   return {participant, ...trader ? {trader} : {}};
+}
+
+/// Loads the page that follows `before`. The node sorts by one column only, so a day that spans several pages is loaded
+/// again, by its times of entry.
+async function loadPage({ledger}: StockView, conditions: Query, before: Row[]): Promise<{rows: Row[], more: boolean}> {
+  const {rows, more} =
+      await ledger.table('written_off', {...conditions, order, limit: pageRows, offset: before.length});
+  const dates = [...new Set(rows.map((row) => String(row['write_off_date'])))];
+  const days = await Promise.all(dates.map((date, at) => {
+    const isOfDay = (row: Row) => row['write_off_date'] === date;
+    const [own, offset] = [rows.filter(isOfDay), before.filter(isOfDay).length];
+    if (offset === 0 && !(more && at === dates.length - 1)) return newestFirst(own);
+    return ledger.query(
+        'written_off', {...conditions, write_off_date: date, order: '-entered', limit: own.length, offset});
+  }));
+  return {rows: days.flat(), more};
 }
 
 /// `pending` has the corrections that wait for a signature.
@@ -81,7 +97,8 @@ async function download({ledger, names}: StockView, conditions: Query): Promise<
     [translate('field_stock_write_off_cause'), text('cause')],
   ];
   saveCsv(
-      'write-offs.csv', [columns.map(([label]) => label), ...rows.map((row) => columns.map(([, cell]) => cell(row)))]);
+      'write-offs.csv',
+      [columns.map(([label]) => label), ...newestFirst(rows).map((row) => columns.map(([, cell]) => cell(row)))]);
 }
 
 /// Throws Refusal.
@@ -95,10 +112,8 @@ export async function writeOffList(view: StockView, input: StockInput): Promise<
   ]);
   const list = h('div', {id: 'write-offs'});
   const load = async(conditions: Query, before: Row[] = []): Promise<Child> => {
-    const [page, total] = await Promise.all([
-      ledger.table('written_off', {...conditions, order, limit: pageRows, offset: before.length}),
-      ledger.sums('write_offs', {...conditions, cancelled: 0})
-    ]);
+    const [page, total] = await Promise.all(
+        [loadPage(view, conditions, before), ledger.sums('write_offs', {...conditions, cancelled: 0})]);
     const rows = [...new Map([...before, ...page.rows].map((row) => [row['id'], row])).values()];
     if (rows.length === 0) return emptyState(translate('write_offs_none'));
     const more = page.more ? moreButton(list, translate('list_show_more'), () => load(conditions, rows)) : null;

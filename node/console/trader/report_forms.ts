@@ -8,7 +8,7 @@ import {plainAmount, plainCount} from '../formats/values';
 import {hasDetailedFindings} from '../forms/receipts';
 import {fieldErrorOf} from '../forms/refusals';
 import {Fields, hundredths} from '../proof/wire';
-import {acknowledgementIn, comparison, confirmedIn} from '../records/comparison';
+import {acknowledgementIn, comparison, Measured} from '../records/comparison';
 import {reviewEvent} from '../signing/event_review';
 import {Child, h} from '../ui/dom';
 import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields';
@@ -21,7 +21,8 @@ import {awaitsConfirmation} from './shipments';
 
 export interface Shipment {
   ledger: Ledger;
-  certificate: Row;       ///< a row of the table `certificates`, with its `seals` as text
+  certificate: Row;  ///< a row of the table `certificates`, with its `seals` as text
+  byOffice: Measured|undefined;
   declaredValue: string;  ///< a sentence with the amount, or with the participants that know it
   takesRemarks: boolean;  ///< true if this node keeps the records of the trader's own office
 }
@@ -119,7 +120,7 @@ function finish(address: string, notice: TextKey, {number}: Row): void {
 
 /// Opens the review of the trader's findings, or returns the node's refusal. `remark` is sent just before signing.
 async function reviewFindings(
-    {ledger, certificate, declaredValue}: Shipment, findings: Findings, event: Fields,
+    {ledger, certificate, byOffice, declaredValue}: Shipment, findings: Findings, event: Fields,
     remark: Pick<Remark, 'kind'|'text'>, saved: SavedInput): Promise<FieldError[]|void> {
   const measured = {
     centicarats: Number(hundredths(String(event['carats']))),
@@ -129,7 +130,7 @@ async function reviewFindings(
   const content = [
     card(
         translate('my_figures_of', {number: String(certificate['number'])}),
-        [comparison(certificate, confirmedIn(certificate), measured), h('footer', {}, declaredValue)]),
+        [comparison(certificate, byOffice, measured), h('footer', {}, declaredValue)]),
     remark.text ? card(translate('my_message'), padded(h('p', {class: 'remark'}, remark.text))) : null
   ];
   return reviewEvent(ledger, event, {
@@ -196,7 +197,7 @@ export function discrepancyForm(shipment: Shipment, saved: SavedInput): HTMLElem
   return form;
 }
 
-export function disputeForm({ledger, certificate}: Shipment, saved: SavedInput): HTMLElement {
+export function disputeForm({ledger, certificate, byOffice}: Shipment, saved: SavedInput): HTMLElement {
   const cause = h('textarea', {name: 'cause', rows: 3});
   const number = String(certificate['number']);
   const submit = async () => {
@@ -206,7 +207,7 @@ export function disputeForm({ledger, certificate}: Shipment, saved: SavedInput):
       errors.push({control: cause, message: translate('my_dispute_long', {count: disputeBytesMax})});
     if (errors.length > 0) return errors;
     return reviewEvent(ledger, {action: 'receipt.dispute', number, cause: text}, {
-      content: card(translate('my_figures'), comparison(certificate)),
+      content: card(translate('my_figures'), comparison(certificate, byOffice)),
       saved,
       done: () => finish(`/my/${number}`, 'my_dispute_signed', certificate)
     });

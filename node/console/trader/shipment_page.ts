@@ -9,7 +9,7 @@ import {optional} from '../api/optional_data';
 import {localizedNames} from '../api/participant_names';
 import {loadConcernsOf} from '../concerns/load';
 import {concernPanel} from '../concerns/panel';
-import {comparison} from '../records/comparison';
+import {comparison, statedByOffice} from '../records/comparison';
 import {appliedCard, openCorrections} from '../records/correction_status';
 import {confidentialText, withFormerImporters} from '../records/vouching';
 import {actionsOn} from '../signing/actions';
@@ -80,14 +80,14 @@ function declaredValueText(
   return translate('my_declared_value', {value});
 }
 
-function overview({certificate, declaredValue}: Shipment, forms: ShipmentForm[]): Child {
+function overview({certificate, byOffice, declaredValue}: Shipment, forms: ShipmentForm[]): Child {
   const button = ({name, title}: ShipmentForm) => h(
       'a', {href: formAddress(certificate, name), class: name === 'confirm' ? 'btn primary' : 'btn'}, translate(title));
   return [
     h('div', {class: 'row acts'}, certificate['received'] ? receiptLink(certificate, 'btn primary') : null,
       forms.map(button)),
     card(
-        translate('my_figures'), [comparison(certificate), h('footer', {}, declaredValue)],
+        translate('my_figures'), [comparison(certificate, byOffice), h('footer', {}, declaredValue)],
         link(`/certificate/${certificate['number']}`, translate('my_view_certificate')))
   ];
 }
@@ -98,16 +98,17 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
   const draw = (...content: Child[]) =>
       replace(page, h('div', {class: 'narrow stack'}, backLink('/my', translate('nav_my')), content));
   if (!row) return draw(pageHead(number), h('div', {class: 'card'}, emptyState(translate('my_not_yours'))));
-  const [seals, {actions, corrections}, companies, countries, written, assessment, former] = await Promise.all([
+  const [seals, {actions, corrections}, companies, countries, written, assessment, former, steps] = await Promise.all([
     ledger.query('certificates_seals', {key: number, order: 'entry'}), actionsOn(ledger, `certificate/${number}`),
     loadCompanyNames(ledger, [row]), localizedNames(ledger),
     isOwnTrader(ledger) ? optional(remarks(ledger, number), undefined) : undefined, loadConcernsOf(ledger, number),
-    formerImporters(ledger, row)
+    formerImporters(ledger, row), ledger.query('history', {number, order: 'step'})
   ]);
   const certificate = {...row, seals: seals.map(({value}) => value).join(', ')};
   const shipment = {
     ledger,
     certificate,
+    byOffice: statedByOffice(row, steps),
     declaredValue: declaredValueText(row, former, countries),
     takesRemarks: written !== undefined
   };

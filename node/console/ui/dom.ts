@@ -47,3 +47,9 @@ export function replace(parent: Element, ...children: Child[]): void {
   parent.replaceChildren();
   append(parent, children);
 }
+
+/// Renders a text whose identifiers, such as AO-0000002-BW, are broken only if they are longer than a line.
+export function withWholeIds(text: string): Child {
+  return text.split(/\b([A-Z]+(?:-[A-Z\d]+)+)\b/)
+      .map((part, at) => at % 2 ? h('bdi', {class: 'identifier'}, part) : part);
+}

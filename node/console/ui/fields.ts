@@ -11,8 +11,9 @@ type Control = HTMLInputElement|HTMLSelectElement|HTMLTextAreaElement;
 export interface FieldError {
   control?: HTMLElement|undefined;
   message: string;
-  detail?: string;  ///< the node's own words, which only the summary shows
-  remedy?: Child;   ///< a link in the summary
+  detail?: string;        ///< the node's own words, which only the summary shows
+  remedy?: Child;         ///< a link in the summary
+  spansFields?: boolean;  ///< true if a change to another field can fix it
 }
 
 let idsGiven = 0;
@@ -69,24 +70,32 @@ function errorSummary(errors: FieldError[]): HTMLElement {
 }
 
 /// Replaces the errors of `form`, and moves the focus to their summary. Returns true if there are any errors.
+/// An error is withdrawn when its input changes.
 export function showErrors(form: HTMLElement, errors: FieldError[]): boolean {
   form.querySelector('.error-summary')?.remove();
   for (const text of form.querySelectorAll('.field > .error')) replace(text);
   for (const control of form.querySelectorAll('[aria-invalid]')) control.removeAttribute('aria-invalid');
   if (errors.length === 0) return false;
-  for (const {control, message} of errors) {
+  let [listed, summary] = [errors, errorSummary(errors)];
+  for (const error of errors) {
+    const {control, message, detail, remedy, spansFields} = error;
     const text = control?.closest('.field')?.querySelector(':scope > .error');
     if (text) replace(text, icon('stop'), ' ', message);
-    if (!control?.matches('input,select,textarea')) continue;
-    control.setAttribute('aria-invalid', 'true');
-    // The message is about the old value. The summary keeps it until the form is checked again.
+    if (control?.matches('input,select,textarea')) control.setAttribute('aria-invalid', 'true');
     const withdraw = () => {
-      control.removeAttribute('aria-invalid');
+      if (!form.contains(summary)) return;  // a later check has replaced these errors
+      control?.removeAttribute('aria-invalid');
       if (text) replace(text);
+      // The user may need the node's explanation or the link while typing.
+      if (detail || remedy) return;
+      listed = listed.filter((other) => other !== error);
+      const outdated = summary;
+      summary = errorSummary(listed);
+      summary.removeAttribute('role');  // a screen reader must not interrupt the typing
+      outdated.replaceWith(...listed.length > 0 ? [summary] : []);
     };
-    control.addEventListener('input', withdraw, {once: true});
+    (spansFields ? form : control)?.addEventListener('input', withdraw, {once: true});
   }
-  const summary = errorSummary(errors);
   form.prepend(summary);
   summary.focus();
   return true;

@@ -1,7 +1,7 @@
 // Status tags and alerts. Each has an icon and words, so that its meaning never depends on colour.
 import {capitalized} from '../words/words';
 
-import {Child, h} from './dom';
+import {Child, h, withWholeIds} from './dom';
 import {icon, IconName} from './icons';
 
 /// The meaning of a status. The colours are green, blue, grey, amber and red, in this order.
@@ -21,5 +21,6 @@ export function tag(tone: Tone, text: Child, iconName = icons[tone]): HTMLElemen
 
 /// Renders a message in a coloured box. The tone "progress" suits neutral information.
 export function alertBox(tone: Tone, ...content: Child[]): HTMLElement {
-  return h('div', {class: `alert ${tone}`}, icon(tone === 'progress' ? 'info' : icons[tone]), h('div', {}, content));
+  const parts = content.map((part) => typeof part === 'string' ? withWholeIds(part) : part);
+  return h('div', {class: `alert ${tone}`}, icon(tone === 'progress' ? 'info' : icons[tone]), h('div', {}, parts));
 }

@@ -205,6 +205,11 @@ test('a long sheet of write-offs is signed in parts, and only once', async () =>
   await browser.see('may be an edited version');
   const stock = await rowsAt(network.nodes.IN, 'stock?origin=CA');
   assert.deepEqual(stock.map(({source, left_centicarats: left}) => [source, left]), [['CA-2', 24_300]]);
+
+  const daysAgo = (days) => new Date(Date.now() - days * 86_400_000).toISOString().slice(0, 10);
+  await upload(['Date,Reason,Rough carats,Origin', ...[2, 1, 3].map((days) => `${daysAgo(days)},Polished,900,Canada`)]);
+  await browser.find('.omitted');
+  assert.match(await browser.text(), /Line 2[^]*Line 3[^]*Line 4/);
 });
 
 test('a re-export without sources is allocated after one answer, and a shortfall is named', async () => {

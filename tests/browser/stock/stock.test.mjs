@@ -29,6 +29,7 @@ await officer.signIn('AE');
 
 const textsOf = (selector) => browser.run(
     (all) => [...document.querySelectorAll(all)].map(({innerText}) => innerText.trim().replace(/\s+/g, ' ')), selector);
+const shownErrors = () => textsOf('.error-summary, .field > .error:not(:empty)');
 const totals = async () => (await textsOf('#stock-totals dd')).map((text) => parseFloat(text));
 const drawsOf = async (number) =>
     (await rowsAt(node, `certificates_sources?key=${number}`)).map((row) => [row.number, row.weight_centicarats / 100]);
@@ -62,6 +63,8 @@ test('an allocated write-off survives Back, a reload and a lost response, and is
   assert.equal((await textsOf('.error-summary li')).length, 4, 'nothing is preselected');
   await fillWriteOff('polished', '30');
   await allocate('Botswana');
+  assert.deepEqual(await shownErrors(), []);
+  await browser.see('If the trader’s own lots suffice, only those are counted.');
   await browser.press('Continue');
   await browser.find('.review .allocation');
   await officer.assertAccessible('the review of a write-off');
@@ -117,6 +120,8 @@ test('a re-export shows the shortfall and the lots that are left out, and is all
   await browser.see('is 30.00 ct short: only 470.00 ct can be allocated');
   await browser.press('Continue');
   assert.match((await textsOf('.error-summary'))[0], /30\.00 ct short/);
+  await allocate('Namibia; Botswana');
+  assert.deepEqual(await shownErrors(), [], 'another field can fix a shortfall');
   await officer.fill({[weight]: '150'});
   await browser.see('the origin as “mixed: Botswana, Namibia”');
   assert.deepEqual(await textsOf('.allocation tbody td:nth-child(3)'), ['70.00', 'Left out', '80.00']);
@@ -163,6 +168,10 @@ test('a correction allocates again, and changes between allocated and named sour
   assert.deepEqual(await outcome(), [true, [oldest, 60], [newest, 100]]);
   await officer.openForm(number, 'details');
   await browser.choose('source_method', 'named');
+  await browser.find(`[data-source="${oldest}"]`);
+  const [usedUp, drawn] = await textsOf('#stock-picker tbody tr');
+  assert.match(usedUp, /^BW-0000001 .*AE-TRADER-01 Botswana .*2007 60\.00/);
+  assert.match(drawn, /^BW-0000003 .* 400\.00/);
   await browser.click(`[data-source="${newest}"]`);
   assert.match(await officer.review(), /Allocated, not tracked\s+Yes\s+No/);
   await officer.sign();
@@ -252,4 +261,35 @@ test('an old write-off is undone with a second key, which finds it in the work q
   await officer.sign();
   assert.match(await officer.open('stock?list=write-offs'), /10\.00\s+Undone/);
   assert.deepEqual(await totals(), [775, 230, 50, 495]);
+  assert.match(await officer.open(`certificate/${oldest}`), /AE-LOSS\s+Lost or stolen[^]*10\.00\s+Undone/);
+  await browser.find('main a[href$="AE-LOSS-W1"]');
+});
+
+test('the write-offs of one day are listed newest first, also on the page of their lot', async () => {
+  for (const [at, id] of ['AE-B', 'AE-C', 'AE-A'].entries()) {
+    send('CLOCK', {action: 'clock.advance', to: `2007-04-20T1${at}:00:00Z`});
+    const carats = `${at + 1}.00`;
+    send('AE', {action: 'stock.write_off', id, kind: 'polished', carats, sources: [{number: 'ADDED-AE', carats}]});
+  }
+  for (const page of ['stock?list=write-offs', 'record/lot/ADDED-AE'])
+    assert.match(await officer.open(page), /AE-A\s[^]*AE-C\s[^]*AE-B\s/);
+});
+
+test('a phone in Arabic breaks neither a total nor a lot’s number', async () => {
+  await browser.setWidth(360);
+  await officer.open('stock');
+  await browser.run(() => localStorage.setItem('kimberlite-language', 'ar'));
+  await browser.reload();
+  await browser.find('#stock-totals');
+  const lines = await browser.run(() => {
+    const total = document.querySelector('#stock-totals dd');
+    total.textContent = '123,456,789,012.00';
+    return [total, document.querySelector('.alert .identifier')].map((element) => {
+      const range = new Range();
+      range.selectNodeContents(element);
+      return new Set([...range.getClientRects()].map(({top}) => top)).size;
+    });
+  });
+  assert.deepEqual(lines, [1, 1]);
+  assert.ok(await browser.run('return document.documentElement.scrollWidth <= innerWidth'));
 });

@@ -98,7 +98,7 @@ export const custodyTexts = {
   chain_csv: 'Download CSV',
 
   chain_corrected: 'Corrected',
-  chain_corrections: 'Corrections in this chain',
+  chain_corrections: 'Corrections in this chain, except undone write-offs',
   chain_correction: 'Correction',
   chain_correction_cause: 'Reason',
   chain_correction_signers: 'Signed by',

@@ -339,7 +339,7 @@ export const fieldTexts = {
   hint_receipt_hold_cause: 'Include any finding for which this form has no field.',
   field_receipt_parcels: 'Number of parcels received',
   field_receipt_close_dispute_cause: 'Your decision and its reason',
-  field_receipt_confirm_cause: 'Reason for making an exception',
+  field_receipt_confirm_cause: 'Reason for accepting a duplicate number or an unconfirmed delivery',
   hint_receipt_confirm_cause:
       'Enter a reason only if the certificate number was presented twice, or if the importing trader must confirm ' +
       'delivery and has not done so yet.',

@@ -60,6 +60,7 @@ export const stockTexts = {
   allocation_left_out: 'Left out',
   allocation_matching: 'Matching stock: {stock}.',
   allocation_matching_least: 'Matching stock: at least {stock}.',
+  allocation_scope: 'If the trader’s own lots suffice, only those are counted. Otherwise, all matching lots are.',
   allocation_excluded: 'This excludes {weight} that are stopped or blocked.',
   allocation_short:
       'The matching stock is {missing} short: only {weight} can be allocated. Check the weight, the origins and ' +
