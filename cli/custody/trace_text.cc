@@ -224,7 +224,8 @@ void print_shares(std::ostream& out, const QueryResult& shares) {
 
 void print_chain_corrections(std::ostream& out, const QueryResult& corrections) {
   if (corrections.rows.empty()) return;
-  out << "\nCorrections in this chain (for all changes, run `kimberlite show correction/ID`):\n\n";
+  out << "\nCorrections in this chain, except undone write-offs (for all changes, run `kimberlite show "
+         "correction/ID`):\n\n";
   Table table({"correction", "applied", "signed by", "main changes", "reason"});
   for (std::size_t row = 0; row < corrections.rows.size(); ++row) {
     const auto cell = [&](std::string_view name) { return trace_cell(corrections, row, name); };

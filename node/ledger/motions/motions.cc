@@ -203,8 +203,7 @@ Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion) {
   if (motion.state() != v1::MOTION_STATE_ADOPTED)
     return refuse(
         " has not been adopted. If it is still open, close it after its deadline with `kimberlite motion close`, and "
-        "try again. Otherwise, open a "
-        "new motion.");
+        "try again. Otherwise, open a new motion.");
   if (!motion.used_for().empty())
     return refuse(concat({" has already been used for ", motion.used_for(), ". Open a new motion."}));
   if (const TimeMs end = motion_valid_until(motion); context.has(RulesFeature::kMotionsLapse) && context.now >= end)
