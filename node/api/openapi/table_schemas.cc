@@ -36,6 +36,7 @@ constexpr std::array<ExtraCondition, 16> kExtraConditions{{{tables::kTrace, "num
                                                            {"stock", "sources"},
                                                            {"stock", "mined_in"},
                                                            {"stock", "origins_within"},
+                                                           {"stock_balances", "origins_within"},
                                                            {"stock", "not_from"},
                                                            {"stock", "text"},
                                                            {"today", "office"},

@@ -34,15 +34,21 @@ std::int64_t figure_in(const boost::json::object& row, const char* column) {
              : 0;
 }
 
+std::string origins_within(ledger::OriginSet origins) {
+  if (origins.has_unknown) origins.known.emplace("unknown");
+  return "&origins_within=" + absl::StrJoin(origins.known, ",");
+}
+
 std::string stock_query(const LotSearch& search) {
   std::string query = "stock?participant=" + search.participant;
   if (search.is_declared) query += "&vouched_by=opening_stock";
   if (!search.owner.empty()) absl::StrAppend(&query, "&owner=", search.owner);
-  std::set<std::string> origins = search.origins.known;
-  if (search.origins.has_unknown) origins.emplace("unknown");
-  if (!origins.empty()) absl::StrAppend(&query, "&origins_within=", absl::StrJoin(origins, ","));
-  if (!search.skipped_origins.empty())
+  // The index needs exactly one condition on the origins, even if its list is empty.
+  if (search.origins.empty())
     absl::StrAppend(&query, "&not_from=", absl::StrJoin(search.skipped_origins, ","));
+  else
+    query += origins_within(search.origins.without({search.skipped_origins, false}));
+  if (search.remaining_min > 0) absl::StrAppend(&query, "&left_centicarats.from=", search.remaining_min);
   if (search.skips_frozen) query += "&frozen=0";
   return query;
 }
@@ -138,7 +144,8 @@ Result<void> StockCandidates::for_each(const LotSearch& search, const std::funct
 Result<std::int64_t> StockCandidates::stock_at_most(const std::string& participant,
                                                     const ledger::OriginSet& origins) const {
   TRY_ASSIGN(const boost::json::object sums,
-             read(stock_query({.participant = participant, .origins = origins}) + "&sums="));
+             read(absl::StrCat("stock_balances?participant=", participant,
+                               origins.empty() ? "" : origins_within(origins), "&sums=")));
   const boost::json::array& rows = sums.at("rows").get_array();
   if (rows.empty()) return stock_unreadable();
   std::int64_t total = figure_in(rows.front().get_object(), "left_centicarats");

@@ -28,6 +28,7 @@ struct LotSearch {
   ledger::OriginSet origins = {};              ///< Includes all origins of each lot, unless it is empty.
   std::set<std::string> skipped_origins = {};  ///< Has no origin of any lot.
   bool skips_frozen = false;                   ///< Omits the lots that are contested or wholly frozen.
+  std::int64_t remaining_min = 0;              ///< In hundredths of a carat.
 
   bool operator==(const LotSearch&) const = default;
 };

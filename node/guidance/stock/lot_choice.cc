@@ -21,6 +21,9 @@
 namespace kimberlite::guidance {
 namespace {
 
+/// After this many lots that are too small for a full list of sources, the tables skip such lots.
+constexpr std::size_t kSmallLotsPerSearchMax = 50;
+
 class LotChoice {
  public:
   LotChoice(const StateReader& state, const SigningParty& signer, const StockDemand& demand,
@@ -42,6 +45,7 @@ class LotChoice {
 
  private:
   [[nodiscard]] std::int64_t missing() const { return demand_.weight - result_.taken; }
+  [[nodiscard]] bool is_partly_counted() const { return has_ended_early_ || search_.remaining_min > 0; }
 
   Result<void> find_lots() {
     keep_earlier_sources();
@@ -50,7 +54,7 @@ class LotChoice {
     TRY(walk(true, ""));
     if (demand_.takes_imports) TRY(walk(false, ""));
     if (missing() == 0) return {};
-    TRY_ASSIGN(const std::int64_t stock, has_ended_early_
+    TRY_ASSIGN(const std::int64_t stock, is_partly_counted()
                                              ? candidates_.stock_at_most(search_.participant, demand_.origins)
                                              : Result<std::int64_t>(result_.matching - kept_));
     result_.shortfall = std::max<std::int64_t>(demand_.weight - kept_ - stock, 0);
@@ -69,7 +73,7 @@ class LotChoice {
     }
   }
 
-  /// Starts again whenever leave_out() has narrowed the search.
+  /// Starts again whenever the search has been narrowed.
   Result<void> walk(bool is_declared, const std::string& owner) {
     search_.is_declared = is_declared;
     search_.owner = owner;
@@ -158,7 +162,13 @@ class LotChoice {
     if (taken_weights_.size() < kRepeatedMax) return true;
     result_.skips_small_lots = true;
     const std::int64_t smallest = *taken_weights_.begin();
-    if (usable <= smallest) return false;
+    if (usable <= smallest) {
+      if (++too_small_ % kSmallLotsPerSearchMax == 0) {
+        search_.remaining_min = smallest + 1;
+        result_.has_more = true;
+      }
+      return false;
+    }
     taken_weights_.erase(taken_weights_.begin());
     result_.lots.erase(
         std::ranges::find(result_.lots.rbegin(), result_.lots.rend(), smallest, &AllocatedLot::taken).base() - 1);
@@ -180,8 +190,8 @@ class LotChoice {
 
   [[nodiscard]] std::string describe_shortfall() const {
     std::string text = absl::StrCat(
-        has_ended_early_ ? "at least " : "", format_hundredths(result_.shortfall),
-        " ct are missing: ", search_.participant, " has ", has_ended_early_ ? "at most " : "",
+        is_partly_counted() ? "at least " : "", format_hundredths(result_.shortfall),
+        " ct are missing: ", search_.participant, " has ", is_partly_counted() ? "at most " : "",
         format_hundredths(demand_.weight - result_.shortfall), " ct of usable ",
         demand_.takes_imports ? "stock that was received by " + format_date(demand_.day) : "declared stock",
         demand_.origins.empty() ? "" : ", with no origin other than " + demand_.origins.to_string(), ".");
@@ -221,6 +231,7 @@ class LotChoice {
   std::set<std::string> seen_;
   std::map<std::string, bool> acts_for_;  ///< by participant
   std::size_t further_ = 0;
+  std::size_t too_small_ = 0;
   bool has_ended_early_ = false;
 };
 

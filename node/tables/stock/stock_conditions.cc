@@ -31,7 +31,7 @@ std::string has_part_or_code(const std::string& list, bool has_codes) {
 /// tests each set of origins once, however many lots have it.
 std::string has_no_origin(const char* relation, const std::string& list) {
   return absl::StrCat(
-      "+origins IN (SELECT origins FROM (SELECT DISTINCT origins FROM main.stock_sums WHERE lots > 0) "
+      "origins IN (SELECT origins FROM (SELECT DISTINCT origins FROM main.stock_sums) "
       R"(WHERE NOT EXISTS (SELECT 1 FROM json_each('[' || replace(json_quote(origins), '; ', '","') || ']') )",
       "WHERE value ", relation, " (SELECT value FROM json_each(", list, "))))");
 }
@@ -39,7 +39,9 @@ std::string has_no_origin(const char* relation, const std::string& list) {
 }  // namespace
 
 bool is_stock_condition(const Query& query, const Condition& condition) {
-  return query.table == "stock" && condition.kind == Condition::Kind::kEquals &&
+  if (condition.kind != Condition::Kind::kEquals) return false;
+  if (query.table == "stock_balances") return condition.column == "origins_within";
+  return query.table == "stock" &&
          (condition.column == "sources" || condition.column == "mined_in" || condition.column == "not_from" ||
           condition.column == "origins_within" || condition.column == "text");
 }

@@ -12,6 +12,7 @@ namespace kimberlite::tables {
 /// - `sources=A,B` selects these lots.
 /// - `mined_in=CODE` selects the lots that have this origin, also among others.
 /// - `origins_within=CODE,...` selects the lots that have no other origins than these, which may include "unknown".
+///   It also applies to `stock_balances`.
 /// - `not_from=CODE,...` selects the lots that have none of these origins.
 /// - `text=PART,CODE,...` selects the lots whose source or owner contains PART in any letter case, and those whose
 ///   owner, partner or origin is one of the codes. Codes are optional, and an empty PART selects nothing.

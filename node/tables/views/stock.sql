@@ -100,9 +100,11 @@ CREATE TABLE stock (participant TEXT, source TEXT, partner TEXT, origin TEXT, si
 -- The columns after `vouched_by` let a search or an allocation skip lots without reading their rows.
 CREATE INDEX stock_by_age ON stock (participant, since, source, vouched_by, owner, partner, origins);
 CREATE INDEX stock_by_owner ON stock (participant, owner, since);
-CREATE INDEX stock_by_receipt ON stock (participant, received_date, source, vouched_by, origins, frozen, left_centicarats,
+-- An allocation reads at most one page for each set of origins that fits, and no lot of another set.
+CREATE INDEX stock_by_receipt ON stock (participant, origins, received_date, source, vouched_by, frozen, left_centicarats,
                                         frozen_centicarats);
-CREATE INDEX stock_by_owners_receipt ON stock (participant, owner, received_date, source, vouched_by, origins, frozen);
+CREATE INDEX stock_by_owners_receipt ON stock (participant, owner, origins, received_date, source, vouched_by, frozen,
+                                               left_centicarats);
 CREATE INDEX stock_declared ON stock (participant, vouched_by, source) WHERE vouched_by = 'opening_stock';
 
 -- What each lot adds to its row of `stock_sums`. Weights are capped as in `sums`, and still add up.

@@ -116,9 +116,10 @@ TEST_F(StockTest, APageOrATotalDoesNotReadTheOtherLots) {
         "stock?participant=IN&text=,BW&order=since&limit=6", "stock?participant=IN&source=L-999",
         "stock?participant=IN&owner=T-3&source=L-999", "stock?participant=IN&sources=L-999,L-998",
         "stock_totals?participant=IN&sums=origin", "stock_balances?participant=IN",
-        "stock?participant=IN&origins_within=BW&not_from=RU&frozen=0&order=received_date&limit=6",
+        "stock?participant=IN&origins_within=BW&frozen=0&order=received_date&limit=6",
+        "stock?participant=IN&origins_within=AO&order=received_date&limit=6",
         "stock?participant=IN&owner=T-1&origins_within=BW&order=received_date&limit=6",
-        "stock?participant=IN&owner=T-3&order=received_date&limit=6",
+        "stock?participant=IN&owner=T-3&not_from=&order=received_date&limit=6",
         "stock?participant=IN&vouched_by=opening_stock&order=source"})
     EXPECT_LT(steps_of(target), kLots) << target;
   EXPECT_GT(steps_of("stock?participant=IN&sums="), kLots);
