@@ -78,7 +78,6 @@ std::vector<WorkbookColumn> workbook_columns() {
        "coalesce((SELECT min(hs) FROM certificates_hs l WHERE l.key = c.key HAVING count(*) = 1), " +
            list_sql("hs", "l.hs || " + carats + " || " + amount_part_sql("l.value_cents")) + ")"},
       {"Drawn from", kText, list_sql("sources", "l.number || " + carats)},
-      {"Sources allocated", kText, "iif(allocated, 'yes', NULL)"},
       {"Exporter", kText, "exporter_trader"},
       {"Importer", kText, "importer_trader"},
       {"Why entered late", kText, "late_cause"},
@@ -105,6 +104,7 @@ std::vector<WorkbookColumn> workbook_columns() {
       {registers::kRecordIdHeading, kText, "iif(printed_number IS NULL, NULL, number)"},
       {registers::kReplacesHeading, kText, "replaces"},
       {"Replaced by (ledger)", kText, "replaced_by"},
+      {"Sources allocated", kText, "iif(allocated, 'yes', NULL)"},
   };
 }
 
@@ -113,6 +113,8 @@ constexpr auto kCompanyKeyColumns =
     std::to_array<const char*>({"number", "exporter", "importer", "exporter_trader", "importer_trader"});
 constexpr auto kCompanyHeadings =
     std::to_array<std::string_view>({"Exporting company (ledger)", "Importing company (ledger)"});
+/// This many of the last columns follow the names, so that the columns of release 0.4.0 keep their positions.
+constexpr int kColumnsAfterCompanies = 1;
 
 /// Returns the statement that reads the certificates whose numbers are bound as a JSON list, in that order, which
 /// CROSS JOIN keeps. One statement reads them all, because each run computes a trader's row filter again.
@@ -144,7 +146,8 @@ Result<registers::TypedRows> workbook_rows(tables::Statement& statement, const s
   if (request.add_companies) TRY(request.add_companies(companies));
   for (std::size_t row = 0; row < rows.size(); ++row) {
     companies.rows[row].resize(kKeys + kCompanyHeadings.size());
-    for (auto& name : std::span(companies.rows[row]).subspan(kKeys)) rows[row].push_back(std::move(name.text));
+    for (auto& name : std::span(companies.rows[row]).subspan(kKeys))
+      rows[row].insert(rows[row].end() - kColumnsAfterCompanies, std::move(name.text));
   }
   return rows;
 }
@@ -204,7 +207,8 @@ Result<CertificateWorkbook> certificate_workbook(tables::Database& database, con
   std::vector<registers::TypedColumn> typed;
   typed.reserve(columns.size() + kCompanyHeadings.size());
   for (const WorkbookColumn& column : columns) typed.push_back({column.heading, column.type});
-  for (const std::string_view heading : kCompanyHeadings) typed.push_back({heading, CellType::kText});
+  for (const std::string_view heading : kCompanyHeadings)
+    typed.insert(typed.end() - kColumnsAfterCompanies, registers::TypedColumn{heading, CellType::kText});
 
   TRY_ASSIGN(auto statement, database.prepare(workbook_sql(columns)));
   statement.bind(0, boost::json::serialize(boost::json::array(numbers.begin(), numbers.end())));
