@@ -13,6 +13,7 @@
 #include "node/registers/sheet/heading_rows.h"
 #include "node/registers/sheet/row_content.h"
 #include "node/registers/sheet/text_risk.h"
+#include "proto/base/text_normalization.h"
 #include "proto/messages/schema.h"
 #include "proto/text/typed_value.h"
 
@@ -79,6 +80,11 @@ bool is_note_on_certificate(const Row& row) {
 
 }  // namespace
 
+bool is_nil_return(const std::string& cell) {
+  constexpr std::string_view kNilMarks[] = {"-", "--", "–", "—", "NIL", "NONE", "NIL RETURN"};
+  return std::ranges::count(kNilMarks, std::string_view(to_upper_ascii(cell))) > 0;
+}
+
 SideText::SideText(const RegisterMap& answers, SheetReading& reading)
     : reading_(reading),
       ignores_all_(answers.notes.contains(kEveryName)),
@@ -139,9 +145,11 @@ bool SideText::take_data_row(Row& row, const Table& table) {
       review_total(row);
       return false;
     }
+    const bool is_nil = reading_.kind == SheetKind::kWriteOffs && has_several_texts(row) &&
+                        std::ranges::any_of(row.cells, is_nil_return);
     // In an event sheet, several unknown texts in a row are an event whose name is wrong or missing.
-    if (is_table ||
-        (is_text && !(is_event_sheet && has_several_texts(row) && risk_of(text_of_row(row)) == Risk::kUnknown))) {
+    if (is_table || (is_text && !is_nil &&
+                     !(is_event_sheet && has_several_texts(row) && risk_of(text_of_row(row)) == Risk::kUnknown))) {
       const std::string text = text_of_row(row);
       const bool repeats_title =
           std::ranges::any_of(table.titles, [&](const Row& title) { return text_of_row(title) == text; });

@@ -17,6 +17,9 @@
 
 namespace kimberlite::registers {
 
+/// Returns true for a cell such as "NIL" or "-", which stands for a weight of 0 in a sheet of write-offs.
+bool is_nil_return(const std::string& cell);
+
 class SideText {
  public:
   /// `answers` holds the user's answers about notes. REQUIRES: `reading` outlives this object.

@@ -25,7 +25,6 @@
 #include "node/registers/sheet/side_text.h"
 #include "node/registers/stock/allocated_rows.h"
 #include "node/registers/stock/write_off_map.h"
-#include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"
 #include "proto/messages/schema.h"
 #include "proto/text/event_json.h"
@@ -52,11 +51,6 @@ std::optional<Error> missing_write_off_value(const std::string& key) {
                  "the row has no date. Enter a day, or a month such as March 2027, in a column \"Date\"."};
   if (key != "kind") return std::nullopt;
   return Error{Reason::BAD_REQUEST, key, "the row has no reason. Enter one, such as polished, in a column \"Reason\"."};
-}
-
-bool is_nil_return(const std::string& cell) {
-  constexpr std::string_view kNilMarks[] = {"-", "--", "–", "—", "NIL", "NONE", "NIL RETURN"};
-  return std::ranges::count(kNilMarks, std::string_view(to_upper_ascii(cell))) > 0;
 }
 
 class WriteOffReader {
