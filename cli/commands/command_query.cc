@@ -207,6 +207,14 @@ Result<std::string> recorded_technical_key(const Context& context, const ClientC
       "several exporters have recorded this number (" + absl::StrJoin(keys, ", ") + "). Give one of these keys.");
 }
 
+void add_all_notes(const std::vector<std::string>& notes, const Assessment& assessment, json::object& response) {
+  // Released programs find everything unusual about a certificate in this list.
+  json::array all_notes(notes.begin(), notes.end());
+  if (assessment)
+    for (const guidance::Concern& concern : assessment->concerns.list) all_notes.emplace_back(describe(concern));
+  if (!all_notes.empty()) response["notes"] = std::move(all_notes);
+}
+
 ExitCode show(const Context& context, const std::string& typed) {
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
@@ -270,11 +278,7 @@ ExitCode show(const Context& context, const std::string& typed) {
     add_vouching_and_origins(**message, response);
     if (records.size() > 1) response["records"] = records_to_json(records, *values);
     if (lot_concerns) guidance::add_to_json(*lot_concerns, response);
-    // Released programs find everything unusual about a certificate in this list.
-    json::array all_notes(notes.begin(), notes.end());
-    if (assessment)
-      for (const guidance::Concern& concern : assessment->concerns.list) all_notes.emplace_back(describe(concern));
-    if (!all_notes.empty()) response["notes"] = std::move(all_notes);
+    add_all_notes(notes, assessment, response);
     context.out << response << '\n';
   } else if (*corrections && (*message)->GetDescriptor() == v1::CorrectionRecord::descriptor()) {
     print_corrections(context.out, **corrections);

@@ -135,7 +135,7 @@ test('that browser rejects the file after a byte of any record is changed', asyn
     const changed = join(network.home, `changed-${record}.kimberlite-evidence`);
     writeFileSync(changed, withChangedByte(file, value, value.length >> 1));
     await editor.chooseFile('#evidence-file', changed);
-    await editor.see(`servers signed: ${name.startsWith('lot/') ? 'opening stock' : 'certificate'} ${record}`);
+    await editor.see(`servers signed: ${name.startsWith('lot/') ? 'declared stock' : 'certificate'} ${record}`);
     await editor.see('Rejected: a record was altered');
     assert.equal(await editor.run('return document.querySelector("#chain, #shares")'), null);
   }

@@ -231,7 +231,8 @@ def disagreements(network, cases, names=SURFACES):
             assert left == (["note"] if "leaves_note" in case else []), f"{case['number']} has {case['code']}: {left}"
         else:
             expected = [(case["code"], case["level"], case.get("source"))] if case["code"] else []
-            assert found == sorted(expected + [(code, "note", None) for code in case.get("also", [])]), (case, found)
+            expected += [(code, "check" if code == "held" else "note", None) for code in case.get("also", [])]
+            assert found == sorted(expected), (case, found)
         for name in names:
             output = ask(surfaces, name, case)
             if output is None:

@@ -9,6 +9,7 @@
 #include "cli/terminal/record_table.h"
 #include "cli/terminal/state_key.h"
 #include "proto/base/formats.h"
+#include "proto/rules_features.h"
 #include "proto/text/record_json.h"
 #include "tests/world/ledger.h"
 
@@ -18,6 +19,9 @@ namespace {
 class CertificateSignerTest : public ::testing::Test {
  protected:
   CertificateSignerTest() {
+    v1::NetworkRecord network;
+    network.mutable_rules()->set_number(kNewestRulesVersion);
+    state_.put("network", network);
     for (const std::string code : {"AO", "BW", "IN", "AE"}) {
       v1::ParticipantRecord participant;
       participant.set_unconnected(code == "AO");

@@ -119,7 +119,8 @@ TEST_F(ExchangedFiles, GatherAndCheckWarnOnceAboutOldRules) {
     return std::ranges::count(err.str(), '\n');
   };
   const std::string newest = "rules = " + std::to_string(kNewestRulesVersion) + "\n";
-  for (const auto& [line, warnings] : std::map<std::string, int>{{"", 1}, {newest, 0}}) {
+  // The second warning says that nobody can impose an embargo.
+  for (const auto& [line, warnings] : std::map<std::string, int>{{"", 2}, {newest, 0}}) {
     const std::string genesis = path(line.empty() ? "default.json" : "newest.json");
     EXPECT_EQ(warnings_of({"network", "gather", "--template", save("scheme.toml", line + kScheme), "--out", genesis,
                            path("AE.offer"), path("BW.offer")}),
