@@ -72,7 +72,7 @@ guidance::TableLookup tables_at(const NodeAddress& node, std::int64_t timeout_ms
 /// Warnings can do without the tables, but an allocation cannot, so it waits longer for them.
 guidance::TableLookup completion_tables_at(const NodeAddress& node, std::int64_t timeout_ms) {
   return [advisory = tables_at(node), required = tables_at(node, timeout_ms)](const std::string& query) {
-    return query.starts_with("stock?") ? required(query) : advisory(query);
+    return query.starts_with("stock") ? required(query) : advisory(query);
   };
 }
 

@@ -25,7 +25,7 @@ struct ExtraCondition {
   std::string_view name;
   bool is_the_only_one{};
 };
-constexpr std::array<ExtraCondition, 16> kExtraConditions{{{tables::kTrace, "number", true},
+constexpr std::array<ExtraCondition, 17> kExtraConditions{{{tables::kTrace, "number", true},
                                                            {tables::kShares, "number", true},
                                                            {tables::kMiningTrace, "number", true},
                                                            {tables::kCustodyLinks, "number", true},
