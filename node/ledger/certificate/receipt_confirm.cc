@@ -71,7 +71,7 @@ Result<void> check_importers_receipt(const Context& context, v1::CertificateReco
 }
 
 /// Returns true if the event only verifies a trader's receipt whose goods can no longer be held. A ban that was entered
-/// since cannot stop them, and would otherwise leave the receipt unchecked for good.
+/// since cannot stop them, and would otherwise prevent every check of the receipt.
 bool verifies_used_receipt(const Context& context, const v1::CertificateRecord& certificate,
                            const v1::ReceiptConfirm& event) {
   return context.has(RulesFeature::kBansStateTheirStart) && used_centicarats(certificate) > 0 &&

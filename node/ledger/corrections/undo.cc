@@ -111,8 +111,13 @@ Result<void> CertificateChange::remove_receipt() {
         concat({"the receipt cannot be removed, because ", describe_use(after_),
                 " from it. If only its figures are wrong, change them (event correct.receipt). Otherwise first ",
                 advice_on_use(after_)}));
+  // A trader's receipt and its supplements can be older than the office's step that they are removed with.
+  const std::vector<int> supplements = standing_supplements(after_);
+  const std::int64_t first_ms =
+      supplements.empty() ? after_.received_ms() : after_.history(supplements.front()).at_ms();
+  change_.record.set_entered_ms(std::min({change_.record.entered_ms(), after_.received_ms(), first_ms}));
   undo_receipt(after_);
-  remove_lines(standing_supplements(after_));
+  remove_lines(supplements);
   return {};
 }
 
