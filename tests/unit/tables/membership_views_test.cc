@@ -77,7 +77,8 @@ TEST(Stock, FollowsAChainOfMergers) {
     for (const char* signer : {code, into, "EC"})
       accept(world, root(signer), with(R"({"action":"participant.merge"})", {{"code", code}, {"into", into}}));
   };
-  const std::string query = "SELECT participant, source, left_centicarats FROM stock WHERE source NOT LIKE 'OPEN-EC%'";
+  const std::string query =
+      "SELECT participant, source, left_centicarats FROM stock WHERE source NOT LIKE 'OPEN-EC%' ORDER BY source";
   EXPECT_THAT(played.rows(query), ElementsAre("AE BW-0000001 1000000", "AE OPEN-AE-2007 100000000"));
   merge("AE", "ZA");
   EXPECT_THAT(played.rows(query), ElementsAre("ZA BW-0000001 1000000", "ZA OPEN-AE-2007 100000000"));
