@@ -30,6 +30,26 @@ TEST_F(Cosigning, OneKeySufficesUntilThePeriodForLateEntriesEnds) {
   EXPECT_EQ(latest_correction(world, kNumber).previous(), "BW-0000001-C1");
 }
 
+TEST_F(Cosigning, ACheckDoesNotMakeATradersOldReceiptYoung) {
+  ship_to("AE");
+  accept(world, trader("AE"), acknowledge(kNumber));
+  world.advance_days(40);
+  by("AE", confirm(kNumber, "AE"));
+  by("AE", undo("receipt"));
+  EXPECT_EQ(missing(), "second_key:AE");
+  EXPECT_EQ(certificate().received_centicarats(), kWeight);
+}
+
+TEST_F(Cosigning, ANewReceiptDoesNotMakeAnOldSupplementYoung) {
+  ship_to("AE");
+  accept(world, trader("AE"), acknowledge(kNumber, kWeight / 2));
+  by("AE", with(supplement(kNumber, 100), {{"id", "S1"}}));
+  world.advance_days(40);
+  by("AE", hold(kNumber), confirm(kNumber, "AE", kWeight / 2));
+  by("AE", undo("receipt"));
+  EXPECT_EQ(missing(), "second_key:AE");
+}
+
 TEST_F(Cosigning, AReplacementDoesNotMakeAnOldCertificateYoung) {
   ship_to("EC");
   world.advance_days(40);
