@@ -13,6 +13,7 @@
 #include "node/api/http/company_names.h"
 #include "node/api/http/http_office.h"
 #include "node/guidance/concerns/related_records.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -64,6 +65,25 @@ std::string key_of_assessed(const StateReader& state, const std::string& id) {
              : ledger::key_of<v1::LotRecord>(id);
 }
 
+/// Also accepts a printed number, or other leading zeros. If `id` names no single record, the result never reads as a
+/// clearance.
+guidance::Concerns assess_requested(guidance::Assessor& assessor, const StateReader& state,
+                                    const guidance::Audience& audience, const std::string& id) {
+  if (state.get(key_of_assessed(state, id)))
+    return is_key_of_mine_record(id) ? guidance::assess_in_chain(assessor, state, id) : assessor.of_id(id);
+  const std::vector<std::string> meant = guidance::resolve_number(state, id, "");
+  const std::string key = ledger::key_of<v1::CertificateRecord>(meant.front());
+  const bool has_record = state.get(key).has_value();
+  if (has_record && meant.size() == 1 && (!audience.may_read || audience.may_read(key)))
+    return assessor.of_id(meant.front());
+  guidance::Concerns concerns = assessor.of_id(id);
+  // The reports of a forged number are all that there is to know about it.
+  if (!has_record && concerns.level() > guidance::ConcernLevel::kNote) return concerns;
+  using enum guidance::Facts;
+  concerns.missing.insert({kIncidents, kRestrictions, kTraderReports, kSources, kCorrections});
+  return concerns;
+}
+
 }  // namespace
 
 guidance::Audience audience_of(const HttpBackend& backend, const StateReader& state, const access::Reader& reader) {
@@ -101,13 +121,12 @@ ApiResponse handle_concerns(const HttpBackend& backend, const ApiRequest& reques
   if (!reader) return error_response(reader.error());
 
   const TimeMs now = ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms);
-  guidance::Assessor assessor(*snapshot, now, audience_of(backend, *snapshot, *reader));
+  const guidance::Audience audience = audience_of(backend, *snapshot, *reader);
+  guidance::Assessor assessor(*snapshot, now, audience);
   boost::json::array records;
   for (const std::string& id : *ids) {
-    const bool is_mine_record = is_key_of_mine_record(id) && snapshot->get(id);
     boost::json::object record{{"number", id}};
-    guidance::add_to_json(is_mine_record ? guidance::assess_in_chain(assessor, *snapshot, id) : assessor.of_id(id),
-                          record);
+    guidance::add_to_json(assess_requested(assessor, *snapshot, audience, id), record);
     records.emplace_back(std::move(record));
   }
   ApiResponse response = json_response(

@@ -271,12 +271,29 @@ def check_trader_sees_concerns_of_sources(network: Network) -> None:
             assert "BUT WITH CONCERNS" in text and "CHECK: " in text, text
 
 
+def check_no_spelling_clears_goods(network):
+    def assessed(number):
+        record = network.as_officer(f"/v1/concerns?number={number}")["records"][0]
+        return record["concerns"], record["unchecked"]
+
+    for number in "BW-9999999", "BW-2", "AO-9999999-EC", "NO-SUCH-LOT", "licence/BW-NONE":
+        assert assessed(number)[1], number
+    for case in network.cases:
+        number = case["number"]
+        if case["stage"] == "lot" or "presented_twice" in [case["code"], *case.get("also", [])]:
+            continue
+        for other in number.replace("-", "-0", 1), number[: len("BW-0000001")]:
+            assert assessed(other) == assessed(number), other
+
+
 def main(cli, broken_cli, home, name=None):
     network = Network(cli, home, name)
     network.cause_concerns()
     problems = list(disagreements(network, network.cases))
     check_visitor_learns_nothing_new(network)
     check_trader_sees_concerns_of_sources(network)
+    if not name:
+        check_no_spelling_clears_goods(network)
 
     ignored = [case for case in network.cases if case["code"] == "importer_parcels"]
     noticed = list(disagreements(Network(broken_cli, home, name), ignored, ["dry_run", "show"]))
