@@ -101,8 +101,9 @@ void EventSubmission::fetch_advice(const v1::Event& event) {
       advice_ = *std::move(advice);
       if (allocation_) std::ranges::move(guidance::warnings_about(*allocation_), std::back_inserter(advice_.warnings));
       if (!guidance::is_write_off_line(event)) return;
-      const auto similar =
-          guidance::WriteOffLines(record_lister(config_, context_.timeout_ms())).check_single(party_, event);
+      guidance::WriteOffLines earlier(record_lister(config_, context_.timeout_ms()),
+                                      make_table_lookup(config_, context_.timeout_ms()), status_->final_height());
+      const auto similar = earlier.check_single(party_, event);
       if (!similar) return warn("the earlier write-offs could not be read. Check that this one repeats none of them.");
       if (const auto& warning = *similar) advice_.warnings.push_back(*warning);
       return;

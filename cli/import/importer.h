@@ -76,7 +76,7 @@ struct ImportOptions {
   std::size_t reviewed_rows = 0;                         ///< the most rows that ImportReport::review keeps
   std::optional<ConfidentialOptions> confidential = {};  ///< required on a network with confidential values
   SteadyClock now = std::chrono::steady_clock::now;      ///< measures the age of cached records and of unsent envelopes
-  guidance::TableLookup stock = {};                      ///< finds the lots to allocate; optional
+  guidance::TableLookup stock = {};                      ///< finds lots and write-offs; optional
   std::uint64_t height = 0;  ///< the last final block before the import, which an allocation must see
 };
 
@@ -215,7 +215,7 @@ class Importer {
   LineOrder order_;
   guidance::RecordedLines recorded_;
   guidance::CorrectedLines corrected_;
-  guidance::WriteOffLines write_offs_{options_.list_records};
+  guidance::WriteOffLines write_offs_{options_.list_records, options_.stock, options_.height};
   guidance::Allocator allocator_{options_.stock};
   std::vector<std::pair<const registers::ImportLine*, LineResult>> corrections_;  ///< lines for report_corrections()
   std::map<std::string, guidance::Audience> audiences_;                           ///< by party

@@ -506,7 +506,7 @@ class RequestCompleter {
   Usual usual_in_request_;
   RecordedLines recorded_;
   CorrectedLines corrected_;
-  WriteOffLines write_offs_{context_.list_records};
+  WriteOffLines write_offs_{context_.list_records, context_.tables, context_.status.height};
   const StateView pending_{[this](std::string_view key) { return pending_record(key); }};
   const StateView visible_{[this](std::string_view key) { return redacted(key, pending_record(key)); }};
   const StateView revealed_{[this](std::string_view key) { return shown(pending_, key); }};

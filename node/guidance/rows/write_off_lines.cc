@@ -3,14 +3,19 @@
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
+#include <algorithm>
 #include <array>
+#include <boost/json.hpp>
 #include <chrono>
 #include <cstdint>
+#include <cstdlib>
 #include <optional>
 #include <string_view>
+#include <utility>
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "node/guidance/rules_view.h"
+#include "node/guidance/stock/candidates.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
@@ -68,13 +73,19 @@ LineMatch reject_edited_write_off(const v1::StockWriteOff& row, const v1::WriteO
                                std::move(comparison)}};
 }
 
-/// Returns the beginnings of the ids in the month of `day`, and in the months before and after it.
-std::array<std::string, 3> id_months_around(const std::string& party, std::int32_t day) {
-  constexpr std::int32_t kMonthDaysMax = 31;
+std::int32_t month_start_of(std::int32_t day) {
   const std::chrono::year_month_day date{std::chrono::sys_days{std::chrono::days{day}}};
-  const std::int32_t first = day + 1 - static_cast<std::int32_t>(static_cast<unsigned>(date.day()));
-  const auto month_of = [&](std::int32_t one) { return month_of_row_id(make_row_id(party, one, {}, {})); };
-  return {month_of(day), month_of(first - 1), month_of(first + kMonthDaysMax)};
+  return day + 1 - static_cast<std::int32_t>(static_cast<unsigned>(date.day()));
+}
+
+std::int32_t month_start_after(std::int32_t day) {
+  constexpr std::int32_t kMonthDaysMax = 31;
+  return month_start_of(month_start_of(day) + kMonthDaysMax);
+}
+
+/// Returns the first days of the month of `day`, and of the months before and after it.
+std::array<std::int32_t, 3> month_starts_around(std::int32_t day) {
+  return {month_start_of(day), month_start_of(month_start_of(day) - 1), month_start_after(day)};
 }
 
 /// Returns in how many of date, trader, kind and weight the two differ.
@@ -105,9 +116,11 @@ bool resembles_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord&
 
 /// Returns true if the evidence suffices to reject the row. A new reference always makes it false.
 bool is_likely_edit_of(const v1::StockWriteOff& row, const v1::WriteOffRecord& record, bool is_later_version) {
-  if (!is_row_id(record.id()) || reference_of_row_id(row.id()) != reference_of_row_id(record.id()) ||
-      row.trader() != record.trader() || main_differences(row, record) > 1)
+  if (reference_of_row_id(row.id()) != reference_of_row_id(record.id()) || main_differences(row, record) > 1)
     return false;
+  // An earlier version of the file may have listed an entry that was made by hand.
+  if (!is_row_id(record.id()) || row.trader() != record.trader())
+    return is_later_version && row.write_off_day() == record.write_off_day();
   // Both a weight and a reference can recur in next month's return.
   if (month_of_row_id(row.id()) != month_of_row_id(record.id())) return false;
   return row.write_off_day() == record.write_off_day() || is_later_version || shares_reference(row, record);
@@ -115,7 +128,12 @@ bool is_likely_edit_of(const v1::StockWriteOff& row, const v1::WriteOffRecord& r
 
 void keep_closer_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord& record,
                            std::optional<v1::WriteOffRecord>& closest) {
-  if (!closest || main_differences(row, record) < main_differences(row, *closest)) closest = record;
+  const auto distance = [&](const v1::WriteOffRecord& other) {
+    // The rules have not checked the row's weight yet.
+    const std::int64_t weight = std::max<std::int64_t>(row.weight_centicarats(), 0);
+    return std::pair(main_differences(row, other), std::abs(weight - other.weight_centicarats()));
+  };
+  if (!closest || distance(record) < distance(*closest)) closest = record;
 }
 
 EventWarning similar_write_off_warning(const v1::WriteOffRecord& record) {
@@ -176,8 +194,8 @@ LineMatch WriteOffLines::match_content(const StateReader& state, const std::stri
   std::optional<v1::WriteOffRecord> similar;
   std::optional<v1::WriteOffRecord> undone;
   std::optional<v1::WriteOffRecord> edited;
-  for (const std::string& prefix : id_months_around(party, row.write_off_day())) {
-    const auto known = month(prefix);
+  for (const std::int32_t first_day : month_starts_around(row.write_off_day())) {
+    const auto known = month(party, first_day);
     if (!known) return {.rejection = RowPlan{RowPlan::Step::kReject, known.error()}};
     for (const v1::WriteOffRecord& listed : (*known)->others) {
       if (!resembles_write_off(row, listed, (*known)->has_row_of_file) || claimed_.contains(listed.id())) continue;
@@ -204,8 +222,8 @@ Result<std::optional<EventWarning>> WriteOffLines::check_single(const std::strin
   v1::StockWriteOff entry;
   if (!event.other().UnpackTo(&entry) || party.empty()) return std::nullopt;
   std::optional<v1::WriteOffRecord> similar;
-  for (const std::string& prefix : id_months_around(party, entry.write_off_day())) {
-    TRY_ASSIGN(const Month* known, month(prefix));
+  for (const std::int32_t first_day : month_starts_around(entry.write_off_day())) {
+    TRY_ASSIGN(const Month* known, month(party, first_day));
     for (const v1::WriteOffRecord& record : known->others) {
       // The rules refuse the entry, so it cannot count twice.
       if (record.id() == entry.id()) return std::nullopt;
@@ -216,7 +234,33 @@ Result<std::optional<EventWarning>> WriteOffLines::check_single(const std::strin
   return similar.transform(similar_write_off_warning);
 }
 
-Result<const WriteOffLines::Month*> WriteOffLines::month(const std::string& prefix) {
+// The state lists write-offs only by id, so the tables must find these by their date.
+bool WriteOffLines::list_chosen_ids(const std::string& party, std::int32_t first_day, const std::string& prefix,
+                                    const RecordVisitor& add) {
+  constexpr std::size_t kPageRows = 1'000;
+  // Longer ids can have the same beginning.
+  const auto add_first = [&](const std::string& value) {
+    add(value);
+    return false;
+  };
+  std::string query = absl::StrCat("write_offs?participant=", party, "&write_off_date.from=", format_date(first_day),
+                                   "&write_off_date.to=", format_date(month_start_after(first_day) - 1),
+                                   "&order=write_off_date&limit=", kPageRows);
+  for (std::size_t read = 0; read < kListedWriteOffsMax && query.starts_with("write_offs?"); read += kPageRows) {
+    const auto page = read_table_page(tables_, query, height_);
+    if (!page) return false;
+    for (const boost::json::value& row : page->at("rows").get_array()) {
+      const std::string id = text_at(row.get_object(), "id");
+      if (id.starts_with(prefix) || in_file_.contains(id)) continue;
+      if (!list_(ledger::key_of<v1::WriteOffRecord>(id), add_first)) return false;
+    }
+    query = text_at(*page, "next");
+  }
+  return query.empty();
+}
+
+Result<const WriteOffLines::Month*> WriteOffLines::month(const std::string& party, std::int32_t first_day) {
+  const std::string prefix = month_of_row_id(make_row_id(party, first_day, {}, {}));
   const auto [place, is_new] = months_.try_emplace(prefix, Month{});
   Result<Month>& known = place->second;
   const auto add = [&](const std::string& value) {
@@ -227,10 +271,11 @@ Result<const WriteOffLines::Month*> WriteOffLines::month(const std::string& pref
       known->has_row_of_file = true;
     return ++listed_ <= kListedWriteOffsMax;
   };
-  if (is_new && (!list_ || !list_(ledger::key_of<v1::WriteOffRecord>(prefix), add) || listed_ > kListedWriteOffsMax))
+  if (is_new && (!list_ || !list_(ledger::key_of<v1::WriteOffRecord>(prefix), add) ||
+                 !list_chosen_ids(party, first_day, prefix, add) || listed_ > kListedWriteOffsMax))
     known = fail(Reason::UNAVAILABLE, "",
-                 "the earlier write-offs could not be read, so the row could repeat one. Import the file again with an "
-                 "office's key, or one month at a time.");
+                 "the earlier write-offs could not be read, so the row could repeat one. Check that the node's "
+                 "tables are available, and import the file again with an office's key, or one month at a time.");
   if (!known) return std::unexpected(known.error());
   return &*known;
 }

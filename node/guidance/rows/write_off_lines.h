@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -16,6 +17,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/rows/corrected_lines.h"
+#include "node/guidance/warnings/repeat_finder.h"
 #include "node/guidance/warnings/trader_directory.h"
 #include "node/guidance/warnings/warnings.h"
 #include "proto/base/error.h"
@@ -32,8 +34,10 @@ inline bool is_write_off_line(const v1::Event& event) {
 
 class WriteOffLines {
  public:
-  /// If `list` is empty or fails, every new row without an id of its own is rejected.
-  explicit WriteOffLines(RecordLister list) : list_(std::move(list)) {}
+  /// `tables` must include the block at `height`. If a callback is empty or fails, every new row without an id of its
+  /// own is rejected.
+  WriteOffLines(RecordLister list, TableLookup tables, std::uint64_t height)
+      : list_(std::move(list)), tables_(std::move(tables)), height_(height) {}
 
   /// Call this for every event of the file, before match().
   void announce(const v1::Event& event);
@@ -55,10 +59,15 @@ class WriteOffLines {
     bool has_row_of_file = false;                 ///< if true, the file is a later version of an imported one
   };
 
-  Result<const Month*> month(const std::string& prefix);
+  Result<const Month*> month(const std::string& party, std::int32_t first_day);
+  /// Calls `add` for the month's write-offs whose ids do not begin with `prefix`. Returns false if some may be missing.
+  bool list_chosen_ids(const std::string& party, std::int32_t first_day, const std::string& prefix,
+                       const RecordVisitor& add);
   LineMatch match_content(const StateReader& state, const std::string& party, const v1::StockWriteOff& row);
 
   RecordLister list_;
+  TableLookup tables_;
+  std::uint64_t height_;
   std::map<std::string, Result<Month>> months_;
   std::size_t listed_ = 0;
   // Each set has at most two ids for each line of the file.

@@ -55,6 +55,19 @@ std::string stock_query(const LotSearch& search) {
 
 }  // namespace
 
+std::optional<boost::json::object> read_table_page(const TableLookup& tables, const std::string& query,
+                                                   std::uint64_t height) {
+  const auto response = tables ? tables(height == 0 ? query : absl::StrCat(query, "&wait_for=", height)) : std::nullopt;
+  if (!response) return std::nullopt;
+  boost::system::error_code error;
+  boost::json::value parsed = boost::json::parse(response->json, error);
+  boost::json::object* page = parsed.if_object();
+  if (page == nullptr || !(*page)["rows"].is_array() || std::cmp_less(figure_in(*page, "height"), height) ||
+      !std::ranges::all_of(page->at("rows").get_array(), &boost::json::value::is_object))
+    return std::nullopt;
+  return std::move(*page);
+}
+
 void StockCandidates::require_height(std::uint64_t height) {
   if (height <= height_) return;
   height_ = height;
@@ -79,16 +92,8 @@ void StockCandidates::note_lot(StockLot lot) {
 }
 
 Result<boost::json::object> StockCandidates::read(const std::string& query) const {
-  const auto response =
-      tables_ ? tables_(height_ == 0 ? query : absl::StrCat(query, "&wait_for=", height_)) : std::nullopt;
-  if (!response) return stock_unreadable();
-  boost::system::error_code error;
-  boost::json::value parsed = boost::json::parse(response->json, error);
-  boost::json::object* page = parsed.if_object();
-  if (page == nullptr || !(*page)["rows"].is_array() || std::cmp_less(figure_in(*page, "height"), height_) ||
-      !std::ranges::all_of(page->at("rows").get_array(), &boost::json::value::is_object))
-    return stock_unreadable();
-  return std::move(*page);
+  if (auto page = read_table_page(tables_, query, height_)) return *std::move(page);
+  return stock_unreadable();
 }
 
 Result<std::list<StockLot>> StockCandidates::next_page(const LotSearch& search, Listing& listing) {

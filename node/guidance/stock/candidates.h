@@ -21,6 +21,11 @@
 
 namespace kimberlite::guidance {
 
+/// Returns the response to `query`, in which "rows" is a list of objects. Returns nullopt if the tables are unreadable,
+/// or lack the block at `height`.
+std::optional<boost::json::object> read_table_page(const TableLookup& tables, const std::string& query,
+                                                   std::uint64_t height);
+
 struct LotSearch {
   std::string participant = {};
   bool is_declared = false;                    ///< True for declared stock, and false for imports.
