@@ -182,9 +182,12 @@ test('the form and the review of a batch of receipts', async () => {
       some.map(({number}) => number));
   await browser.click('#all-seals');
   await browser.press('Continue');
-  const disputed = numberWith('importer_parcels');
-  await browser.see(`How many parcels of ${disputed} did you count?`);
-  await browser.type(`[name="parcels-${disputed}"]`, '2');
+  const disputed = [numberWith('importer_parcels'), numberWith('office_parcels')];
+  for (const number of disputed) await browser.see(`How many parcels of ${number} did you count?`);
+  for (const number of disputed) await browser.type(`[name="parcels-${number}"]`, '2');
+  const seals = `seals-${numberWith('office_seals')}`;
+  assert.equal(await count(`[name="${seals}"]:checked`), 0);
+  await browser.choose(seals, 'yes');
   await browser.press('Continue');
   await assertBatch(some);
 });

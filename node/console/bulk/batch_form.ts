@@ -240,13 +240,14 @@ export class BatchForm {
   }
 
   /// Answers "intact" and the declared number of parcels wherever there is no answer yet, so that a finding is never
-  /// overwritten. If the trader reported another number of parcels, the officer must type the count.
+  /// overwritten. If anyone reported another number of parcels, or the office a broken seal, the officer must answer.
   private answerAllIntact(): void {
     for (const {seals, parcels, parcel} of this.lines) {
       const intact = seals.element.querySelector('input');
-      if (intact && !seals.value()) intact.checked = true;
-      const isDisputed = this.batch.assessments(numberOf({parcel}))
-                             .concerns.some(({code, source}) => code === 'importer_parcels' && !source);
+      const {concerns} = this.batch.assessments(numberOf({parcel}));
+      const has = (wanted: string) => concerns.some(({code, source}) => code === wanted && !source);
+      if (intact && !seals.value() && !has('office_seals')) intact.checked = true;
+      const isDisputed = has('importer_parcels') || has('office_parcels');
       if (parcels.value.trim() === '' && !isDisputed) parcels.value = String(parcel['parcels']);
     }
     void this.saved.save();

@@ -12,6 +12,7 @@
 #include "node/guidance/parameters.h"
 #include "node/guidance/seals.h"
 #include "node/guidance/warnings/amendment_draft.h"
+#include "node/ledger/certificate/steps.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/decimal.h"
@@ -137,6 +138,26 @@ void compare_with_report(const StateReader& state, const v1::CertificateRecord& 
                  " as the number of parcels, but you are confirming ", std::to_string(receipt.parcels()), "."})});
 }
 
+/// An omitted figure is taken from the declaration, so the office could contradict itself without typing anything.
+void compare_with_measurement(const v1::CertificateRecord& certificate, const v1::ReceiptConfirm& receipt,
+                              std::vector<EventWarning>& warnings) {
+  const auto newest_first = std::views::reverse(certificate.history());
+  const auto hold = std::ranges::find_if(newest_first, ledger::has_measurement);
+  if (hold == newest_first.end()) return;
+  if (hold->measured_centicarats() != 0 && hold->measured_centicarats() != receipt.weight_centicarats()) {
+    const std::string measured = format_hundredths(hold->measured_centicarats());
+    const std::string carats = format_hundredths(receipt.weight_centicarats());
+    warnings.push_back({"weight_measured",
+                        {{"measured", measured}, {"carats", carats}},
+                        concat({"The office weighed ", measured, " ct, but you are confirming ", carats, " ct."})});
+  }
+  if (hold->counted_parcels() != 0 && hold->counted_parcels() != receipt.parcels())
+    warnings.push_back({"parcels_counted",
+                        {{"counted", hold->counted_parcels()}, {"parcels", receipt.parcels()}},
+                        concat({"The office's count of parcels was ", std::to_string(hold->counted_parcels()),
+                                ", but you are confirming ", std::to_string(receipt.parcels()), "."})});
+}
+
 void check_acknowledgement(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
                            const v1::ReceiptAcknowledge& report, std::vector<EventWarning>& warnings) {
   Received received = received_in(report);
@@ -209,6 +230,7 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
       warn_of_withdrawal(*certificate, warnings);
       compare_exporter(*certificate, event.receipt_confirm(), warnings);
       compare_with_report(state, *certificate, event.receipt_confirm(), warnings);
+      compare_with_measurement(*certificate, event.receipt_confirm(), warnings);
       compare_confirmation(state, now, *certificate, event.receipt_confirm(), warnings);
     }
   if (event.has_receipt_supplement())

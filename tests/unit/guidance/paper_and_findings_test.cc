@@ -136,6 +136,10 @@ TEST_P(PaperAndFindings, HeldGoodsAreMeasuredOnce) {
          with(hold(kNumber), {{"measured_carats", "9000"}, {"counted_parcels", 9}, {"seal_condition", "broken"}}));
   EXPECT_FALSE(offers("EC", "receipt.hold"));
   EXPECT_THAT(concern_codes(), ElementsAre("held", "office_seals", "office_parcels", "office_weight"));
+  EXPECT_THAT(warned(ledger::confirm_alone(kNumber, "EC")),
+              testing::IsSupersetOf({"weight_measured", "parcels_counted"}));
+  EXPECT_THAT(warned(with(ledger::confirm_alone(kNumber, "EC", 900'000), {{"parcels", 9}})),
+              testing::Each(testing::Not(testing::AnyOf("weight_measured", "parcels_counted"))));
   accept(world_, office_key("EC"), ledger::confirm_alone(kNumber, "EC"));
   EXPECT_THAT(concern_codes(), ElementsAre("office_seals", "office_parcels", "office_weight"));
 }

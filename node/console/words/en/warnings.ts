@@ -47,6 +47,8 @@ export const warningTexts = {
       'You are not confirming that the seals were intact. Both offices and the observers will see that, and may ' +
       'investigate the shipment.',
   doubt_importer_differs: 'The importing trader reports {reported} carats, but you are confirming {carats}.',
+  doubt_weight_measured: 'The office weighed {measured} carats, but you are confirming {carats}.',
+  doubt_parcels_counted: 'The office’s count of parcels was {counted}, but you are confirming {parcels}.',
   doubt_parcels_reported:
       'The importing trader reports {reported} as the number of parcels, but you are confirming {parcels}.',
   doubt_repeat: 'Certificate {number} has the same goods, traders and destination. Check that this is a different ' +
