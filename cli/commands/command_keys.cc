@@ -262,9 +262,9 @@ void add_key_proof_command(CLI::App& keys, Context& context) {
       [&context, arguments] { context.action = [&context, arguments] { return prove_key(context, *arguments); }; });
 }
 
-Result<std::string> permissions_of_key(NodeClient& node, const v1::KeyRecord& key) {
+Result<std::string> permissions_of_key(NodeClient& node, v1::KeyRecord key) {
   if (key.revoked_ms() != 0) return "none (revoked)";
-  TRY_ASSIGN(const bool has_ended, has_ended_with_root_key(node, key));
+  TRY_ASSIGN(const bool has_ended, apply_end_with_root_key(node, key));
   if (has_ended) return "none (ended with the root key)";
   if (key.awaits_approval()) return "none (awaits approval)";
   if (ledger::is_administrator(key)) return "manage office keys";

@@ -370,43 +370,6 @@ std::optional<Result<void>> for_each_table_match(
   return fetched;
 }
 
-/// Collects the records of `list`, and adds their concerns, for which it asks a node in batches. It prints JSON lines
-/// as it goes, and keeps the rows of text for the caller.
-class ListedRecords {
- public:
-  explicit ListedRecords(const Context& context) : context_(context), concerns_(context) {}
-
-  /// `id` is empty unless the record is a certificate or a lot. Only `line` or `cells` is used, depending on --json.
-  void add(std::string id, json::object line, std::vector<std::string> cells) {
-    ids_.push_back(std::move(id));
-    waiting_.emplace_back(std::move(line), std::move(cells));
-    if (ids_.size() == kListedConcernsBatchMax) flush();
-  }
-  void flush() {
-    concerns_.fetch(ids_);
-    for (std::size_t index = 0; index < ids_.size(); ++index) {
-      auto& [line, cells] = waiting_[index];
-      if (context_.options.json) {
-        concerns_.add_to_json(ids_[index], line);
-        context_.out << line << '\n';
-      } else {
-        cells.push_back(concerns_.summary(ids_[index]));
-        rows.push_back(std::move(cells));
-      }
-    }
-    ids_.clear();
-    waiting_.clear();
-  }
-
-  std::vector<std::vector<std::string>> rows;  ///< The cells that were added, and a last one for the concerns.
-
- private:
-  const Context& context_;
-  ListedConcerns concerns_;
-  std::vector<std::string> ids_;
-  std::vector<std::pair<json::object, std::vector<std::string>>> waiting_;
-};
-
 /// Adds `header` if the rows' cell after the last header is filled in any row, and otherwise removes that cell.
 void keep_column_if_filled(std::string header, std::vector<std::string>& headers,
                            std::vector<std::vector<std::string>>& rows) {
@@ -437,6 +400,8 @@ ExitCode list(const Context& context, const ListOptions& options) {
   std::uint64_t shown = 0;
   const auto handle_record = [&](const std::string& key, const std::string& value) {
     const auto message = parse_state_value(key, value);
+    if (auto* signing_key = message ? dynamic_cast<v1::KeyRecord*>(message->get()) : nullptr)
+      apply_end_with_root_key(context, *config, *signing_key);
     json::object record = message ? record_to_json(**message) : json::object{};
     if (!is_wanted(options, record)) return true;
     ++shown;

@@ -254,18 +254,28 @@ Result<boost::json::object> review_keys(const Context& context, const KeyReviewA
   return key_review_to_json(review, count);
 }
 
-Result<bool> has_ended_with_root_key(NodeClient& node, const v1::KeyRecord& key) {
+Result<bool> apply_end_with_root_key(NodeClient& node, v1::KeyRecord& key) {
   if (key.revoked_ms() != 0 || !ledger::ends_with_root_key(key)) return false;
   TRY_ASSIGN(const auto value, node.value("participant/" + key.party()));
   v1::ParticipantRecord participant;
-  return value && participant.ParseFromString(*value) && participant.root_replacements() != key.root_replacements();
+  if (!value || !participant.ParseFromString(*value) || participant.root_replacements() == key.root_replacements())
+    return false;
+  key.set_revoked_ms(participant.root_replaced_ms());
+  return true;
 }
 
-std::vector<std::string> fetch_key_notes(const Context& context, const ClientConfig& config, const v1::KeyRecord& key) {
+bool apply_end_with_root_key(const Context& context, const ClientConfig& config, v1::KeyRecord& key) {
+  if (!ledger::ends_with_root_key(key)) return false;
   const auto has_ended =
-      call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return has_ended_with_root_key(node, key); });
-  if (!has_ended) context.err << "warning: could not check whether this key has ended with the root key.\n";
-  if (!has_ended.value_or(false)) return {};
+      call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return apply_end_with_root_key(node, key); });
+  if (!has_ended)
+    context.err << "warning: could not check whether the key of " << printable(key.holder())
+                << " has ended with the root key.\n";
+  return has_ended.value_or(false);
+}
+
+std::vector<std::string> fetch_key_notes(const Context& context, const ClientConfig& config, v1::KeyRecord key) {
+  if (!apply_end_with_root_key(context, config, key)) return {};
   return {"This key was revoked when the root key of " + key.party() + " was replaced. It can no longer sign."};
 }
 

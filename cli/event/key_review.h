@@ -32,11 +32,13 @@ Result<TimeMs> parse_revoke_since(const std::string& text, std::uint32_t rules_v
 /// is not a participant whose root key was replaced under rules that record this, or with the errors of the nodes.
 Result<boost::json::object> review_keys(const Context& context, const KeyReviewArguments& arguments);
 
-/// Returns true if a replacement of the root key has ended this key, which its own record does not show. Fails with the
-/// node's error.
-Result<bool> has_ended_with_root_key(NodeClient& node, const v1::KeyRecord& key);
+/// Marks the key as revoked and returns true if a replacement of the root key has ended it, which its stored record
+/// does not show. Fails with the node's error.
+Result<bool> apply_end_with_root_key(NodeClient& node, v1::KeyRecord& key);
+/// Does the same with any node, and prints a warning if none responds.
+bool apply_end_with_root_key(const Context& context, const ClientConfig& config, v1::KeyRecord& key);
 
 /// Returns a note for `show` if the key has ended with the root key. Prints a warning if that cannot be checked.
-std::vector<std::string> fetch_key_notes(const Context& context, const ClientConfig& config, const v1::KeyRecord& key);
+std::vector<std::string> fetch_key_notes(const Context& context, const ClientConfig& config, v1::KeyRecord key);
 
 }  // namespace kimberlite::cli

@@ -137,6 +137,28 @@ std::string ListedConcerns::summary(const std::string& id) const {
   return absl::StrJoin(parts, "; ");
 }
 
+void ListedRecords::add(std::string id, boost::json::object line, std::vector<std::string> cells) {
+  ids_.push_back(std::move(id));
+  waiting_.emplace_back(std::move(line), std::move(cells));
+  if (ids_.size() == kListedConcernsBatchMax) flush();
+}
+
+void ListedRecords::flush() {
+  concerns_.fetch(ids_);
+  for (std::size_t index = 0; index < ids_.size(); ++index) {
+    auto& [line, cells] = waiting_[index];
+    if (context_.options.json) {
+      concerns_.add_to_json(ids_[index], line);
+      context_.out << line << '\n';
+    } else {
+      cells.push_back(concerns_.summary(ids_[index]));
+      rows.push_back(std::move(cells));
+    }
+  }
+  ids_.clear();
+  waiting_.clear();
+}
+
 std::vector<std::string> assessed_ids_of(const std::string& table, const tables::QueryResult& result) {
   std::vector<std::string> ids;
   ids.reserve(result.rows.size());

@@ -7,6 +7,7 @@
 #include <map>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "cli/terminal/context.h"
@@ -47,6 +48,25 @@ class ListedConcerns {
   const Context& context_;
   std::map<std::string, boost::json::object> records_;
   bool has_failed_ = false;
+};
+
+/// Collects the records of `list`, and adds their concerns, for which it asks a node in batches. It prints JSON lines
+/// as it goes, and keeps the rows of text for the caller.
+class ListedRecords {
+ public:
+  explicit ListedRecords(const Context& context) : context_(context), concerns_(context) {}
+
+  /// `id` is empty unless the record is a certificate or a lot. Only `line` or `cells` is used, depending on --json.
+  void add(std::string id, boost::json::object line, std::vector<std::string> cells);
+  void flush();
+
+  std::vector<std::vector<std::string>> rows;  ///< The cells that were added, and a last one for the concerns.
+
+ private:
+  const Context& context_;
+  ListedConcerns concerns_;
+  std::vector<std::string> ids_;
+  std::vector<std::pair<boost::json::object, std::vector<std::string>>> waiting_;
 };
 
 /// Returns for each row the id of the certificate or lot that it is about, or "". All are empty unless `table` lists
