@@ -171,6 +171,12 @@ std::string next_step(const v1::CertificateRecord& certificate, guidance::Unconn
   std::string text = certificate.number() + ": " +
                      (was_attested ? guidance::describe_voucher(certificate)
                                    : guidance::fill_placeholders(assessment.text, assessment));
+  if (certificate.closing_size() == 1 && certificate.state() != v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW &&
+      !certificate.history().empty() && certificate.history().rbegin()->event() == "cert.close")
+    return absl::StrCat(
+        text, " The certificate closes only when both sides have agreed. Next for ",
+        certificate.closing(0) == certificate.exporter() ? certificate.importer() : certificate.exporter(), ": ",
+        command_of(*event_kind_named("cert.close")), ".");
   const std::string cause = cause_of_recorded_hold(certificate);
   if (!cause.empty()) text += " The goods are on hold: " + printable(cause) + (cause.ends_with('.') ? "" : ".");
   if (certificate.presented_twice())

@@ -229,3 +229,9 @@ test('every label and hint belongs to a field', () => {
   const suffixes = Object.keys(english).flatMap((key) => /^(?:field|hint)_(.*)/.exec(key)?.[1] ?? []);
   assert.deepEqual(suffixes.filter((suffix) => !used.has(suffix)), []);
 });
+
+test('every step in a certificate’s history has a label', () => {
+  const withoutStep = ['cert.note', 'cert.second_paper', 'cert.close_incident'];
+  const steps = events.map(({name}) => name).filter((name) => /^(cert|receipt|seizure|tech)\./.test(name));
+  assert.deepEqual(steps.filter((name) => !(`step_${name.replace('.', '_')}` in english)).sort(), withoutStep.sort());
+});

@@ -109,7 +109,8 @@ void print_offer(std::ostream& out, const std::string& party, const guidance::Co
 std::string why_blocked(const guidance::BlockedCorrection& blocked) {
   if (blocked.refusal) return with_commands(blocked.refusal->message);
   if (!blocked.later_step) return "only " + blocked.participant + " can do this.";
-  return blocked.participant + " must first undo the " + ledger::step_label(blocked.later_step->kind) + ".";
+  const char* which = blocked.undoes == blocked.later_step->kind ? "its own " : "the ";
+  return blocked.participant + " must first undo " + which + ledger::step_label(blocked.later_step->kind) + ".";
 }
 
 void print_offers(std::ostream& out, const std::string& party, const guidance::CorrectionOffers& found) {

@@ -157,6 +157,16 @@ TEST(Run, ExitCodesAreDistinctAndInOrder) {
   EXPECT_EQ(exit_code_of(Reason::NO_SPACE), ExitCode::kUnreachable);
 }
 
+TEST(Run, TheFirstSideToCloseLearnsWhoMustAgree) {
+  v1::CertificateRecord certificate;
+  certificate.set_state(v1::CERTIFICATE_STATE_REFUSED);
+  certificate.set_exporter("BW");
+  certificate.set_importer("IN");
+  certificate.add_closing("IN");
+  certificate.add_history()->set_event("cert.close");
+  EXPECT_TRUE(next_step(certificate).ends_with("Next for BW: kimberlite cert close.")) << next_step(certificate);
+}
+
 TEST(Run, NextStepsAreCommands) {
   std::vector<std::string> steps;
   for (int state = v1::CertificateState_MIN; state <= v1::CertificateState_MAX; ++state) {

@@ -52,6 +52,8 @@ export const actionTexts = {
   step_cert_ship: 'shipped',
   step_cert_arrive: 'arrived',
   step_cert_correct: 'corrected',
+  step_cert_close: 'signed for closing as undelivered',
+  step_cert_deny: 'export denied by an expert',
   step_cert_lost: 'reported lost',
   step_cert_replace: 'replaced',
   step_cert_seize: 'seized',
