@@ -69,10 +69,10 @@ guidance::TableLookup tables_at(const NodeAddress& node, std::int64_t timeout_ms
   return make_table_lookup({.default_node = node.name, .nodes = {node}, .submit = {}, .chain_id = {}}, timeout_ms);
 }
 
-/// Warnings can do without the tables, but an allocation cannot, so it waits longer for them.
+/// Warnings can do without the tables, but allocations and write-offs cannot, so they wait longer for them.
 guidance::TableLookup completion_tables_at(const NodeAddress& node, std::int64_t timeout_ms) {
   return [advisory = tables_at(node), required = tables_at(node, timeout_ms)](const std::string& query) {
-    return query.starts_with("stock") ? required(query) : advisory(query);
+    return query.starts_with("stock") || query.starts_with("write_offs") ? required(query) : advisory(query);
   };
 }
 
