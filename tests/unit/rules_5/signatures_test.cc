@@ -30,9 +30,11 @@ TEST_F(Cosigning, OneKeySufficesUntilThePeriodForLateEntriesEnds) {
   EXPECT_EQ(latest_correction(world, kNumber).previous(), "BW-0000001-C1");
 }
 
-TEST_F(Cosigning, ACheckDoesNotMakeATradersOldReceiptYoung) {
+// The check itself is a new receipt, which replaces the trader's.
+TEST_F(Cosigning, ACheckDoesNotMakeAnOldSupplementYoung) {
   ship_to("AE");
-  accept(world, trader("AE"), acknowledge(kNumber));
+  accept(world, trader("AE"), acknowledge(kNumber, kWeight / 2));
+  by("AE", with(supplement(kNumber, kWeight / 2), {{"id", "S1"}}));
   world.advance_days(40);
   by("AE", confirm(kNumber, "AE"));
   by("AE", undo("receipt"));
