@@ -11,10 +11,10 @@
 #include "kimberlite/v1/stock.pb.h"
 #include "node/registers/stock/write_off_map.h"
 #include "proto/base/civil_time.h"
-#include "proto/base/row_id.h"
 #include "proto/base/text_normalization.h"
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
+#include "proto/messages/row_id.h"
 #include "proto/messages/strict.h"
 
 namespace kimberlite::registers {
@@ -56,7 +56,7 @@ void assign_write_off_id(ImportLine& line, const std::string& actor, std::map<Di
                        {Reason::BAD_DATES, std::string(kWriteOffDateKey),
                         "without a date or an id, a later import would write the goods off again. Add the date."});
   const std::string party = actor.substr(0, actor.find('-'));
-  const std::string reference = line.reference ? to_upper_ascii(sha256(to_upper_ascii(*line.reference)).hex()) : "";
+  const std::string reference = line.reference ? reference_digest(*line.reference) : "";
   v1::StockWriteOff content = event;
   content.clear_cause();
   const Digest same = event_identity(party + reference, make_event(content));

@@ -22,7 +22,7 @@
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
-#include "proto/base/row_id.h"
+#include "proto/messages/row_id.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::guidance {
@@ -60,12 +60,13 @@ LineMatch reject_undone_write_off(const v1::WriteOffRecord& record) {
 
 LineMatch reject_edited_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord& record) {
   Comparison comparison = compare_write_off_row(row, record);
-  std::string message = absl::StrCat(
-      "the row may be an edited version of the write-off ", record.id(), ", from which it differs in ",
-      comparison.describe(), ". If that entry is wrong, run `kimberlite correct write-off ", record.id(),
-      " --cause REASON`, and ",
-      row.id() == record.id() ? "give the row a new id."
-                              : "import the file again. If both are right, give the row a new reference or id.");
+  std::string message =
+      absl::StrCat("the row may be an edited version of the write-off ", record.id(), ", from which it differs in ",
+                   comparison.describe(), ". If that entry is wrong, run `kimberlite correct write-off ", record.id(),
+                   " --cause REASON`, and ",
+                   row.id() == record.id()
+                       ? "give the row a new id."
+                       : "import the file again. If both are right, give the row a new reference (in JSON, an id).");
   return {.rejection = RowPlan{RowPlan::Step::kReject,
                                {Reason::EXISTS_ALREADY, "", std::move(message)},
                                "write_off_edited",
@@ -100,6 +101,13 @@ bool has_other_reference(const v1::StockWriteOff& row, const v1::WriteOffRecord&
   return !own.empty() && !other.empty() && own != other;
 }
 
+/// Returns true if the row's reference is the id of an entry that was made by hand.
+bool refers_to_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord& record) {
+  const std::string_view own = reference_of_row_id(row.id());
+  return !own.empty() && !is_row_id(record.id()) && row.trader() == record.trader() &&
+         own.ends_with(reference_digest(record.id()).substr(0, kReferenceDigestDigits));
+}
+
 bool shares_reference(const v1::StockWriteOff& row, const v1::WriteOffRecord& record) {
   const std::string_view own = reference_of_row_id(row.id());
   return !own.empty() && own == reference_of_row_id(record.id()) && row.trader() == record.trader();
@@ -109,13 +117,14 @@ bool shares_reference(const v1::StockWriteOff& row, const v1::WriteOffRecord& re
 /// file, that absence is itself a sign of an edit, so less similarity suffices.
 bool resembles_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord& record, bool is_later_version) {
   const int differences = main_differences(row, record);
-  if (differences <= 1 || shares_reference(row, record)) return true;
+  if (differences <= 1 || shares_reference(row, record) || refers_to_write_off(row, record)) return true;
   return is_later_version && differences == 2 && is_row_id(record.id()) && !has_other_reference(row, record) &&
          (row.trader() == record.trader() || row.weight_centicarats() == record.weight_centicarats());
 }
 
 /// Returns true if the evidence suffices to reject the row. A new reference always makes it false.
 bool is_likely_edit_of(const v1::StockWriteOff& row, const v1::WriteOffRecord& record, bool is_later_version) {
+  if (refers_to_write_off(row, record)) return true;
   if (reference_of_row_id(row.id()) != reference_of_row_id(record.id()) || main_differences(row, record) > 1)
     return false;
   // An earlier version of the file may have listed an entry that was made by hand.
@@ -148,7 +157,8 @@ EventWarning similar_write_off_warning(const v1::WriteOffRecord& record) {
 
 /// The ledger cannot tell for which of several references an entry without one stands.
 LineMatch match_equal_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord& record) {
-  if (reference_of_row_id(row.id()) == reference_of_row_id(record.id())) return {.is_on_ledger = true};
+  if (reference_of_row_id(row.id()) == reference_of_row_id(record.id()) || refers_to_write_off(row, record))
+    return {.is_on_ledger = true};
   return {.is_on_ledger = true,
           .warning = EventWarning{"write_off_assumed",
                                   {{"id", record.id()}},
@@ -198,7 +208,9 @@ LineMatch WriteOffLines::match_content(const StateReader& state, const std::stri
     const auto known = month(party, first_day);
     if (!known) return {.rejection = RowPlan{RowPlan::Step::kReject, known.error()}};
     for (const v1::WriteOffRecord& listed : (*known)->others) {
-      if (!resembles_write_off(row, listed, (*known)->has_row_of_file) || claimed_.contains(listed.id())) continue;
+      // A weak resemblance is reported once, or every remaining row of an interrupted import would repeat it.
+      const bool is_news = (*known)->has_row_of_file && !warned_of_.contains(listed.id());
+      if (!resembles_write_off(row, listed, is_news) || claimed_.contains(listed.id())) continue;
       // An earlier line may have undone it.
       auto record = ledger::Transaction(state).find<v1::WriteOffRecord>(listed.id()).value_or(listed);
       const bool is_same = !has_other_reference(row, record) && compare_write_off_row(row, record).differences.empty();
@@ -215,6 +227,7 @@ LineMatch WriteOffLines::match_content(const StateReader& state, const std::stri
   }
   if (undone) return reject_undone_write_off(*undone);
   if (edited) return reject_edited_write_off(row, *edited);
+  if (similar) warned_of_.insert(similar->id());
   return {.warning = similar.transform(similar_write_off_warning)};
 }
 

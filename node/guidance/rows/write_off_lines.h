@@ -74,6 +74,7 @@ class WriteOffLines {
   std::set<std::string> in_file_;
   std::set<std::string> undone_in_file_;
   std::set<std::string> claimed_;
+  std::set<std::string> warned_of_;
 };
 
 }  // namespace kimberlite::guidance

@@ -9,12 +9,19 @@
 #include <string_view>
 
 #include "proto/base/civil_time.h"
+#include "proto/base/text_normalization.h"
+#include "proto/crypto/digest.h"
 
 namespace kimberlite {
 
 inline constexpr std::string_view kBareRowId = "IN-20270331-S5F3A9C1E";
 inline constexpr std::size_t kRowDigestDigits = 8;
 inline constexpr std::size_t kReferenceDigestDigits = 6;
+
+/// Returns the digest of an office's reference, in which letter case does not matter.
+inline std::string reference_digest(std::string_view reference) {
+  return to_upper_ascii(sha256(to_upper_ascii(reference)).hex());
+}
 
 /// `day` counts from 1970-01-01. Both digests are hexadecimal, and `reference` may be empty.
 inline std::string make_row_id(std::string_view party, std::int32_t day, std::string_view row,
