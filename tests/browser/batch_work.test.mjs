@@ -129,6 +129,11 @@ test('the officer holds goods with broken seals and records a shortfall from the
   await browser.press('Continue');
   await browser.find('.review');
   assert.deepEqual(await byOffice('.review'), ['1,500.00', 'Broken', '2']);
+  await browser.press('Back');
+  await browser.type('.step [name=parcels]', '1');
+  await browser.press('Continue');
+  await browser.see('The office’s count of parcels was 2, but you are confirming 1.');
+  assert.match((await byOffice('.review'))[2], /^1[^]*Earlier: 2$/);
 });
 
 test('shipments and arrivals are signed in batches, and a reason goes only where it is needed', async () => {

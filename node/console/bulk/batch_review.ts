@@ -199,7 +199,10 @@ export function batchReview(batch: Batch, all: Checked[], shared: Fields, exits:
     omitted:
         {title: translateCount('batch_omitted', omitted.length), note: translate('batch_omitted_note'), rows: omitted},
     warningsTitle: translateCount('batch_warned', warned.length),
-    warnings: warned.map((entry) => [h('b', {}, numberOf(entry)), ': ', entry.warnings.join(' ')]),
+    warnings: warned.map(
+        (entry) =>
+            [h('b', {}, numberOf(entry)), ': ',
+             entry.warnings.map((text, index) => [index > 0 ? [' ', h('br')] : null, text])]),
     content: card(
         translateCount('batch_all', all.length), [entryTable(batch, all, ready, exits), sharedFacts(batch, shared)]),
     signing: ready.length > 0 ? signingOf(batch, all, ready, exits) : undefined,

@@ -50,7 +50,7 @@ export async function loadFigures(
     }
     if (!confirmingEvents.includes(event) || !(typed['carats'] || typed['parcels'])) return stated;
     const {centicarats = stated?.centicarats, parcels = stated?.parcels} = measured(typed['carats'], typed['parcels']);
-    return {centicarats, parcels, sealsIntact: stated?.sealsIntact};
+    return {centicarats, parcels, sealsIntact: stated?.sealsIntact, held: stated?.held};
   };
   return (typed) => card(
              translate('figures_compared'), comparison({...certificate, seals: parcel?.['seals']}, byOffice(typed)));

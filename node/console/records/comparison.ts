@@ -10,7 +10,8 @@ export interface Measured {
   parcels?: number|undefined;
   sealsIntact?: boolean|undefined;
   at?: Row[string];
-  missing?: string;  ///< replaces "Not reported"
+  held?: Measured|undefined;  ///< what the office found at an earlier hold
+  missing?: string;           ///< replaces "Not reported"
 }
 
 /// Reads an acknowledgement from the columns of `row` whose names start with `prefix`.
@@ -71,7 +72,8 @@ export function statedByOffice(certificate: Row, steps: Row[]): Measured|undefin
   const measured = steps.flatMap((step) => measurementIn(step) ?? []).pop();
   const later =
       hold?.['centicarats'] ? {centicarats: Number(hold['centicarats']), at: hold['at']} : confirmedIn(certificate);
-  return later ? {...later, sealsIntact: measured?.sealsIntact} : measured;
+  return later ? {...later, sealsIntact: measured?.sealsIntact, held: measured} :
+                 measured && {...measured, held: measured};
 }
 
 const notReported = (text = translate('not_reported')) => h('span', {class: 'soft'}, text);
@@ -84,6 +86,13 @@ function figure(found: number|undefined, declared: number, format: (value: numbe
   const difference =
       translate(found < declared ? 'compare_less' : 'compare_more', {amount: format(Math.abs(found - declared))});
   return [flagged(format(found)), h('small', {}, difference)];
+}
+
+/// Renders the figure of a hold that a later figure contradicts.
+function atHold(found: Measured, name: 'centicarats'|'parcels', format: (value: number) => string): Child {
+  const held = found.held?.[name];
+  if (held === undefined || held === found[name]) return null;
+  return h('small', {}, flagged(translate('compare_at_hold', {amount: format(held)})));
 }
 
 /// Before rules version 5, a trader who left the question unanswered signed the same as one who found a broken seal.
@@ -104,16 +113,20 @@ export function comparison(
         declared, ...[importer ?? {}, office ?? {}].map((found) => cell(found) ?? notReported(found.missing))
       ].map((content) => h('td', {class: 'n'}, content)));
   const [weight, parcels] = [Number(certificate['weight_centicarats']), Number(certificate['parcels'])];
+  const figures = (name: 'centicarats'|'parcels', declared: number, format: (value: number) => string) =>
+      (found: Measured) => {
+        const [latest, earlier] = [figure(found[name], declared, format), atHold(found, name, format)];
+        return earlier ? [latest, earlier] : latest;
+      };
   const {seals} = certificate;
   return h(
       'table', {class: 'compare'},
       h('thead', {},
         h('tr', {}, h('td'), heading('compare_declared', certificate['issue_date']),
           heading('compare_importer', importer?.at), heading('compare_office', office?.at))),
-      h('tbody', {},
-        row(translate('compare_weight'), amount(weight), (found) => figure(found.centicarats, weight, amount)),
+      h('tbody', {}, row(translate('compare_weight'), amount(weight), figures('centicarats', weight, amount)),
         row([translate('compare_seals'), seals ? h('small', {}, seals) : null],
             seals ? translate('compare_applied') : notReported(),
             (found) => sealsCell(found.sealsIntact, found === office)),
-        row(translate('compare_parcels'), count(parcels), (found) => figure(found.parcels, parcels, count))));
+        row(translate('compare_parcels'), count(parcels), figures('parcels', parcels, count))));
 }

@@ -29,6 +29,7 @@ export const certificateTexts = {
   measurements_title: 'Weight and seals',
   compare_declared: 'Declared',
   compare_importer: 'Reported by importer',
+  compare_at_hold: 'Earlier: {amount}',
   compare_office: 'Measured by office',
   compare_weight: 'Weight (ct)',
   compare_seals: 'Seals',
