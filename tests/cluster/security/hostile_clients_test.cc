@@ -4,10 +4,12 @@
 
 #include <chrono>
 #include <functional>
+#include <future>
 #include <limits>
 #include <map>
 #include <memory>
 #include <optional>
+#include <stop_token>
 #include <string_view>
 #include <thread>
 #include <vector>
@@ -321,18 +323,30 @@ TEST_F(HostileClients, HoldingAllStreamsDoesNotLockOutOtherClients) {
 TEST_F(HostileClients, EvictedStreamEndsWithOverloaded) {
   const auto& node = network_.address("IN").grpc;
   const std::uint64_t all = network_.client("IN").status()->log_size();
-  std::optional<StalledClient> neighbours;
-  std::optional<StalledClient> newcomers;
+  std::stop_source cancel;
+  std::promise<void> end;
+  const std::future<void> ended = end.get_future();
+  // The longest-idle streams of an address are evicted first. A late write makes the watched stream younger than one
+  // round's neighbours, but not than the next round's.
+  const auto crowd_out = [&] {
+    constexpr int kRoundsMax = 10;
+    for (int round = 0; round < kRoundsMax; ++round) {
+      StalledClient neighbours("127.0.0.1", node, StallMode::kWindows, kWatch, api::kStreamsMax - 1);
+      EXPECT_TRUE(neighbours.wait_for_responses(api::kStreamsMax - 1));
+      StalledClient newcomers(kAttackerAddress, node, StallMode::kWindows, kWatch, api::kStreamsMax / 4);
+      EXPECT_TRUE(newcomers.wait_for_responses(api::kStreamsMax / 4));
+      if (ended.wait_for(std::chrono::seconds(3)) == std::future_status::ready) return;
+    }
+    cancel.request_stop();
+  };
+  std::jthread crowd;
   std::uint64_t leaves = 0;
-  const auto read = network_.client("IN").watch(0, [&](const v1::WatchResponse&) {
-    if (++leaves < all) return true;
-    // This stream is now the longest-idle one from its address, so it is evicted first.
-    neighbours.emplace("127.0.0.1", node, StallMode::kWindows, kWatch, api::kStreamsMax - 1);
-    EXPECT_TRUE(neighbours->wait_for_responses(api::kStreamsMax - 1));
-    newcomers.emplace(kAttackerAddress, node, StallMode::kWindows, kWatch, api::kStreamsMax / 4);
-    EXPECT_TRUE(newcomers->wait_for_responses(api::kStreamsMax / 4));
+  const auto on_leaf = [&](const v1::WatchResponse&) {
+    if (++leaves == all) crowd = std::jthread(crowd_out);
     return true;
-  });
+  };
+  const auto read = network_.client("IN").watch(0, on_leaf, cancel.get_token());
+  end.set_value();
   ASSERT_FALSE(read);
   EXPECT_EQ(read.error().reason, Reason::OVERLOADED) << read.error().to_string();
 }
