@@ -103,9 +103,7 @@ void EventSubmission::fetch_advice(const v1::Event& event) {
       if (!guidance::is_write_off_line(event)) return;
       guidance::WriteOffLines earlier(record_lister(config_, context_.timeout_ms()),
                                       make_table_lookup(config_, context_.timeout_ms()), status_->final_height());
-      const auto similar = earlier.check_single(party_, event);
-      if (!similar) return warn("the earlier write-offs could not be read. Check that this one repeats none of them.");
-      if (const auto& warning = *similar) advice_.warnings.push_back(*warning);
+      if (const auto warning = earlier.check_single(party_, event)) advice_.warnings.push_back(*warning);
       return;
     }
   // Some warnings need only the event and the genesis document.

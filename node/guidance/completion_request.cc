@@ -284,7 +284,7 @@ class RequestCompleter {
                 .traders = &traders_},
                completed.event);
     if (!one.row)
-      if (auto similar = write_offs_.check_single(party_, completed.event).value_or(std::nullopt))
+      if (auto similar = write_offs_.check_single(party_, completed.event))
         advice.warnings.push_back(*std::move(similar));
     if (auto warning = warning_about_quorum(completed.event)) advice.warnings.push_back(*std::move(warning));
     json::object entry{{"event", completed_to_json(completed.event, one.typed)}, {"filled", std::move(filled)}};

@@ -189,7 +189,7 @@ LineMatch WriteOffLines::match(const StateReader& state, const std::string& part
                                   "another row has the same id. Give each write-off an id of its own, or none."}}};
   const auto record = ledger::Transaction(state).find<v1::WriteOffRecord>(row.id());
   if (!record && is_row_id(row.id())) return match_content(state, party, row);
-  if (!record) return {.warning = check_single(party, event).value_or(std::nullopt)};
+  if (!record) return {.warning = check_single(party, event)};
   const bool is_same = compare_write_off_row(row, *record).differences.empty();
   if (!record->cancelled() || undone_in_file_.contains(row.id()))
     return is_same ? LineMatch{.is_on_ledger = true} : reject_edited_write_off(row, *record);
@@ -231,13 +231,17 @@ LineMatch WriteOffLines::match_content(const StateReader& state, const std::stri
   return {.warning = similar.transform(similar_write_off_warning)};
 }
 
-Result<std::optional<EventWarning>> WriteOffLines::check_single(const std::string& party, const v1::Event& event) {
+std::optional<EventWarning> WriteOffLines::check_single(const std::string& party, const v1::Event& event) {
   v1::StockWriteOff entry;
   if (!event.other().UnpackTo(&entry) || party.empty()) return std::nullopt;
   std::optional<v1::WriteOffRecord> similar;
   for (const std::int32_t first_day : month_starts_around(entry.write_off_day())) {
-    TRY_ASSIGN(const Month* known, month(party, first_day));
-    for (const v1::WriteOffRecord& record : known->others) {
+    const auto known = month(party, first_day);
+    if (!known)
+      return EventWarning{"write_off_unchecked",
+                          {},
+                          "The earlier write-offs could not be read. Check that this one repeats none of them."};
+    for (const v1::WriteOffRecord& record : (*known)->others) {
       // The rules refuse the entry, so it cannot count twice.
       if (record.id() == entry.id()) return std::nullopt;
       if (!record.cancelled() && !undone_in_file_.contains(record.id()) && resembles_write_off(entry, record, false))

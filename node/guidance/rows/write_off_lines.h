@@ -48,9 +48,9 @@ class WriteOffLines {
   /// "write_off_edited" or empty. REQUIRES: is_write_off_line(event).
   LineMatch match(const StateReader& state, const std::string& party, const v1::Event& event);
 
-  /// Returns "write_off_similar" if a completed event that is no row resembles a write-off on the ledger. Fails with
-  /// UNAVAILABLE if the write-offs cannot be listed.
-  Result<std::optional<EventWarning>> check_single(const std::string& party, const v1::Event& event);
+  /// Returns "write_off_similar" if a completed event that is no row resembles a write-off on the ledger, and
+  /// "write_off_unchecked" if the write-offs cannot be listed.
+  std::optional<EventWarning> check_single(const std::string& party, const v1::Event& event);
 
  private:
   /// The ledger's write-offs of one month, before the file added any.

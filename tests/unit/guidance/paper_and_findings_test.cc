@@ -12,6 +12,7 @@
 #include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/concerns/assessor.h"
+#include "node/guidance/rows/write_off_lines.h"
 #include "node/guidance/seals.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/guidance/verdicts/printed_certificate.h"
@@ -123,6 +124,13 @@ TEST_P(PaperAndFindings, AnExporterClosesAloneOnlyIfTheImporterIsNotConnected) {
   if (!is_version_5()) return;
   accept(world_, office_key("BW"), with(R"({"action":"cert.close","cause":"no answer"})", {{"number", kNumber}}));
   EXPECT_EQ(describe_state(world_.state().certificate(kNumber)).party, "BW");
+}
+
+TEST(WriteOffWarnings, SayIfTheEarlierOnesAreUnreadable) {
+  WriteOffLines without_tables([](const auto&...) { return Result<void>(); }, {}, 0);
+  v1::StockWriteOff entry;
+  entry.set_write_off_day(20'000);
+  EXPECT_EQ(without_tables.check_single("IN", make_event(entry)).value().name, "write_off_unchecked");
 }
 
 TEST_P(PaperAndFindings, HeldGoodsAreMeasuredOnce) {

@@ -121,6 +121,7 @@ export const stockTexts = {
   do_fix_cancel_write_off: 'Undo a write-off',
   fix_cancel_write_off: 'The carats return to their lots. To change a write-off, undo it and enter it again.',
   step_correct_write_off: 'write-off undone',
+  doubt_write_off_unchecked: 'The earlier write-offs could not be read. Check that this one repeats none of them.',
   doubt_write_off_similar:
       'The similar write-off {id} ({carats} ct on {date}) is already recorded, and both will count. If they are the same goods, keep only one.',
   doubt_write_off_assumed:
