@@ -29,8 +29,8 @@ string(CONCAT view_source
   "#include \"node/tables/views.h\"\nconstexpr std::string_view kViewFiles[] = {@view_texts@};\n"
   "const std::span<const std::string_view> kimberlite::tables::kViews = kViewFiles;\n")
 file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/views.cc" @ONLY CONTENT "${view_source}")
-file(GLOB table_sources CONFIGURE_DEPENDS tables/*.cc tables/custody/*.cc tables/dollars/*.cc
-  tables/stock/*.cc tables/writing/*.cc)
+file(GLOB table_sources CONFIGURE_DEPENDS tables/*.cc tables/custody/*.cc tables/dollars/*.cc tables/explorer/*.cc
+  tables/origins/*.cc tables/stock/*.cc tables/writing/*.cc)
 add_library(kimberlite_tables STATIC ${table_sources} "${CMAKE_BINARY_DIR}/generated/views.cc")
 target_link_libraries(kimberlite_tables
   PUBLIC kimberlite_proto kimberlite_access kimberlite_custody

@@ -33,6 +33,8 @@
 #include "node/tables/csv.h"
 #include "node/tables/dollars/readable_totals.h"
 #include "node/tables/dollars/unknown_dollars.h"
+#include "node/tables/origins/origin_filters.h"
+#include "node/tables/origins/readable_origins.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
 #include "node/tables/stock/readable_stock.h"
@@ -292,6 +294,7 @@ void print_explained(const Context& context, const TableOptions& options, const 
   if (tables::make_totals_readable(table, shown)) footnotes.push_back(tables::kUncheckedFootnote);
   if (tables::shows_remaining_stock(table) && rules_lack_write_offs(context, options))
     footnotes.push_back(tables::kStockUpperBoundNote);
+  for (const std::string_view footnote : tables::make_origins_readable(table, shown)) footnotes.push_back(footnote);
   print(context, table, without_unused_columns(std::move(shown)), empty_message);
   for (const std::string_view footnote : footnotes) context.out << footnote << '\n';
   if (table == "proven_totals" && !result.rows.empty()) print_unchecked_totals(context, kProvenTotalKey, options.file);
@@ -449,6 +452,15 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   return ExitCode::kOk;
 }
 
+/// Runs the command `query`. The note on omitted goods comes last, so that a long result does not hide it.
+ExitCode query_any_table(const Context& context, const TableOptions& options) {
+  const ExitCode outcome = run_query(context, options, "", "");
+  const auto query = build_query(options, "");
+  if (outcome != ExitCode::kOk || !query) return outcome;
+  if (const auto omitted = tables::omitted_goods(*query)) context.err << "NOTE: " << omitted->text << '\n';
+  return outcome;
+}
+
 void add_trace_options(CLI::App& command, TableOptions& options) {
   options.is_trace = true;
   auto* shares = command.add_flag_callback(
@@ -522,7 +534,7 @@ void add_table_commands(CLI::App& app, Context& context) {
       ->type_name("FILE")
       ->excludes("--csv", "--limit", "--offset", "--tables");
   command->callback(
-      [&context, options] { context.action = [&context, options] { return run_query(context, *options, "", ""); }; });
+      [&context, options] { context.action = [&context, options] { return query_any_table(context, *options); }; });
 }
 
 }  // namespace kimberlite::cli

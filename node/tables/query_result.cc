@@ -40,6 +40,7 @@ std::string to_json(const QueryResult& result) {
   if (!result.next.empty()) object["next"] = result.next;
   if (result.height != 0) object["height"] = result.height;
   if (!result.time.empty()) object["time"] = result.time;
+  if (!result.omits.empty()) object["omits"] = result.omits;
   return boost::json::serialize(object);
 }
 

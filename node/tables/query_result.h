@@ -30,6 +30,7 @@ struct QueryResult {
   std::uint64_t height = 0;       ///< The block height that the result reflects, or 0 if unknown.
   std::string time = {};          ///< The ledger time at that height.
   std::string stale_reason = {};  ///< Why the node may be missing final blocks. Empty if it seems up to date.
+  std::string omits = {};         ///< The code of omitted_goods(), if any. It is not parsed from JSON.
 };
 
 /// Returns the result as a JSON object: {"columns": ["number", ...], "rows": [{"number": "BW-0000001", ...}], "more":

@@ -18,6 +18,8 @@
 #include "node/tables/columns.h"
 #include "node/tables/custody/custody_tables.h"
 #include "node/tables/dollars/readable_totals.h"
+#include "node/tables/explorer/subjects.h"
+#include "node/tables/origins/origin_filters.h"
 #include "node/tables/stock/stock_conditions.h"
 #include "node/tables/value_tables.h"
 #include "proto/base/formats.h"
@@ -313,6 +315,8 @@ Result<Comparison> comparison_of(const SqlBuilder& builder, const Condition& con
   const std::size_t parameter = builder.values.size() + 1;
   if (selects_office(builder.query, condition)) return compare({.name = "office", .typed = true}, condition, parameter);
   if (is_stock_condition(builder.query, condition)) return compare_stock(condition, parameter);
+  if (selects_mined_in(builder.query, condition)) return compare_mined_in(builder.query, condition, parameter);
+  if (is_subject_condition(builder.query, condition)) return compare_subject(condition, parameter);
   if (filters_tasks(builder.query, condition)) return compare_tasks(condition, parameter);
   if (selects_concerned(builder.query, condition)) return compare_concerned(condition, parameter);
   if (selects_party(builder.query, condition))
@@ -328,6 +332,8 @@ Result<void> check_empty_result(Database& database, const Query& query, const st
   for (const Condition& condition : query.conditions) {
     if (selects_found(query, condition) || is_stock_condition(query, condition) || filters_tasks(query, condition))
       continue;
+    if (selects_mined_in(query, condition)) continue;
+    if (is_subject_condition(query, condition)) continue;
     if (selects_concerned(query, condition)) {
       if (is_party_code(condition.value)) continue;
       return fail(Reason::BAD_REQUEST, "party", "must be a participant's code in capital letters, such as BW.");
@@ -383,7 +389,7 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   TRY_ASSIGN(const auto made, as_of.step());
   if (!made) return fail(Reason::STORE_IO, "tables", "the tables are still being built. Try again in a minute.");
   const auto* list = std::ranges::find(kVirtualTables, query.table, &VirtualTable::name);
-  const bool is_virtual = list != std::end(kVirtualTables) || query.table == kSearch;
+  const bool is_virtual = list != std::end(kVirtualTables) || query.table == kSearch || query.table == kLookup;
   const auto rows = [&](Result<Statement> statement, std::vector<std::size_t> cursor_columns = {}) -> Result<Rows> {
     TRY(statement);
     Rows all(database, std::move(query), std::move(as_of), *std::move(statement), std::move(cursor_columns));
@@ -400,6 +406,7 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   if ((is_virtual || query.table.empty()) && query.limit != kAllRows) query.limit = kRowsMax;
   if (query.table.empty()) return rows(all_tables(database, visibility));
   if (query.table == kSearch) return rows(search_rows(database, query, names));
+  if (query.table == kLookup) return rows(lookup_rows(database, query));
   if (is_virtual) {
     if (query.conditions.size() != 1 || query.conditions[0].column != "number" || !query.order.empty())
       return fail(Reason::BAD_REQUEST, "number",
@@ -437,6 +444,7 @@ Result<QueryResult> Rows::next(std::size_t count) {
   QueryResult result;
   result.height = static_cast<std::uint64_t>(as_of_.number(0));
   result.time = as_of_.text(1);
+  if (const auto omitted = omitted_goods(query_)) result.omits = omitted->code;
   const int columns = statement_.columns();
   for (int column = 0; column < columns; ++column)
     if (access_[column] != ColumnAccess::kAbsent) result.columns.push_back(statement_.name(column));

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "node/tables/anomaly_figures.h"
+#include "node/tables/origins/origin_filters.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 
@@ -224,6 +225,7 @@ std::string table_page(std::string_view network_name, const tables::Query& query
         "; " + escape_html(tables::readable_name(condition.column)) + std::string(sign) + escape_html(condition.value);
   }
   body += "</p>\n";
+  if (const auto omitted = tables::omitted_goods(query)) body += "<p>" + escape_html(omitted->text) + "</p>\n";
   if (result.rows.empty()) return html_page(title_of(query.table), body + "<p>No rows match this query.</p>\n");
   if (has_confidential_values && has_empty_dollars(result))
     body += "<p>Values are confidential on this network. An empty amount in US dollars does not mean zero.</p>\n";

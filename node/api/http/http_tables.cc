@@ -74,11 +74,12 @@ std::string network_name(const HttpBackend& backend) {
 }
 
 /// Returns a response without a body. Its headers give the result's block height and time and, where they apply, a
-/// staleness warning and a link to the next page.
+/// staleness warning, the goods that a filter omits and a link to the next page.
 ApiResponse response_with_headers(const QueryResult& result, std::string_view content_type) {
   ApiResponse page{200, content_type, kCacheRevalidate, false, ""};
   page.headers = {{"Kimberlite-Height", std::to_string(result.height)}, {"Kimberlite-Time", result.time}};
   if (!result.stale_reason.empty()) page.headers.emplace_back(tables::kStaleHeader, result.stale_reason);
+  if (!result.omits.empty()) page.headers.emplace_back("Kimberlite-Omits", result.omits);
   if (!result.next.empty()) page.headers.emplace_back("Link", "<" + result.next + ">; rel=\"next\"");
   return page;
 }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "node/tables/columns.h"
+#include "node/tables/origins/origin_filters.h"
 #include "node/tables/schema_objects.h"
 #include "node/tables/table_policy.h"
 #include "proto/base/assert.h"
@@ -25,16 +26,17 @@ struct ExtraCondition {
   std::string_view name;
   bool is_the_only_one{};
 };
-constexpr std::array<ExtraCondition, 17> kExtraConditions{{{tables::kTrace, "number", true},
+constexpr std::array<ExtraCondition, 18> kExtraConditions{{{tables::kTrace, "number", true},
                                                            {tables::kShares, "number", true},
                                                            {tables::kMiningTrace, "number", true},
                                                            {tables::kCustodyLinks, "number", true},
                                                            {tables::kCustodyCorrections, "number", true},
                                                            {tables::kSearch, "text", true},
+                                                           {"lookup", "text", true},
+                                                           {"activity", "subject"},
                                                            {"parcels", "text"},
                                                            {"parcels", "party"},
                                                            {"stock", "sources"},
-                                                           {"stock", "mined_in"},
                                                            {"stock", "origins_within"},
                                                            {"stock_balances", "origins_within"},
                                                            {"stock", "not_from"},
@@ -76,6 +78,7 @@ TableSchema schema_of_table(tables::Database& database, const tables::TablePolic
     table.conditions[extra.name] = json::object{{"type", "string"}};
     table.is_computed = extra.is_the_only_one;
   }
+  if (tables::has_mined_in(policy.name)) table.conditions[tables::kMinedIn] = json::object{{"type", "string"}};
   for (const TableColumn& column :
        tables::columns_of(database, table.name, visibility).value_or(declared_columns(policy))) {
     const json::object schema = column_schema(column);

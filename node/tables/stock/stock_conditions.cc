@@ -8,13 +8,10 @@
 #include <string>
 #include <vector>
 
+#include "node/tables/origins/origin_filters.h"
+
 namespace kimberlite::tables {
 namespace {
-
-/// Returns the SQL condition that the expression `code` is one of a lot's origins.
-std::string has_origin(const std::string& code) {
-  return absl::StrCat("instr('; ' || origins || ';', '; ' || ", code, " || ';')");
-}
 
 /// Returns the SQL for `text`. The parameter `list` is a JSON list of the part in capitals, followed by the codes.
 std::string has_part_or_code(const std::string& list, bool has_codes) {
@@ -24,7 +21,8 @@ std::string has_part_or_code(const std::string& list, bool has_codes) {
   const std::string codes = absl::StrCat("SELECT value FROM json_each(", list, ") WHERE key > 0");
   for (const char* column : {"owner", "partner", "origins"}) absl::StrAppend(&sql, " OR ", column, " IN (", codes, ")");
   // The last test parses the list again for each lot, so only mixed lots take it.
-  return absl::StrCat("(", sql, " OR (instr(origins, ';') AND EXISTS (", codes, " AND ", has_origin("value"), ")))");
+  return absl::StrCat("(", sql, " OR (instr(origins, ';') AND EXISTS (", codes, " AND ",
+                      lists_origin("origins", "value"), ")))");
 }
 
 /// Returns the SQL condition that no origin of a lot is in the JSON list, or with `relation` "NOT IN", outside it. It
@@ -41,14 +39,12 @@ std::string has_no_origin(const char* relation, const std::string& list) {
 bool is_stock_condition(const Query& query, const Condition& condition) {
   if (condition.kind != Condition::Kind::kEquals) return false;
   if (query.table == "stock_balances") return condition.column == "origins_within";
-  return query.table == "stock" &&
-         (condition.column == "sources" || condition.column == "mined_in" || condition.column == "not_from" ||
-          condition.column == "origins_within" || condition.column == "text");
+  return query.table == "stock" && (condition.column == "sources" || condition.column == "not_from" ||
+                                    condition.column == "origins_within" || condition.column == "text");
 }
 
 Comparison compare_stock(const Condition& condition, std::size_t parameter) {
   const std::string value = absl::StrCat("?", parameter);
-  if (condition.column == "mined_in") return {has_origin(value), condition.value};
   std::vector<std::string> items = absl::StrSplit(condition.value, ',');
   const bool is_text = condition.column == "text";
   if (is_text) absl::AsciiStrToUpper(&items.front());

@@ -10,7 +10,6 @@ namespace kimberlite::tables {
 
 /// Returns true for these conditions of a query of `stock`:
 /// - `sources=A,B` selects these lots.
-/// - `mined_in=CODE` selects the lots that have this origin, also among others.
 /// - `origins_within=CODE,...` selects the lots that have no other origins than these, which may include "unknown".
 ///   It also applies to `stock_balances`.
 /// - `not_from=CODE,...` selects the lots that have none of these origins.

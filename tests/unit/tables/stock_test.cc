@@ -78,7 +78,7 @@ TEST_F(StockTest, IsSearchedByPartsOfNumbersAndByCodes) {
   EXPECT_THAT(sources("origins_within=BW,unknown"), ElementsAre("BW-0000001"));
   EXPECT_THAT(sources("origins_within=BW,AO"), ElementsAre("Open-1", "AE-0000002", "BW-0000001"));
   EXPECT_THAT(sources("not_from=BW,RU"), ElementsAre("Open-1"));
-  for (const char* none : {"text=", "text=%25", "text=,T", "text='%22,%5C", "text=%ff%00x", "mined_in=B", "sources="})
+  for (const char* none : {"text=", "text=%25", "text=,T", "text='%22,%5C", "text=%ff%00x", "sources="})
     EXPECT_THAT(sources(none), IsEmpty()) << none;
 }
 

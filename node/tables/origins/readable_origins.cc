@@ -1,0 +1,84 @@
+#include "node/tables/origins/readable_origins.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+
+#include "node/tables/query.h"
+
+namespace kimberlite::tables {
+namespace {
+
+/// A column that is shown only if a row has a figure in it.
+struct OptionalFigure {
+  std::string_view column;
+  std::string_view footnote = {};
+};
+constexpr OptionalFigure kOptionalFigures[] = {
+    {"grouped_centicarats",
+     "\"grouped ct\" is the part of \"ct\" whose origins were declared together, without their weights.\n"
+     "All or none of it may be from any one of those origins."},
+    {"possible_centicarats",
+     "\"possible ct\" is in addition to \"ct\". It declares this origin together with others, without their weights."},
+    {"allocated_centicarats",
+     "\"allocated ct\" is the part of \"ct\" that is allocated, not tracked: a re-export did not know its true "
+     "sources."},
+    {"written_off_centicarats"},
+    {"possible_written_off_centicarats"},
+    {"possible_left_centicarats"},
+};
+
+/// Returns the column's index, or the number of columns if there is no such column.
+std::ptrdiff_t place_in_result(const QueryResult& result, std::string_view column) {
+  return std::ranges::find(result.columns, column) - result.columns.begin();
+}
+
+bool result_has(const QueryResult& result, std::string_view column) {
+  return place_in_result(result, column) < std::ssize(result.columns);
+}
+
+bool shows_figure(const QueryResult& result, std::string_view column) {
+  const std::ptrdiff_t place = place_in_result(result, column);
+  return result_has(result, column) && std::ranges::any_of(result.rows, [&](const auto& row) {
+           return !row[place].is_null && row[place].text != "0";
+         });
+}
+
+void remove_from_result(QueryResult& result, std::string_view column) {
+  if (!result_has(result, column)) return;
+  const std::ptrdiff_t place = place_in_result(result, column);
+  result.columns.erase(result.columns.begin() + place);
+  for (auto& row : result.rows) row.erase(row.begin() + place);
+}
+
+}  // namespace
+
+std::vector<std::string_view> make_origins_readable(std::string_view table, QueryResult& result) {
+  if (table != "origin_flows" && table != "holdings") return {};
+  if (result.rows.empty())
+    return {"Goods of unknown origin, or without a record of their mine, may still hold such stones."};
+  std::vector<std::string_view> footnotes{
+      table == "holdings"
+          ? "\"ct\" is the weight of these stones in each record, so the same stones count in several records.\n"
+            "Only the remaining and the written-off carats count each stone once."
+          : "\"ct\" is the shipped weight, and \"confirmed ct\" the part of it on certificates that have a receipt.\n"
+            "Stones count again at each border that they cross. Goods of unknown origin count under \"unknown\"."};
+  for (const OptionalFigure& figure : kOptionalFigures)
+    if (!shows_figure(result, figure.column))
+      remove_from_result(result, figure.column);
+    else if (!figure.footnote.empty())
+      footnotes.push_back(figure.footnote);
+  // In a result with sums, the following columns are those that the user groups by.
+  if (result_has(result, "rows")) return footnotes;
+  remove_from_result(result, "year");
+  remove_from_result(result, "in_stock");
+  if (!shows_figure(result, "allocated")) remove_from_result(result, "allocated");
+  if (result_has(result, "allocated"))
+    for (auto& row : result.rows) {
+      QueryResult::Cell& flag = row[place_in_result(result, "allocated")];
+      flag = {flag.text == "1" ? "allocated, not tracked" : "no"};
+    }
+  return footnotes;
+}
+
+}  // namespace kimberlite::tables

@@ -1,0 +1,15 @@
+// Words the tables `origin_flows` and `holdings` for people. JSON and CSV keep all columns. Thread-safe: pure.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "node/tables/query_result.h"
+
+namespace kimberlite::tables {
+
+/// Removes the columns of those tables that add nothing to this result, and returns the footnotes that explain the
+/// others. Leaves the results of other tables unchanged.
+std::vector<std::string_view> make_origins_readable(std::string_view table, QueryResult& result);
+
+}  // namespace kimberlite::tables
