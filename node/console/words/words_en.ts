@@ -18,6 +18,7 @@ import {enrolmentTexts} from './en/enrolment';
 import {evidenceTexts} from './en/evidence';
 import {explorerTexts} from './en/explorer';
 import {fieldTexts} from './en/fields';
+import {flowTexts} from './en/flows';
 import {formsTexts} from './en/forms';
 import {frameTexts} from './en/frame';
 import {governanceTexts} from './en/governance';
@@ -74,6 +75,7 @@ export const english = {
   ...explorerTexts,
   ...custodyTexts,
   ...custodyPageTexts,
+  ...flowTexts,
   ...evidenceTexts,
   ...auditTexts,
   ...processTexts,

@@ -25,6 +25,7 @@ export const custodyTexts = {
   shares_unknown: 'Unknown origin',
   shares_no_zone: 'Not reported',
   shares_allocated: 'Allocated, not tracked: {weight}',
+  stones_follow: 'Follow these stones',
   shares_either: 'could be any of these: {list}',
 
   voucher_title: 'How each step is recorded',

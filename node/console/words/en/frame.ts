@@ -1,7 +1,6 @@
 // The English texts of the header and the shared components.
 export const frameTexts = {
   nav_queue: 'Work queue',
-  nav_certificates: 'Certificates',
   nav_stock: 'Stock',
   nav_traders: 'Traders',
   nav_reports: 'Reports',
