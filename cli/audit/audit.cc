@@ -6,11 +6,13 @@
 #include <optional>
 #include <vector>
 
+#include "cli/audit/audit_memory.h"
 #include "cli/audit/checkpoint_check.h"
 #include "cli/audit/log_hashes.h"
 #include "cli/audit/read_ahead.h"
 #include "cli/audit/resume_point.h"
-#include "cli/audit/tile_fetch.h"
+#include "cli/witness/signed_log.h"
+#include "cli/witness/tile_fetch.h"
 #include "proto/base/text_file.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/log/merkle_log.h"
@@ -56,9 +58,10 @@ class Auditor {
   void add(Finding finding);
   /// Returns whether the tile exists and, for a hash tile, has the expected length. Adds a finding if not.
   Result<bool> check_tile_complete(const TileId& tile, const Result<std::string>& bytes);
-  /// Restores the state that an earlier audit saved in the resume file, if the file is usable. Returns false, and adds
-  /// a finding, if the log being audited is a fork of the log that the earlier audit verified.
-  Result<bool> try_resume(const ObservedCheckpoint& presented, const EpochSets& epochs);
+  /// Returns whether the log agrees with all that earlier audits saw. Adds a finding if not.
+  Result<bool> compare_with_memory(const SignedLog& presented);
+  /// Restores the state that an earlier audit saved in the resume file, if the file is usable.
+  Result<void> try_resume(const SignedLog& presented);
   Result<void> read_bundles(TileReader& tiles, std::uint64_t begin);
   Result<void> process_bundle(const FetchedBundle& bundle, ReadAhead& ahead);
   void compare_leaves_and_tiles();
@@ -146,37 +149,46 @@ Result<void> Auditor::process_bundle(const FetchedBundle& bundle, ReadAhead& ahe
   return {};
 }
 
-Result<bool> Auditor::try_resume(const ObservedCheckpoint& presented, const EpochSets& epochs) {
-  auto resume_point = load_resume_point(resume_file_, genesis_, epochs, presented);
+Result<bool> Auditor::compare_with_memory(const SignedLog& presented) {
+  auto compared = compare_with_earlier_audits(resume_file_, genesis_, presented);
+  if (compared) return true;
+  Error& error = compared.error();
+  const bool is_fork = error.reason == Reason::LOG_INCONSISTENT;
+  const bool is_incomplete = error.reason == Reason::NOT_FOUND;
+  if (!is_fork && !is_incomplete && error.reason != Reason::PROOF_INVALID) return std::unexpected(std::move(error));
+  add({.reason = is_incomplete ? Reason::PROOF_TRUNCATED : error.reason,
+       .link = "checkpoint",
+       .place = "root of " + std::to_string(presented.checkpoint.size.value) + " leaves",
+       .expected = "a log that agrees with the log recorded in " + resume_file_.string(),
+       .found = error.field + ": " + error.message,
+       .cause = is_fork
+                    ? "node keys, which may be retired ones, were misused, or the network was restored from old backups"
+                    : "this copy of the log is incomplete, damaged or forged",
+       .is_fork = is_fork});
+  return false;
+}
+
+Result<void> Auditor::try_resume(const SignedLog& presented) {
+  auto resume_point = load_resume_point(resume_file_, genesis_, presented);
   if (resume_point) {
     report_.continued_from = resume_point->size;
     by_leaves_ = by_tiles_ = std::move(resume_point->log_hashes);
     replay_ = std::move(resume_point->replay);
-    return true;
+    return {};
   }
   Error& error = resume_point.error();
   switch (error.reason) {
     case Reason::NOT_FOUND:
-      return true;
-    case Reason::BAD_REQUEST:
+      return {};
     case Reason::UNAVAILABLE:
     case Reason::STORE_IO:
       return std::unexpected(std::move(error));
-    case Reason::LOG_INCONSISTENT:
-      add({.reason = error.reason,
-           .link = "checkpoint",
-           .place = "root of " + std::to_string(presented.checkpoint.size.value) + " leaves",
-           .expected = "a log that extends the log recorded in " + resume_file_.string(),
-           .found = std::move(error.message),
-           .cause = "the log has forked: this log conflicts with the log that an earlier audit verified, and "
-                    "validators signed both"});
-      return false;
     case Reason::PROOF_TRUNCATED:
-      resume_file_.clear();  // Keep the file: it covers a longer log, and may be needed to detect a fork.
+      resume_file_.clear();  // Keep the file, because it covers more of the log.
       [[fallthrough]];
     default:
       report_.resume_file_error = std::move(error.message);
-      return true;
+      return {};
   }
 }
 
@@ -300,10 +312,9 @@ Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
   // The epoch links are requested after the checkpoint, so that they cover its epoch.
   source_.prefetch(std::string(kEpochsFile));
   source_.prefetch("genesis.json");
-  const auto epochs = read_epochs(source_, genesis_);
+  TRY_ASSIGN(const auto chain, fetch_epoch_chain(source_));
+  const auto epochs = verify_epoch_chain(genesis_, chain);
   if (!epochs) {
-    if (epochs.error().reason == Reason::UNAVAILABLE || epochs.error().reason == Reason::STORE_IO)
-      return std::unexpected(epochs.error());
     add({.reason = epochs.error().reason,
          .link = "epochs",
          .place = epochs.error().field,
@@ -323,10 +334,12 @@ Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
   report_.log_root = verified->checkpoint.root;
   report_.recoveries = epochs->recoveries;
   for (const std::size_t signer : verified->signers) report_.signers.push_back(signing[signer].participant);
-  TRY_ASSIGN(const bool same_log,
-             resume_file_.empty()
-                 ? Result<bool>(true)
-                 : try_resume({.note = note, .checkpoint = verified->checkpoint, .log = &source_}, *epochs));
+  bool same_log = true;
+  if (!resume_file_.empty()) {
+    const SignedLog presented{note, chain, verified->checkpoint, *epochs, verified->signers, &source_};
+    TRY_ASSIGN(same_log, compare_with_memory(presented));
+    if (same_log) TRY(try_resume(presented));
+  }
   const std::uint64_t begin = by_leaves_.range.size().value / kTileWidth;
   TileReader tiles(source_, same_log ? tiles_in_audit_order(report_.size, begin) : std::vector<TileId>());
   TRY(check_genesis_copy());

@@ -53,8 +53,8 @@ using AuditProgress = std::function<void(std::uint64_t done, std::uint64_t total
 /// `sink` may be null. It receives the blocks in order, up to the first invalid block.
 ///
 /// `resume_file` may be empty. If the file exists, the audit continues from the point saved in it (resume_point.h). An
-/// audit without findings saves its end point there. Fails with BAD_REQUEST if the file exists but is not a resume
-/// file.
+/// audit without findings saves its end point there. The log must also agree with every log that was audited
+/// with that file; audit_memory.h lists the further errors.
 ///
 /// `visit_record` may be empty. If the log is valid, it receives each record of the final state.
 ///

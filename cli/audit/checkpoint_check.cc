@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "cli/witness/signed_log.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "proto/log/tile_path.h"
 
 namespace kimberlite::cli {
 
@@ -12,7 +12,7 @@ std::expected<VerifiedCheckpoint, Finding> check_checkpoint(std::string_view not
   const std::string& origin = genesis.genesis->network_name();
   const ValidatorSet& validators = epochs.checkpoint_signers(claimed_log_size(note));
   const std::size_t needed = validators.weak_quorum_size();
-  auto verified = verify_checkpoint(note, origin, validators, needed);
+  auto verified = verify_in_epoch(note, origin, epochs);
   if (!verified) {
     const Error& error = verified.error();
     return std::unexpected(Finding{
@@ -26,12 +26,6 @@ std::expected<VerifiedCheckpoint, Finding> check_checkpoint(std::string_view not
             "the checkpoint was altered, or the checkpoint and the genesis document belong to different networks"});
   }
   return std::move(*verified);
-}
-
-Result<EpochSets> read_epochs(TileSource& source, const GenesisDocument& genesis) {
-  auto chain = source.get(std::string(kEpochsFile));
-  if (!chain && chain.error().reason != Reason::NOT_FOUND) return std::unexpected(chain.error());
-  return verify_epoch_chain(genesis, chain ? *chain : std::string());
 }
 
 }  // namespace kimberlite::cli

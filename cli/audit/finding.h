@@ -16,6 +16,7 @@ struct Finding {
   std::string expected;  ///< the value that the rest of the log implies; may be empty
   std::string found;     ///< the value in this copy of the log
   std::string cause;     ///< one sentence on the likely cause and the responsible party
+  bool is_fork{};        ///< whether the log contradicts one that an earlier audit saw
 };
 
 }  // namespace kimberlite::cli

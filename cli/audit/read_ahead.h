@@ -15,7 +15,7 @@
 #include <thread>
 #include <vector>
 
-#include "cli/audit/tile_fetch.h"
+#include "cli/witness/tile_fetch.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/crypto/digest.h"

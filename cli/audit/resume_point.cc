@@ -6,9 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "cli/audit/checkpoint_check.h"
 #include "cli/audit/resume_file.h"
-#include "cli/audit/tile_fetch.h"
+#include "cli/witness/tile_fetch.h"
 #include "proto/log/merkle_log.h"
 #include "proto/log/tile_path.h"
 
@@ -40,15 +39,32 @@ LogHashes truncate_to_full_bundles(LogSize size, std::vector<Digest> peaks,
 }
 
 /// Checks with an inclusion proof that `leaf` is at index `size` - 1 of the presented log.
-Result<void> check_last_leaf(const std::string& leaf, LogSize size, const ObservedCheckpoint& presented) {
+Result<void> check_last_leaf(const std::string& leaf, LogSize size, const SignedLog& presented) {
   const LogIndex last{size.value - 1};
-  prefetch_proof_tiles(*presented.log, presented.checkpoint.size, size);
+  prefetch_proof_tiles(*presented.tiles, presented.checkpoint.size, size);
   TRY_ASSIGN(const auto proof,
-             inclusion_proof(last, presented.checkpoint.size, tile_nodes(*presented.log, presented.checkpoint.size)));
+             inclusion_proof(last, presented.checkpoint.size, tile_nodes(*presented.tiles, presented.checkpoint.size)));
   return verify_inclusion(leaf_hash(leaf), last, presented.checkpoint.size, proof, presented.checkpoint.root);
 }
 
+Result<SignedLog> read_saved_log(ResumeFileReader& resume_file, const std::filesystem::path& file,
+                                 const GenesisDocument& genesis) {
+  const auto chain_id = Digest::from_bytes(resume_file.read_string());
+  if (!chain_id) return fail(Reason::STORE_CORRUPT, file.string(), std::string(kDamagedFileMessage));
+  if (*chain_id != genesis.chain_id)
+    return fail(Reason::WRONG_NETWORK, file.string(),
+                "the file belongs to another network, with chain id " + chain_id->hex());
+  std::string note = resume_file.read_string();
+  TRY_ASSIGN(auto checkpoint, Checkpoint::from_text(note.substr(0, note.find("\n\n") + 1)));
+  return SignedLog{.note = std::move(note), .checkpoint = std::move(checkpoint)};
+}
+
 }  // namespace
+
+Result<SignedLog> audited_log(const std::filesystem::path& file, const GenesisDocument& genesis) {
+  TRY_ASSIGN(auto resume_file, ResumeFileReader::open(file));
+  return read_saved_log(resume_file, file, genesis);
+}
 
 Result<void> save_resume_point(const std::filesystem::path& file, const std::string& note, const LogHashes& log_hashes,
                                const Replay& replay) {
@@ -63,27 +79,18 @@ Result<void> save_resume_point(const std::filesystem::path& file, const std::str
 }
 
 Result<ResumePoint> load_resume_point(const std::filesystem::path& file, const GenesisDocument& genesis,
-                                      const EpochSets& epochs, const ObservedCheckpoint& presented) {
+                                      const SignedLog& presented) {
   TRY_ASSIGN(auto resume_file, ResumeFileReader::open(file));
-  const auto chain_id = Digest::from_bytes(resume_file.read_string());
-  if (!chain_id) return fail(Reason::STORE_CORRUPT, file.string(), std::string(kDamagedFileMessage));
-  if (*chain_id != genesis.chain_id)
-    return fail(Reason::WRONG_NETWORK, file.string(),
-                "the file belongs to another network, with chain id " + chain_id->hex());
-  const std::string note = resume_file.read_string();
-  const auto saved = check_checkpoint(note, genesis, epochs);
-  if (!saved)
-    return fail(saved.error().reason, file.string(), "the saved checkpoint is invalid: " + saved.error().found);
-  const LogSize size = saved->checkpoint.size;
+  TRY_ASSIGN(const auto saved, read_saved_log(resume_file, file, genesis));
+  const LogSize size = saved.checkpoint.size;
   if (size > presented.checkpoint.size)
     return fail(Reason::PROOF_TRUNCATED, file.string(),
                 "the file covers " + std::to_string(size.value) +
                     " log entries from an earlier audit, but the log being audited has only " +
-                    std::to_string(presented.checkpoint.size.value) + ". Audit a more recent copy of the log.");
-  TRY(check_same_log({.note = note, .checkpoint = saved->checkpoint}, presented, file.parent_path()));
+                    std::to_string(presented.checkpoint.size.value) + ". It is an older copy of the same log.");
   std::vector<Digest> peaks = digests(resume_file);
   if (peaks.size() != static_cast<std::size_t>(std::popcount(size.value)) ||
-      CompactRange(size, peaks).root() != saved->checkpoint.root)
+      CompactRange(size, peaks).root() != saved.checkpoint.root)
     return fail(Reason::STORE_CORRUPT, file.string(), std::string(kDamagedFileMessage));
   std::map<unsigned, std::vector<Digest>> levels;
   const std::uint64_t last_level = std::min<std::uint64_t>(resume_file.read_number(), kTileLevelMax);

@@ -1,6 +1,6 @@
 // Saves and loads the point at which an audit ended, so that the next audit reads only the new leaves. Loading checks
-// that the log being audited extends the saved log, and that the saved state matches the state root in the last saved
-// block. An attacker who edits the file can therefore only make the audit skip old leaves. Not thread-safe.
+// that the last saved block is in the log being audited, and that the saved state matches its state
+// root. An attacker who edits the file can therefore only make the audit skip old leaves. Not thread-safe.
 #pragma once
 
 #include <filesystem>
@@ -9,11 +9,10 @@
 
 #include "cli/audit/log_hashes.h"
 #include "cli/audit/replay.h"
-#include "cli/audit/witness.h"
+#include "cli/witness/signed_log.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/genesis/genesis.h"
-#include "proto/validators/epoch_chain.h"
 
 namespace kimberlite::cli {
 
@@ -28,14 +27,16 @@ struct ResumePoint {
 Result<void> save_resume_point(const std::filesystem::path& file, const std::string& note, const LogHashes& log_hashes,
                                const Replay& replay);
 
-/// Loads the resume point from `file`, and checks that the `presented` log extends the saved one. Errors:
+/// Returns the note and the checkpoint that `file` was saved for, without epochs. Fails like load_resume_point.
+Result<SignedLog> audited_log(const std::filesystem::path& file, const GenesisDocument& genesis);
+
+/// Loads the resume point from `file`. The caller has compared the logs (audit_memory.h). Errors:
 /// - NOT_FOUND: the file does not exist.
 /// - BAD_REQUEST: the file was not written by `audit --keep`.
-/// - LOG_INCONSISTENT: the presented log is a fork of the saved one. Both checkpoints are saved next to the file
-///   (witness.h).
+/// - PROOF_TRUNCATED: the presented log is shorter than the saved one.
 /// - UNAVAILABLE, STORE_IO: the log or the disk cannot be read.
 /// - Any other reason: the file is damaged or does not apply to this log.
 Result<ResumePoint> load_resume_point(const std::filesystem::path& file, const GenesisDocument& genesis,
-                                      const EpochSets& epochs, const ObservedCheckpoint& presented);
+                                      const SignedLog& presented);
 
 }  // namespace kimberlite::cli

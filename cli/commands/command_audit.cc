@@ -16,7 +16,6 @@
 #include <vector>
 
 #include "cli/audit/audit.h"
-#include "cli/audit/checkpoint_check.h"
 #include "cli/audit/mirror.h"
 #include "cli/audit/table_file.h"
 #include "cli/commands/commands.h"
@@ -25,7 +24,6 @@
 #include "cli/home/access_key.h"
 #include "cli/home/home.h"
 #include "cli/home/viewing_keys.h"
-#include "cli/network/genesis_review.h"
 #include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
 #include "cli/nodes/value_reader.h"
@@ -33,13 +31,15 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/progress.h"
 #include "cli/terminal/table.h"
+#include "cli/witness/fork_file.h"
+#include "cli/witness/log_location.h"
+#include "cli/witness/signed_log.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/printable.h"
 #include "proto/confidential/genesis_setting.h"
 #include "proto/crypto/frequent_signer.h"
-#include "proto/genesis/genesis_copy.h"
 
 namespace kimberlite::cli {
 
@@ -47,76 +47,13 @@ namespace {
 
 namespace json = boost::json;
 
-struct AuditOptions {
+struct AuditOptions : LogLocation {
   std::string sqlite;
   std::string keep;
-  std::string tiles;
-  std::string genesis;
-  std::string fingerprint;
   std::string out;
   bool libsodium_only{};
   bool documents{};
 };
-
-/// Returns a tile source for the default node, or for the first other node that responds over HTTP.
-Result<std::unique_ptr<TileSource>> open_any_node(const Context& context) {
-  TRY_ASSIGN(const auto config, load_client_config(context.options));
-  const auto nodes = http_nodes(config);
-  if (!nodes)
-    return fail(
-        Reason::BAD_REQUEST, "--http",
-        "no configured node has an HTTP address. Specify one with --http, or specify a copy of the log with --tiles.");
-  return open_tiles_of_any_node(*nodes, context.timeout_ms());
-}
-
-/// Returns the tile source that --tiles or --http names, or else one for a configured node.
-Result<std::unique_ptr<TileSource>> open_source(const Context& context, const AuditOptions& options) {
-  if (!options.tiles.empty()) {
-    std::error_code status;
-    if (std::filesystem::is_directory(options.tiles, status) &&
-        !std::filesystem::exists(std::filesystem::path(options.tiles) / "checkpoint", status)) {
-      return fail(Reason::BAD_REQUEST, "--tiles",
-                  options.tiles +
-                      " is not a copy of a log, because it has no checkpoint file. Specify a folder that `kimberlite "
-                      "mirror` created.");
-    }
-  }
-  const std::string& place = options.tiles.empty() ? context.options.http : options.tiles;
-  if (place.empty()) return open_any_node(context);
-  const auto genesis = load_home_genesis(context.options);
-  const auto access_key = genesis ? load_access_key(context.options, *genesis) : nullptr;
-  return access_key ? open_tiles(place, context.timeout_ms(), *access_key, context.options.tls)
-                    : std::unexpected(access_key.error());
-}
-
-/// Fetches the genesis document from the tile source. Fails with WRONG_NETWORK if its chain id differs from the value
-/// of --fingerprint.
-Result<GenesisDocument> fingerprinted_genesis(const Context& context, const AuditOptions& options) {
-  TRY_ASSIGN(const auto source, open_source(context, options));
-  TRY_ASSIGN(const auto bytes, source->get("genesis.json"));
-  TRY_ASSIGN(const auto genesis, parse_genesis_file(bytes));
-  const std::string trusted = ungrouped_fingerprint(options.fingerprint);
-  if (auto original = genesis_in_layout_of(genesis, trusted)) return *std::move(original);
-  return fail(Reason::WRONG_NETWORK, source->name(),
-              "the genesis document of this log has the fingerprint " + genesis.chain_id.hex() +
-                  ", which differs from --fingerprint. Check the fingerprint and the location of the log.");
-}
-
-/// Returns the genesis document to trust: the one chosen by --fingerprint or --genesis, or else the home folder's. As a
-/// last resort, uses the copy in the --tiles folder and prints a warning.
-Result<GenesisDocument> open_genesis(const Context& context, const AuditOptions& options) {
-  if (!options.fingerprint.empty()) return fingerprinted_genesis(context, options);
-  if (!options.genesis.empty()) return load_genesis(options.genesis);
-  const auto of_home = std::filesystem::path(context.options.home) / "genesis.json";
-  const auto of_copy = std::filesystem::path(options.tiles) / "genesis.json";
-  std::error_code status;
-  if (!std::filesystem::exists(of_home, status) && !options.tiles.empty() && std::filesystem::exists(of_copy, status)) {
-    context.err << "warning: using the genesis.json in the --tiles folder, which could be forged along with the log. "
-                   "Specify a genesis document that you trust with --genesis FILE.\n";
-    return load_genesis(of_copy);
-  }
-  return load_genesis(of_home);
-}
 
 /// Returns the keys and seeds with which --sqlite decrypts values, or null if there are none. They are those of the
 /// participant in --read-as, or else of every participant that has a subfolder in the folder of viewing keys.
@@ -202,6 +139,7 @@ void print_json(const Context& context, const GenesisDocument& genesis, const Au
                        {"finding_count", report.finding_count},
                        {"findings", std::move(findings)},
                        {"seconds", seconds}};
+  if (report.blocks > 0) summary["last_block_time"] = format_time(report.last_block_time_ms);
   if (has_confidential_values(genesis)) {
     summary["proven_totals"] = report.proven.totals;
     summary["unchecked_entries"] = report.proven.unchecked_entries;
@@ -221,6 +159,7 @@ std::string_view problem_of(const Finding& finding) {
       {"genesis", "this copy has a different genesis document"},
       {"hash tile", "a stored hash is damaged, or differs from the log that the validators signed"},
       {"rule", "the log contains an event that the rules do not allow"}};
+  if (finding.is_fork) return "the log has forked";
   const auto problem = kProblems.find(finding.link);
   return problem == kProblems.end() ? "this check failed" : problem->second;
 }
@@ -272,11 +211,19 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
   context.out << "\nAudit passed: the log is valid from the genesis document to the checkpoint.\n";
 }
 
+/// A log that agrees with the remembered one may still be the wrong side of a fork.
+void warn_of_earlier_forks(const Context& context, const std::filesystem::path& beside) {
+  if (fork_files(beside).empty()) return;
+  context.err << "warning: " << printable((beside / kSplitViewFolder).string())
+              << " has the evidence of a fork, so validators have also signed a different log. Ask the Chair which one "
+                 "is the true log, and then move that folder away.\n";
+}
+
 ExitCode audit(const Context& context, const AuditOptions& options) {
   if (options.libsodium_only) frequent_signers().set_libsodium_only(true);
-  const auto genesis = open_genesis(context, options);
+  const auto genesis = open_trusted_genesis(context, options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  auto source = open_source(context, options);
+  auto source = open_log(context, options.tiles, &*genesis);
   if (!source) return context.report(source.error());
   const std::string source_name = (*source)->name();
   const auto document_node = options.documents ? node_for_documents(context, *genesis) : NodeAddress();
@@ -314,6 +261,7 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
     print_findings(context, *report);
     return ExitCode::kVerificationFailed;
   }
+  if (!options.keep.empty()) warn_of_earlier_forks(context, std::filesystem::path(options.keep).parent_path());
   if (!context.options.json) {
     print_text(context, *genesis, *report, source_name, *progress);
     if (tables) context.out << "Wrote the verified ledger to the SQLite database " << options.sqlite << ".\n";
@@ -334,9 +282,9 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
 }
 
 ExitCode mirror(const Context& context, const AuditOptions& options) {
-  const auto genesis = open_genesis(context, options);
+  const auto genesis = open_trusted_genesis(context, options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  const auto source = open_source(context, options);
+  const auto source = open_log(context, options.tiles, &*genesis);
   if (!source) return context.report(source.error());
   std::unique_ptr<Progress> progress = std::make_unique<Progress>(context.err, "tiles", 0, false);
   const auto report = mirror_log(**source, *genesis, options.out, [&](std::uint64_t done, std::uint64_t total) {
@@ -346,6 +294,7 @@ ExitCode mirror(const Context& context, const AuditOptions& options) {
   });
   progress->finish();
   if (!report) return context.report(report.error());
+  warn_of_earlier_forks(context, options.out);
   if (report->repaired > 0)
     context.err << "warning: replaced " << format_count(report->repaired) << " damaged "
                 << (report->repaired == 1 ? "tile" : "tiles") << " in " << options.out
@@ -367,14 +316,9 @@ ExitCode mirror(const Context& context, const AuditOptions& options) {
 /// Returns the validator set that signs the newest checkpoint. Verifies every change of validators since the genesis
 /// document.
 Result<ValidatorSet> find_signers(const Context& context, const AuditOptions& options, const GenesisDocument& genesis) {
-  TRY_ASSIGN(const auto source, open_source(context, options));
-  TRY_ASSIGN(const auto note, source->get("checkpoint"));
-  TRY_ASSIGN(const auto epochs, read_epochs(*source, genesis));
-  const auto verified = check_checkpoint(note, genesis, epochs);
-  if (!verified)
-    return fail(verified.error().reason, source->name() + "/checkpoint",
-                verified.error().found + ". Do not rely on this copy of the log.");
-  return epochs.checkpoint_signers(verified->checkpoint.size);
+  TRY_ASSIGN(const auto source, open_log(context, options.tiles, &genesis));
+  TRY_ASSIGN(const auto log, read_signed_log(*source, genesis));
+  return log.validators();
 }
 
 /// A callback that prints the signers of the newest checkpoint, in the format of `log-keys` or `log-policy`. `origin`
@@ -383,7 +327,7 @@ using PrintSigners =
     std::function<void(const Context& context, const ValidatorSet& signers, const std::string& origin)>;
 
 ExitCode show_signers(const Context& context, const AuditOptions& options, const PrintSigners& print) {
-  const auto genesis = open_genesis(context, options);
+  const auto genesis = open_trusted_genesis(context, options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
   const auto signers = find_signers(context, options, *genesis);
   if (!signers) return context.report(signers.error());
@@ -453,7 +397,8 @@ void add_audit_commands(CLI::App& app, Context& context) {
       "The audit verifies the signatures on the checkpoint, the hashes of all log entries and tiles, and the signature "
       "of every envelope. It replays every event to check the rules and each block's state root. For each failed "
       "check, it prints the expected value, the value found and the likely cause.\nWith --keep, the audit also checks "
-      "that the entries that it verified before are unchanged. The --keep file contains all records of the ledger. If "
+      "that the log agrees with every log that it saw before, whose hashes it keeps in the folder FILE.seen. The "
+      "--keep file contains all records of the ledger. If "
       "the file is damaged, "
       "the whole log is audited again.\nOn a network with confidential values, the audit also checks every proven "
       "total, which needs no key. With --sqlite, the database has the values that the keys and exports in "

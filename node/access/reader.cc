@@ -273,7 +273,7 @@ Result<void> may_list_records(const Reader& reader, std::string_view prefix) {
 Result<void> may_read_log(const Reader& reader) {
   if (reader.scope == AccessScope::kEverything) return {};
   if (reader.scope == AccessScope::kWithoutDollars) return audit_denied("log");
-  return access_denied(reader, "log", "a participant");
+  return access_denied(reader, "log", "a participant or, if values are confidential, of an observer");
 }
 
 bool may_read_refusals(const Reader& reader) {

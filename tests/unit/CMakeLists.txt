@@ -33,6 +33,8 @@ kimberlite_unit_test(guidance 1 kimberlite_guidance kimberlite_tables test_ledge
 target_sources(unit_guidance PRIVATE rules_4/partial_world.cc rules_4/rules_4_world.cc)
 kimberlite_unit_test(access 1 kimberlite_access test_ledger)
 kimberlite_unit_test(tables 2 test_ledger kimberlite_tables)
+file(GLOB origin_tests CONFIGURE_DEPENDS tables/origins/*.cc)
+target_sources(unit_tables PRIVATE ${origin_tests})
 # The table tests use the scenario year of the ledger tests as their input.
 target_sources(unit_tables PRIVATE ledger/scenario_file.cc ledger/scenario_genesis.cc ledger/scenario_runner.cc)
 # They build the events for participants that are not connected as the tests of rules version 4 do.
@@ -65,8 +67,8 @@ target_sources(unit_api PRIVATE storage/test_chain.cc)
 kimberlite_unit_test(http 1 kimberlite_cli test_world)
 kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_ledger)
 target_sources(unit_cli PRIVATE proto/sample_proof.cc proto/samples.cc)
-file(GLOB import_tests CONFIGURE_DEPENDS cli/import/*.cc)
-target_sources(unit_cli PRIVATE ${import_tests})
+file(GLOB cli_module_tests CONFIGURE_DEPENDS cli/*/*.cc)
+target_sources(unit_cli PRIVATE ${cli_module_tests})
 target_link_options(unit_cli PRIVATE LINKER:--wrap=PKCS5_PBKDF2_HMAC
   LINKER:--wrap=fsync,--wrap=fdatasync,--wrap=rename,--wrap=renameat2)
 kimberlite_use_jemalloc(unit_repairability)

@@ -9,8 +9,8 @@
 #include <sstream>
 
 #include "cli/audit/checkpoint_check.h"
-#include "cli/audit/witness.h"
 #include "cli/nodes/http_get.h"
+#include "cli/witness/fork_file.h"
 #include "proto/log/signed_note.h"
 #include "proto/state/state_proof.h"
 #include "tests/cluster/harness/cluster_test.h"
@@ -127,9 +127,11 @@ TEST_F(Tampering, MirrorKeepsBothCheckpointsOfAFork) {
     for (const auto& item : std::filesystem::directory_iterator(copy / cli::kSplitViewFolder)) {
       EXPECT_NE(refused.output.find(item.path().filename().string()), std::string::npos) << refused.output;
       const std::string bytes = read(item.path());
+      if (cli::verify_fork_file(bytes)) continue;
       kept.insert(bytes);
       EXPECT_TRUE(cli::check_checkpoint(bytes, network_.genesis(), *verify_epoch_chain(network_.genesis(), "")));
     }
+    EXPECT_EQ(cli::fork_files(copy).size(), 1U);
     EXPECT_EQ(kept, (std::set{held, shown}));
     std::filesystem::remove_all(copy / cli::kSplitViewFolder);
     EXPECT_EQ(read(copy / "checkpoint"), held);

@@ -9,8 +9,8 @@
 #include <set>
 
 #include "cli/audit/mirror.h"
-#include "cli/audit/witness.h"
 #include "cli/home/files.h"
+#include "cli/witness/fork_file.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/log/tile_path.h"
 #include "tests/unit/cli/test_log.h"
@@ -528,9 +528,10 @@ TEST(Mirror, RejectsForkAndSavesBothCheckpoints) {
     auto files = MemoryTiles(folder.path()).files;
     for (const auto& [path, bytes] : std::map(files)) {
       if (!path.starts_with(kSplitViewFolder)) continue;
-      kept.push_back(bytes);
+      if (!path.ends_with(kForkExtension)) kept.push_back(bytes);
       files.erase(path);
     }
+    test::must(verify_fork_file(*read_file(fork_files(folder.path()).at(0))));
     EXPECT_THAT(kept, UnorderedElementsAre(stored.checkpoint(), other.checkpoint()));
     EXPECT_EQ(files, honest.files);
   }

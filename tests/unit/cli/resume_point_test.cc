@@ -7,6 +7,7 @@
 
 #include "cli/audit/audit.h"
 #include "cli/home/files.h"
+#include "cli/witness/fork_file.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "tests/unit/cli/test_log.h"
 #include "tests/world/events.h"
@@ -91,7 +92,7 @@ TEST_F(ResumePointTest, DetectsReplayOfPreviouslyAuditedEnvelope) {
 TEST_F(ResumePointTest, DetectsForkBeforeResumePoint) {
   audit(two_block_log());
   const std::string before = resume_file_bytes();
-  for (const int more_blocks : {3, 300}) {
+  for (const int more_blocks : {0, 2, 3, 300}) {
     TestLog other(test_genesis());
     other.add_block({other.advance_clock(1'167'800'000'000)});
     for (int block = 0; block < more_blocks; ++block) other.add_block({});
@@ -101,6 +102,36 @@ TEST_F(ResumePointTest, DetectsForkBeforeResumePoint) {
     EXPECT_THAT(report.findings.front().found, HasSubstr(std::string(kSplitViewFolder)));
     EXPECT_EQ(resume_file_bytes(), before);
   }
+}
+
+TestLog forked_log(int empty_blocks) {
+  TestLog log(test_genesis());
+  log.add_block({log.advance_clock(1'167'800'000'000)});
+  for (int block = 0; block < empty_blocks; ++block) log.add_block({});
+  return log;
+}
+
+TEST_F(ResumePointTest, RemembersLogAfterFileIsDamagedOrReplaced) {
+  audit(two_block_log());
+  ASSERT_TRUE(replace_file(resume_file_, resume_file_bytes().substr(0, 100)));
+  EXPECT_TRUE(audit(forked_log(5)).findings.at(0).is_fork);
+  v1::Genesis other = *test_genesis().genesis;
+  other.set_network_name("kimberlite.example/other");
+  TestLog foreign(test::document_of(other));
+  foreign.add_block({});
+  EXPECT_EQ(audit(foreign).finding_count, 0U);
+  EXPECT_TRUE(audit(forked_log(0)).findings.at(0).is_fork);
+}
+
+// Release 0.4.0 wrote the same file, but no folder.
+TEST_F(ResumePointTest, FileWithoutItsHashesStillCounts) {
+  audit(two_block_log());
+  ASSERT_GT(std::filesystem::remove_all(resume_file_.string() + ".seen"), 0U);
+  EXPECT_THAT(test::error_of(try_audit(forked_log(0), resume_file_)).message, HasSubstr("cannot be compared"));
+  EXPECT_TRUE(audit(forked_log(5)).findings.at(0).is_fork);
+  test::must(verify_fork_file(*read_file(fork_files(folder_.path()).at(0))));
+  EXPECT_EQ(audit(two_block_log()).continued_from, LogSize{4});
+  EXPECT_TRUE(audit(forked_log(0)).findings.at(0).is_fork);
 }
 
 TEST_F(ResumePointTest, IgnoresDamagedFile) {

@@ -104,6 +104,7 @@ add_layers(
     {"cli/http": set()},
     {"cli/nodes": {"node/guidance", "node/tables"}, "cli/network": {"node/ledger"}},
     {"cli/documents": {"node/ledger", "node/guidance", "node/tables"}, "cli/office": set()},
+    {"cli/witness": set()},
     {
         "cli/audit": {"node/ledger", "node/tables"},
         "cli/import": {"node/ledger", "node/guidance", "node/registers"},
@@ -111,6 +112,8 @@ add_layers(
     },
     {"cli/event": {"node/ledger", "node/guidance"}, "cli/recovery": set()},
     {"cli/custody": {"node/custody", "node/guidance", "node/tables"}},
+    {"cli/certificates": {"node/ledger", "node/guidance"}},
+    {"cli/proofs": {"node/custody", "node/ledger", "node/guidance"}},
     {"cli/commands": {"node/custody", "node/ledger", "node/guidance", "node/tables", "node/registers"}},
     {"cli": {"node/registers"}},
 )
@@ -129,7 +132,7 @@ CONSOLE_LAYERS = [
     {"frame", "signing"},
     {"bulk", "charts", "confidential", "custody", "front", "printing"},
     {"certificate", "enrolment", "evidence", "explorer", "governance", "issuing", "library", "queue", "trader"},
-    {"corrections", "stock"},
+    {"corrections", "flows", "stock"},
     {"pages"},
     {""},
 ]

@@ -1,4 +1,4 @@
-#include "cli/audit/tile_fetch.h"
+#include "cli/witness/tile_fetch.h"
 
 #include <algorithm>
 #include <map>
