@@ -24,10 +24,7 @@ export const publicEnglish = {
   check_title: 'Is this certificate genuine?',
   check_label: 'Certificate number, such as BW-0002601',
   check: 'Verify',
-  as_of: 'As of {time}.',
   asking: 'Checking the ledger…',
-  office_unavailable: 'This server cannot use the office’s private records at the moment. If this continues, ' +
-      'tell the server’s administrator.',
   no_answer: 'The server is not responding. Nothing was lost. Try again.',
   did_you_mean: 'That number has too few digits. Did you mean',
   bad_number: 'Enter two letters, a hyphen and digits, such as BW-0002601.',
@@ -36,7 +33,6 @@ export const publicEnglish = {
   usd: 'US dollars',
   carats_amount: '{amount} ct',
   dollars_amount: 'US${amount}',
-  history: 'History',
   yes: 'yes',
   no: 'no',
   table_long: 'There are more than {count} rows. Choose a shorter period.',
