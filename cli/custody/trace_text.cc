@@ -1,5 +1,6 @@
 #include "cli/custody/trace_text.h"
 
+#include <absl/numeric/int128.h>
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
@@ -142,6 +143,23 @@ std::string changes_in_row(const QueryResult& corrections, std::size_t row) {
   return cell("widens") == "1" ? "sources" : "other details";
 }
 
+/// Returns a row's percentage of the shares of its kind. The column `basis_points` is adjusted to add up to 100%, and
+/// so can differ between equal weights.
+std::string share_percent(const QueryResult& shares, std::size_t row) {
+  constexpr std::uint64_t kBasisPoints = 10'000;
+  absl::uint128 part = 0;
+  absl::uint128 whole = 0;
+  for (std::size_t other = 0; other < shares.rows.size(); ++other) {
+    if (trace_cell(shares, other, "kind") != trace_cell(shares, row, "kind")) continue;
+    std::uint64_t centicarats = 0;
+    if (!absl::SimpleAtoi(trace_cell(shares, other, "centicarats"), &centicarats)) return "";
+    whole += centicarats;
+    if (other == row) part = centicarats;
+  }
+  return whole == 0 ? ""
+                    : format_hundredths_grouped(static_cast<std::int64_t>((part * kBasisPoints + whole / 2) / whole));
+}
+
 }  // namespace
 
 std::string describe_ban_exception(const std::string& reason) {
@@ -206,8 +224,7 @@ void print_shares(std::ostream& out, const QueryResult& shares) {
       is_shown = is_shown || kind != "zone" || name != custody::kUnknownShare;
       has_group = has_group || trace_cell(shares, row, "origins").contains(';');
       is_incomplete = is_incomplete || (kind == "voucher" && name == custody::kNotTraced);
-      table.add({share_label(shares, row), trace_amount(shares, row, "centicarats"),
-                 trace_amount(shares, row, "basis_points")});
+      table.add({share_label(shares, row), trace_amount(shares, row, "centicarats"), share_percent(shares, row)});
     }
     if (!is_shown) continue;
     out << '\n';

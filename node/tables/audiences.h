@@ -262,6 +262,22 @@ inline constexpr Audience kUnfilteredInternalView{.trader = rows_where("number I
 /// The same without the costly filter. A view that traders can read may only look up their own certificates in it.
 inline constexpr Audience kLookupView = kInternalSetting;
 
+/// The two inputs of the public table `lookup`. Each reader finds the records that it may read, and only the readers of
+/// all events find traders, offices and areas.
+inline constexpr Audience kRecordIds{
+    .anonymous = rows_where("kind IN ('measure', 'meeting')"),
+    .applicant = rows_where("kind IN ('measure', 'meeting') OR (kind = 'review' AND id IN (SELECT key FROM reviews))"),
+    .trader = kDerived,
+    .observer = kEveryRow,
+    .member = kEveryRow,
+    .listed = Audience::Listed::kNever};
+inline constexpr Audience kNamedSubjects{.anonymous = kNoRows,
+                                         .applicant = kNoRows,
+                                         .trader = kNoRows,
+                                         .observer = kEveryRow,
+                                         .member = kEveryRow,
+                                         .listed = Audience::Listed::kNever};
+
 /// An internal view about offices that a query can reach through one of its conditions. It is empty for the readers
 /// that may not read the whole table `keys`.
 inline constexpr Audience kOfficeView{.administrator = rows_where("0"),

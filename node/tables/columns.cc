@@ -11,6 +11,7 @@
 
 #include <absl/strings/str_join.h>
 
+#include "node/tables/custody/trade_tables.h"
 #include "node/tables/message_table.h"
 #include "node/tables/schema_tables.h"
 #include "proto/base/civil_time.h"
@@ -61,6 +62,12 @@ ValueKind value_kind_of(const std::string& name, const FieldDescriptor* field, s
   if (has_parties(name)) return ValueKind::kParties;
   const bool amount = std::ranges::any_of(kAmounts, [&](std::string_view unit) { return name.ends_with(unit); });
   return amount || type.starts_with("INT") ? ValueKind::kNumbers : ValueKind::kTexts;
+}
+
+/// SQLite reports no primary key for a view. The view `activity` has that of `events`, and needs it for paging.
+int key_position_of(const std::string& table, const ColumnDefinition& column) {
+  if (table != "activity") return column.key_position;
+  return column.name == "log_index" ? 1 : column.name == "position" ? 2 : 0;
 }
 
 std::string listed(const auto& names) {
@@ -134,6 +141,7 @@ TableColumn computed_column(const std::string& name) {
 Result<std::vector<TableColumn>> columns_of(Database& database, const std::string& table,
                                             const Visibility& visibility) {
   if (!visibility.has_table(table)) return unknown_table(database, table, visibility);
+  if (const TradeTable* computed = find_trade_table(table)) return computed->described_columns();
   TRY_ASSIGN(const auto definitions, database.describe(table));
   if (definitions.empty()) return unknown_table(database, table, visibility);
   std::vector<TableColumn> columns;
@@ -144,7 +152,7 @@ Result<std::vector<TableColumn>> columns_of(Database& database, const std::strin
         {.name = column.name,
          .value_kind = value_kind_of(column.name, field, column.type),
          .typed = !column.type.empty(),
-         .key_position = column.key_position,
+         .key_position = key_position_of(table, column),
          .enum_type = field == nullptr ? nullptr : field->enum_type(),
          .is_stored = field != nullptr || (!column.source.empty() && column.source.starts_with(table + "."))});
   }

@@ -186,7 +186,7 @@ Result<std::vector<std::pair<std::string, std::string>>> explorer_queries(cli::H
   const std::int64_t first = block.at("first_index").as_int64();
   const std::string number = event.at("number").as_string().c_str();
   const auto events_between = [](auto from, auto to) {
-    return StrCat("/v1/events?log_index.from=", from, "&log_index.to=", to, "&order=-log_index&limit=26");
+    return StrCat("/v1/activity?log_index.from=", from, "&log_index.to=", to, "&order=-log_index&limit=26");
   };
   return std::vector<std::pair<std::string, std::string>>{
       {"the status, with its counts", "/v1/status"},

@@ -195,7 +195,7 @@ test('a delegate adds a document, and an office widens its audience and withdraw
   await browser.see('it is exactly the one on the ledger');
   await signIn('BW', 'body-BW-AUTHORITY');
   await open('library?list=own');
-  await browser.press('Document ');
+  await browser.press('Botswana: document of 1 Aug 2007');
   await browser.see('Not public');
   await browser.press('Change who can read it');
   await browser.choose('document-audience', 'public');
@@ -207,6 +207,29 @@ test('a delegate adds a document, and an office widens its audience and withdraw
   await review();
   await sign();
   await browser.see('This document was withdrawn on 1 Aug 2007');
+});
+
+test('a visitor still finds withdrawn and restricted documents, and what cited them', async () => {
+  const [annual, study] = [makeFile('annual.txt', 'Our controls'), makeFile('study.txt', 'Our study')];
+  kimberlite('report', 'annual', '2005', '--as', 'BW', '--digest', annual.path, '--audience', 'public', '-y');
+  send('BW', {action: 'document.withdraw', digest: annual.digest, cause: 'It names a private person'});
+  for (const audience of ['public', 'members'])
+    send('PAC', {action: 'document.add', digest: study.digest, bytes: study.content.length, type: 'other', audience});
+  send('PAC', {action: 'document.withdraw', digest: study.digest, cause: 'A secret reason'});
+  await browser.signOut();
+  await open('library');
+  const list = await textOf('.published');
+  assert.match(list, /Annual report BW-2005[^]*withdrawn on 1 Aug 2007\. It names a private person/);
+  await browser.press('Partnership Africa Canada: document of 1 Aug 2007');
+  await browser.see('No record that you may read cites this file');
+  for (const text of [list, await textOf('main')]) {
+    assert.match(text, /its readers were restricted on 1 Aug 2007/);
+    assert.doesNotMatch(text, /A secret reason|Download the file/);
+  }
+  await drop(annual.path);
+  assert.match(await textOf('.file-check table'), /Annual report BW-2005\s+Annual report submitted\s+Botswana/);
+  await browser.see('It names a private person');
+  await signIn('BW', 'body-BW-AUTHORITY');
 });
 
 test('HTML and SVG that are declared as PDF or PNG run nothing, at the node or at the local console', async () => {

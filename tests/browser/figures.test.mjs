@@ -102,6 +102,17 @@ test('anomalies are shown as sentences, with units and a link', async () => {
   assert.equal(await search(), '?participant=IN');
 });
 
+test('anomalies with the same subject and sentence name their records', async () => {
+  for (const id of ['NEED-1', 'NEED-2']) {
+    send('BW', {action: 'assistance.need', id, kind: 'training', text: 'Valuation'});
+    for (const donor of ['EC', 'IN'])
+      send(donor, {action: 'assistance.offer', id, text: 'A course', until_date: `${Number(year) + 1}-01-31`});
+  }
+  await browser.visit(`http://${nodes.BW}/indicators?participant=BW`);
+  for (const id of ['NEED-1', 'NEED-2'])
+    await browser.see(`2 donors have offered assistance for the same request. ${id}`);
+});
+
 test('on a phone, the map names its countries in letters of normal size', async () => {
   await browser.setWidth(360);
   await browser.visit(`${page}?participant=IN`);

@@ -230,6 +230,17 @@ test('every label and hint belongs to a field', () => {
   assert.deepEqual(suffixes.filter((suffix) => !used.has(suffix)), []);
 });
 
+test('every event has a name that reports it, and does not read like its button', () => {
+  const names = events.map(({name}) => name.replace('.', '_'));
+  for (const name of names) {
+    // The history's label for a correction reports a result, which a proposal may never have.
+    const text = english[`happened_${name}`] ?? (name.startsWith('correct_') ? '' : english[`step_${name}`]);
+    assert.match(text ?? '', /(ed|withdrawn|held|sent)\b/, `add happened_${name} in the past tense to en/events.ts`);
+    assert.notEqual(text, english[`do_${name}`]);
+  }
+  assert.deepEqual(keysIn('events.ts').filter((key) => !names.includes(key.replace('happened_', ''))), []);
+});
+
 test('every step in a certificate’s history has a label', () => {
   const withoutStep = ['cert.note', 'cert.second_paper', 'cert.close_incident'];
   const steps = events.map(({name}) => name).filter((name) => /^(cert|receipt|seizure|tech)\./.test(name));

@@ -1,16 +1,16 @@
 // Summarizes the origins of a certificate's goods, and links to the chain of custody.
-import {shareTable} from '../custody/shares';
+import {shareTable, wholeOf} from '../custody/shares';
 import {h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {card} from '../ui/layout';
-import {percent, translate} from '../words/words';
+import {percentOf, translate} from '../words/words';
 
 import {Contents} from './contents';
 
 export function originsCard({certificate, shares, participants}: Contents): HTMLElement {
   const mined = shares.find(({kind, name}) => kind === 'reach' && name === 'mine');
   const notes = [
-    mined ? translate('origins_traced', {share: percent(mined.basisPoints)}) : '',
+    mined ? translate('origins_traced', {share: percentOf(mined.centicarats, wholeOf(shares, 'reach'))}) : '',
     shares.length > 0 ? translate('shares_method') : '',
     translate('origins_chain_text'),
   ];

@@ -1,4 +1,5 @@
 // Shows the anomalies as translated sentences, most severe first, each with a link to its subject.
+import {correctionPage} from '../api/corrections';
 import {Ledger, Query, Refusal, Row, tablePage} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {certificateLink} from '../records/certificate_link';
@@ -21,6 +22,7 @@ const rowsPerQueryMax = 1_000;
 interface Anomaly {
   row: Row;
   indicator: Row;
+  cases: number;  ///< how many rows are the same as this one
 }
 
 /// Returns the anomaly's value divided by the threshold of its severity level, or 0 if that threshold is 0.
@@ -139,13 +141,35 @@ function leftOut({detail}: Row): string {
   return omitted ? ` ${translate('odd_left_out', {count: count(omitted)})}` : '';
 }
 
-function line(row: Row, indicator: Row, nameOf: (code: string) => string): HTMLElement {
+/// Renders what tells an anomaly from others with the same subject, period and sentence. For these indicators, the
+/// column `detail` begins with that origin or id.
+function distinction({indicator, detail}: Row, nameOf: (code: string) => string): Child {
+  const [id] = /^[\w-]+/.exec(String(detail ?? '')) ?? [];
+  if (!id) return null;
+  if (indicator === 'A18')
+    return [' ', translate('odd_origin', {country: /^[A-Z]{2}$/.test(id) ? nameOf(id) : translateName(id)})];
+  if (indicator === 'A40') return [' ', link(correctionPage(id), h('bdi', {}, id))];
+  return ['A29', 'A30', 'A31'].includes(String(indicator)) ? [' ', link(`/record/need/${id}`, h('bdi', {}, id))] : null;
+}
+
+/// Merges equal rows, such as those of goods that came back by two routes.
+function counted(rows: Row[], indicator: Row): Anomaly[] {
+  const all = new Map<string, Anomaly>();
+  for (const row of rows) {
+    const key = JSON.stringify(row);
+    all.set(key, {row, indicator, cases: (all.get(key)?.cases ?? 0) + 1});
+  }
+  return [...all.values()];
+}
+
+function line({row, indicator, cases}: Anomaly, nameOf: (code: string) => string): HTMLElement {
   const level = String(row['level']);
   const heading =
       h('div', {class: 'row'}, h('strong', {}, subjectLink(row, nameOf)),
         h('span', {class: 'soft'}, periodName(String(row['period'] ?? ''))),
         h('span', {class: 'end'}, tag(levelTones[level] ?? 'waiting', translateMessage('odd', level, level))));
-  return h('li', {}, heading, h('p', {}, sentence(row, indicator), leftOut(row)));
+  const repeated = cases > 1 ? ` ${translate('odd_cases', {count: count(cases)})}` : '';
+  return h('li', {}, heading, h('p', {}, sentence(row, indicator), leftOut(row), repeated, distinction(row, nameOf)));
 }
 
 /// Fetches the anomalies of one indicator (type of anomaly). `more` is true if the list is incomplete or the query
@@ -195,8 +219,8 @@ export async function showAnomalies(
     const {rows, more} = await fetchAnomalies(ledger, String(indicator['indicator']), choice);
     if (!place.isConnected) return;
     if (more) partly.push(String(indicator['indicator']));
-    found.push(...rows.filter((row) => isInYear(choice, row)).map((row) => ({row, indicator})));
-    replace(list, mostSevere(found).map(({row, indicator}) => line(row, indicator, nameOf)));
+    found.push(...counted(rows.filter((row) => isInYear(choice, row)), indicator));
+    replace(list, mostSevere(found).map((anomaly) => line(anomaly, nameOf)));
   }
   const left = found.length - list.children.length;
   replace(

@@ -1,10 +1,16 @@
 // Renders how a certificate's weight divides: by how far it is traced, by origin, by voucher and by mining zone.
 import {Share} from '../proof/chain';
 import {Child, h, svg} from '../ui/dom';
-import {amount, capitalized, carats, percent, translate} from '../words/words';
+import {amount, capitalized, carats, percentOf, translate} from '../words/words';
 
 import {placeNames, voucherMark} from './step_texts';
 import {voucherOf} from './steps';
+
+/// Returns the weight in centicarats that the shares of one kind divide. Pages compute percentages from it, because a
+/// share's `basisPoints` are adjusted to add up to 100%, and so can differ between equal weights.
+export function wholeOf(shares: Share[], kind: string): number {
+  return shares.reduce((total, share) => total + (share.kind === kind ? share.centicarats : 0), 0);
+}
 
 /// Renders the allocated part of a share, unless the share's name already says it.
 function allocatedNote(share: Share|undefined): Child {
@@ -20,10 +26,10 @@ export function reachFigures(shares: Share[]): HTMLElement|null {
   const shareOf = (reach: string) => reaches.find(({name}) => name === reach);
   const figure = (reach: 'mine'|'country'|'allocated'|'unknown') => {
     // The groups add up to the whole weight, so a group that is absent has the share 0.
-    const {centicarats = 0, basisPoints = 0} = shareOf(reach) ?? {};
+    const {centicarats = 0} = shareOf(reach) ?? {};
     return h(
         'div', {}, h('dt', {}, translate(`reach_${reach}`)),
-        h('dd', {}, percent(basisPoints),
+        h('dd', {}, percentOf(centicarats, wholeOf(shares, 'reach')),
           h('small', {}, translate(`reach_${reach}_text`, {weight: carats(centicarats)})),
           allocatedNote(shareOf(reach))));
   };
@@ -50,10 +56,10 @@ function shareBar({name, basisPoints}: Share): SVGElement {
 /// Renders the shares of one kind. If there are several, the table ends with their total.
 export function shareTable(shares: Share[], kind: 'origin'|'voucher'|'zone', names: Map<string, string>): HTMLElement {
   const rows = shares.filter((share) => share.kind === kind);
-  const line = (name: Child, bar: SVGElement|null, centicarats: number, basisPoints: number) =>
+  const whole = wholeOf(shares, kind);
+  const line = (name: Child, bar: SVGElement|null, centicarats: number) =>
       h('tr', {}, h('th', {scope: 'row'}, name), h('td', {class: 'desktop'}, bar),
-        h('td', {class: 'n'}, amount(centicarats)), h('td', {class: 'n'}, h('b', {}, percent(basisPoints))));
-  const sum = (field: 'centicarats'|'basisPoints') => rows.reduce((total, share) => total + share[field], 0);
+        h('td', {class: 'n'}, amount(centicarats)), h('td', {class: 'n'}, h('b', {}, percentOf(centicarats, whole))));
   return h(
       'table', {class: 'shares', 'data-kind': kind},
       h('thead', {},
@@ -61,10 +67,6 @@ export function shareTable(shares: Share[], kind: 'origin'|'voucher'|'zone', nam
           h('th', {scope: 'col', class: 'n'}, translate('shares_carats')),
           h('th', {scope: 'col', class: 'n'}, translate('shares_percent')))),
       h('tbody', {},
-        rows.map(
-            (share) => line(
-                [shareName(share, names), allocatedNote(share)], shareBar(share), share.centicarats,
-                share.basisPoints))),
-      rows.length > 1 ? h('tfoot', {}, line(translate('shares_total'), null, sum('centicarats'), sum('basisPoints'))) :
-                        null);
+        rows.map((share) => line([shareName(share, names), allocatedNote(share)], shareBar(share), share.centicarats))),
+      rows.length > 1 ? h('tfoot', {}, line(translate('shares_total'), null, whole)) : null);
 }

@@ -1,5 +1,4 @@
-// Requests the blocks, epochs, evidence and events that the explorer shows. Every request reads a bounded range of a
-// primary key, so its cost does not grow with the ledger.
+// Requests the blocks, epochs, evidence and events that the explorer shows. Every request reads through an index.
 import {Ledger, Refusal, Row} from '../api/ledger';
 
 export interface Block {
@@ -113,15 +112,32 @@ export interface EventPage {
   older: EventCursor|undefined;
 }
 
-/// Returns up to `limit` rows of the table `events`, newest first, from `cursor` down to the log index `from`. Waits
+function eventQuery(limit: number, {to, skip}: EventCursor) {
+  // The table's own cursor, `after`, would make the node read all newer rows first.
+  return {'log_index.to': to, order: '-log_index', offset: skip, limit: limit + 1};
+}
+
+/// Returns up to `limit` rows of the view `activity`, newest first, from `cursor` down to the log index `from`. Waits
 /// until the tables include the block `height`.
 export async function loadEvents(
-    ledger: Ledger, limit: number, {to, skip}: EventCursor,
+    ledger: Ledger, limit: number, cursor: EventCursor,
     {from = 0, height}: {from?: number, height?: number} = {}): Promise<EventPage|'forbidden'> {
-  // The table's own cursor, `after`, would make the node read all newer rows first.
-  const range = {'log_index.from': from, 'log_index.to': to, order: '-log_index', offset: skip, limit: limit + 1};
-  const all = await orForbidden(ledger.query('events', {...range, ...height ? {wait_for: height} : {}}));
-  if (isAbsent(all)) return all;
+  const query = {'log_index.from': from, ...eventQuery(limit, cursor), ...height ? {wait_for: height} : {}};
+  const found = await orAbsence(ledger.query('activity', query));
+  // A node of release 0.4.0 has only the table `events`, which names no licence or area.
+  const all = found === 'missing' ? await orForbidden(ledger.query('events', query)) : found;
+  return isAbsent(all) ? all : eventPage(all, limit, cursor);
+}
+
+/// Like loadEvents(), for a subject such as "area/ZW/ZW-MARANGE". Returns "missing" at a node of release 0.4.0.
+export async function loadEventsOf(
+    ledger: Ledger, subject: string, limit: number, cursor: EventCursor): Promise<EventPage|Absence> {
+  const all = await orAbsence(ledger.query('activity', {subject, ...eventQuery(limit, cursor)}));
+  return isAbsent(all) ? all : eventPage(all, limit, cursor);
+}
+
+/// `all` has one row more than `limit` if an older page follows.
+function eventPage(all: Row[], limit: number, {to, skip}: EventCursor): EventPage {
   const [rows, next] = [all.slice(0, limit), all[limit]];
   if (!next) return {rows, older: undefined};
   const index = Number(next['log_index']);

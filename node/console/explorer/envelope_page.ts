@@ -2,9 +2,10 @@
 import {Ledger, RefusalJson, refusalMessage, Row} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {linkedDigest} from '../documents/records';
-import {isDigest, recordMatch} from '../frame/search';
+import {isDigest, recordMatch, subjectPage} from '../frame/search';
 import {Schema} from '../proof/wire';
 import {eventTable} from '../records/event_table';
+import {eventName} from '../records/labels';
 import {withOriginNames} from '../records/origins';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, pageHead} from '../ui/layout';
@@ -16,7 +17,7 @@ import {blockLink, Context, digest, forbiddenNote, numberInAddress, partyLink, t
 import {isAbsent, orAbsence} from './data';
 import {loadStoredEvents, StoredEvent} from './event_fields';
 import {recordKeysOf} from './event_records';
-import {eventName, neighbours, rowsPerPage} from './tables';
+import {neighbours, rowsPerPage} from './tables';
 
 const pendingPollMs = 3_000;
 
@@ -56,7 +57,9 @@ async function signer(context: Context, {party, public_key: publicKey}: Row): Pr
   if (!key || isAbsent(key)) return who;
   const kind = optionalText(`key_kind_${key['kind']}`) ?? translate('kind_key');
   const holder = key['holder'] && key['holder'] !== party ? [': ', h('bdi', {}, String(key['holder']))] : null;
-  return [who, h('small', {}, link(`/record/key/${publicKey}`, kind, holder))];
+  const subject = key['kind'] === 'body' ? 'office' : key['kind'] === 'trader' ? 'trader' : undefined;
+  const events = subject && link(subjectPage(subject, String(party), String(key['holder'])), translate('events_view'));
+  return [who, h('small', {}, link(`/record/key/${publicKey}`, kind, holder), events && [' · ', events])];
 }
 
 function eventCard(

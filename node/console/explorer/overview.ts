@@ -155,6 +155,7 @@ export function showOverview(context: Context, page: HTMLElement, below: Child):
     button.textContent = translate(isPaused ? 'explorer_resume' : 'explorer_pause');
   };
   const button = h('button', {type: 'button', click: toggle}, translate('explorer_pause'));
+  const certificates = h('a', {href: '/certificates', class: 'btn'}, translate('nav_certificates'));
   const poll = async () => {
     await overview.update();
     for (;;) {
@@ -165,7 +166,7 @@ export function showOverview(context: Context, page: HTMLElement, below: Child):
     }
   };
   replace(
-      page, pageHead(translate('explorer_title'), {lead: translate('explorer_lead'), actions: button}), searchForm(),
-      overview.elements, below);
+      page, pageHead(translate('explorer_title'), {lead: translate('explorer_lead'), actions: [certificates, button]}),
+      searchForm(), overview.elements, below);
   void poll();
 }

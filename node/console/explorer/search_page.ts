@@ -7,6 +7,7 @@ import {navigate, redirect} from '../ui/router';
 import {TextKey, translate} from '../words/words';
 
 import {Context} from './context';
+import {loadBlocks} from './data';
 
 /// A shorter part of a name would match too many parties.
 const nameLengthMin = 3;
@@ -48,13 +49,16 @@ function partiesWith({participants, observers, nameOf}: Context, text: string): 
   return all.filter(({keys}) => keys.some((key) => key.includes(wanted)));
 }
 
-function matchList(title: TextKey, matches: Match[]): Child {
-  const item = ({address, kind, name}: Match) => h('li', {}, link(address, h('bdi', {}, name)), h('small', {}, kind));
+function matchList({nameOf}: Context, title: TextKey, matches: Match[]): Child {
+  const item = ({address, kind, name, participant}: Match) =>
+      h('li', {}, link(address, h('bdi', {}, name)),
+        h('small', {}, participant ? `${kind} · ${nameOf(participant)}` : kind));
   return matches.length > 0 ? card(translate(title), h('ul', {class: 'list'}, matches.map(item))) : null;
 }
 
 function noMatch(text: string, number: string|undefined, wasRestricted: boolean): HTMLElement {
-  const tips: TextKey[] = ['search_tip_certificate', 'search_tip_block', 'search_tip_id', 'search_tip_party'];
+  const tips: TextKey[] =
+      ['search_tip_certificate', 'search_tip_block', 'search_tip_id', 'search_tip_party', 'search_tip_name'];
   const next = number ? link(`/certificate/${number}`, translate('search_verify', {number})) :
       wasRestricted ? null :
                       link(certificatesPage({text}), translate('search_certificates'));
@@ -75,11 +79,13 @@ export async function showSearch(context: Context, page: HTMLElement): Promise<v
   if (!text) return show();
   const {number, meant} = certificateId(text);
   const certificates = await certificatesWith(ledger, number);
-  const {matches: others, wasRestricted} =
-      certificates.length > 0 ? {matches: [], wasRestricted: false} : await findById(ledger, text);
+  const {matches: others, more} = certificates.length > 0 ? {matches: [], more: false} : await findById(ledger, text);
   const matches = [...certificates, ...partiesWith(context, text), ...others];
   const [only] = matches;
   if (only && matches.length === 1) return page.isConnected ? redirect(only.address) : undefined;
-  if (only) return show(matchList('search_matches', matches));
-  show(matchList('search_meant', await certificatesWith(ledger, meant)), noMatch(text, number, wasRestricted));
+  if (only)
+    return show(matchList(context, 'search_matches', matches), more ? h('p', {}, translate('search_more')) : null);
+  // The readers of blocks are those who find everything.
+  const [similar, blocks] = await Promise.all([certificatesWith(ledger, meant), loadBlocks(ledger, 1)]);
+  show(matchList(context, 'search_meant', similar), noMatch(text, number, blocks === 'forbidden'));
 }

@@ -1,12 +1,14 @@
 // The tables of blocks, events and epochs, and the links between the pages of a list.
 import {Row} from '../api/ledger';
+import {SubjectKind, subjectLabels, subjectPage} from '../frame/search';
 import {certificateLink} from '../records/certificate_link';
+import {eventName} from '../records/labels';
 import {Child, h, link} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {emptyState} from '../ui/layout';
 import {tag} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
-import {actionLabel, capitalized, count, optionalText, translate} from '../words/words';
+import {count, translate} from '../words/words';
 
 import {blockLink, Context, partyLink, shortDigest, timeLabel, timeOf} from './context';
 import {Block, Epoch, EventCursor} from './data';
@@ -28,14 +30,18 @@ export function blockTable(context: Context, blocks: Block[]): HTMLElement {
       blocks);
 }
 
-/// Returns the name of an event, as in a certificate's history if it appears there.
-export function eventName(action: string): string {
-  // A proposed correction may never take effect, so its name must not report a result.
-  if (action.startsWith('correct.')) return actionLabel(action);
-  return capitalized(optionalText(`step_${action.replace('.', '_')}`) ?? actionLabel(action));
+/// Renders the certificate, the licence and the mining area that an event is about.
+function eventSubjects({number, licence, area, mined_in: minedIn}: Row): Child {
+  const line = (kind: SubjectKind, participant: string, id: string) =>
+      h('div', {class: 'typed'},
+        link(subjectPage(kind, participant, id), translate(subjectLabels[kind]), ' ', h('bdi', {}, id)));
+  return [
+    number ? certificateLink(number) : null, licence ? line('licence', '', String(licence)) : null,
+    area ? line('area', String(minedIn), String(area)) : null
+  ];
 }
 
-/// Renders rows of the table `events`.
+/// Renders rows of the view `activity`.
 export function eventList(context: Context, rows: Row[]): HTMLElement {
   if (rows.length === 0) return emptyState(translate('events_none'));
   const name =
@@ -45,7 +51,7 @@ export function eventList(context: Context, rows: Row[]): HTMLElement {
                                                                           }))];
   const columns: Column<Row>[] = [
     {label: translate('event_name'), cell: name, isUnlabelled: true},
-    {label: translate('event_certificate'), cell: ({number}) => number ? certificateLink(number) : null},
+    {label: translate('event_about'), cell: eventSubjects},
     {label: translate('block_name'), cell: ({height}) => blockLink(Number(height)), isNumber: true},
     {label: timeLabel(context, 'event'), cell: ({at}) => timeOf(String(at))},
   ];
@@ -97,7 +103,7 @@ export function neighbours(label: string, previous: Neighbour, next: Neighbour):
 
 /// Renders the links of a page of events at `path`.
 export function eventPaging(path: string, isFirst: boolean, older: EventCursor|undefined): HTMLElement|null {
-  return neighbours(
-      translate('explorer_paging'), !isFirst && [path, translate('explorer_newest')],
-      older && [`${path}?to=${older.to}&skip=${older.skip}`, translate('explorer_older')]);
+  return neighbours(translate('explorer_paging'), !isFirst && [path, translate('explorer_newest')], older && [
+    `${path}${path.includes('?') ? '&' : '?'}to=${older.to}&skip=${older.skip}`, translate('explorer_older')
+  ]);
 }

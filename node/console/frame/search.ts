@@ -1,6 +1,6 @@
 // The search box in the header, the lookup of heights and ids that it shares with the explorer, and links to the
 // certificate list.
-import {Ledger, Query, Refusal} from '../api/ledger';
+import {Ledger, Query, Refusal, Row} from '../api/ledger';
 import {idsOf} from '../checking/border_check';
 import {capitals, certificateId, plainSigns, printedNumberOf} from '../formats/codes';
 import {h} from '../ui/dom';
@@ -28,9 +28,28 @@ export interface Match {
   address: string;
   kind: string;  ///< such as "Motion", in the user's language
   name: string;
+  participant?: string;  ///< the code of the participant of a trader, an office or an area
+  isPartial?: boolean;   ///< true if the text is only a part of the name
 }
 
-/// The kinds of record whose ids people choose. No table lists the ids of all kinds, so a search tries each kind.
+/// What the explorer lists events for, each with the key of its label.
+export const subjectLabels = {
+  participant: 'record_participant',
+  office: 'kind_office',
+  trader: 'record_trader',
+  area: 'record_area',
+  licence: 'kind_licence'
+} as const;
+export type SubjectKind = keyof typeof subjectLabels;
+
+/// Returns the URL of a subject's events. `participant` is empty for a participant or a licence, whose id is unique.
+export function subjectPage(kind: SubjectKind, participant: string, id: string): string {
+  return `/explorer/${kind}?${new URLSearchParams(participant ? {participant, id} : {id})}`;
+}
+
+const matchesMax = 50;
+
+/// A node of release 0.4.0 lacks the table `lookup`, so a search tries each of these kinds of record there.
 const kindsWithIds = [
   'conviction', 'footprint', 'indication', 'licence', 'lot', 'measure', 'meeting', 'motion', 'need', 'plan',
   'recommendation', 'review', 'statistics-query', 'technical', 'trade-note'
@@ -58,46 +77,67 @@ export async function certificatesWith(ledger: Ledger, number: string|undefined)
   return [...new Set([id, ...isRecordId ? [] : idsOf(checked)])].map((one) => recordMatch(`certificate/${one}`));
 }
 
-/// Finds a block by its height or digest, an envelope by its id, a key, or a record by its id or state key. Each
-/// request reads one entry. `wasRestricted` is true if the user may not read some of these. Throws Refusal.
-export async function findById(ledger: Ledger, typed: string): Promise<{matches: Match[], wasRestricted: boolean}> {
-  const text = plainSigns(typed);
-  let wasRestricted = false;
-  const attempt = async(exists: Promise<unknown>, match: Match): Promise<Match[]> => {
-    try {
-      return await exists ? [match] : [];
-    } catch (error) {
-      if (!(error instanceof Refusal) || !['NOT_FOUND', 'NOT_A_PARTICIPANT'].includes(error.reason)) throw error;
-      wasRestricted ||= error.reason === 'NOT_A_PARTICIPANT';
-      return [];
-    }
-  };
-  const record = (key: string) => attempt(ledger.record(key), recordMatch(key));
-  const all = async (attempts: Promise<Match[]>[]) => ({matches: (await Promise.all(attempts)).flat(), wasRestricted});
-  const block = (id: string, name: string) => ({address: `/block/${id}`, kind: translate('block_name'), name});
+/// Returns the result of `request`, or undefined if there is no such thing that the reader may see.
+function ifVisible<T>(request: Promise<T>): Promise<T|undefined> {
+  return request.catch((error: unknown) => {
+    if (error instanceof Refusal && ['NOT_FOUND', 'NOT_A_PARTICIPANT'].includes(error.reason)) return undefined;
+    throw error;
+  });
+}
 
+/// Returns the matches whose request has a result.
+async function existing(candidates: [Promise<unknown>, Match][]): Promise<Match[]> {
+  return (await Promise.all(candidates.map(async ([exists, match]) => await ifVisible(exists) ? [match] : []))).flat();
+}
+
+interface Found {
+  matches: Match[];
+  more?: boolean;
+}
+
+function lookupMatch(row: Row): Match {
+  if (!row['participant']) return recordMatch(`${row['kind']}/${row['id']}`);
+  const [kind, participant, name] = [row['kind'] as SubjectKind, String(row['participant']), String(row['id'])];
+  const address = subjectPage(kind, participant, name);
+  return {address, kind: translate(subjectLabels[kind]), name, participant, isPartial: !row['is_exact']};
+}
+
+/// Finds records by their id or state key, and traders, offices and areas by a part of their name.
+async function lookUp(ledger: Ledger, text: string): Promise<Found> {
+  const [, kind, id] = /^(?:([a-z-]+)\/)?([A-Za-z\d-]{1,32})$/.exec(text) ?? [];
+  const isWanted = (one: Row[string]) => !kind || one === kind;
+  const table = await ifVisible(ledger.table('lookup', {text: id ?? text}));
+  if (table) {
+    const rows = table.rows.filter((row) => row['participant'] || isWanted(row['kind']));
+    return {matches: rows.slice(0, matchesMax).map(lookupMatch), more: rows.length > matchesMax};
+  }
+  const ids = id ? [...new Set([id, capitals(id)])] : [];
+  const keys = kindsWithIds.filter(isWanted).flatMap((one) => ids.map((spelling) => `${one}/${spelling}`));
+  return {matches: await existing(keys.map((key) => [ledger.record(key), recordMatch(key)]))};
+}
+
+/// Finds a block by its height or digest, an envelope, a key, a record, a trader, an office or an area, among those
+/// that the user may read. Throws Refusal.
+export async function findById(ledger: Ledger, typed: string): Promise<Found> {
+  const text = plainSigns(typed);
+  const block = (id: string, name: string) => ({address: `/block/${id}`, kind: translate('block_name'), name});
   if (isDigest(text)) {
     const hex = text.toLowerCase();
     const isKnown = ledger.envelopeOutcome(hex).then(({outcome}) => outcome !== 'unknown');
     const chain = {address: '/explorer', kind: translate('node_chain_id'), name: hex};
-    return all([
-      attempt(isKnown, {address: `/envelope/${hex}`, kind: translate('envelope_name'), name: hex}),
-      attempt(ledger.request(`/v1/block/${hex}`), block(hex, hex)), record(`key/${hex}`),
-      Promise.resolve(hex === ledger.status.chain_id ? [chain] : [])
+    const matches = await existing([
+      [isKnown, {address: `/envelope/${hex}`, kind: translate('envelope_name'), name: hex}],
+      [ledger.request(`/v1/block/${hex}`), block(hex, hex)],
+      [ledger.record(`key/${hex}`), recordMatch(`key/${hex}`)],
+      [Promise.resolve(hex === ledger.status.chain_id), chain],
     ]);
+    return {matches};
   }
   // A height may have the thousands separators of any language.
   const height = /^#? ?\d[\d,.' ]*$/.test(text) ? Number(text.replace(/\D/g, '')) : 0;
   if (height > ledger.status.final_height) await ledger.refresh();
-  if (height > 0 && height <= ledger.status.final_height)
-    return {matches: [block(String(height), count(height))], wasRestricted};
-  const [, kind, id] = /^(?:([a-z-]+)\/)?([A-Za-z\d-]{1,32})$/.exec(text) ?? [];
-  if (!id) return all([]);
-  const kinds = kind ? kindsWithIds.filter((one) => one === kind) : kindsWithIds;
-  const found = await all(kinds.map((one) => record(`${one}/${id}`)));
-  // Ids are case-sensitive, and most are in capitals.
-  if (found.matches.length > 0 || capitals(id) === id) return found;
-  return all(kinds.map((one) => record(`${one}/${capitals(id)}`)));
+  if (height > 0 && height <= ledger.status.final_height) return {matches: [block(String(height), count(height))]};
+  return lookUp(ledger, text);
 }
 
 /// Returns the address of the only certificate that matches, or of the only one that has exactly this number or seal.
@@ -114,11 +154,10 @@ async function addressOf(ledger: Ledger, text: string): Promise<string> {
   const exact = rows.filter((row) => row['is_exact'] && ['number', 'seal'].includes(String(row['found_by'])));
   const [only, ...others] = exact.length > 0 ? exact : rows;
   if (only) return others.length === 0 ? `/certificate/${only['number']}` : certificatesPage({text});
-  // Names have no digits, and are not worth a request for each kind of record.
-  const found = /\p{N}/u.test(text) ? await findById(ledger, text).catch(() => undefined) : {matches: []};
+  const found = await findById(ledger, text).catch(() => undefined);
   // The explorer's search repeats these requests, and reports their failure.
   if (!found) return searchPage(text);
-  const {matches} = found;
+  const matches = found.matches.filter(({isPartial}) => !isPartial);
   if (matches[0] && matches.length === 1) return matches[0].address;
   return isId || matches.length > 1 ? searchPage(text) : certificatesPage({text});
 }

@@ -3,6 +3,7 @@ import {isConfidential} from '../api/confidentiality';
 import {Row, tablePage} from '../api/ledger';
 import {hasPartialTotals, isUnconnected} from '../api/unconnected';
 import {notReported} from '../charts/chart';
+import {subjectPage} from '../frame/search';
 import {csvButton} from '../tables/table_view';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, padded, pageHead} from '../ui/layout';
@@ -101,13 +102,15 @@ function visitCard(visit: Row|undefined): HTMLElement|null {
 /// `more` holds further pairs of a label and a value.
 function membershipFacts(context: Context, party: Row, more: [string, Child][] = []): HTMLElement {
   const {code, role, kind, admitted, connected, withdrawn, left, successor} = party;
-  return card(labelOf('membership'), facts([
-                [labelOf('code'), code], [labelOf('role'), roleName(role)],
-                [labelOf('kind'), kind && capitalized(translateName(String(kind)))],
-                [labelOf('admitted'), day(admitted)], [labelOf('connected'), day(connected)],
-                [labelOf('left'), context.ledger.hasPassed(withdrawn ?? left) ? day(withdrawn ?? left) : null],
-                [labelOf('successor'), successor && partyLink(context, String(successor))], ...more
-              ]));
+  const content = facts([
+    [labelOf('code'), code], [labelOf('role'), roleName(role)],
+    [labelOf('kind'), kind && capitalized(translateName(String(kind)))], [labelOf('admitted'), day(admitted)],
+    [labelOf('connected'), day(connected)],
+    [labelOf('left'), context.ledger.hasPassed(withdrawn ?? left) ? day(withdrawn ?? left) : null],
+    [labelOf('successor'), successor && partyLink(context, String(successor))], ...more
+  ]);
+  const events = link(subjectPage('participant', '', String(code)), translate('events_view'));
+  return card(labelOf('membership'), content, isUnconnected(party) ? null : events);
 }
 
 const withoutEvents = (list: List): List => ({...list, events: []});

@@ -2,9 +2,11 @@
 import {Ledger, Row} from '../api/ledger';
 import {roleOfFile} from '../documents/records';
 import {recordMatch} from '../frame/search';
+import {eventName} from '../records/labels';
 import {Child, h, link} from '../ui/dom';
+import {tag} from '../ui/status';
 import {dataTable} from '../ui/table';
-import {actionLabel, moment, translate} from '../words/words';
+import {day, moment, translate} from '../words/words';
 
 export interface Context {
   ledger: Ledger;
@@ -12,14 +14,23 @@ export interface Context {
   nameOf: (code: string) => string;
 }
 
-/// Returns a title for a document, which has none on the ledger. `row` has its `digest` and `review`, and the `record`,
-/// `action` and `field` of an event that cites it.
-export function titleOf(row: Row): string {
-  const {review, record, digest} = row;
+/// Returns a title for a document, which has none on the ledger. `row` has its `party`, `added` and `review`, and the
+/// `record`, `action` and `field` of an event that cites it.
+export function titleOf({nameOf}: Context, row: Row): string {
+  const {review, record, party, added} = row;
   if (review) return translate('report_of_review', {id: review});
-  if (!record) return translate('document_untitled', {code: String(digest).slice(0, 8)});
+  if (!record) return translate('document_untitled', {who: nameOf(String(party)), day: day(added)});
   const {kind, name} = recordMatch(String(record));
   return [`${kind} ${name}`, roleOfFile(row)].filter(Boolean).join(' · ');
+}
+
+/// Renders when and why a row of the table `library` stopped being public, or null if it still is.
+export function removalNote({removed, removal, cause}: Row): Child {
+  if (!removed) return null;
+  const state = removal === 'withdrawn' ? 'withdrawn' : 'restricted';
+  return h(
+      'p', {class: 'removal'}, tag('attention', translate(`document_${state}`)), ' ',
+      translate(`document_${state}_on`, {day: day(removed)}), cause ? [' ', h('q', {dir: 'auto'}, cause)] : null);
 }
 
 /// Returns the citation that says what a document is: the latest one by the party that added it. Any party can cite any
@@ -38,7 +49,7 @@ export function citationTable({nameOf}: Context, citations: Row[]): HTMLElement 
   return dataTable<Row>(
       [
         {label: translate('citation_record'), isUnlabelled: true, cell: recordCell},
-        {label: translate('record_action'), cell: ({action}) => actionLabel(String(action))},
+        {label: translate('record_action'), cell: ({action}) => eventName(String(action))},
         {label: translate('envelope_signer'), cell: ({party}) => nameOf(String(party))},
         {label: translate('explorer_time'), cell: ({at, envelope_id: id}) => link(`/envelope/${id}`, moment(at))},
       ],

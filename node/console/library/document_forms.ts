@@ -64,7 +64,8 @@ export async function openAudienceChange(ledger: Ledger, name: string, {digest, 
 }
 
 export function openWithdrawal(ledger: Ledger, digest: string): Promise<void> {
-  const presets = {values: {digest}, hidden: ['digest'], about: digest, notice: translate('document_withdraw_notice')};
+  const notice = `${translate('document_withdraw_notice')} ${translate('document_withdraw_public')}`;
+  const presets = {values: {digest}, hidden: ['digest'], about: digest, notice};
   return startEvent(ledger, openStep(), 'document.withdraw', presets, redraw);
 }
 

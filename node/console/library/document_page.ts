@@ -12,7 +12,7 @@ import {backLink, card, emptyState, facts, menu, pageHead} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';
 import {count, day, moment, optionalText, TextKey, translate} from '../words/words';
 
-import {citationTable, Context, ownCitation, titleOf} from './context';
+import {citationTable, Context, ownCitation, removalNote, titleOf} from './context';
 import {openAddition, openAudienceChange, openRepair, openWithdrawal} from './document_forms';
 import {FilePanel} from './file_panel';
 
@@ -51,7 +51,8 @@ function obstacle({withdrawn, cause}: Fields, {state, copies}: Availability): Ch
   return alertBox('attention', translate(copies > 0 ? 'document_on_its_way' : 'document_missing'));
 }
 
-function detailsCard(context: Context, record: Fields, {state, copies}: Availability): HTMLElement {
+function detailsCard(context: Context, record: Fields, availability?: Availability): HTMLElement {
+  const {state = 'unknown', copies} = availability ?? {};
   const {party, added, audience, digest, withdrawn} = record;
   return card(
       translate('record_details'), facts([
@@ -97,13 +98,31 @@ function stemOf({party, digest, review}: Fields, citation: Row|undefined): strin
   return [citation?.['record'] ?? `document-${party}`, role, String(digest).slice(0, 8)].filter(Boolean).join('-');
 }
 
+function citationsCard(context: Context, citations: Row[]): HTMLElement {
+  return card(
+      translate('citations_title'),
+      citations.length > 0 ? citationTable(context, citations) : emptyState(translate('citations_none')));
+}
+
+/// Renders what the library keeps of a document that is no longer public, or returns undefined if it never was.
+async function formerPublication(context: Context, {party, digest}: DocumentId): Promise<Child> {
+  const [row] = digest ? await documentRows(context.ledger, 'library', {party, digest}) : [];
+  if (!row?.['removed']) return undefined;
+  const citations = await documentRows(context.ledger, 'citations', {digest, order: 'log_index'});
+  return [
+    pageHead(titleOf(context, row)), h('div', {class: 'card pad'}, removalNote(row)),
+    detailsCard(context, row as Fields), citationsCard(context, citations)
+  ];
+}
+
 /// Renders the page for a reader who gets no record. A delegate may still download its party's file.
-async function withoutRecord({ledger}: Context, id: DocumentId): Promise<Child> {
+async function withoutRecord(context: Context, id: DocumentId): Promise<Child> {
+  const {ledger} = context;
   const title = translate('kind_document');
   const file = id.digest && ledger.key?.kind === 'delegate' ? await availabilityOf(ledger, id) : undefined;
   if (file?.state !== 'stored') {
     const why = emptyState(translate('document_not_found'), ledger.key ? null : link('/signin', translate('sign_in')));
-    return [pageHead(title), h('div', {class: 'card'}, why)];
+    return await formerPublication(context, id) ?? [pageHead(title), h('div', {class: 'card'}, why)];
   }
   // A proxy may omit the size.
   const known = {...id, bytes: file.bytes || documentBytesMax, type: 'other'};
@@ -127,7 +146,8 @@ export async function showDocumentPage(context: Context, page: HTMLElement, subj
     ledger.key?.party === party && mayAddDocuments(ledger), genesisOf(ledger)
   ]);
   const citation = ownCitation(citations, party);
-  const title = titleOf({...citation, digest, review: record['review']?.toString()});
+  const title =
+      titleOf(context, {...citation, party, added: String(record['added']), review: record['review']?.toString()});
   const panel = new FilePanel(ledger, record, stemOf(record, citation));
   // The node's own offices can still download a withdrawn file.
   const isOffered = availability.state === 'stored' || (availability.state === 'unknown' && !record['withdrawn']);
@@ -141,9 +161,6 @@ export async function showDocumentPage(context: Context, page: HTMLElement, subj
       obstacle(record, availability), panel.element,
       isOnlyCopy && !document.querySelector('#notice .copies') ? alertBox('attention', translate('copies_keep_file')) :
                                                                  null,
-      reportCard(context, record), detailsCard(context, record, availability),
-      card(
-          translate('citations_title'),
-          citations.length > 0 ? citationTable(context, citations) : emptyState(translate('citations_none'))),
+      reportCard(context, record), detailsCard(context, record, availability), citationsCard(context, citations),
       h('div', {class: 'verification'}, verifiedMark(proven, toHex(chainId))));
 }

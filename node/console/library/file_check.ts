@@ -1,4 +1,5 @@
 // Checks a file against the ledger: which records cite its digest, and who signed them. The file stays in the browser.
+import {Row} from '../api/ledger';
 import {inspectFile} from '../documents/files';
 import {documentLink, documentRows, mayAddDocuments} from '../documents/records';
 import {Child, h, link, replace} from '../ui/dom';
@@ -8,7 +9,7 @@ import {alertBox} from '../ui/status';
 import {closeStep, openStep} from '../ui/step';
 import {translate} from '../words/words';
 
-import {citationTable, Context, ownCitation, titleOf} from './context';
+import {citationTable, Context, ownCitation, removalNote, titleOf} from './context';
 import {openAddition} from './document_forms';
 import {proveDocument, reportCard} from './document_page';
 
@@ -24,22 +25,28 @@ function verdict({ledger}: Context, isCited: boolean, isDocument: boolean): HTML
 /// page has it. Throws Refusal.
 export async function digestReport(context: Context, digest: string, file?: File): Promise<Child> {
   const {ledger, nameOf} = context;
-  const [citations, documents, mayAdd] = await Promise.all([
+  const [citations, documents, published, mayAdd] = await Promise.all([
     documentRows(ledger, 'citations', {digest, order: 'log_index'}), documentRows(ledger, 'documents', {digest}),
-    mayAddDocuments(ledger)
+    documentRows(ledger, 'library', {digest}), mayAddDocuments(ledger)
   ]);
   const report = documents.find(({review}) => review);
   const proven = report && await proveDocument(context, {party: String(report['party']), digest});
   const isAdded = documents.some(({party, withdrawn}) => party === ledger.key?.party && !withdrawn);
   const add = () => openAddition(ledger, digest, file);
   const actions = mayAdd && !isAdded ? h('button', {type: 'button', click: add}, translate('document_add_file')) : null;
-  const items = documents.map(
-      (row) =>
-          h('li', {}, documentLink(row, titleOf({...ownCitation(citations, row['party']), ...row})),
-            h('small', {}, translate('document_added_by_party', {who: nameOf(String(row['party']))}))));
+  // The library also has the documents that the reader could read only while they were public.
+  const inLibrary = ({key}: Row) => published.find((row) => row['key'] === key) ?? {};
+  const item = (row: Row) =>
+      h('li', {},
+        documentLink(
+            inLibrary(row)['removed'] ? inLibrary(row) : row,
+            titleOf(context, {...ownCitation(citations, row['party']), ...row})),
+        h('small', {}, translate('document_added_by_party', {who: nameOf(String(row['party']))})),
+        removalNote(inLibrary(row)));
+  const items = [...documents, ...published.filter(({key}) => !documents.some((row) => row['key'] === key))].map(item);
   const lead = [file ? [h('b', {}, h('bdi', {}, file.name)), h('br')] : null, h('code', {dir: 'ltr'}, digest)];
   return [
-    pageHead(translate('check_file'), {lead, actions}), verdict(context, citations.length > 0, documents.length > 0),
+    pageHead(translate('check_file'), {lead, actions}), verdict(context, citations.length > 0, items.length > 0),
     proven && reportCard(context, proven.record),
     citations.length > 0 ? card(translate('citations_title'), citationTable(context, citations)) : null,
     items.length > 0 ? card(translate('check_file_documents'), h('ul', {class: 'list'}, items)) : null,

@@ -13,7 +13,7 @@ import {tag} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
 import {actionLabel, count, day, language, optionalText, TextKey, translate} from '../words/words';
 
-import {Context, ownCitation, titleOf} from './context';
+import {Context, ownCitation, removalNote, titleOf} from './context';
 import {openAddition} from './document_forms';
 import {checkFile, digestReport} from './file_check';
 
@@ -24,14 +24,15 @@ const rowsPerPage = 20;
 
 const parameter = (name: string) => new URLSearchParams(location.search).get(name) ?? '';
 
-function commonColumns({nameOf}: Context): Column<Row>[] {
+function commonColumns(context: Context): Column<Row>[] {
+  // The digest tells apart documents with the same title.
+  const name = (row: Row) =>
+      [link(documentAddress(row), h('bdi', {}, titleOf(context, row))),
+       h('small', {}, formatAndSize(row), ' · ', h('code', {dir: 'ltr'}, String(row['digest']).slice(0, 8))),
+       removalNote(row)];
   return [
-    {
-      label: translate('kind_document'),
-      isUnlabelled: true,
-      cell: (row) => [link(documentAddress(row), h('bdi', {}, titleOf(row))), h('small', {}, formatAndSize(row))]
-    },
-    {label: translate('document_added_by'), cell: ({party}) => nameOf(String(party))},
+    {label: translate('kind_document'), isUnlabelled: true, cell: name},
+    {label: translate('document_added_by'), cell: ({party}) => context.nameOf(String(party))},
     {label: translate('document_added'), cell: ({added}) => h('span', {class: 'whole'}, day(added))},
   ];
 }

@@ -13,7 +13,7 @@ import {TextKey, translate} from '../words/words';
 const paragraph = (text: TextKey) => h('p', {}, translate(text));
 
 /// Renders one check: how to make it, what it proves and what it does not.
-function check(name: 'genesis'|'evidence'|'log', ...steps: Child[]): HTMLElement {
+function check(name: 'genesis'|'evidence'|'log'|'monitor', ...steps: Child[]): HTMLElement {
   const scope = (label: TextKey, text: TextKey) =>
       h('div', {}, h('dt', {}, translate(label)), h('dd', {}, translate(text)));
   return card(translate(`audit_${name}_title`), [
@@ -42,7 +42,8 @@ function evidenceCheck(): HTMLElement {
   return check(
       'evidence', paragraph('audit_evidence_standalone'),
       h('p', {class: 'row'}, h('a', {href: '/verify', class: 'btn primary'}, translate('front_verify')),
-        h('a', standalone, icon('download'), translate('evidence_offline_save'))));
+        h('a', standalone, icon('download'), translate('evidence_offline_save'))),
+      paragraph('evidence_offline_check'));
 }
 
 /// Renders text to type into a terminal. A browser would otherwise break a line after the hyphens of an option.
@@ -51,14 +52,24 @@ function commandLine(text: string, attributes: {id?: string} = {}): HTMLElement 
   return h('p', {}, h('code', {...attributes, class: 'copy', dir: 'ltr'}, words));
 }
 
-function logCheck({status}: Ledger, fingerprint: string): HTMLElement {
-  // Only a browser can use the local console's address. Without --tiles, the command reads a node of the home folder.
-  const tiles = isLocalConsole() ? '' : ` --tiles ${location.origin}`;
-  const command = `kimberlite audit${tiles} --fingerprint ${fingerprint}`;
+/// Returns the options that name this node's log.
+function logOptions(fingerprint: string): string {
+  // Only a browser can use the local console's address. Without --tiles, a command reads the nodes of the home folder.
+  return `${isLocalConsole() ? '' : `--tiles ${location.origin} `}--fingerprint ${fingerprint}`;
+}
+
+function logCheck({status, key}: Ledger, fingerprint: string): HTMLElement {
+  const keyPath = `keys/${key?.kind === 'observer' ? key.party : 'CODE'}/observer.key`;
   return check(
-      'log', commandLine(command, {id: 'command'}),
-      status.log_readers === 'members' ? paragraph('audit_log_key') : null, paragraph('audit_log_result'),
-      commandLine('--sqlite ledger.sqlite'));
+      'log', commandLine(`kimberlite audit ${logOptions(fingerprint)}`, {id: 'command'}),
+      status.log_readers === 'members' ? [paragraph('audit_log_key'), commandLine(keyPath, {id: 'key-path'})] : null,
+      paragraph('audit_log_result'), commandLine('--sqlite ledger.sqlite'));
+}
+
+function monitorCheck(fingerprint: string): HTMLElement {
+  return check(
+      'monitor', commandLine(`kimberlite monitor --state monitor ${logOptions(fingerprint)}`, {id: 'monitor-command'}),
+      paragraph('audit_monitor_servers'), commandLine('--tiles https://…'));
 }
 
 /// Renders what each kind of reader can check on a members-only network.
@@ -81,5 +92,6 @@ export async function showAudit(ledger: Ledger, page: HTMLElement): Promise<void
       page,
       h('div', {class: 'audit stack'}, pageHead(translate('front_audit'), {lead: translate('audit_lead')}),
         alertBox('progress', translate(`audit_readers_${readers}`)), genesisCheck(ledger, genesis, fingerprint),
-        evidenceCheck(), logCheck(ledger, fingerprint), readers === 'members' ? membersCard(ledger) : null));
+        evidenceCheck(), logCheck(ledger, fingerprint), monitorCheck(fingerprint),
+        readers === 'members' ? membersCard(ledger) : null));
 }

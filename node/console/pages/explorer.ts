@@ -1,8 +1,11 @@
-// The ledger explorer: its overview, the lists /explorer/blocks, /explorer/events and /explorer/epochs, and the search.
+// The ledger explorer: its overview, the lists /explorer/blocks, /explorer/events and /explorer/epochs, the search, and
+// the events of one subject.
 import {Ledger} from '../api/ledger';
 import {showBlockList, showEpochList, showEventList} from '../explorer/list_pages';
 import {showOverview} from '../explorer/overview';
 import {showSearch} from '../explorer/search_page';
+import {showSubject} from '../explorer/subject_page';
+import {SubjectKind, subjectLabels} from '../frame/search';
 import {contextOf} from '../governance/context';
 import {networkCards} from '../governance/network_page';
 import {h, replace} from '../ui/dom';
@@ -14,6 +17,7 @@ export async function showExplorer(ledger: Ledger, page: HTMLElement, section: s
   const context = await contextOf(ledger);
   const showSection = sections.get(section);
   if (showSection) return showSection(context, page);
+  if (Object.keys(subjectLabels).includes(section)) return showSubject(context, page, section as SubjectKind);
   const lists = h('div', {class: 'stack'});
   showOverview(context, page, lists);
   replace(lists, await networkCards(context));

@@ -1,5 +1,5 @@
-// Looks up the labels and hints of an event's fields in words/en/fields.ts. The schema's comments are written for the
-// command line, so the console never shows them.
+// Looks up the names of events, and the labels and hints of an event's fields in words/en/fields.ts. The schema's
+// comments are written for the command line, so the console never shows them.
 import {capitalized, optionalText, translateName} from '../words/words';
 
 /// Returns the most specific text for a field. `scope` is the name of the event, such as "cert.void", or for a nested
@@ -17,6 +17,13 @@ export function fieldLabel(scope: string, json: string): string {
 /// Returns a field's hint. The parts of a nested message have none, because their parent's hint covers them.
 export function fieldHint(scope: string, json: string): string|undefined {
   return scope.includes('.') ? textOf('hint', scope, json) : undefined;
+}
+
+/// Returns the name of an event that is on the ledger, such as "Licence revoked". An event of a newer release has none,
+/// and shows its code.
+export function eventName(action: string): string {
+  const name = action.replace('.', '_');
+  return capitalized(optionalText(`happened_${name}`) ?? optionalText(`step_${name}`) ?? '') || action;
 }
 
 /// Returns the label of one of a field's possible values.

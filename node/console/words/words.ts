@@ -218,6 +218,11 @@ export function percent(basisPoints: string|number|undefined): string {
   return (Number(basisPoints ?? 0) / 10_000)
       .toLocaleString(regionalTag(), {style: 'percent', minimumFractionDigits: 2});
 }
+/// Formats `part` as a percentage of `whole`, so that equal parts always read the same. Both are whole numbers, and a
+/// half is rounded up. The percentages of all parts need not add up to exactly 100.
+export function percentOf(part: number, whole: number): string {
+  return percent(whole > 0 ? Number((BigInt(part) * 10_000n + BigInt(whole) / 2n) / BigInt(whole)) : 0);
+}
 /// Formats "2007-01-05T12:00:00Z" or "2007-01-05" as a localised date.
 export function day(time: string|number|undefined): string {
   if (!time) return '';

@@ -15,6 +15,7 @@ import {custodyPageTexts} from './en/custody_page';
 import {documentTexts} from './en/documents';
 import {dutyTexts} from './en/duties';
 import {enrolmentTexts} from './en/enrolment';
+import {eventTexts} from './en/events';
 import {evidenceTexts} from './en/evidence';
 import {explorerTexts} from './en/explorer';
 import {fieldTexts} from './en/fields';
@@ -73,6 +74,7 @@ export const english = {
   ...governanceActionTexts,
   ...recordTexts,
   ...explorerTexts,
+  ...eventTexts,
   ...custodyTexts,
   ...custodyPageTexts,
   ...flowTexts,

@@ -8,6 +8,8 @@ CREATE INDEX restatements_by_document ON event_correct_certificate (scan_digest)
 CREATE INDEX recorded_receipts_by_document ON event_receipt_record (scan_digest) WHERE scan_digest IS NOT NULL;
 CREATE INDEX inspections_by_document ON event_plan_inspect (photos_digest) WHERE photos_digest IS NOT NULL;
 CREATE INDEX documents_by_digest ON documents (digest);
+CREATE INDEX additions_by_document ON event_document_add (digest);
+CREATE INDEX withdrawals_by_document ON event_document_withdraw (digest);
 
 -- One row for each field of an event that the schema marks with `of_document`, and for each signature of a review's
 -- report. The record's key is `kind`, a slash and `id`. An @ in `id` stands for the party that signed the event.
@@ -65,28 +67,75 @@ SELECT c.digest, e.action, c.field, c.kind || '/' || replace(c.id, '@', e.party)
 FROM cited_digests c CROSS JOIN events e ON e.log_index = c.log_index AND e.position = c.position
 WHERE c.digest IS NOT NULL;
 
+-- The documents that were public and are no longer, as the public last saw them. Their records may have changed in
+-- private since, so every column comes from the events. Only a block's last change of a document was ever visible.
+-- `removed_height` is the height of the block that ended the publication. The cause of a withdrawal is public
+-- only if the document still was.
+CREATE VIEW former_publications AS
+WITH removed AS MATERIALIZED (
+  SELECT key, party, digest FROM documents d WHERE (audience <> 'public' OR withdrawn IS NOT NULL)
+    AND EXISTS (SELECT 1 FROM event_document_add a WHERE a.digest = d.digest AND a.audience = 'public')
+), changes AS (  -- A withdrawal has no audience. An addition after it starts a new record, which `life` numbers.
+  SELECT c.*, height, at, row_number() OVER earlier AS step, sum(audience IS NULL) OVER earlier AS life,
+         lead(height) OVER earlier IS NOT height AS was_visible,
+         audience IS NULL AND lag(audience) OVER earlier = 'public' AS is_public_withdrawal
+  FROM (
+    SELECT d.*, log_index, position, audience, bytes, type, review, NULL AS cause
+    FROM removed d CROSS JOIN event_document_add USING (digest)
+    UNION ALL SELECT d.*, log_index, position, NULL, NULL, NULL, NULL, cause
+    FROM removed d CROSS JOIN event_document_withdraw USING (digest)
+  ) c CROSS JOIN events e USING (log_index, position) WHERE e.party = c.party
+  WINDOW earlier AS (PARTITION BY key ORDER BY log_index, position)
+), versions AS (
+  SELECT *, first_value(at) OVER record AS added,
+         substr(max(printf('%010d', step) || review) OVER record, 11) AS last_review
+  FROM changes WINDOW record AS (PARTITION BY key, life, audience IS NULL ORDER BY step)
+), visible AS (
+  SELECT *, lead(at) OVER later AS removed, lead(height) OVER later AS removed_height,
+         lead(iif(is_public_withdrawal, 'withdrawn', 'restricted')) OVER later AS removal,
+         lead(iif(is_public_withdrawal, cause, NULL)) OVER later AS public_cause
+  FROM versions WHERE was_visible WINDOW later AS (PARTITION BY key ORDER BY step)
+)
+SELECT key, party, digest, bytes, type, added, last_review AS review, removed, removal, public_cause AS cause,
+       removed_height, max(step) AS step
+FROM visible WHERE audience = 'public' GROUP BY key;
+
 -- The citations that anybody may read: those of public records, those whose own party has published the file, and the
 -- submission and signatures of a review's report that a public document names. Another party's document discloses
--- nothing, because that party need not even have the file.
+-- nothing, because that party need not even have the file. After a publication has ended, the citations that were
+-- public stay so.
 CREATE VIEW public_citations AS
+WITH former AS MATERIALIZED (SELECT * FROM former_publications)
 SELECT * FROM citations c
 WHERE record GLOB 'meeting/*' OR record GLOB 'application/*' OR EXISTS (
-  SELECT 1 FROM documents d WHERE d.digest = c.digest AND d.audience = 'public' AND d.withdrawn IS NULL AND (
-    d.party = c.party OR (c.record = 'review/' || d.review AND c.field = 'digest' AND (
-      c.action = 'review.record' OR c.party IN (SELECT value FROM documents_review_signers s WHERE s.key = d.key)))));
+  SELECT 1 FROM (
+    SELECT party, review FROM documents WHERE digest = c.digest AND audience = 'public' AND withdrawn IS NULL
+    UNION ALL SELECT party, review FROM former WHERE digest = c.digest
+      AND removed_height > (SELECT height FROM events WHERE log_index = c.log_index)
+  ) d
+  WHERE d.party = c.party OR (c.record = 'review/' || d.review AND c.field = 'digest' AND (
+    c.action = 'review.record' OR c.party IN (
+      SELECT leader FROM reviews WHERE key = d.review AND NOT history
+      UNION ALL SELECT party FROM reviews_signatures WHERE key = d.review AND dissent IS NULL AND dissent_digest IS NULL))));
 
--- The public documents. Each is described by the review whose report it is, or else by its party's latest citation.
+-- The documents that are or were public. Each is described by the review whose report it is, or else by its party's
+-- latest public citation.
 CREATE VIEW library AS
 SELECT key, party, digest, bytes, type, added, cited ->> 'action' AS action, cited ->> 'field' AS field,
        cited ->> 'record' AS record, coalesce(cited ->> 'participant', party) AS participant,
-       coalesce(cited ->> 'year', CAST(substr(added, 1, 4) AS INTEGER)) AS year, review
+       coalesce(cited ->> 'year', CAST(substr(added, 1, 4) AS INTEGER)) AS year, review, removed, removal, cause
 FROM (
   SELECT *, (SELECT substr(max(printf('%020d', log_index) || json_object(
                       'action', action, 'field', field, 'record', record, 'participant', participant, 'year', year)), 21)
              FROM citations c
              WHERE c.digest = d.digest
+               AND (removed_height IS NULL OR removed_height > (SELECT height FROM events WHERE log_index = c.log_index))
                AND iif(d.review IS NULL, c.party = d.party,
                        c.record = 'review/' || d.review AND c.action IN ('review.report', 'review.record'))) AS cited
-  FROM documents d WHERE audience = 'public' AND withdrawn IS NULL
+  FROM (
+    SELECT key, party, digest, bytes, type, added, review, removed, removal, cause, removed_height FROM former_publications
+    UNION ALL SELECT key, party, digest, bytes, type, added, review, NULL, NULL, NULL, NULL
+    FROM documents WHERE audience = 'public' AND withdrawn IS NULL
+  ) d
   LIMIT -1  -- keeps SQLite from evaluating `cited` once for each column
 );

@@ -52,6 +52,7 @@ test('further states of the observers’ pages have no violations', {skip}, asyn
   const all = [];
   const states = [
     ['explorer/events', 'main a[href^="/envelope/"]'],
+    ['explorer/office?participant=BW&id=BW-AUTHORITY', 'main a[href^="/envelope/"]'],
     ['explorer/epochs', 'main a[href^="/epoch/"]'],
     ['explorer/search?text=nothing', '#ledger-search'],
     [`envelope/${'0'.repeat(64)}`, 'main h1'],

@@ -84,8 +84,9 @@ const pages = {
     ...fullRunOnly(
         'certificates', 'several/receipt.confirm', 'traders', 'import', `paper/${sent}`, `custody/${inStock}`,
         'library', 'reports', 'scheme', 'measures', 'participants', 'participant/IN', 'reviews', 'figures',
-        'indicators', 'contacts', 'table/certificates', '', `correct?record=certificate/${arriving}`,
-        `correct?record=certificate/${sent}&kind=details`)
+        'indicators', 'explorer/participant?id=IN', 'contacts', 'table/certificates', '',
+        `correct?record=certificate/${arriving}`, `correct?record=certificate/${sent}&kind=details`, 'flows',
+        'stones?origin=BW')
   ],
   'trader-IN-TRADER-01': ['my', ...fullRunOnly(`my/${arriving}`, 'stock', 'apply', 'company')],
 };

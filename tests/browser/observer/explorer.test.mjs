@@ -13,6 +13,7 @@ import {until} from '../support/wait.mjs';
 
 const membersOnly = 'only the participants’ authorities and observers can view blocks and events';
 const licences = Array.from({length: 27}, (_, at) => `LIC-${at + 1}`);
+const area = '/explorer/area?participant=BW&id=ORAPA';
 let browser, proxy, issued, granted;
 
 /// Signs the events in one envelope with the console's own code, because the command line signs one event at a time.
@@ -50,7 +51,7 @@ before(async () => {
   browser = await Browser.open();
 });
 afterEach(() => {
-  proxy.change = () => undefined;
+  proxy.change = proxy.intercept = () => undefined;
 });
 after(async () => {
   await browser?.close();
@@ -90,7 +91,7 @@ test('an anonymous visitor sees the validators and epochs, and why the rest is m
   for (const list of ['#blocks', '#events']) assert.ok((await textOf(list)).includes(membersOnly));
   await browser.press('Epoch 1');
   await seeIn('main', /Epoch 1\s+Current[^]*United Arab Emirates\s+[\da-f]{64}/);
-  for (const path of ['/block/1', '/explorer/blocks', '/explorer/events']) await open(path, membersOnly);
+  for (const path of ['/block/1', '/explorer/blocks', '/explorer/events', area]) await open(path, membersOnly);
   await open(`/envelope/${granted.envelope_id}`, membersOnly);
   assert.match(await textOf('main'), /On the ledger/);
   await search('LIC-1');
@@ -101,7 +102,7 @@ test('an anonymous visitor sees the validators and epochs, and why the rest is m
 
 test('a trader does not get its own events in place of the ledger’s', async () => {
   await signIn('BW', 'trader-BW-TRADER-01');
-  for (const path of ['/explorer', '/explorer/events']) {
+  for (const path of ['/explorer', '/explorer/events', area]) {
     await open(path, membersOnly);
     assert.doesNotMatch(await textOf('main'), /BW-0000001/);
   }
@@ -147,7 +148,8 @@ test('new blocks appear without moving the focus, and an idle ledger costs only 
   await seeIn('#events tbody tr', /Shipped\s+Signed by: Botswana\s+BW-0000001\s+3/);
   assert.equal(await browser.run('return document.activeElement.value'), 'half typed');
   assert.doesNotMatch((await texts('main [role=status], main [aria-live]')).join(), /Shipped|Block/);
-  assert.deepEqual(requested.filter((path) => /blocks|events|epochs|log/.test(path)), ['/v1/blocks', '/v1/events']);
+  assert.deepEqual(
+      requested.filter((path) => /blocks|activity|events|epochs|log/.test(path)), ['/v1/blocks', '/v1/activity']);
 
   await browser.run('document.querySelector("#blocks tbody a").focus()');
   office.issue('BW-0000002', 'EC');
@@ -156,7 +158,7 @@ test('new blocks appear without moving the focus, and an idle ledger costs only 
   requested.length = 0;
   await browser.run('document.activeElement.blur()');
   await seeIn('#blocks tbody a', /^4$/);
-  assert.deepEqual(requested.filter((path) => /blocks|events|epochs/.test(path)), []);
+  assert.deepEqual(requested.filter((path) => /blocks|activity|events|epochs/.test(path)), []);
 });
 
 test('one box finds blocks, envelopes, records, keys and participants', async () => {
@@ -178,6 +180,63 @@ test('one box finds blocks, envelopes, records, keys and participants', async ()
   await search('<b>99</b>');
   await browser.see('Nothing matches “<b>99</b>”');
   await open('/block/99', 'The number of its latest block is 4');
+});
+
+test('one lookup finds an area, whose pages name each licence once, newest first', async () => {
+  const requested = [];
+  proxy.change = (path) => void requested.push(path);
+  await search('orap');
+  await browser.see('Older');
+  assert.deepEqual(requested.filter((path) => /lookup|record|proof/.test(path)), ['/v1/lookup?text=orap']);
+  assert.match(await textOf('tbody tr'), /Licence granted[^]*Licence LIC-27\s+Mining area ORAPA/);
+  await browser.find('a[href="/stones?zone=ORAPA&mined_in=BW"]');
+  const listed = () => texts('tbody a[href^="/explorer/licence"] bdi');
+  const first = await listed();
+  await browser.press('Older');
+  await browser.see('Newest');
+  assert.deepEqual([...first, ...await listed()].reverse(), licences);
+  await browser.press('Licence LIC-2');
+  await browser.find('a[href="/stones?licence=LIC-2"]');
+  assert.deepEqual(await listed(), ['LIC-2']);
+});
+
+test('a trader, an office and a participant each list their own events', async () => {
+  const events = () => texts('tbody td:first-child a');
+  await search('trader-01');
+  await seeIn('main', /IN-TRADER-01\s+Trader · India/);
+  await browser.press('IN-TRADER-01');
+  await browser.see('The newest come first');
+  assert.deepEqual(await events(), ['Shipped', 'Issued']);
+  await search('bw authority');
+  await browser.see('Office · Botswana');
+  const signed = await events();
+  assert.deepEqual(signed.slice(0, 3), ['Issued', 'Shipped', 'Licence granted']);
+  await open('/participant/BW', 'View the events');
+  await browser.press('View the events');
+  await browser.see('The newest come first');
+  assert.deepEqual(await events(), signed);
+  await open('/explorer/participant?id=IN', 'There are no events to show');
+});
+
+test('a node of release 0.4.0 still finds records and lists events', async () => {
+  const refusal = JSON.stringify({reason: 'NOT_FOUND', field: 'table', message: 'there is no such table'});
+  proxy.intercept = (path, body, content, response) => /^\/v1\/(lookup|activity)/.test(path) &&
+      response.writeHead(404, {'Content-Type': 'application/json'}).end(refusal);
+  await search('lic-7');
+  await seePath('/record/licence/LIC-7');
+  await open('/explorer/events', 'Licence granted');
+  await open(area, 'too old to list these events');
+});
+
+test('equal carats have equal percentages, whatever their basis points', async () => {
+  const rows = [
+    ['origin', 'BW', 1_100, 7_333], ['origin', 'AE', 200, 1_334], ['origin', 'IN', 200, 1_333],
+    ['reach', 'mine', 1_100, 7_334], ['reach', 'country', 400, 2_666]
+  ].map(([kind, name, carats, points]) => ({kind, name, centicarats: carats * 100, basis_points: points}));
+  proxy.change = (path, content) =>
+      path.startsWith('/v1/shares') ? JSON.stringify({...JSON.parse(content), rows}) : undefined;
+  await open('/certificate/BW-0000001', '13.33%');
+  assert.deepEqual((await textOf('#origins')).match(/[\d.]+%/g), ['73.33%', '13.33%', '13.33%', '100.00%', '73.33%']);
 });
 
 test('an officer sees the price, and the outcome of an envelope that is not on the ledger', async () => {
@@ -223,7 +282,7 @@ test('a motion shows the event that it proposes', async () => {
   const event = {action: 'measure.lift', id: 'M-GH', motion: 'MO-1'};
   office.send('BW', {action: 'motion.open', id: 'MO-1', closes, event});
   await open('/block/5', 'Events in this block');
-  await browser.press('Propose a motion');
+  await browser.press('Motion proposed');
   await seeIn('main', /Lift a measure[^]*M-GH[^]*Related records\s+Motion MO-1/);
 });
 

@@ -33,6 +33,15 @@ class TraceTest : public CustodyLedgerTest {
   }
 };
 
+TEST_F(TraceTest, EqualWeightsPrintEqualPercentages) {
+  deliver(test::production(world_, "BW-0000001", "EC"));
+  by("EC", test::reexport(world_, "EC-0000001", "IN",
+                          {{"BW-0000001", 110'000}, {"OPEN-EC-2007", 20'000}, {"OPEN-EC-ZA", 20'000}}));
+  const std::string text = trace_command({"EC-0000001"});
+  EXPECT_THAT(text, testing::ContainsRegex("BW +1,100.00 +73.33\nZA +200.00 +13.33\nunknown +200.00 +13.33\n"));
+  EXPECT_THAT(text, testing::ContainsRegex("exporter +1,100.00 +73.33\nopening stock +400.00 +26.67\n"));
+}
+
 TEST_F(TraceTest, DeclaredSetsStayGroups) {
   mix();
   const Lines expected{

@@ -4,10 +4,12 @@
 
 #include <set>
 #include <string>
+#include <vector>
 
 #include "kimberlite/v1/options.pb.h"
 #include "node/access/document_access.h"
 #include "node/tables/schema_tables.h"
+#include "proto/base/civil_time.h"
 #include "tests/unit/rules_4/document_events.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/tables/ledger_with_tables.h"
@@ -79,11 +81,55 @@ TEST_F(DocumentViews, LibraryListsPublicDocumentsByParticipantAndYear) {
          add_document('w', "public"), ledger::withdraw_document('w'));
   ledger::prepare_review_report(world);
   accept(world, root("EC"), ledger::kPublishReview, add_document('r', "public", {{"review", "RV-ZA-2007"}}));
-  EXPECT_THAT(tables.rows("SELECT party, participant, year, coalesce(record, '-') FROM library"),
+  EXPECT_THAT(tables.rows("SELECT party, participant, year, coalesce(record, '-') FROM library WHERE removed IS NULL"),
               UnorderedElementsAre("BW BW 2006 annual-report/BW-2006", "BW BW 2007 -", "EC ZA 2007 review/RV-ZA-2007"));
   EXPECT_THAT(tables.served_column({}, "library?participant=ZA&year=2007", "review"), ElementsAre("RV-ZA-2007"));
   EXPECT_THAT(citing_parties({}, 'r'), UnorderedElementsAre("BW", "IN", "AE", "WDC")) << "GW dissented";
   EXPECT_THAT(citing_parties({}, 'c'), IsEmpty()) << "the comment is not public";
+}
+
+TEST_F(DocumentViews, LibraryKeepsOnlyWhatWasPublicOfARemovedDocument) {
+  const auto withdraw = [](char letter, const char* cause) {
+    return with(ledger::withdraw_document(letter), {{"cause", cause}});
+  };
+  const auto report = [](char letter, int year) {
+    return with(R"({"action":"report.annual"})", {{"year", year}, {"digest", digest_of(letter)}});
+  };
+  const std::string described = "SELECT key, bytes, type, added, record, year FROM library ORDER BY key";
+  accept(world, root("BW"), report('a', 2006), add_document('a', "public"), add_document('b', "public"),
+         add_document('c', "public"), add_document('n', "members"));
+  const std::vector<std::string> published = tables.rows(described);
+  tables.advance_days(1);
+  const std::string day = format_time(world.now());
+  accept(world, root("BW"), withdraw('a', "wrong figures"), add_document('b', "members"));
+  ASSERT_TRUE(world.submit(root("BW"), {add_document('c', "members"), withdraw('c', "SECRET")}).accepted());
+
+  tables.advance_days(1);
+  accept(world, root("BW"), add_document('a', "participants", {{"bytes", 77}}), withdraw('a', "SECRET"),
+         report('b', 2005), withdraw('b', "SECRET"), withdraw('n', "SECRET"));
+  accept(world, root("GH"), add_document('a', "members"), withdraw('a', "SECRET"));
+  ASSERT_TRUE(world.submit(root("BW"), {add_document('x', "public"), add_document('x', "members")}).accepted());
+  EXPECT_EQ(tables.rows(described), published);
+  EXPECT_THAT(tables.served_column({}, "library?order=key", "removed"), ElementsAre(day, day, day));
+  EXPECT_THAT(tables.served_column({}, "library?order=key", "removal"),
+              ElementsAre("withdrawn", "restricted", "restricted"));
+  EXPECT_THAT(tables.served_column({}, "library?order=key", "cause"), ElementsAre("wrong figures", "", ""));
+  EXPECT_THAT(citing_parties({}, 'a'), ElementsAre("BW"));
+  EXPECT_THAT(citing_parties({}, 'b'), IsEmpty()) << "it was cited only after its restriction";
+
+  accept(world, root("BW"), add_document('b', "public"));
+  EXPECT_THAT(tables.served_column({}, "library?order=key", "removed"), ElementsAre(day, "", day));
+}
+
+TEST_F(DocumentViews, ARemovedReportNamesItsReviewOnlyIfItDidInPublic) {
+  ledger::prepare_review_report(world);
+  accept(world, root("EC"), ledger::kPublishReview);
+  accept(world, root("ZA"), add_document('r', "public"), add_document('r', "members", {{"review", "RV-ZA-2007"}}));
+  EXPECT_THAT(citing_parties({}, 'r'), IsEmpty());
+  accept(world, root("EC"), add_document('r', "members", {{"review", "RV-ZA-2007"}}), add_document('r', "public"),
+         ledger::withdraw_document('r'), add_document('r', "members"));
+  EXPECT_THAT(tables.served_column({}, "library?order=key", "review"), ElementsAre("RV-ZA-2007", ""));
+  EXPECT_THAT(citing_parties({}, 'r'), UnorderedElementsAre("BW", "IN", "AE", "WDC")) << "GW dissented";
 }
 
 TEST_F(DocumentViews, AnotherPartysPublicDocumentDisclosesNoCitation) {

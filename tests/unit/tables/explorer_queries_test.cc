@@ -1,11 +1,14 @@
-// Tests that the work for the table queries of the explorer and the front page does not grow with the log.
-// `kimberlite-bench years` times the same queries on a large ledger.
+// Tests what the explorer finds, and that the work for its table queries and those of the front page does not grow with
+// the log. `kimberlite-bench years` times such queries on a large ledger.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <boost/json.hpp>
 #include <cstdint>
 #include <string>
 
 #include "node/tables/row_filter.h"
+#include "tests/unit/custody/custody_ledger.h"
 #include "tests/unit/tables/year_tables.h"
 
 namespace kimberlite::tables {
@@ -55,6 +58,14 @@ TEST_P(ExplorerQueries, EventsAreFoundWithoutAScan) {
   EXPECT_GT(instructions_for("events?order=-envelope_id&limit=1"), events) << "the count must reveal a scan";
 }
 
+TEST_P(ExplorerQueries, ASubjectsEventsAreFoundWithoutAScan) {
+  const std::int64_t events = number_from("SELECT count(*) FROM main.events");
+  for (const std::string subject : {"log_index.from=0", "subject=participant/GH", "subject=trader/GH/GH-TRADER-01"})
+    EXPECT_LT(instructions_for("activity?order=-log_index&limit=3&log_index.to=999999&" + subject), events) << subject;
+  const std::string office = "activity?order=-log_index&subject=office/BW/BW-AUTHORITY&limit=";
+  EXPECT_LT(instructions_for(office + "3") * 2, instructions_for(office + "1000")) << "it must stop at the page's end";
+}
+
 TEST_P(ExplorerQueries, TotalsReadOnlyTheRunningSums) {
   Statement plan = database_.prepare("EXPLAIN QUERY PLAN SELECT * FROM latest_totals").value();
   int searches = 0;
@@ -73,6 +84,75 @@ TEST_P(ExplorerQueries, TotalsReadOnlyTheRunningSums) {
 // The first scope is that of participants, and of everybody on a public network. The second is that of observers.
 INSTANTIATE_TEST_SUITE_P(Readers, ExplorerQueries,
                          testing::Values(access::AccessScope::kEverything, access::AccessScope::kWithoutDollars));
+
+class ExplorerSubjects : public CustodyLedgerTest {
+ protected:
+  ExplorerSubjects() : CustodyLedgerTest(5) { mine(); }
+
+  Lines events_of(const std::string& subject) {
+    return lines("activity?order=-log_index&subject=" + subject, {"action", "licence", "area"},
+                 {access::AccessScope::kWithoutDollars, "WDC"});
+  }
+  Lines found(const std::string& text, const access::Reader& reader = {access::AccessScope::kEverything}) {
+    return lines("lookup?text=" + text, {"kind", "participant", "id"}, reader);
+  }
+};
+
+TEST_F(ExplorerSubjects, AnAreaHasTheEventsOfItsLicencesAndCertificates) {
+  const Lines of_licence{"licence.revoke|L-2|BW-TULI", "purchase.note|L-3|BW-GABORONE", "production.note|L-2|BW-TULI",
+                         "licence.grant|L-2|BW-TULI"};
+  EXPECT_EQ(events_of("licence/L-2"), of_licence);
+  EXPECT_EQ(events_of("trader/BW/digger"), of_licence);
+  by("BW", test::with(test::production(world_, "BW-0000009", "EC"), {{"zone", "BW-TULI"}}));
+  for (const char* party : {"BW", "GH"})
+    test::accept(world_, test::root(party), R"({"action":"area.close","zone":"BW-TULI","cause":"unrest"})");
+  Lines of_area{"area.close||BW-TULI", "cert.issue||BW-TULI"};
+  of_area.insert(of_area.end(), of_licence.begin(), of_licence.end());
+  EXPECT_EQ(events_of("area/BW/BW-TULI"), of_area);
+  EXPECT_EQ(found("tuli"), (Lines{"area|BW|BW-TULI", "area|GH|BW-TULI"}));
+}
+
+TEST_F(ExplorerSubjects, ACorrectionDoesNotHideALicenceFromItsFormerArea) {
+  const boost::json::object licence{
+      {"id", "L-9"}, {"kind", "mine"}, {"holder", "M"}, {"until_day", world_.today() + 9}};
+  by("BW", test::with(R"({"action":"licence.grant","area":"North/East"})", licence),
+     test::with(R"({"action":"correct.licence","area":"South","cause":"a mistake"})", licence));
+  EXPECT_EQ(found("north"), Lines{"area|BW|North/East"});
+  for (const std::string area : {"North/East", "South"})
+    EXPECT_EQ(events_of("area/BW/" + area), (Lines{"correct.licence|L-9|South", "licence.grant|L-9|North/East"}));
+}
+
+TEST_F(ExplorerSubjects, TradersAndOfficesHaveTheirOwnEvents) {
+  by("AE", ledger::record_printed(world_, "AO-0000123", "AE"), ledger::confirm_alone("AO-0000123-AE", "AE"));
+  by("IN", ledger::record_printed(world_, "AO-0000124", "IN"));
+  const Lines expected{"receipt.confirm||", "cert.record||"};
+  EXPECT_EQ(events_of("trader/AE/" + test::default_trader("AE")), expected);
+  EXPECT_EQ(events_of("office/AE/AE-AUTHORITY"), expected);
+  EXPECT_EQ(events_of("office/IN/AE-AUTHORITY"), Lines{});
+  for (const char* subject : {"", "licence/", "trader/AE", "mine/BW/M", "area/bw/A"})
+    EXPECT_THAT(events_of(subject), testing::ElementsAre(testing::HasSubstr("trader/CODE/NAME"))) << subject;
+}
+
+TEST_F(ExplorerSubjects, EachReaderFindsOnlyWhatItMayRead) {
+  using access::AccessScope;
+  const std::string measure = ledger_.rows("SELECT min(key) FROM measures").at(0);
+  EXPECT_EQ(found("l-2", {AccessScope::kWithoutDollars, "WDC"}), Lines{"licence||L-2"});
+  EXPECT_EQ(found("L-2", {AccessScope::kOwnParcels, "BW", "digger"}), Lines{"licence||L-2"});
+  EXPECT_EQ(found("bw+authority"), Lines{"office|BW|BW-AUTHORITY"});
+  for (const char* text : {"", "BW", "%25%25%25"}) EXPECT_EQ(found(text), Lines{}) << text;
+  for (const access::Reader& reader :
+       {access::Reader{}, access::Reader{AccessScope::kOwnParcels, "BW", "mine"},
+        access::Reader{AccessScope::kOwnApplication, "KE"}, access::Reader{AccessScope::kOwnKeys, "BW"}}) {
+    Database database = open_as(ledger_.file(), reader);
+    const auto ids = [&](const std::string& text) {
+      return table_lines(database, reader, "lookup?text=" + text, {"id"});
+    };
+    for (const char* text : {"L-2", "P-2", "OPEN-EC-ZA", "digger", "tuli", "authority"})
+      EXPECT_EQ(ids(text), Lines{}) << text;
+    EXPECT_EQ(ids(measure), Lines{measure});
+    EXPECT_FALSE(may_query(reader, {.table = "activity"}));
+  }
+}
 
 }  // namespace
 }  // namespace kimberlite::tables

@@ -80,4 +80,6 @@ export const anomalyTexts = {
       'Only prices that you are allowed to see were checked. Other governments’ confidential prices were not ' +
       'checked.',
   odd_left_out: 'Certificates left out because their values are confidential: {count}.',
+  odd_origin: 'Origin: {country}.',
+  odd_cases: 'Number of such cases: {count}.',
 };

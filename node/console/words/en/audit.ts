@@ -46,9 +46,11 @@ export const auditTexts = {
       'Install the kimberlite program and run this command. It downloads the whole ledger, verifies every signature, ' +
       'and checks every event against the rules again. The fingerprint in the command must be the one that you ' +
       'compared.',
-  audit_log_key: 'Run the command in the home folder that contains your key.',
+  audit_log_key:
+      'Run the command in a folder that contains your key. An observer’s key must be at this path, with the ' +
+      'observer’s code as the name of the inner folder:',
   audit_log_result:
-      'The last line must begin with “Audit passed”. If it does not, keep the output and inform the Chair. To query ' +
+      'One line must begin with “Audit passed”. If none does, keep the output and inform the Chair. To query ' +
       'your verified copy afterwards, add this option:',
   audit_log_proves:
       'Every event was signed with an authorised key and follows the rules. Nothing was altered or removed after the ' +
@@ -68,4 +70,13 @@ export const auditTexts = {
   audit_members_public:
       'Traders and the public can check the fingerprint and verify a certificate’s number. To verify a chain of ' +
       'custody, ask a participant’s authority for the evidence file.',
+  audit_monitor_title: 'Keep watching the ledger',
+  audit_monitor_text:
+      'This command keeps running, and alerts you if servers show contradictory histories, if the ledger stops ' +
+      'growing, or if a server stays behind. It needs no key.',
+  audit_monitor_servers: 'To compare the servers of several governments, add this option for each of them:',
+  audit_monitor_proves: 'Since your first run, these servers have shown you one history, and have only added to it.',
+  audit_monitor_limits:
+      'It checks events against the rules only if you may read the whole ledger. It cannot see what a server ' +
+      'shows to other readers.',
 };

@@ -72,7 +72,7 @@ export const documentTexts = {
   kind_document: 'Document',
   do_document_add: 'Add a document',
   do_document_withdraw: 'Withdraw the document',
-  document_untitled: 'Document {code}',
+  document_untitled: '{who}: document of {day}',
   document_lead: 'Your browser checks the file’s digital fingerprint before it saves the file.',
   document_open: 'Open the document',
   document_none: 'No file is available to you.',
@@ -89,6 +89,9 @@ export const documentTexts = {
   document_restricted: 'Not public',
   document_withdrawn: 'Withdrawn',
   document_withdrawn_on: 'This document was withdrawn on {day}.',
+  document_restricted_on: 'This document was public until its readers were restricted on {day}.',
+  document_withdraw_public:
+      'If the document is public, it stays listed in the library, and anyone can read your reason.',
   document_withdrawn_text:
       'The servers no longer give the file to its readers, and delete it 30 days after the withdrawal.',
   document_withdraw_notice:

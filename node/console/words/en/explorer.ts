@@ -81,11 +81,18 @@ export const explorerTexts = {
   event_explained:
       'An event is one action, such as issuing a certificate. An envelope holds events that were signed together.',
   event_signer: 'Signed by: {who}',
-  event_certificate: 'Certificate',
   event_records: 'Related records',
   event_hidden: 'You do not have access to the details of this event.',
   event_of_newer_release: 'This software is too old to show the details of this event.',
   event_price_hidden: 'The value in US dollars is confidential, so it is not shown.',
+  event_about: 'About',
+  events_view: 'View the events',
+  events_unsupported: 'This server’s software is too old to list these events. Use another server.',
+  kind_office: 'Office',
+  events_signed: 'These events were signed with its current or earlier keys. The newest come first.',
+  events_naming:
+      'These events concern the records that have this name, or had it before a correction. The newest come ' +
+      'first.',
 
   envelope_name: 'Envelope',
   envelope_explained:
@@ -161,7 +168,9 @@ export const explorerTexts = {
 
   search_title: 'Search results',
   search_label: 'Search the ledger',
-  search_hint: 'Enter a certificate number, a block number, a participant, a public key or any ID.',
+  search_hint:
+      'Enter a certificate number, a block number, a participant, a trader, an office, a mining area, a public ' +
+      'key or any ID.',
   search_matches: 'Matches',
   search_meant: 'Similar certificate numbers',
   search_nothing: 'Nothing matches “{text}”',
@@ -172,4 +181,7 @@ export const explorerTexts = {
   search_tip_party: 'For a participant or an observer, enter its code or a part of its name.',
   search_verify: 'Verify certificate {number}',
   search_certificates: 'Search the certificates for this text, for example as a seal or a trader',
+  search_tip_name:
+      'For a trader, an office or a mining area, enter at least three characters of its name on the ledger.',
+  search_more: 'There are more matches. Enter more of the name.',
 };
