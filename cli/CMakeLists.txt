@@ -14,7 +14,7 @@ target_link_libraries(kimberlite_cli
   PUBLIC kimberlite_proto kimberlite_registers kimberlite_ledger kimberlite_guidance kimberlite_tables kimberlite_console kimberlite_rpc Boost::headers
     PkgConfig::p11kit
   PRIVATE kimberlite_warnings OpenSSL::SSL CURL::libcurl CLI11::CLI11 tomlplusplus::tomlplusplus gRPC::grpc++ PkgConfig::bsd
-    Threads::Threads)
+    Threads::Threads absl::hash absl::time prometheus-cpp::core)
 
 add_executable(kimberlite main.cc)
 target_link_libraries(kimberlite PRIVATE kimberlite_warnings kimberlite_commit kimberlite_cli)

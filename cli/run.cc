@@ -14,6 +14,7 @@
 #include "cli/commands/commands.h"
 #include "cli/home/passphrase.h"
 #include "cli/home/token_key.h"
+#include "cli/monitor/command_monitor.h"
 #include "cli/nodes/connection.h"
 #include "cli/nodes/failover.h"
 #include "cli/terminal/context.h"
@@ -96,6 +97,7 @@ void add_all_commands(CLI::App& app, Context& context, const std::vector<std::st
   add_values_commands(app, context);
   add_check_command(app, context);
   add_audit_commands(app, context);
+  add_monitor_command(app, context);
   add_help_commands(app, context);
 }
 

@@ -3,7 +3,9 @@
 // The correct tree is then used to verify the tiles of the higher levels.
 #include "cli/audit/audit.h"
 
+#include <algorithm>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "cli/audit/audit_memory.h"
@@ -20,14 +22,14 @@
 
 namespace kimberlite::cli {
 
-namespace {
-
 /// A leaf whose hash differs from the hash in its level-0 tile. Only the final root comparison shows which is wrong.
 struct LeafHashMismatch {
   std::uint64_t index;
   std::string by_leaf;
   std::string by_tile;
 };
+
+namespace {
 
 /// Returns the tiles in the order in which an audit reads them: each bundle from index `begin` on with its level-0
 /// tile, and then the higher levels. The hash tiles could be computed, but other clients rely on this copy of them.
@@ -41,6 +43,8 @@ std::vector<TileId> tiles_in_audit_order(LogSize size, std::uint64_t begin) {
   return tiles;
 }
 
+}  // namespace
+
 class Auditor {
  public:
   Auditor(TileSource& source, const GenesisDocument& genesis, const AuditProgress& progress, AuditSink* sink,
@@ -53,6 +57,11 @@ class Auditor {
         replay_(std::make_unique<Replay>(genesis, sink)) {}
 
   Result<AuditReport> run(const DiskMap::RecordVisitor& visit_record);
+  /// Implements RunningAudit::advance().
+  Result<std::optional<Finding>> advance(const SignedLog& log);
+  Result<void> save(const std::filesystem::path& file, const std::string& note) const {
+    return save_resume_point(file, note, by_leaves_, *replay_);
+  }
 
  private:
   void add(Finding finding);
@@ -61,7 +70,9 @@ class Auditor {
   /// Returns whether the log agrees with all that earlier audits saw. Adds a finding if not.
   Result<bool> compare_with_memory(const SignedLog& presented);
   /// Restores the state that an earlier audit saved in the resume file, if the file is usable.
-  Result<void> try_resume(const SignedLog& presented);
+  Result<void> try_resume(const SignedLog& presented, bool checks_upper_tiles);
+  /// Verifies and replays the bundles from index `begin` on. `signing` signed the checkpoint.
+  Result<void> check_leaves(TileReader& tiles, std::uint64_t begin, const ValidatorSet& signing);
   Result<void> read_bundles(TileReader& tiles, std::uint64_t begin);
   Result<void> process_bundle(const FetchedBundle& bundle, ReadAhead& ahead);
   void compare_leaves_and_tiles();
@@ -168,8 +179,11 @@ Result<bool> Auditor::compare_with_memory(const SignedLog& presented) {
   return false;
 }
 
-Result<void> Auditor::try_resume(const SignedLog& presented) {
+Result<void> Auditor::try_resume(const SignedLog& presented, bool checks_upper_tiles) {
   auto resume_point = load_resume_point(resume_file_, genesis_, presented);
+  if (resume_point && checks_upper_tiles && resume_point->size.value >= kTileWidth &&
+      resume_point->log_hashes.levels.empty())
+    resume_point = fail(Reason::STORE_CORRUPT, resume_file_.string(), "the file was written by `kimberlite monitor`");
   if (resume_point) {
     report_.continued_from = resume_point->size;
     by_leaves_ = by_tiles_ = std::move(resume_point->log_hashes);
@@ -307,6 +321,17 @@ void Auditor::check_signing_set(const ValidatorSet& signing) {
                 "of an earlier epoch"});
 }
 
+Result<void> Auditor::check_leaves(TileReader& tiles, std::uint64_t begin, const ValidatorSet& signing) {
+  TRY(read_bundles(tiles, begin));
+  if (!replay_finding_ && by_leaves_.complete) {
+    TRY_ASSIGN(auto finding, replay_->finish());
+    replay_finding_ = std::move(finding);
+  }
+  compare_leaves_and_tiles();
+  check_signing_set(signing);
+  return {};
+}
+
 Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
   TRY_ASSIGN(auto note, source_.get("checkpoint"));
   // The epoch links are requested after the checkpoint, so that they cover its epoch.
@@ -338,19 +363,13 @@ Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
   if (!resume_file_.empty()) {
     const SignedLog presented{note, chain, verified->checkpoint, *epochs, verified->signers, &source_};
     TRY_ASSIGN(same_log, compare_with_memory(presented));
-    if (same_log) TRY(try_resume(presented));
+    if (same_log) TRY(try_resume(presented, true));
   }
   const std::uint64_t begin = by_leaves_.range.size().value / kTileWidth;
   TileReader tiles(source_, same_log ? tiles_in_audit_order(report_.size, begin) : std::vector<TileId>());
   TRY(check_genesis_copy());
   if (!same_log) return std::move(report_);
-  TRY(read_bundles(tiles, begin));
-  if (!replay_finding_ && by_leaves_.complete) {
-    TRY_ASSIGN(auto finding, replay_->finish());
-    replay_finding_ = std::move(finding);
-  }
-  compare_leaves_and_tiles();
-  check_signing_set(signing);
+  TRY(check_leaves(tiles, begin, signing));
   const bool leaves_match_root = by_leaves_.complete && by_leaves_.range.root() == report_.log_root;
   const LogHashes& trusted = leaves_match_root || !by_tiles_.complete ? by_leaves_ : by_tiles_;
   if (trusted.complete) TRY(check_upper_tiles(tiles, trusted));
@@ -370,11 +389,39 @@ Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
     sink_->set_recoveries(report_.recoveries);
     sink_->set_final_state(replay_->state());
   }
-  if (!resume_file_.empty() && replay_->blocks() > 0) TRY(save_resume_point(resume_file_, note, by_leaves_, *replay_));
+  if (!resume_file_.empty() && replay_->blocks() > 0) TRY(save(resume_file_, note));
   return std::move(report_);
 }
 
-}  // namespace
+Result<std::optional<Finding>> Auditor::advance(const SignedLog& log) {
+  if (report_.size == LogSize{}) TRY(try_resume(log, false));
+  report_.size = log.checkpoint.size;
+  report_.log_root = log.checkpoint.root;
+  report_.continued_from = std::max(report_.continued_from, by_leaves_.range.size());
+  by_leaves_.truncate_to_full_bundles();
+  by_tiles_ = by_leaves_;
+  const std::uint64_t begin = by_leaves_.range.size().value / kTileWidth;
+  TileReader tiles(source_, tiles_in_audit_order(report_.size, begin));
+  TRY(check_leaves(tiles, begin, log.validators()));
+  by_leaves_.levels.clear();  // They grow with the log, and only check_upper_tiles() needs them.
+  if (!report_.findings.empty()) return report_.findings.front();
+  TRY(replay_->commit_state());
+  return std::nullopt;
+}
+
+RunningAudit::RunningAudit(TileSource& source, const GenesisDocument& genesis, std::filesystem::path resume_file)
+    : resume_file_(std::move(resume_file)),
+      auditor_(std::make_unique<Auditor>(source, genesis, no_progress_, nullptr, resume_file_)) {}
+
+RunningAudit::~RunningAudit() = default;
+
+Result<std::optional<Finding>> RunningAudit::advance(const SignedLog& log) {
+  return auditor_->advance(log);
+}
+
+Result<void> RunningAudit::save(const SignedLog& log) const {
+  return auditor_->save(resume_file_, log.note);
+}
 
 Result<AuditReport> audit_log(TileSource& source, const GenesisDocument& genesis, const AuditProgress& progress,
                               AuditSink* sink, std::filesystem::path resume_file,

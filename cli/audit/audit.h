@@ -6,6 +6,8 @@
 #include <filesystem>
 #include <functional>
 #include <map>
+#include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,6 +15,7 @@
 #include "cli/audit/finding.h"
 #include "cli/audit/replay.h"
 #include "cli/nodes/tile_source.h"
+#include "cli/witness/signed_log.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/genesis/genesis.h"
@@ -62,5 +65,31 @@ using AuditProgress = std::function<void(std::uint64_t done, std::uint64_t total
 Result<AuditReport> audit_log(TileSource& source, const GenesisDocument& genesis, const AuditProgress& progress,
                               AuditSink* sink = nullptr, std::filesystem::path resume_file = {},
                               const DiskMap::RecordVisitor& visit_record = {});
+
+class Auditor;
+
+/// An audit that follows a growing log, at a cost that depends only on the new leaves. The caller verifies the
+/// checkpoints and the hash tiles, and compares the logs, as a LogMemory does.
+class RunningAudit {
+ public:
+  /// Continues from `resume_file` if that is usable. REQUIRES: `source` and `genesis` outlive this object, and `source`
+  /// fails with UNAVAILABLE for a tile that is missing or does not match the checkpoint.
+  RunningAudit(TileSource& source, const GenesisDocument& genesis, std::filesystem::path resume_file);
+  ~RunningAudit();
+  RunningAudit(const RunningAudit&) = delete;
+  RunningAudit& operator=(const RunningAudit&) = delete;
+
+  /// Audits the new leaves of `log`, and returns the first failed check, if any. After UNAVAILABLE, the next call
+  /// continues where this one stopped. After a finding or STORE_IO, this object is unusable. REQUIRES: `log` extends
+  /// that of the previous call, and its `tiles` are the source.
+  Result<std::optional<Finding>> advance(const SignedLog& log);
+  /// Writes the resume file. Fails with STORE_IO. REQUIRES: `log` is not empty, and has just passed advance().
+  Result<void> save(const SignedLog& log) const;
+
+ private:
+  AuditProgress no_progress_ = [](std::uint64_t, std::uint64_t) {};
+  std::filesystem::path resume_file_;
+  std::unique_ptr<Auditor> auditor_;
+};
 
 }  // namespace kimberlite::cli

@@ -1,15 +1,12 @@
-// A key-value store in temporary files that maintains the root of a sparse Merkle map (proto/state/state_map.h). Only
-// the record locations and the inner tree nodes are in memory. It deliberately shares no code with the node's storage,
+// A key-value store in temporary files that maintains the root of a sparse Merkle map (proto/state/state_map.h). Its
+// memory does not grow with the number of records. It deliberately shares no code with the node's storage,
 // so that an audit does not repeat a bug of the node.
 //
 // Only one thread may write. Another thread may concurrently look up records that are not being changed.
 #pragma once
 
-#include <absl/container/flat_hash_map.h>
-
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <mutex>
 #include <optional>
@@ -17,8 +14,9 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
-#include <utility>
 
+#include "cli/audit/disk_array.h"
+#include "cli/audit/disk_index.h"
 #include "cli/audit/record_file.h"
 #include "cli/audit/scratch_file.h"
 #include "proto/base/error.h"
@@ -35,8 +33,6 @@ using StringMap = std::unordered_map<std::string, Value, StringHash, std::equal_
 
 class DiskMap {
  public:
-  DiskMap();
-
   /// Writes the records and updates the root. Each affected tree node is hashed once per call. Fails with STORE_IO.
   Result<void> update(const StringMap<std::string>& changes);
   [[nodiscard]] std::optional<std::string> find(std::string_view key) const;
@@ -63,21 +59,20 @@ class DiskMap {
   };
   struct Page;
   using Leaves = std::span<const Leaf>;
-  /// The first 128 bits of a Merkle path. A collision between two keys is computationally infeasible.
-  using PathPrefix = std::pair<std::uint64_t, std::uint64_t>;
 
-  static PathPrefix path_prefix(const Digest& path);
-  [[nodiscard]] RecordFile::Location location_of(const Digest& path) const;
+  [[nodiscard]] std::optional<RecordFile::Location> location_of(const Digest& path) const;
   void for_each_leaf(const Node& node, const std::function<void(const Leaf& leaf)>& visit) const;
   [[nodiscard]] Page read_page(const Node& node) const;
-  Result<void> update(std::uint32_t number, unsigned depth, Leaves changed);
-  Result<void> store_leaves(std::uint32_t number, unsigned depth, Leaves leaves);
+  /// Returns the node's new hash.
+  Result<Digest> update(std::uint32_t number, unsigned depth, Leaves changed);
+  /// Returns the top node of a new subtree, which reuses the page `page_number`.
+  Result<Node> store_leaves(std::uint32_t page_number, unsigned depth, Leaves leaves);
 
   mutable std::mutex mutex_;  // guards locations_
-  absl::flat_hash_map<PathPrefix, RecordFile::Location> locations_;
+  DiskIndex locations_;       ///< by Merkle path
   RecordFile records_;
-  std::deque<Node> nodes_;  ///< index 0 is the root
-  std::uint32_t pages_{};
+  DiskArray<Node> nodes_;  ///< index 0 is the root, which starts as the empty page 0
+  std::uint32_t pages_ = 1;
   ScratchFile page_file_;
 };
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstring>
 #include <string_view>
 
 namespace kimberlite::cli {
@@ -14,10 +13,9 @@ constexpr std::size_t kIdBatchSize = 4'096;
 }  // namespace
 
 Result<bool> EnvelopeIds::add(const Digest& id) {
-  std::uint64_t prefix = 0;
-  std::memcpy(&prefix, id.bytes.data(), sizeof prefix);
+  TRY_ASSIGN(const auto same_prefix, prefixes_.exchange(id, count()));
   // Prefix collisions are rare, so a full scan is an acceptable way to resolve them.
-  if (!prefixes_.insert(prefix).second && contains(id)) return false;
+  if (same_prefix && contains(id)) return false;
   unwritten_.append(id.view());
   if (unwritten_.size() == kIdBatchSize * Digest::kSize) {
     TRY(file_.write(written_ * Digest::kSize, unwritten_));

@@ -1,13 +1,12 @@
-// The set of all envelope ids in a log, for detecting duplicates. Only the first eight bytes of each id are in memory,
-// and the full ids are in a temporary file. Not thread-safe.
+// The set of all envelope ids in a log, for detecting duplicates. Its memory does not grow with their number.
+// Not thread-safe.
 #pragma once
-
-#include <absl/container/flat_hash_set.h>
 
 #include <cstdint>
 #include <functional>
 #include <string>
 
+#include "cli/audit/disk_index.h"
 #include "cli/audit/scratch_file.h"
 #include "proto/base/error.h"
 #include "proto/crypto/digest.h"
@@ -25,7 +24,7 @@ class EnvelopeIds {
  private:
   [[nodiscard]] bool contains(const Digest& id) const;
 
-  absl::flat_hash_set<std::uint64_t> prefixes_;
+  DiskIndex prefixes_;
   ScratchFile file_;
   std::uint64_t written_{};  ///< number of ids in the file
   std::string unwritten_;    ///< buffered ids that are not in the file yet

@@ -1,8 +1,11 @@
 // The Merkle tree hashes that an audit computes incrementally, leaf by leaf. Not thread-safe.
 #pragma once
 
+#include <bit>
+#include <cstddef>
 #include <cstdint>
 #include <map>
+#include <utility>
 #include <vector>
 
 #include "proto/crypto/digest.h"
@@ -22,6 +25,14 @@ struct LogHashes {
     range.append(leaf, [this](unsigned level, std::uint64_t, const Digest& hash) {
       if (level > 0 && level % kTileHeight == 0) levels[level / kTileHeight].push_back(hash);
     });
+  }
+
+  /// Goes back to the end of the last full entry bundle. An audit continues there, because it reads whole bundles.
+  void truncate_to_full_bundles() {
+    const LogSize full{range.size().value / kTileWidth * kTileWidth};
+    std::vector<Digest> peaks = range.peaks();
+    peaks.resize(static_cast<std::size_t>(std::popcount(full.value)));
+    range = CompactRange(full, std::move(peaks));
   }
 };
 

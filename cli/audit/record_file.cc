@@ -14,6 +14,8 @@ constexpr std::uint64_t kUnitBytes = 64;
 /// The low bits of a location hold the record's size in units. The remaining bits hold its offset in units.
 constexpr unsigned kUnitCountBits = 16;
 constexpr std::uint64_t kUnitCountMax = (std::uint64_t{1} << kUnitCountBits) - 1;
+/// The most free locations of one size that are remembered. The space of any others stays unused.
+constexpr std::size_t kFreeLocationsMax = 65'536;
 
 std::size_t unit_count(RecordFile::Location location) {
   return location & kUnitCountMax;
@@ -53,7 +55,7 @@ RecordFile::Record RecordFile::read(Location location) const {
 void RecordFile::remove(Location location) {
   const std::size_t units = unit_count(location);
   if (units >= free_.size()) free_.resize(units + 1);
-  free_[units].push_back(location);
+  if (free_[units].size() < kFreeLocationsMax) free_[units].push_back(location);
 }
 
 }  // namespace kimberlite::cli

@@ -29,15 +29,6 @@ std::vector<Digest> digests(ResumeFileReader& resume_file) {
   return digests;
 }
 
-/// Returns the log's hashes, cut back to the end of the last full entry bundle. The next audit resumes there, because
-/// it reads whole bundles.
-LogHashes truncate_to_full_bundles(LogSize size, std::vector<Digest> peaks,
-                                   std::map<unsigned, std::vector<Digest>> levels) {
-  const LogSize full{size.value / kTileWidth * kTileWidth};
-  peaks.resize(static_cast<std::size_t>(std::popcount(full.value)));
-  return {.range = CompactRange(full, std::move(peaks)), .levels = std::move(levels)};
-}
-
 /// Checks with an inclusion proof that `leaf` is at index `size` - 1 of the presented log.
 Result<void> check_last_leaf(const std::string& leaf, LogSize size, const SignedLog& presented) {
   const LogIndex last{size.value - 1};
@@ -99,7 +90,9 @@ Result<ResumePoint> load_resume_point(const std::filesystem::path& file, const G
   TRY(check_last_leaf(last_leaf, size, presented));
   auto replay = std::make_unique<Replay>(genesis, nullptr);
   TRY(replay->load(std::move(last_leaf), resume_file));
-  return ResumePoint{size, truncate_to_full_bundles(size, std::move(peaks), std::move(levels)), std::move(replay)};
+  LogHashes hashes{.range = CompactRange(size, std::move(peaks)), .levels = std::move(levels)};
+  hashes.truncate_to_full_bundles();
+  return ResumePoint{size, std::move(hashes), std::move(replay)};
 }
 
 }  // namespace kimberlite::cli

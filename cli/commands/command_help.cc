@@ -17,6 +17,7 @@
 #include "cli/commands/commands.h"
 #include "cli/commands/completion.h"
 #include "cli/event/event_verbs.h"
+#include "cli/monitor/monitor_metrics.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/certificate_state.pb.h"
@@ -141,6 +142,16 @@ void print_reasons(const Context& context, const CLI::App& /*app*/) {
   show_table(context, table, list);
 }
 
+void print_monitor_metrics(const Context& context, const CLI::App& /*app*/) {
+  Table table({"metric of `kimberlite monitor`", "labels", "meaning"});
+  json::array list;
+  for (const auto& [name, labels, help] : monitor_metrics()) {
+    table.add({name, labels, help});
+    list.push_back(json::object{{"name", name}, {"label", labels}, {"meaning", help}});
+  }
+  show_table(context, table, list);
+}
+
 void print_events(const Context& context, const CLI::App& /*app*/) {
   Table table({"event", ">rules version", "signed by", "description"});
   json::array list;
@@ -231,10 +242,11 @@ struct HelpTopic {
 };
 
 constexpr std::array kHelpTopics{
-    HelpTopic{"commands", print_commands},     HelpTopic{"options", print_global_options},
-    HelpTopic{"exit-codes", print_exit_codes}, HelpTopic{"reasons", print_reasons},
-    HelpTopic{"events", print_events},         HelpTopic{"states", print_certificate_states},
-    HelpTopic{"import", print_import_columns}, HelpTopic{"aliases", print_aliases},
+    HelpTopic{"commands", print_commands},       HelpTopic{"options", print_global_options},
+    HelpTopic{"exit-codes", print_exit_codes},   HelpTopic{"reasons", print_reasons},
+    HelpTopic{"events", print_events},           HelpTopic{"states", print_certificate_states},
+    HelpTopic{"import", print_import_columns},   HelpTopic{"aliases", print_aliases},
+    HelpTopic{"metrics", print_monitor_metrics},
 };
 
 /// Prints the help for a topic, a command or an event. Prints the overview if `name` is empty.

@@ -29,7 +29,7 @@ constexpr std::array kTaskCommands{
     TaskCommands{"Submit many events", "import send", ""},
     TaskCommands{"Look up", "today show search trace query", "history list tx due watch"},
     TaskCommands{"Report", "summary trade anomalies stats document", "report notice"},
-    TaskCommands{"Verify and audit", "prove verify audit mirror", "values check evidence log-keys log-policy"},
+    TaskCommands{"Verify and audit", "prove verify audit mirror monitor", "values check evidence log-keys log-policy"},
     TaskCommands{"Control mining and trade", "licence production purchase export stock",
                  "controls conviction area ban footprint specimen prefix contact"},
     TaskCommands{"Govern the scheme", "motion meeting participant measure review",

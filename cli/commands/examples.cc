@@ -62,6 +62,7 @@ constexpr auto kExamples = std::to_array<std::pair<std::string_view, std::string
     {"check", "check 'https://kp.example/#BW-0002601.ENVELOPE.SEED'"},
     {"audit", "audit --sqlite ledger.sqlite"},
     {"mirror", "mirror --out copy"},
+    {"monitor", "monitor --state monitor --tiles https://bw.example --tiles https://in.example"},
     {"motion open", "motion open MO-2007-04 --as EC --subject admit:LR --closes 2007-05-04T12:00:00Z"},
     {"participant add-unconnected", "participant add-unconnected --all --decision 'agreed' --propose MO-1 --as BW"},
     {"motion close", "motion close MO-2007-04 --result adopted"},

@@ -65,6 +65,8 @@ kimberlite_unit_test(api 1 kimberlite_api)
 # The HTTP tests fill a real store with the fixture of the storage tests.
 target_sources(unit_api PRIVATE storage/test_chain.cc)
 kimberlite_unit_test(http 1 kimberlite_cli test_world)
+kimberlite_unit_test(monitor 1 kimberlite_cli test_ledger)
+target_sources(unit_monitor PRIVATE cli/test_log.cc)
 kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_ledger)
 target_sources(unit_cli PRIVATE proto/sample_proof.cc proto/samples.cc)
 file(GLOB cli_module_tests CONFIGURE_DEPENDS cli/*/*.cc)

@@ -29,7 +29,7 @@ MAY_INCLUDE = {
     "node/tables": TEXTS | {"node/access", "node/custody", "node/ledger"},
     "node/office": TEXTS | {"node/guidance", "node/ledger", "node/tables"},
     "node/registers": TEXTS,
-    "node/console": PROTOCOL,
+    "node/console": TEXTS,
     "node/net": PROTOCOL,
 }
 
@@ -114,6 +114,7 @@ add_layers(
     {"cli/custody": {"node/custody", "node/guidance", "node/tables"}},
     {"cli/certificates": {"node/ledger", "node/guidance"}},
     {"cli/proofs": {"node/custody", "node/ledger", "node/guidance"}},
+    {"cli/monitor": set()},
     {"cli/commands": {"node/custody", "node/ledger", "node/guidance", "node/tables", "node/registers"}},
     {"cli": {"node/registers"}},
 )
