@@ -28,6 +28,7 @@ import {showEpoch} from './pages/epoch';
 import {showEvents} from './pages/events';
 import {showExplorer} from './pages/explorer';
 import {showFigures} from './pages/figures';
+import {showFlows} from './pages/flows';
 import {showLayoutEditor} from './pages/form';
 import {showImport} from './pages/import';
 import {showIndicators} from './pages/indicators';
@@ -47,6 +48,7 @@ import {showScheme} from './pages/scheme';
 import {showSeveral} from './pages/several';
 import {showSignIn} from './pages/signin';
 import {showStock} from './pages/stock';
+import {showStones} from './pages/stones';
 import {showTable} from './pages/table';
 import {showToday} from './pages/today';
 import {showTraders} from './pages/traders';
@@ -83,6 +85,8 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   participants: {show: showParticipants, title: 'nav_participants'},
   indicators: {show: showIndicators, title: 'nav_indicators'},
   figures: {show: showFigures, title: 'nav_figures'},
+  flows: {show: showFlows, title: 'flows_title'},
+  stones: {show: showStones, title: 'stones_follow', under: 'flows'},
   reviews: {show: showReviews, under: 'participants'},
   contacts: {show: showContacts, under: 'participants'},
   library: {show: showLibrary, title: 'nav_library'},

@@ -115,6 +115,13 @@ test('the list of certificates, and each certificate’s page and check', async 
   }
 });
 
+test('the records with the stones of an origin', async () => {
+  await open('/stones?origin=BW&limit=100', '#stone-rows tbody');
+  const listed = casesExcept({chain: notCertificates.chain, expired: 'An expired certificate holds no goods.'});
+  for (const one of listed.filter(({number}) => number.includes('BW')))
+    assertShown(one, await shownIn('#stone-rows tbody tr', one.number));
+});
+
 test('a duplicate is in the history, and holding the goods is the page’s main action', async () => {
   await open(`/certificate/${numberWith('duplicate_reported')}`, '.stages');
   assert.match((await shownIn('.log')).text, /^Duplicate reported\s+Presented in Mumbai[^]*India/);

@@ -20,12 +20,16 @@ test('each role has its own navigation, and starts on its first link', async () 
   await browser.go(`http://${nodes.AE}/`);
   await browser.find('.nav');
   assert.deepEqual(
-      await visibleLinks(), ['/', '/figures', '/measures', '/participants', '/library', '/explorer', '/audit']);
+      await visibleLinks(),
+      ['/', '/figures', '/flows', '/measures', '/participants', '/library', '/explorer', '/audit']);
   for (const [party, key, links] of [
            ['AE', 'trader-AE-TRADER-01', ['/my', '/stock', '/', '/company']],
            [
              'WDC', 'observer',
-             ['/today', '/certificates', '/indicators', '/figures', '/scheme', '/library', '/explorer', '/audit']
+             [
+               '/today', '/certificates', '/indicators', '/figures', '/flows', '/scheme', '/library', '/explorer',
+               '/audit'
+             ]
            ],
            [
              'AE', 'body-AE-AUTHORITY',

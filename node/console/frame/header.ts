@@ -11,8 +11,8 @@ import {day, language, languageChoices, loadTranslations, participantName, selec
 export type Navigation = [string, TextKey][];
 
 export const publicNavigation: Navigation = [
-  ['', 'nav_front'], ['figures', 'nav_figures'], ['measures', 'nav_measures'], ['participants', 'nav_participants'],
-  ['library', 'nav_library'], ['explorer', 'nav_explorer'], ['audit', 'nav_audit']
+  ['', 'nav_front'], ['figures', 'nav_figures'], ['flows', 'nav_flows'], ['measures', 'nav_measures'],
+  ['participants', 'nav_participants'], ['library', 'nav_library'], ['explorer', 'nav_explorer'], ['audit', 'nav_audit']
 ];
 
 const product = 'Kimberlite';

@@ -17,8 +17,8 @@ const navigations: Record<string, Navigation> = {
   trader: [['my', 'nav_my'], ['stock', 'nav_my_stock'], ['', 'nav_front'], ['company', 'nav_company']],
   observer: [
     ['today', 'nav_queue'], ['certificates', 'nav_certificates'], ['indicators', 'nav_indicators'],
-    ['figures', 'nav_figures'], ['scheme', 'nav_scheme'], ['library', 'nav_library'], ['explorer', 'nav_explorer'],
-    ['audit', 'nav_audit']
+    ['figures', 'nav_figures'], ['flows', 'nav_flows'], ['scheme', 'nav_scheme'], ['library', 'nav_library'],
+    ['explorer', 'nav_explorer'], ['audit', 'nav_audit']
   ],
 };
 

@@ -60,7 +60,9 @@ function totals(rows: Row[]|Refusal, participants: HTMLElement): Child {
         figure(
             'front_imports', linked(row['imports']),
             translate('carats_amount', {amount: count(wholeCarats('imported_centicarats'))})),
-        participants));
+        participants),
+      h('p', {class: 'row'}, link('/flows', translate('flows_title')), '·',
+        link('/certificates', translate('nav_certificates'))));
 }
 
 function networkCard(status: Status, nameOf: NameOf): HTMLElement {

@@ -136,7 +136,8 @@ export function tabBar(path: string, all: ListTab[], current: ListTab, selection
 const governancePages: [string, TextKey][] = [
   ['scheme', 'nav_scheme'], ['reports', 'nav_reports'], ['measures', 'nav_measures'],
   ['participants', 'nav_participants'], ['reviews', 'nav_reviews'], ['figures', 'nav_figures'],
-  ['indicators', 'nav_indicators'], ['library', 'nav_library']
+  ['flows', 'flows_title'], ['certificates', 'nav_certificates'], ['indicators', 'nav_indicators'],
+  ['library', 'nav_library']
 ];
 
 /// Renders links to the governance pages that the role's navigation lacks, apart from the page `here`. A key that signs

@@ -7,10 +7,12 @@ import {genesisOf, prove} from '../api/proofs';
 import {verifiedMark} from '../checking/verification';
 import {documentRows, linkedDigest} from '../documents/records';
 import {notesSection} from '../forms/notes_section';
+import {subjectPage} from '../frame/search';
 import {EventKind, Fields, Json, Schema, toHex} from '../proof/wire';
 import {loadNames} from '../records/correction_changes';
 import {appliedCard, openCorrections} from '../records/correction_status';
 import {eventTable} from '../records/event_table';
+import {stonesLink, stonesPath} from '../records/flow_links';
 import {withOriginNames} from '../records/origins';
 import {lotWriteOffsCard} from '../records/write_offs';
 import {actionButtons, Actions, actionsOn, correctionLink} from '../signing/actions';
@@ -151,6 +153,19 @@ async function licenceNotice(ledger: Ledger, note: Fields): Promise<Child> {
   return alertBox('attention', [text, ' ', link(`/record/licence/${id}`, h('bdi', {}, id))]);
 }
 
+/// Renders the links that lead forward from a licence and its area, or from each of a participant's closed areas.
+function onwardLinks(kind: string, id: string, {participant, area, closures = []}: Fields): Child {
+  if (kind !== 'licence' && kind !== 'closed-areas') return null;
+  const zones = new Set([area, ...(closures as Fields[]).map(({zone}) => zone)].filter(Boolean).map(String));
+  const zoneLink = (name: string) =>
+      link(stonesPath('zone', name, String(participant)), translate('stones_of_zone', {name}));
+  return h(
+      'p', {class: 'row related noprint'},
+      kind === 'licence' ? [stonesLink('licence', id), link(subjectPage('licence', '', id), translate('events_view'))] :
+                           null,
+      [...zones].map(zoneLink));
+}
+
 function stateOf(ledger: Ledger, kind: string, {state, to, revoked, cancelled}: Fields): string|undefined {
   if (cancelled) return 'cancelled';
   if (kind === 'measure' || kind === 'ban') return ledger.hasPassed(to) ? 'lifted' : 'in force';
@@ -195,7 +210,7 @@ async function showUnverified(
   replace(
       page, backTo(context, kind, undefined), pageHead(titleOf(context, kind, id, undefined), {actions}),
       card(labelOf('details'), facts(columns.map(({label, cell}) => [label, cell(row)]))),
-      alertBox('progress', translate('unverified_record')));
+      onwardLinks(kind, id, row as Fields), alertBox('progress', translate('unverified_record')));
 }
 
 /// Shows the record with the state key `key`, such as "motion/MO-1".
@@ -232,8 +247,9 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   const head = {lead: leadOf(context, kind, record), status: state && statusTag(state), actions};
   replace(
       page, backTo(context, kind, record), pageHead(titleOf(context, kind, id, record), head),
-      state === 'revoked' ? null : notice(ledger, kind, record), names && openCorrections(corrections, names), ofNote,
-      ofTotal, ofMotion, kind === 'review' ? unpublishedFindings(ledger, schema, record) : null,
+      onwardLinks(kind, id, record), state === 'revoked' ? null : notice(ledger, kind, record),
+      names && openCorrections(corrections, names), ofNote, ofTotal, ofMotion,
+      kind === 'review' ? unpublishedFindings(ledger, schema, record) : null,
       new RecordFields(context, schema, key).cards(message, record), sections, writeOffs,
       names && appliedCard(corrections, names), notes,
       h('div', {class: 'verification'}, verifiedMark(proven, toHex(chainId))));

@@ -3,6 +3,7 @@ import {Correction} from '../api/corrections';
 import {Row} from '../api/ledger';
 import {certificateLink} from '../records/certificate_link';
 import {correctionTag} from '../records/correction_status';
+import {stonesLink} from '../records/flow_links';
 import {Child, h} from '../ui/dom';
 import {actionLabel, capitalized, carats, dutyHeading, optionalText, periodName, translate} from '../words/words';
 
@@ -176,7 +177,8 @@ const closedAreas: List = {
   events: ['area.close', 'area.open'],
   columns: [
     recordColumn('closed-areas', 'zone', 'zone'), partyColumn('key', 'participant'), textColumn('cause'),
-    dayColumn('from', 'closed'), dayColumn('to', 'reopened')
+    dayColumn('from', 'closed'), dayColumn('to', 'reopened'),
+    () => ({label: translate('nav_certificates'), cell: ({zone, key}) => stonesLink('zone', String(zone), String(key))})
   ]
 };
 

@@ -5,6 +5,7 @@ import {localizedNames} from '../api/participant_names';
 import {figureColumns} from '../charts/anomalies';
 import {officerField, officerName, signsFor} from '../printing/officer';
 import {showCertificateList} from '../queue/certificate_list';
+import {omittedGoods} from '../queue/omitted_goods';
 import {describeQuery, pagedQuery, pagingFooter} from '../queue/paging';
 import {isOneSided} from '../records/vouching';
 import {tableLegend, withoutPlaceholders} from '../tables/table_cells';
@@ -65,7 +66,7 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
         rows.length > 0 ? tableOf(rows, columns, style) : whyEmpty(name, Object.keys(conditions).length > 0), footer);
   if (!isBook) page.classList.add('broad');
   replace(
-      page, pageHead(titleOf(name), {lead, actions}),
+      page, pageHead(titleOf(name), {lead, actions}), omittedGoods(table, conditions),
       rows.some(isPartial) ? alertBox('attention', translate('partial_rows')) : null,
       name === 'proven_totals' ?
           alertBox(

@@ -1,6 +1,7 @@
 // The search field and the filters of the certificate list. Every change leads to a URL that can be bookmarked.
 import {Query} from '../api/ledger';
 import {certificatesPage} from '../frame/search';
+import {originChoices} from '../records/origins';
 import {h, link} from '../ui/dom';
 import {field} from '../ui/fields';
 import {navigate} from '../ui/router';
@@ -13,7 +14,7 @@ const orders: [string, TextKey][] = [
   ['number', 'queue_sort_number']
 ];
 /// The conditions that have a control. The others come from links, and can only be removed.
-const controlled = ['text', 'exporter', 'importer', 'state', 'month'];
+const controlled = ['text', 'mined_in', 'exporter', 'importer', 'state', 'month'];
 
 /// The name of the control that caused the last navigation. It gets the focus again on the new page.
 let lastUsed = '';
@@ -22,6 +23,16 @@ function select(name: string, choices: [string, string][], value = ''): HTMLSele
   // A link may have a value that is not among the choices.
   const all = choices.some(([one]) => one === value) ? choices : [...choices, [value, value]];
   return h('select', {name}, all.map(([one, text]) => h('option', {value: one, selected: one === value}, text)));
+}
+
+/// Returns pairs of a code and a name, in the alphabetical order of the user's language.
+export function sortedByName(names: Map<string, string>): [string, string][] {
+  return [...names].sort(([, one], [, other]) => one.localeCompare(other, language));
+}
+
+/// Renders a list of choices that begins with "All".
+export function choiceFilter(label: TextKey, name: string, choices: [string, string][], value?: string): HTMLElement {
+  return field(translate(label), select(name, [['', translate('find_all')], ...choices], value));
 }
 
 /// Renders the filters. `countries` and `states` map codes to localised names.
@@ -33,10 +44,8 @@ export function certificateFilters(
     lastUsed = control;
     navigate(certificatesPage(Object.fromEntries([...chosen, ...others]) as Query));
   };
-  const choice = (label: TextKey, name: string, choices: Map<string, string>) => {
-    const sorted = [...choices].sort(([, one], [, other]) => one.localeCompare(other, language));
-    return field(translate(label), select(name, [['', translate('find_all')], ...sorted], conditions[name]));
-  };
+  const choice = (label: TextKey, name: string, choices: Map<string, string>) =>
+      choiceFilter(label, name, sortedByName(choices), conditions[name]);
   const removal = ([name, value]: [string, string]) => {
     const {[name]: _, ...rest} = conditions;
     const text = conditionText(name, value, countries);
@@ -58,8 +67,10 @@ export function certificateFilters(
   const sorting = select('order', orders.map(([one, label]) => [one, translate(label)]), String(order['order'] ?? ''));
   const form: HTMLFormElement = h(
       'form', {class: 'pad certificate-filters noprint', submit, change},
-      field(translate('list_search'), text, {unit: search}), choice('list_exporting_country', 'exporter', countries),
-      choice('list_importing_country', 'importer', countries), choice('list_status', 'state', states),
+      field(translate('list_search'), text, {unit: search}),
+      choice('shares_origin', 'mined_in', originChoices(countries)),
+      choice('list_exporting_country', 'exporter', countries), choice('list_importing_country', 'importer', countries),
+      choice('list_status', 'state', states),
       field(translate('list_month'), h('input', {type: 'month', name: 'month', value: conditions['month']})),
       field(translate('list_sort'), sorting), others.length > 0 ? h('ul', {class: 'row'}, others.map(removal)) : null);
   return form;

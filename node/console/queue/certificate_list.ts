@@ -7,6 +7,7 @@ import {concernsColumn} from '../concerns/chips';
 import {loadConcerns} from '../concerns/load';
 import {certificatesPage, searchKey} from '../frame/search';
 import {certificateLink, papersLink, stateTag} from '../records/certificate_link';
+import {originsIn, originsText, territoryName} from '../records/origins';
 import {isOneSided} from '../records/vouching';
 import {csvRows, downloadButton, saveCsv, workbookButton} from '../tables/table_view';
 import {Child, h, link, replace} from '../ui/dom';
@@ -17,6 +18,7 @@ import {amount, capitalized, carats, count, day, dollars, translate, translateCo
 
 import {certificateFilters, focusLastFilter} from './certificate_filters';
 import {matchesMax, selectCertificates, Selection} from './certificate_query';
+import {omittedGoods} from './omitted_goods';
 import {describeQuery, PagedQuery, pagedQuery, pagingFooter} from './paging';
 
 const sides = ['exporter', 'importer'] as const;
@@ -66,6 +68,11 @@ function columnsOf(
   ];
 }
 
+function originsColumn(countries: Map<string, string>): Column<Row> {
+  const cell = (row: Row) => capitalized(originsText(originsIn(row), (code) => territoryName(code, countries)));
+  return {label: translate('shares_origin'), cell};
+}
+
 function totalsLine(ledger: Ledger, {totals, meaning, query}: Selection, rows: Row[]): HTMLElement {
   const cents = totals['value_cents'];
   const value = cents !== undefined ? dollars(cents) : isConfidential(ledger) ? translate('confidential_sum') : '';
@@ -97,13 +104,14 @@ export async function showCertificateList(ledger: Ledger, page: HTMLElement): Pr
   const {conditions, order, limit, offset} = query;
   const [countries, states] = await Promise.all([localizedNames(ledger), certificateStates(ledger)]);
   const list = await selectCertificates(ledger, conditions, order, {party: countries, state: states});
-  const {rows} = await ledger.table('parcels', {...list.query, limit, offset});
+  const table = await ledger.table('parcels', {...list.query, limit, offset});
+  const {rows} = table;
   const total = Number(list.totals['rows']);
   const idOf = (row: Row) => String(row['number']);
   const [companies, assessments] = await Promise.all([companiesOn(ledger, rows), loadConcerns(ledger, rows.map(idOf))]);
   const columns = [
     ...columnsOf(ledger, rows, countries, companies, conditions['text']),
-    concernsColumn((row: Row) => assessments(idOf(row)))
+    ...conditions['mined_in'] ? [originsColumn(countries)] : [], concernsColumn((row: Row) => assessments(idOf(row)))
   ];
   const actions = rows.length === 0 ? null : [
     h('button', {type: 'button', class: 'desktop', click: () => print()}, translate('print')),
@@ -118,6 +126,7 @@ export async function showCertificateList(ledger: Ledger, page: HTMLElement): Pr
       page, pageHead(translate('nav_certificates'), {actions}),
       h('p', {class: 'printed-conditions'}, describeQuery(ledger, conditions, countries)),
       isCutShort ? alertBox('attention', translate('list_cut_short', {count: count(matchesMax)})) : null,
+      omittedGoods(table, conditions),
       h('section', {class: 'card'}, certificateFilters(query, countries, states), results),
       hasUnknown ? h('p', {class: 'soft'}, translate('confidential_cells')) : null);
   focusLastFilter(page);

@@ -15,10 +15,10 @@ export interface PagedQuery {
 }
 
 /// Reads the page's URL. A limit or offset that is not a valid number gets its default.
-export function pagedQuery(): PagedQuery {
+export function pagedQuery(pageRows = defaultPageRows): PagedQuery {
   const {order, limit, offset, ...conditions} = Object.fromEntries(new URLSearchParams(location.search));
   const whole = (text = '') => /^\d+$/.test(text) ? Number(text) : 0;
-  return {conditions, order: order ? {order} : {}, limit: whole(limit) || defaultPageRows, offset: whole(offset)};
+  return {conditions, order: order ? {order} : {}, limit: whole(limit) || pageRows, offset: whole(offset)};
 }
 
 /// Renders the footer of a list that shows `shown` of `total` rows, with links to the neighbouring pages.

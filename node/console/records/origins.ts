@@ -1,8 +1,8 @@
 // Loads and formats the set of territories where the goods of a certificate or lot were mined.
 import {Ledger, Row} from '../api/ledger';
-import {countryName} from '../formats/countries';
+import {countryCodes, countryName} from '../formats/countries';
 import {Fields} from '../proof/wire';
-import {participantName, translate} from '../words/words';
+import {capitalized, participantName, translate} from '../words/words';
 
 export interface Origins {
   codes: string[];
@@ -22,6 +22,30 @@ export function originsIn(row: Row): Origins {
 /// Returns a territory's localised name. `known` maps participant codes to names.
 export function territoryName(code: string, known: Map<string, string>): string {
   return participantName(code, known.get(code) ?? countryName(code));
+}
+
+/// Joins the origins of a share whose record does not divide its weight among them, as in "AO or unknown".
+const groupSeparator = ' or ';
+
+export const isOriginGroup = (origin: string) => origin.includes(groupSeparator);
+
+/// Returns an origin from a URL in the letter case of the node's tables.
+export function typedOrigin(text: string): string {
+  return text.trim().toUpperCase().replace(/UNKNOWN| OR /g, (word) => word.toLowerCase());
+}
+
+/// Returns the localised name of a share's origin, which is a territory, "unknown" or a group of these.
+export function originName(origin: string, known: Map<string, string>): string {
+  const nameOf = (code: string) => code === 'unknown' ? translate('shares_unknown') : territoryName(code, known);
+  const list = origin.split(groupSeparator).map(nameOf).join(', ');
+  return isOriginGroup(origin) ? capitalized(translate('shares_either', {list})) : list;
+}
+
+/// Returns the names that a filter by origin offers, by code. Stones can come from a country that is no participant.
+export function originChoices(known: Map<string, string>): Map<string, string> {
+  // The European Community has two codes, and `known` has the one that this ledger uses.
+  const countries = countryCodes().filter((code) => code !== 'EU');
+  return new Map([...known.keys(), ...countries, 'unknown'].map((code) => [code, originName(code, known)]));
 }
 
 /// Returns `known` with the names of the event's origins added, which need not be participants. eventTable() cannot

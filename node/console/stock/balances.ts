@@ -160,7 +160,7 @@ export async function balanceList(view: StockView, oldest: Listing, input: Stock
       input.filter.owner);
   const origins = filterList(
       'origins', translate('stock_all_origins'), allOrigins.map((row) => String(row['origins'])),
-      (one) => originsOfRow({origins: one}, names), input.filter.origins);
+      (one) => translate('stock_only_origins', {list: originsOfRow({origins: one}, names)}), input.filter.origins);
   const changeFilter = () => {
     input.filter = {owner: owner.value, origins: origins.value};
     void showLoaded(list, () => load(input.filter));

@@ -30,6 +30,8 @@ export const ofObservers = new Map([
   ['envelope/ID', 'main a[href^="/block/"]'],
   ['epoch/1', 'main tbody tr'],
   [`custody/${reexported}`, '.flow-box'],
+  ['flows', '#flow-rows'],
+  ['stones?licence=BW-L-21', '#stone-rows'],
   ['verify', '#evidence-file'],
   ['audit', 'main h2'],
   ['reviews', 'main tbody tr'],

@@ -33,7 +33,7 @@ const others = {
     'bulk/register_overview', 'checking/public_check', 'enrolment/trader_list', 'evidence/result_view',
     'explorer/search_page', 'frame/search', 'front/check_form', 'governance/lists', 'governance/selection',
     'stock/lots', 'stock/view', 'issuing/stock_picker', 'library/library_page', 'queue/certificate_filters',
-    'queue/task_list', 'trader/receipt_form'
+    'queue/task_list', 'flows/flow_filters', 'trader/receipt_form'
   ],
   'settings, which are stored at each change':
       ['frame/header', 'printing/layout_editor', 'printing/officer', 'verifier'],

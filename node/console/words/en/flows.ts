@@ -45,9 +45,9 @@ export const flowTexts = {
       'This server calculated the figures at block {height}, and your browser has not verified them. Compare them ' +
       'with the same page on another participant’s website.',
 
-  stones_of_origin: 'Where the stones went: {name}',
-  stones_of_zone: 'Where the stones went: mining zone {name}',
-  stones_of_licence: 'Where the stones went: licence {name}',
+  stones_of_origin: '{name}: where the stones went',
+  stones_of_zone: 'Mining zone {name}: where the stones went',
+  stones_of_licence: 'Licence {name}: where the stones went',
   stones_lead:
       'Every certificate and stock that the records link to these stones, mixed or not. The shares are calculated, ' +
       'not measured.',

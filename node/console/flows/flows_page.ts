@@ -1,0 +1,175 @@
+// The flows by origin: totals, a chart and a table of the node's `origin_flows`.
+import {Ledger, Row, unlessRefused} from '../api/ledger';
+import {namesByCode} from '../api/participant_names';
+import {PagedQuery, pagedQuery, pagingFooter} from '../queue/paging';
+import {addressWith, flowsPath, stonesLink} from '../records/flow_links';
+import {isOriginGroup} from '../records/origins';
+import {Child, h, link, replace} from '../ui/dom';
+import {showLoaded} from '../ui/failures';
+import {card, pageHead, tabs} from '../ui/layout';
+import {tag} from '../ui/status';
+import {Column, dataTable} from '../ui/table';
+import {amount, count, translate} from '../words/words';
+
+import {columnOf, conditionsOf, currentFilters, Dimension, dimensionLabels, dimensions, filterForm, valueName} from './flow_filters';
+import {coverageNotice, emptyCard, methodCard, sheetButton, unverifiedNote, whyRefused} from './shared_parts';
+import {groupedBy, largestFirst, sumOf, Weight, WeightBar, weightCell, weightChart, weightFigure} from './weights';
+
+const pageRows = 25;
+/// Origins can form any number of undivided groups. If there are more than this, they share one bar.
+const groupBarsMax = 8;
+
+const groupTag = () => h('div', {}, tag('waiting', translate('flows_undivided'), 'info'));
+
+/// The results for the URL at the time of construction.
+class FlowResults {
+  private readonly filters = currentFilters();
+  private readonly paging: PagedQuery = pagedQuery(pageRows);
+  private readonly names: Map<string, string>;
+  /// What the chart divides by: the reader's choice, or else the first dimension without a filter.
+  private readonly by: Dimension;
+
+  constructor(private readonly ledger: Ledger, private readonly participants: Row[]) {
+    this.names = namesByCode(participants);
+    this.by = dimensions.find((name) => name === this.paging.conditions['by']) ??
+        dimensions.find((name) => !this.filters[name]) ?? 'period';
+  }
+
+  /// Throws Refusal.
+  async render(): Promise<Child> {
+    const {ledger, filters, paging: {limit, offset}} = this;
+    const conditions = conditionsOf(filters);
+    const grouping = new Set([columnOf(this.by), ...filters.origin ? ['origin'] : []]);
+    // The node calculates one query at a time, so parallel requests would gain nothing.
+    const sums = await ledger.query('origin_flows', {...conditions, sums: [...grouping].join(',')});
+    const coverage = coverageNotice(this.participants, filters.period.slice(0, 4) || undefined);
+    if (sums.length === 0) return [this.whyEmpty(), this.onwardLinks(), coverage];
+    const {rows, height} = await ledger.table('origin_flows', {...conditions, order: '-centicarats', limit, offset});
+    const table = card(
+        translate('flows_table'),
+        [dataTable(this.columns(), rows), pagingFooter(this.paging, rows.length, sumOf(sums, 'rows'))],
+        sheetButton(ledger, 'origin_flows', conditions));
+    table.id = 'flow-rows';
+    // A reader who turns a page wants the next rows, and not the chart again.
+    const chart = offset === 0 ? this.chart(sums) : null;
+    return [
+      this.totals(sums), this.onwardLinks(), coverage, unverifiedNote(height), chart, table,
+      methodCard('flows_note_counted')
+    ];
+  }
+
+  private whyEmpty(): HTMLElement {
+    if (!Object.values(this.filters).some(Boolean)) return emptyCard(translate('flows_none'));
+    return emptyCard(translate('figures_no_trade'), link('/flows', translate('list_clear_filters')));
+  }
+
+  /// Adds up rows. With a filter by origin, the groups that only include that origin are kept apart.
+  private weightsOf(rows: Row[]): {shipped: Weight, confirmed: Partial<Weight>} {
+    const isCounted = ({origin}: Row) => !this.filters.origin || origin === this.filters.origin;
+    const [counted, possible] = [rows.filter(isCounted), rows.filter((row) => !isCounted(row))];
+    const parts = (column: string) => ({counted: sumOf(counted, column), possible: sumOf(possible, column)});
+    return {
+      shipped: {...parts('centicarats'), allocated: sumOf(counted, 'allocated_centicarats')},
+      confirmed: parts('confirmed_centicarats')
+    };
+  }
+
+  private totals(sums: Row[]): HTMLElement {
+    const {filters, names} = this;
+    const described = (name: Dimension) => translate(
+        'table_condition', {name: translate(dimensionLabels[name]), value: valueName(name, filters[name], names)});
+    const title = dimensions.filter((name) => filters[name]).map(described).join(' · ');
+    const {shipped, confirmed} = this.weightsOf(sums);
+    const figures =
+        h('dl', {id: 'flow-totals', class: 'stats'},
+          weightFigure('flows_shipped', shipped, h('small', {}, translate('flows_each_border'))),
+          weightFigure('flows_confirmed', confirmed));
+    return card(title || translate('flows_all'), figures, title && link('/flows', translate('list_clear_filters')));
+  }
+
+  private onwardLinks(): Child {
+    const {origin, exporter, importer} = this.filters;
+    if (isOriginGroup(origin)) return null;
+    const unknown = link(flowsPath({...this.filters, origin: 'unknown'}), translate('flows_view_unknown'));
+    return h(
+        'nav', {class: 'row related noprint', 'aria-label': translate('related_pages')},
+        origin ? stonesLink('origin', origin) : null,
+        link(addressWith('/certificates', {mined_in: origin, exporter, importer}), translate('flows_certificates')),
+        origin && origin !== 'unknown' ? unknown : null);
+  }
+
+  private bar(label: Child, rows: Row[]): WeightBar {
+    const {shipped, confirmed} = this.weightsOf(rows);
+    return {label, weight: shipped, beside: weightCell(confirmed)};
+  }
+
+  /// Every country has its own bar, however small, because its label is the way to its flows.
+  private bars(sums: Row[]): WeightBar[] {
+    const {by, filters, names} = this;
+    const all = groupedBy(sums, columnOf(by)).sort(([one], [other]) => one.localeCompare(other));
+    const single = all.filter(([value]) => !isOriginGroup(value)).map(([value, rows]) => {
+      const label = link(flowsPath({...filters, [by]: value}), valueName(by, value, names));
+      return this.bar(label, rows);
+    });
+    if (by === 'period') return single;
+    const groups = all.filter(([value]) => isOriginGroup(value));
+    const undivided = groups.length > groupBarsMax ?
+        [this.bar(translate('flows_groups', {count: count(groups.length)}), groups.flatMap(([, rows]) => rows))] :
+        groups.map(([value, rows]) => this.bar([valueName(by, value, names), groupTag()], rows));
+    return [...single.sort(largestFirst), ...undivided.sort(largestFirst)];
+  }
+
+  private chart(sums: Row[]): HTMLElement {
+    const tab = (by: Dimension) =>
+        ({address: flowsPath({...this.filters, by}), text: translate(`flows_by_${by}`), isCurrent: by === this.by});
+    const headings =
+        [translate(dimensionLabels[this.by]), translate('flows_shipped_ct'), translate('flows_confirmed_ct')];
+    return h(
+        'section', {id: 'flow-chart', class: 'card'}, h('h2', {class: 'sr'}, translate(`flows_by_${this.by}`)),
+        tabs(translate('page_sections'), dimensions.map(tab)), weightChart(headings, this.bars(sums)));
+  }
+
+  private columns(): Column<Row>[] {
+    const named = (name: Dimension, mark?: (row: Row) => Child): Column<Row> => ({
+      label: translate(dimensionLabels[name]),
+      cell: (row) => [valueName(name, String(row[columnOf(name)]), this.names), mark?.(row)]
+    });
+    const shipped = (row: Row) =>
+        weightCell({counted: Number(row['centicarats']), allocated: Number(row['allocated_centicarats'])});
+    return [
+      named('origin', ({origin}) => isOriginGroup(String(origin)) ? groupTag() : null),
+      named('exporter', ({coverage}) => coverage ? h('small', {}, translate('flows_partial')) : null),
+      named('importer'),
+      named('period'),
+      {label: translate('flows_shipped_ct'), cell: shipped, isNumber: true},
+      {label: translate('flows_confirmed_ct'), cell: (row) => amount(row['confirmed_centicarats']), isNumber: true},
+    ];
+  }
+}
+
+/// Shows the flows that the URL selects. Throws Refusal.
+export async function showFlows(ledger: Ledger, page: HTMLElement): Promise<void> {
+  const [participants, traded] = await Promise.all([
+    ledger.query('participants'),
+    unlessRefused(ledger.query('flows', {flow: 'export', sums: 'quarter', order: '-quarter'}), undefined)
+  ]);
+  const results = h('div', {class: 'stack'}, h('p', {class: 'soft'}, translate('loading')));
+  const announcement = h('p', {class: 'sr', role: 'status'});
+  // An arrow key changes a filter at each press. Only the last of the changes during a calculation starts another.
+  let latest: Promise<Child> = Promise.resolve(null);
+  const load = () => {
+    const render = () => own === latest ? new FlowResults(ledger, participants).render() : null;
+    const own: Promise<Child> = latest.then(render, render).catch((error) => whyRefused(ledger, error));
+    latest = own;
+    return own;
+  };
+  const draw = () => showLoaded(results, load);
+  // The focus stays in the filter, so a screen reader would not notice the new result.
+  const announce = () => replace(announcement, results.querySelector<HTMLElement>('.stats,.empty')?.innerText);
+  const quarters = traded?.map(({quarter}) => String(quarter));
+  replace(
+      page, pageHead(translate('flows_title'), {lead: translate('flows_lead')}),
+      quarters && filterForm(namesByCode(participants), quarters, () => void draw().then(announce)), results,
+      announcement);
+  await draw();
+}
