@@ -308,9 +308,11 @@ class ConsoleServer {
     if (path == "/v1/schema") return json_response(http::status::ok, schema_to_json());
     auto page = console::page_at(path, "<p>The web console needs JavaScript.</p>");
     if (!page) return std::nullopt;
-    if (const auto end = page->body.find("</head>"); page->content_type.starts_with("text/html"))
-      page->body.insert(end, std::string("<meta name=\"kimberlite-desk\">\n") +
-                                 (values_ ? "<meta name=\"kimberlite-local-completion\">\n" : ""));
+    // The standalone verifier must keep the bytes that the release has signed.
+    if (page->content_type.starts_with("text/html") && path != console::kVerifierPath)
+      page->body.insert(page->body.find("</head>"),
+                        std::string("<meta name=\"kimberlite-desk\">\n") +
+                            (values_ ? "<meta name=\"kimberlite-local-completion\">\n" : ""));
     ConsoleResponse response = make_response(http::status::ok, page->content_type, std::move(page->body), "no-cache");
     if (!page->policy.empty()) response.set("Content-Security-Policy", beast_view(page->policy));
     return response;

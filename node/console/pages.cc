@@ -1,10 +1,15 @@
 #include "node/console/pages.h"
 
+#include <absl/strings/str_replace.h>
+
 #include <algorithm>
+#include <boost/json/object.hpp>
+#include <boost/json/serialize.hpp>
 #include <string>
 
 #include "proto/base/encoding.h"
 #include "proto/crypto/digest.h"
+#include "proto/text/schema_json.h"
 
 namespace kimberlite::console {
 namespace {
@@ -63,7 +68,16 @@ std::string head_of(std::string_view script, std::string_view more) {
          "</script>\n" + std::string(more) + "\n</head>\n<body>\n<noscript>";
 }
 
-/// Returns the standalone verifier of evidence files: one page with its script and styles, which works from a disk. The
+/// Returns an element with the parts of the schema that the standalone verifier needs to display a proven record.
+std::string schema_element() {
+  const boost::json::object schema = schema_to_json();
+  boost::json::object needed;
+  for (const std::string_view part : {"events", "records", "messages"}) needed[part] = schema.at(part);
+  return R"(<script type="application/json" id="schema">)" +
+         absl::StrReplaceAll(boost::json::serialize(needed), {{"<", "\\u003c"}}) + "</script>\n";
+}
+
+/// Returns the standalone verifier: one page with its script and styles, which works from a disk. The
 /// page states its own policy, which forbids every request.
 const Page& standalone_verifier() {
   static const std::string kScript(file_at("/verifier.js")->content);
@@ -74,9 +88,9 @@ const Page& standalone_verifier() {
   static const std::string kHeaderPolicy = kOwnPolicy + "; frame-ancestors 'none'";
   static const Page kPage{kHtml, true,
                           std::string(kDocumentStart) + "<meta http-equiv=\"Content-Security-Policy\" content=\"" +
-                              kOwnPolicy + "\">\n<style>" + kStyles +
-                              "</style>\n</head>\n<body>\n<noscript>This page needs JavaScript.</noscript>\n<script>" +
-                              kScript + "</script>\n</body>\n</html>\n",
+                              kOwnPolicy + "\">\n<style>" + kStyles + "</style>\n" + schema_element() +
+                              "</head>\n<body>\n<noscript>This page needs JavaScript.</noscript>\n<script>" + kScript +
+                              "</script>\n</body>\n</html>\n",
                           kHeaderPolicy};
   return kPage;
 }

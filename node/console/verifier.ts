@@ -1,4 +1,4 @@
-// Entry point of the standalone verifier: one HTML file that verifies evidence files from a disk, without a node.
+// Entry point of the standalone verifier: one HTML file that verifies evidence files and proofs without a node.
 import {VerifierView} from './evidence/verifier_view';
 import {h, replace} from './ui/dom';
 import {icon} from './ui/icons';
@@ -31,7 +31,8 @@ const translations: Record<string, Partial<Words>> = {
   zh: {...publicZh, ...evidenceZh, ...concernsZh},
 };
 
-const view = new VerifierView();
+// pages.cc puts the schema into the page.
+const view = new VerifierView(JSON.parse(document.getElementById('schema')?.textContent ?? ''));
 const selector: HTMLSelectElement =
     h('select', {change: changeLanguage},
       languageChoices().map(([tag, name]) => h('option', {value: tag, selected: tag === language}, name)));

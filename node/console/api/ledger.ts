@@ -15,6 +15,8 @@ export interface Table {
   more: boolean;    ///< true if more rows follow
   next?: string;    ///< the query for the next page, relative to /v1/
   height?: number;  ///< the block height that the rows reflect
+  /// The goods that a condition on origins leaves out, although they may hold such stones.
+  omits?: 'mixed'|'undeclared';
 }
 
 /// An error with the node's reason code and the offending field. `isFailure` is true if the node did not respond or
@@ -257,6 +259,11 @@ export function workbookToDownload(ledger: Ledger, table: string, query: Conditi
   return fetchBytes(ledger, withQuery(`/v1/${table}`, {...query, format: 'xlsx'}));
 }
 
+/// Returns the node's CSV file of all rows that the query selects, with decimal carats. Throws Refusal.
+export function sheetToDownload(ledger: Ledger, table: string, query: Conditions): Promise<Uint8Array> {
+  return fetchBytes(ledger, withQuery(`/v1/${table}`, {...query, format: 'sheet'}));
+}
+
 /// GETs `path` and returns the raw response body. Throws Refusal.
 export async function fetchBytes(ledger: Ledger, path: string): Promise<Uint8Array> {
   return ledger.authorized(path, async (headers) => {
@@ -296,8 +303,9 @@ const firstPauseMs = 100;
 const pauseGrowth = 1.3;
 
 /// Returns the cache mode for `path`. API responses may contain restricted data, so the browser must not store them.
+/// A stored hash tile could be damaged, or belong to a log that this address served earlier.
 function cacheOf(path: string): RequestCache {
-  return path.startsWith('/v1/') ? 'no-store' : 'default';
+  return /^\/(v1\/|tile\/\d)/.test(path) ? 'no-store' : 'default';
 }
 
 export function noResponse(): Refusal {

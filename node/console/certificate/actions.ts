@@ -1,5 +1,6 @@
 // The actions on a certificate's page: the events that the user may sign, and printing, copying and the proof.
-import {fetchBytes, Ledger, Row} from '../api/ledger';
+import {Ledger, Row} from '../api/ledger';
+import {fetchProof} from '../api/proofs';
 import {mayWriteOff, writeOffFormPage} from '../records/write_offs';
 import {actionButtons, Actions, correctionLink} from '../signing/actions';
 import {Child, h, link} from '../ui/dom';
@@ -14,7 +15,7 @@ import {recordAgain} from './record_again';
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
 /// A re-export's proof has no related records, because they would give its suppliers and their prices to the receiver.
 async function saveProof(ledger: Ledger, {number, basis}: Row): Promise<void> {
-  const proof = await fetchBytes(ledger, `/v1/proof/certificate/${number}?related=${basis === 'reexport' ? 0 : 1}`);
+  const proof = await fetchProof(ledger, `certificate/${number}`, basis !== 'reexport');
   saveFile(`${number}.kimberlite-proof`, [proof], 'application/octet-stream');
 }
 

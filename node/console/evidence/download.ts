@@ -1,5 +1,7 @@
 // Downloads a certificate's evidence file from the node.
 import {fetchBytes, Ledger} from '../api/ledger';
+import {genesisOf} from '../api/proofs';
+import {evidenceWithoutCosignatures} from '../proof/cosignatures';
 import {VerifiedEvidence, verifyEvidence} from '../proof/evidence';
 import {saveFile} from '../ui/save_file';
 import {translate} from '../words/words';
@@ -8,8 +10,13 @@ import {translate} from '../words/words';
 /// Error if the file does not verify, or is of another network or certificate.
 export async function fetchEvidence(
     ledger: Ledger, id: string): Promise<{file: Uint8Array, verified: VerifiedEvidence}> {
-  const file = await fetchBytes(ledger, `/v1/custody/${encodeURIComponent(id)}?related=1`);
-  const verified = await verifyEvidence(file).catch((error: unknown) => {
+  const [sent, genesis] =
+      await Promise.all([fetchBytes(ledger, `/v1/custody/${encodeURIComponent(id)}?related=1`), genesisOf(ledger)]);
+  const verify = async () => {
+    const file = evidenceWithoutCosignatures(sent, genesis);
+    return {file, verified: await verifyEvidence(file)};
+  };
+  const {file, verified} = await verify().catch((error: unknown) => {
     throw new Error(translate('evidence_server_invalid', {why: (error as Error).message}));
   });
   if (verified.fingerprint !== ledger.status.chain_id || verified.chain.steps[0]?.name !== id)

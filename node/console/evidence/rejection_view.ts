@@ -1,11 +1,11 @@
-// Explains why an evidence file was rejected, and what the user should do.
+// Explains why a file was rejected, and what the user should do.
 import {Rejection, RejectionKind} from '../proof/rejection';
 import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {optionalText, translate} from '../words/words';
 
 /// These files may be sound, so their texts give their own advice.
-const otherFiles: RejectionKind[] = ['not_evidence', 'single_proof', 'newer_format'];
+const otherFiles: RejectionKind[] = ['not_evidence', 'fork_file', 'needs_genesis', 'not_genesis', 'newer_format'];
 /// The key of a damaged record can be any text, so only this many characters are shown.
 const shownCharactersMax = 160;
 
@@ -16,7 +16,7 @@ export function verdictBox(colour: 'green'|'amber'|'red', title: string, ...cont
 }
 
 /// Describes a state key in words, such as "certificate BW-0002601".
-function recordName(key: string): string {
+export function recordName(key: string): string {
   const [, kind = '', name = ''] = /^([a-z-]+)\/(.*)$/.exec(key) ?? [];
   const text = `evidence_record_${kind.replace('-', '_')}` as 'evidence_record_lot';
   return optionalText(text) === undefined ? key : translate(text, {name});

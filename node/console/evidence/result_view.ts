@@ -1,17 +1,22 @@
-// Shows a verified evidence file: the verdict, the network's fingerprint with its comparison, and the chain of custody.
-import {Assessment} from '../concerns/concern';
-import {provenConcerns, wholeAssessment} from '../custody/chain_concerns';
+// Shows a verified file: the verdict, what has changed since, the network's fingerprint, and the file's records.
+import {provenConcerns} from '../custody/chain_concerns';
 import {chainSections} from '../custody/chain_view';
-import {whereText} from '../custody/step_texts';
-import {Step} from '../proof/chain';
-import {VerifiedEvidence} from '../proof/evidence';
+import {Schema} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
 import {field} from '../ui/fields';
 import {card, facts, padded} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';
-import {capitalized, carats, count, moment, participantName, regionName, translate, translateName} from '../words/words';
+import {count, participantName, regionName, translate} from '../words/words';
 
-import {verdictBox} from './rejection_view';
+import {Comparison, Verified} from './comparison';
+import {forgeryHeadline, headline, NetworkVerdict} from './headline';
+import {blockText, changesView, concernsOf, currentPage, fieldsCard, momentAt, subjectFact} from './record_view';
+
+export interface Result {
+  fileName: string;
+  file: Verified;
+  comparison: Comparison;
+}
 
 /// The fingerprints with which a file's fingerprint is compared.
 export interface Trust {
@@ -19,7 +24,7 @@ export interface Trust {
   own?: string;   ///< the chain id of the node that serves the page; undefined in the standalone verifier
 }
 
-type Comparison = 'empty'|'invalid'|'partial'|'same'|'different';
+type Match = 'empty'|'invalid'|'partial'|'same'|'different';
 
 const fingerprintDigits = 64;
 
@@ -27,7 +32,7 @@ const fingerprintDigits = 64;
 const digitsOf = (typed: string) => typed.normalize('NFKC').toLowerCase().replace(/[\s:>\p{Pd}\p{Cf}]/gu, '');
 
 /// A prefix never counts as a match, because a forger can search for a network whose first digits are the same.
-function compare(typed: string, fingerprint: string): Comparison {
+function compare(typed: string, fingerprint: string): Match {
   const digits = digitsOf(typed);
   if (digits === '') return 'empty';
   if (!/^[0-9a-f]+$/.test(digits) || digits.length > fingerprintDigits) return 'invalid';
@@ -35,88 +40,48 @@ function compare(typed: string, fingerprint: string): Comparison {
   return digits.length === fingerprintDigits ? 'same' : 'partial';
 }
 
-function comparisonNote(comparison: Comparison, typed: string): Child {
-  if (comparison === 'empty') return null;
-  if (comparison === 'same') return tag('done', translate('evidence_trusted_same'));
-  if (comparison === 'different') return tag('blocked', translate('evidence_trusted_different'));
-  return translate(
-      `evidence_trusted_${comparison}`, {all: count(fingerprintDigits), count: count(digitsOf(typed).length)});
+function matchNote(match: Match, typed: string): Child {
+  if (match === 'empty') return null;
+  if (match === 'same') return tag('done', translate('evidence_trusted_same'));
+  if (match === 'different') return tag('blocked', translate('evidence_trusted_different'));
+  return translate(`evidence_trusted_${match}`, {all: count(fingerprintDigits), count: count(digitsOf(typed).length)});
 }
 
-const verdictColours = {
-  genuine: 'green',
-  own: 'green',
-  intact: 'amber',
-  foreign: 'amber',
-  mismatch: 'red',
-} as const;
-
 /// The user's own fingerprint takes precedence over the node's.
-function verdictOf(comparison: Comparison, fingerprint: string, own: string|undefined): keyof typeof verdictColours {
-  if (comparison === 'same') return 'genuine';
-  if (comparison === 'different') return 'mismatch';
+function verdictOf(match: Match, fingerprint: string, own: string|undefined): NetworkVerdict {
+  if (match === 'same') return 'genuine';
+  if (match === 'different') return 'mismatch';
   if (own === undefined) return 'intact';
   return own === fingerprint ? 'own' : 'foreign';
 }
 
-/// Returns what keeps an unaltered file from being called genuine without qualification, worst first.
-function reservationsOf({concerns, unchecked}: Assessment, omitsReexports: boolean) {
-  const level = concerns[0]?.level;
-  return [
-    ...level === 'stop' || level === 'check' ? [level] : [], ...omitsReexports ? ['omits'] as const: [],
-    ...unchecked.length > 0 ? ['lacks'] as const: []
-  ];
-}
-
-/// Renders the headline. The doubt about a network outranks every reservation about the records.
-function headline(
-    name: keyof typeof verdictColours, number: string, reservations: ReturnType<typeof reservationsOf>): HTMLElement {
-  const text = h('p', {}, translate(`evidence_${name}_text`, {number}));
-  const [worst] = reservations;
-  if (!worst || name === 'mismatch') return verdictBox(verdictColours[name], translate(`evidence_${name}`), text);
-  return verdictBox(
-      worst === 'stop' ? 'red' : 'amber',
-      translate(verdictColours[name] === 'green' ? `evidence_reserved_${worst}` : `evidence_${name}`),
-      reservations.map((one) => h('p', {class: 'order'}, translate(`evidence_reserved_${one}_text`))), text);
-}
-
-function namesOf(codes: string[], {names}: VerifiedEvidence): string {
+function namesOf(codes: string[], {names}: Verified): string {
   return codes.map((code) => participantName(code, names.get(code) ?? regionName(code))).join(', ');
 }
 
-const momentAt = (timeMs: number) => moment(new Date(timeMs).toISOString());
-
-/// A genuine file can be about a void certificate, so the summary gives the certificate's status.
-function subjectSummary(subject: Step, names: Map<string, string>): Child {
-  const {name, weightCenticarats, state = ''} = subject;
-  return [
-    h('b', {}, h('bdi', {}, name)),
-    h('small', {}, carats(weightCenticarats), ' · ', whereText(subject, names)),
-    h('small', {}, capitalized(translateName(state))),
-  ];
-}
-
-function factsCard(fileName: string, evidence: VerifiedEvidence): HTMLElement {
-  const {chain, names, networkName, height, time, signers, needed, recoveries, recordCount, hasPrices} = evidence;
+function factsCard({fileName, file, comparison}: Result): HTMLElement {
+  const {networkName, signers, needed, recoveries, recordCount, hasPrices, certificate, log} = file;
+  // Other kinds of record can have dollars that `hasPrices` does not cover.
+  const prices = hasPrices ? translate('evidence_has_prices') : certificate && translate('evidence_no_prices');
   const recoveryNotes = recoveries.map(
-      (recovery) =>
-          translate('trust_recovery', {time: momentAt(recovery.time), who: namesOf(recovery.signers, evidence)}));
+      (recovery) => translate('trust_recovery', {time: momentAt(recovery.time), who: namesOf(recovery.signers, file)}));
   return card(translate('evidence_facts'), [
     recoveryNotes.map((text) => alertBox('attention', text)),
     facts([
-      [translate('evidence_certificate'), subjectSummary(chain.steps[0] as Step, names)],
-      [translate('evidence_time'), translate('evidence_block', {time: momentAt(time), block: count(height)})],
+      subjectFact(file),
+      [translate('evidence_time'), blockText(file)],
       [
         translate('evidence_signers'),
-        [namesOf(signers, evidence), h('small', {}, translate('evidence_needed', {count: count(needed)}))]
+        [namesOf(signers, file), h('small', {}, translate('evidence_needed', {count: count(needed)}))]
       ],
+      [translate('evidence_epoch'), [count(log.epoch), h('small', {}, translate('evidence_epoch_text'))]],
       [translate('evidence_network'), h('bdi', {}, networkName)],
       [translate('evidence_file'), h('bdi', {}, fileName)],
       [translate('evidence_records'), count(recordCount)],
-      [translate('evidence_prices'), translate(hasPrices ? 'evidence_has_prices' : 'evidence_no_prices')],
+      [translate('evidence_prices'), prices],
     ]),
-    h('footer', {}, h('p', {}, translate('evidence_later')), h('p', {}, translate('evidence_scope')),
-      h('p', {class: 'print-only'}, translate('evidence_printed'))),
+    h('footer', {}, comparison.outcome === 'current' ? null : h('p', {}, translate('evidence_later')),
+      h('p', {}, translate('evidence_scope')), h('p', {class: 'print-only'}, translate('evidence_printed'))),
   ]);
 }
 
@@ -128,23 +93,46 @@ function fingerprintText(fingerprint: string): HTMLElement {
       groups.map((group) => h('span', {}, `${group} `)));
 }
 
-/// Renders a verified file. The records are hidden while the typed fingerprint differs from the file's.
-export function resultView(fileName: string, evidence: VerifiedEvidence, trust: Trust): Child {
-  const {chain, fingerprint, names, isReplay} = evidence;
-  const concerns = provenConcerns(evidence.concerns);
-  const reservations = reservationsOf(wholeAssessment(concerns), evidence.omitsReexports);
-  const verdict = h('div');
+/// Renders the file's own contents. Those of an outdated file are folded away, so that they cannot pass as current.
+function contents(result: Result, schema: Schema): Child {
+  const {file, comparison} = result;
+  const parts = 'chain' in file ?
+      [
+        factsCard(result),
+        chainSections(file.chain, {names: file.names, concerns: provenConcerns(file.concerns), hasLinks: false})
+      ] :
+      [concernsOf(file), factsCard(result), fieldsCard(file, schema)];
+  if (comparison.outcome !== 'outdated') return parts;
+  return h('details', {class: 'stack'}, h('summary', {}, translate('evidence_outdated_contents')), parts);
+}
+
+function nextSteps({file, comparison: {outcome}}: Result, retry: () => void): Child {
+  if (outcome === 'not_compared') return null;
+  const isSettled = outcome === 'current' || outcome === 'outdated';
+  return h(
+      'div', {class: 'row noprint'},
+      h('a', {class: 'btn', href: currentPage(file.key)}, translate('evidence_open_current')),
+      isSettled ? null : h('button', {type: 'button', click: retry}, translate('evidence_compare_again')));
+}
+
+/// Renders a verified file. The records are hidden if the node's log disproves the file, and while the typed
+/// fingerprint differs from the file's. The callback `retry` repeats the comparison.
+export function resultView(result: Result, trust: Trust, schema: Schema, retry: () => void): Child {
+  const {file, comparison} = result;
+  const {fingerprint, isReplay} = file;
+  const {outcome} = comparison;
+  if (outcome === 'fork' || outcome === 'retired_keys') return h('div', {}, forgeryHeadline(outcome, file));
+  const verdict = h('div', {class: 'stack'});
   const note = h('p', {role: 'status'});
-  const records =
-      h('div', {class: 'stack evidence-records'}, factsCard(fileName, evidence),
-        chainSections(chain, {names, concerns, hasLinks: false}));
+  const changes = changesView(comparison);
+  const records = h('div', {class: 'stack evidence-records'}, contents(result, schema));
   const update = () => {
     trust.typed = input.value;
-    const comparison = compare(trust.typed, fingerprint);
-    const name = verdictOf(comparison, fingerprint, trust.own);
-    replace(verdict, headline(name, chain.steps[0]?.name ?? '', reservations));
-    replace(note, comparisonNote(comparison, trust.typed));
-    records.hidden = name === 'mismatch';
+    const match = compare(trust.typed, fingerprint);
+    const network = verdictOf(match, fingerprint, trust.own);
+    records.hidden = network === 'mismatch';
+    replace(verdict, headline(network, file, comparison, nextSteps(result, retry)), records.hidden ? null : changes);
+    replace(note, matchNote(match, trust.typed));
   };
   const input: HTMLInputElement = h('input', {
     id: 'trusted-fingerprint',

@@ -10,6 +10,7 @@ export interface ProvenConcern {
   values: Record<string, string|number>;
   party?: string;
   at?: string;
+  source?: string;  ///< the import or lot from which a re-export inherits it
 }
 
 /// Returns a concern that `party` caused at `atMs`. They are '' and 0 if they are unknown.

@@ -1,12 +1,12 @@
 // Finds the concerns of a chain's certificates, lots and licences in the proven records of a file. It shares no code
 // with node/guidance/concerns/, and a test compares the results of both for every kind of concern.
-import {AssessedRecords, concern, concernOfEvent, isChecked, isConfirmed, isInUse, isUnderWay, isUnshipped, originsOf, ProvenConcern, unavailable} from './assessed_records';
+import {AssessedRecords, concern, concernOfEvent, isCertificateId, isChecked, isConfirmed, isInUse, isUnderWay, isUnshipped, originsOf, ProvenConcern, unavailable} from './assessed_records';
 import {Corrections, correctionsVersion} from './corrections';
 import {amountOf} from './decode';
 import {Message} from './reader';
 import {Restrictions} from './restrictions';
 
-/// The concerns of one record, without those that it inherits from its sources.
+/// The concerns of one record.
 export interface ProvenAssessment {
   concerns: ProvenConcern[];  ///< worst first
   unchecked: string[];        ///< the groups of facts for which the file lacks records
@@ -22,6 +22,8 @@ const minimumToleranceVersion = 5;
 const sealConditionBroken = 2;
 /// The most lost certificates that are read for one replacement.
 const lostCertificatesMax = 10;
+/// A re-export does not inherit these concerns. It has those about its origins itself, and drew no frozen carats.
+const concernsOfNewDraws = ['measure', 'stock_embargoed', 'carats_frozen'];
 
 interface StateConcern {
   code: string;
@@ -128,6 +130,30 @@ class Search {
     };
   }
 
+  /// Like assess(), with the concerns that the certificate inherits from its direct sources.
+  assessWithSources(id: string): ProvenAssessment {
+    this.attempt('sources', () => {
+      const certificate = this.records.require('certificate', id);
+      if (!isInUse(certificate) || certificate['state'] === 'replaced') return;
+      for (const source of new Set((certificate['sources'] as Message[]).map(({name}) => name)))
+        this.attempt('sources', () => this.inherit(source));
+    });
+    return this.assess('certificate', id);
+  }
+
+  /// A stop of the source becomes a check, so that one false report cannot halt every later shipment.
+  private inherit(source: string): void {
+    const search = new Search(this.records, this.nowMs);
+    const imported = isCertificateId(source) && this.records.find('certificate', source);
+    const lot = !imported && this.records.find('lot', source);
+    if (imported) search.certificate(imported, {followsOrigins: false});
+    if (lot) search.lot(lot);
+    if (search.unchecked.size > 0) this.unchecked.add('sources');
+    for (const one of search.found)
+      if (one.level !== 'note' && !concernsOfNewDraws.includes(one.code))
+        this.found.push({...one, level: 'check', source});
+  }
+
   /// Runs `read`. Returns false, and notes that `facts` were not checked, if a record that it needs is unavailable.
   private attempt(facts: string, read: () => void): boolean {
     try {
@@ -179,7 +205,7 @@ class Search {
     this.attempt('restrictions', () => this.restrictions().ofArea(participant, area));
   }
 
-  private certificate(certificate: Message): void {
+  private certificate(certificate: Message, {followsOrigins = true} = {}): void {
     findInRecord(certificate, this.nowMs, this.found);
     if (certificate['secondPapers'] > 0 && !this.attempt('incidents', () => this.duplicateReports(certificate)))
       this.found.push(concern('duplicate_unverified', 'check'));
@@ -191,13 +217,14 @@ class Search {
     if (isRestricted) this.attempt('restrictions', () => this.restrictions().ofCertificate(certificate));
     if (certificate['acknowledgement'] && certificate['state'] !== 'replaced')
       this.attempt('trader_reports', () => this.acknowledgement(certificate));
-    if (isRestricted && certificate['sources'].length > 0) this.unlistedOrigins(certificate);
+    if (isRestricted && certificate['sources'].length > 0) this.unlistedOrigins(certificate, followsOrigins);
   }
 
-  private unlistedOrigins(certificate: Message): void {
+  private unlistedOrigins(certificate: Message, followsOrigins: boolean): void {
     // If the version is unknown, the restrictions are already listed as not checked.
     const hasCorrections = ifAvailable(() => this.records.rulesVersion() >= correctionsVersion);
     if (hasCorrections) this.attempt('sources', () => this.corrections().missingOrigins(certificate));
+    if (!followsOrigins) return;
     this.attempt('sources', () => {
       const added = hasCorrections ? this.corrections().possiblyAddedOrigins(certificate) : [];
       const followsAll = added.some((origin) => this.restrictions().onUnlistedOrigin(certificate, origin));
@@ -319,7 +346,12 @@ function recordsAndTime(
   ];
 }
 
-/// Assesses the records with these state keys. The first is the file's own certificate. The
+/// Assesses the certificate of a single proof.
+export function assessCertificate(ledger: ProvenLedger, id: string): ProvenAssessment {
+  return new Search(...recordsAndTime(ledger, id)).assessWithSources(id);
+}
+
+/// Assesses the records with these state keys, without inherited concerns. The first is the file's own certificate. The
 /// result has them by the ids that /v1/concerns takes: a certificate's or lot's name, and any other record's key.
 export function assessChain(ledger: ProvenLedger, keys: string[]): Map<string, ProvenAssessment> {
   const idOf = (key = '') => key.slice(key.indexOf('/') + 1);

@@ -12,6 +12,7 @@ import {toHex} from './wire';
 const most32 = 2n ** 32n - 1n;
 const most64 = 2n ** 64n - 1n;
 const mostTime = 2n ** 63n - 1n;
+const noteSignaturesMax = 256;
 
 const certificate: Shape = {
   1: ['kind', 3n],
@@ -38,7 +39,7 @@ const link: Shape = {
   2: ['finalization', certificate],
   3: ['validators', [{1: ['participant', 'text'], 2: ['key', 'bytes']}]],
 };
-export const stateProof: Shape = {
+const stateProof: Shape = {
   1: ['format', most32],
   2: ['key', 'text'],
   3: ['value', 'bytes'],
@@ -49,6 +50,11 @@ export const stateProof: Shape = {
   8: ['inclusion', ['bytes']],
   9: ['checkpoint', 'text'],
   10: ['epochs', [link]],
+};
+/// A proof with its related records. They stay bytes, so that the verifier can pause while it parses them.
+export const proofFile: Shape = {
+  ...stateProof,
+  11: ['related', ['bytes']]
 };
 const blockRecord: Shape = {
   1: ['chainId', 'bytes'],
@@ -81,6 +87,7 @@ interface Validator {
 
 /// The root of trust: the contents of the genesis document.
 export interface Genesis {
+  document: Message;  ///< the parsed JSON
   chainId: Uint8Array;
   networkName: string;
   names: Map<string, string>;  ///< the founding participants' English names, by code
@@ -95,10 +102,29 @@ export interface Recovery {
   signers: string[];
 }
 
+export interface Checkpoint {
+  size: bigint;  ///< the number of entries in the log
+  root: Uint8Array;
+}
+
+/// The last block of an epoch: its digest, and the size of the log after it.
+interface EpochEnd {
+  block: Uint8Array;
+  size: bigint;
+}
+
+/// A checkpoint that was verified against its own epoch links.
+export interface SignedLog extends Checkpoint {
+  epoch: number;     ///< the epoch whose validators signed it
+  ends: EpochEnd[];  ///< from epoch 1 on; those of a node can reach beyond its checkpoint
+}
+
 export interface Proven {
   key: string;
   value: Uint8Array|undefined;  ///< undefined if the proof shows that the key is absent
   stateRoot: Uint8Array;
+  log: SignedLog;
+  blockEnd: bigint;  ///< the size of the log after the block
   height: bigint;
   time: number;  ///< the block's time, in milliseconds
   signers: string[];
@@ -147,6 +173,7 @@ export function readGenesis(bytes: Uint8Array): Genesis {
               .filter((body) => body['exporting'])
               .map((body) => ({participant: String(code), key: fromBase64(body['public_key'] ?? body['publicKey'])})));
   return {
+    document: genesis,
     chainId: tagged('kimberlite/v1/genesis', document),
     networkName: String(genesis['network_name'] ?? genesis['networkName']),
     names: new Map(participants.map(({code, name}) => [String(code), String(name ?? code)])),
@@ -166,7 +193,8 @@ function digestOf(validators: Validator[]): Uint8Array {
   }));
 }
 
-function readRecord(leaf: Uint8Array, where: string): Message {
+/// Parses a log entry as a block record, without verifying it. Throws a ProofError for the link `where`.
+export function readRecord(leaf: Uint8Array, where: string): Message {
   let record: Message;
   try {
     record = read(leaf, {1: ['accepted', 'bytes'], 2: ['block', blockRecord]})['block'] as Message;
@@ -304,6 +332,25 @@ function recoveryOf(end: Message, voters: Validator[]): Recovery {
   return {time: Number(readRecord(end['record'], 'epochs')['time']), signers};
 }
 
+/// Verifies the links from the first epoch on. `sets` has the validators of each epoch, so one more than `ends`.
+function checkEpochs(
+    links: Message[], genesis: Genesis): {sets: Validator[][], ends: EpochEnd[], recoveries: Recovery[]} {
+  let voters = genesis.validators;
+  let began = genesis.chainId;
+  const sets = [voters];
+  const ends: EpochEnd[] = [];
+  const recoveries: Recovery[] = [];
+  for (const end of links) {
+    const next = nextSet(genesis, {voters, epoch: sets.length, began}, end);
+    if (end['finalization']['rescue'].length > 0) recoveries.push(recoveryOf(end, voters));
+    voters = next.validators;
+    began = next.last;
+    sets.push(voters);
+    ends.push({block: next.last, size: next.size});
+  }
+  return {sets, ends, recoveries};
+}
+
 function leafHash(leaf: Uint8Array): Uint8Array {
   return sha256(Uint8Array.of(0), leaf);
 }
@@ -329,6 +376,24 @@ function rootOf(leaf: Uint8Array, index: bigint, size: bigint, path: Uint8Array[
   return hash;
 }
 
+/// Returns true if the bytes of a signature line begin with the hash of this log key.
+function namesKey(bytes: Uint8Array, {networkName}: Genesis, key: Uint8Array): boolean {
+  return equal(sha256(utf8.encode(`${networkName}\n`), Uint8Array.of(1), key).slice(0, 4), bytes.slice(0, 4));
+}
+
+/// Returns a signed checkpoint with only the lines that name the validators' log keys, each once. It verifies none.
+export function validatorsNote(note: string, genesis: Genesis, validators: Validator[]): string {
+  const first = note.lastIndexOf('\n\n') + 2;
+  const lines = note.slice(first).split('\n').slice(0, -1);
+  must(lines.length <= noteSignaturesMax, 'checkpoint', 'there are too many signatures');
+  const own = [...new Set(lines)].filter((line) => {
+    const [, name, encoded = ''] = line.split(' ');
+    const bytes = name === genesis.networkName && fromBase64(encoded);
+    return bytes && validators.some(({key}) => namesKey(bytes, genesis, key));
+  });
+  return note.slice(0, first) + own.map((line) => `${line}\n`).join('');
+}
+
 /// Verifies a signed checkpoint, and returns its root hash and its signers.
 function readCheckpoint(
     note: string, genesis: Genesis, validators: Validator[], size: bigint): {root: Uint8Array, signers: string[]} {
@@ -345,10 +410,8 @@ function readCheckpoint(
     const [dash, name, encoded = '', ...more] = line.split(' ');
     must(dash === '—' && name === origin && more.length === 0, where, 'a signature line is malformed');
     const bytes = fromBase64(encoded);
-    const signer = validators.find(({key}) => {
-      const hash = sha256(utf8.encode(`${name}\n`), Uint8Array.of(1), key).slice(0, 4);
-      return equal(hash, bytes.slice(0, 4)) && verifySignature(key, utf8.encode(text), bytes.slice(4));
-    });
+    const signer = validators.find(
+        ({key}) => namesKey(bytes, genesis, key) && verifySignature(key, utf8.encode(text), bytes.slice(4)));
     return signer?.participant ?? fail(where, 'a signature does not match any validator');
   });
   must(
@@ -357,6 +420,16 @@ function readCheckpoint(
   const digest = fromBase64(root);
   must(digest.length === 32, where, 'the root hash is not 32 bytes long');
   return {root: digest, signers};
+}
+
+/// Verifies a node's responses to /checkpoint and /epochs, and ignores outside signatures. Throws like checkProof().
+export function readSignedLog(note: string, epochChain: Uint8Array, genesis: Genesis): SignedLog {
+  const {sets, ends} = checkEpochs(read(epochChain, {1: ['links', [link]]})['links'], genesis);
+  const size = BigInt(/^.*\n(\d{1,19})\n/.exec(note)?.[1] ?? fail('checkpoint', 'the text is not a checkpoint'));
+  const epoch = ends.filter((end) => end.size < size).length + 1;
+  const validators = sets[epoch - 1] ?? [];
+  const {root} = readCheckpoint(validatorsNote(note, genesis, validators), genesis, validators, size);
+  return {size, root, epoch, ends};
 }
 
 const isZero = (digest: Uint8Array) => digest.every((byte) => byte === 0);
@@ -403,25 +476,14 @@ export function checkProof(file: Uint8Array, genesis: Genesis): Proven {
   return checkStateProof(read(file, stateProof), genesis);
 }
 
-/// Like checkProof(), for a message that was read with the shape `stateProof`.
+/// Like checkProof(), for a message that was read with the shape `proofFile`. Ignores its related records.
 export function checkStateProof(proof: Message, genesis: Genesis): Proven {
   must(
       proof['format'] === 1n && proof['key'] !== '' && proof['record'].length > 0 && proof['checkpoint'] !== '', 'file',
       'a required field is missing');
-  let voters = genesis.validators;
-  const sets = [voters];
-  let closed = 0n;
-  let began = genesis.chainId;
-  const recoveries: Recovery[] = [];
-  for (const end of proof['epochs'] as Message[]) {
-    const next = nextSet(genesis, {voters, epoch: sets.length, began}, end);
-    if (end['finalization']['rescue'].length > 0) recoveries.push(recoveryOf(end, voters));
-    voters = next.validators;
-    closed = next.size;
-    began = next.last;
-    sets.push(voters);
-  }
-  must(sets.length === 1 || closed < proof['size'], 'epochs', 'an epoch ends after the checkpoint');
+  const {sets, ends, recoveries} = checkEpochs(proof['epochs'], genesis);
+  const voters = sets[ends.length] ?? [];
+  must(ends.every(({size}) => size < proof['size']), 'epochs', 'an epoch ends after the checkpoint');
   const {root, signers} = readCheckpoint(proof['checkpoint'], genesis, voters, proof['size']);
   must(
       equal(rootOf(proof['record'], proof['index'], proof['size'], proof['inclusion']), root), 'inclusion',
@@ -440,6 +502,8 @@ export function checkStateProof(proof: Message, genesis: Genesis): Proven {
     key: proof['key'],
     value: value.length > 0 ? value : undefined,
     stateRoot: record['stateRoot'],
+    log: {size: proof['size'], root, epoch: sets.length, ends},
+    blockEnd: proof['index'] + 1n,
     height: record['height'],
     time: Number(record['time']),
     signers,

@@ -1,5 +1,7 @@
 // A strict protobuf parser that accepts only the canonical encoding: fields in ascending order, no default values,
 // minimal varints and no unknown fields. As a result, no byte of a proof can change unnoticed.
+import {join} from './sha2';
+import {Writer} from './wire';
 
 /// A field's type: an integer (given by its maximum), text, bytes or a nested message. Brackets mark a repeated field.
 type Kind = bigint|'text'|'bytes'|Shape;
@@ -74,6 +76,15 @@ export function read(all: Uint8Array, shape: Shape): Message {
 /// Use it only for a value whose bytes a proof authenticates.
 export function readRecordValue(all: Uint8Array, shape: Shape): Message {
   return readMessage(all, shape, true);
+}
+
+/// Returns the message with the result of `change` in place of a text, bytes or message field. Throws if it has none.
+export function withField(all: Uint8Array, number: number, change: (value: Uint8Array) => Uint8Array): Uint8Array {
+  const bytes = new Bytes(all);
+  for (let tag = bytes.number(); tag >> 3n !== BigInt(number); tag = bytes.number()) bytes.skip(Number(tag & 7n));
+  const before = all.subarray(0, bytes.at);
+  const value = change(bytes.block());
+  return join(before, new Writer().varint(BigInt(value.length)).done(), value, all.subarray(bytes.at));
 }
 
 function readMessage(all: Uint8Array, shape: Shape, skipsUnknown: boolean): Message {

@@ -302,8 +302,7 @@ test('the page compares the fingerprint with the node’s and with a trusted one
   await browser.go(`http://${node}/verify`);
   await select(whole[corrected], 'The file is genuine for this website’s network');
   for (const text
-           of ['The dates in its records are simulated', 'The file contains prices',
-               'Later events are not in the file'])
+           of ['The dates in its records are simulated', 'The file contains prices', 'is up to date with it as of'])
     await browser.see(text);
   const {fingerprint} = await verifyEvidence(files[merged]);
   await browser.type('#trusted-fingerprint', fingerprint.slice(0, 16));
@@ -362,7 +361,6 @@ test('the page explains a rejected file, and shows no chain', async () => {
     [withAddedRecord(), 'Rejected: a record was added'],
     [file.subarray(0, 1_000), 'Rejected: the file is damaged or cut off'],
     [withChangedByte(file, signature, 0), 'Rejected: the digital signatures are not valid'],
-    [await download(`/v1/proof/certificate/${merged}`), 'This file proves a single record'],
     [withChangedByte(file, file, file[1] + 1, 4), 'This page cannot read the file’s format'],
     [await download('/genesis'), 'This is not an evidence file'],
     [Buffer.concat([Buffer.from('PK\x03\x04'), file]), 'unpack it first'],

@@ -1,14 +1,18 @@
-// Holds the console's verifier to the concerns that "kimberlite verify" finds in the same evidence files. The histories
+// Holds the console's verifier to the concerns that "kimberlite verify" finds in the same files. The histories
 // of tests/data/concerns.json cause every kind of concern. The files are whole, or lack some of their related records.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
+import {once} from 'node:events';
 import {readFileSync, writeFileSync} from 'node:fs';
+import {get} from 'node:http';
 import {join} from 'node:path';
+import {buffer} from 'node:stream/consumers';
 import {test} from 'node:test';
 
+import {languages} from '../support/full_run.mjs';
 import {startNetwork} from '../support/network.mjs';
 
-import {fieldOf, labelled, relatedOf, verifyEvidence, withRelated} from './evidence_files.mjs';
+import {fieldOf, labelled, readGenesis, relatedOf, verifyEvidence, verifySingleProof, withRelated} from './evidence_files.mjs';
 
 const {cases} = JSON.parse(readFileSync('tests/data/concerns.json', 'utf8'));
 const texts = JSON.parse(readFileSync('node/console/words/concerns/en.json', 'utf8'));
@@ -18,9 +22,9 @@ const compared = new Set();
 const omissions = new Set();
 
 /// The rules' own English message is the cause of "trade_barred". The console's verifier has only its reason code.
-function comparable({record, code, level, party, at, values}) {
+function comparable({record, code, level, party, at, values, source}) {
   const stated = Object.entries(values).filter(([name]) => code !== 'trade_barred' || name !== 'cause');
-  return JSON.stringify([record, code, level, party, at, stated.sort()]);
+  return JSON.stringify([record, code, level, party, at, source, stated.sort()]);
 }
 
 /// Asserts that both verifiers find the same, and returns the command's summary.
@@ -36,6 +40,54 @@ async function compare(home, file, label) {
   assert.deepEqual([hasPrices, recordCount], [summary.has_prices, summary.records], label);
   for (const {code} of found) compared.add(code);
   return summary;
+}
+
+/// The verdicts of the command that each caveat of the console's verifier stands for.
+const caveatVerdicts = {
+  unusable: ['used', 'void', 'expired', 'replaced'],
+  arrived: ['arrived'],
+  not_cleared: ['not_cleared'],
+  amended: ['amended'],
+};
+
+/// Returns what the console's verifier and the command make of the node's response to /v1/proof/`target`.
+async function verifyProofTwice({home, nodes}, target) {
+  const [response] =
+      await once(get(`http://${Object.values(nodes)[0]}/v1/proof/${target}`, {agent: false}), 'response');
+  const path = join(home, 'compared.kimberlite-proof');
+  writeFileSync(path, await buffer(response));
+  return [
+    await verifySingleProof(readFileSync(path), readGenesis(readFileSync(join(home, 'genesis.json')))),
+    JSON.parse(execFileSync(process.env.KIMBERLITE, ['--home', home, '--json', 'verify', path]))
+  ];
+}
+
+async function compareProof(network, number, related) {
+  const [{concerns: all, caveat}, {paper}] =
+      await verifyProofTwice(network, `certificate/${number}?related=${related}`);
+  const {concerns, unchecked} = all.get(number);
+  assert.deepEqual(concerns.map(comparable).sort(), paper.concerns.map(comparable).sort(), number);
+  assert.deepEqual(unchecked.sort(), paper.unchecked.sort(), number);
+  if (concerns.every(({level}) => level === 'note'))
+    assert.ok((caveatVerdicts[caveat?.kind] ?? ['valid']).includes(paper.verdict), `${number} is ${paper.verdict}`);
+}
+
+async function compareAbsences(network) {
+  for (const [key, kind, words] of [
+           ['certificate/BW-0999999', 'not_issued', /^not_issued$/],
+           ['certificate/BW-00999999', 'other_spelling', /may have this number as/],
+           ['certificate/AO-00999999-IN', 'other_spelling', /may have this number as/],
+           ['certificate/AO-0999999', 'unconnected', /did not use this ledger/],
+           ['certificate/AO-0999999-IN', 'other_records', /may have other records/],
+           ['recordings/AO-0999999', 'not_recorded', /No importer had recorded/],
+           ['lot/NONE', 'absent', /^$/],
+  ]) {
+    const [{caveat}, summary] = await verifyProofTwice(network, key);
+    const stated = summary.caveat ?? summary.paper?.verdict ?? '';
+    assert.equal(caveat.kind, kind, key);
+    assert.match(stated, words);
+    assert.ok(stated.includes(caveat.detail ?? ''), key);
+  }
 }
 
 async function compareOmissions(home, file, {number, code}) {
@@ -68,9 +120,10 @@ function evidenceOf(home, number) {
 
 for (const [name, template] of [[undefined, 'network'], ['mixed', 'mixed-network']]) {
   test(`both verifiers find the same concerns on ${template}.toml`, async () => {
-    const {home} = await startNetwork({template: `tests/data/concerns/${template}.toml`});
+    const network = await startNetwork({template: `tests/data/concerns/${template}.toml`});
+    const {home} = network;
     // A lot has no evidence file, but the chains of re-exports have lots.
-    const own = cases.filter(({network, stage, message}) => network === name && stage !== 'lot' && !message);
+    const own = cases.filter((one) => one.network === name && one.stage !== 'lot' && !one.message);
     play('cause_concerns', home, name);
     for (const one of own) {
       const file = evidenceOf(home, one.number);
@@ -78,7 +131,10 @@ for (const [name, template] of [[undefined, 'network'], ['mixed', 'mixed-network
       assert.deepEqual(summary.unchecked, [], one.number);
       if (one.code) assert.ok(summary.concerns.some(({code}) => code === one.code), `${one.number} lacks ${one.code}`);
       await compareOmissions(home, file, one);
+      for (const related of languages || one.source ? [0, 1] : [1])
+        await compareProof(network, summary.number, related);
     }
+    if (!name) await compareAbsences(network);
     play('end_concerns', home, name);
     for (const {number} of own.filter(({ends}) => ends))
       await compare(home, evidenceOf(home, number), `${number} ended`);

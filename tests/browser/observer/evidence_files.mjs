@@ -4,8 +4,8 @@ import {createHash, generateKeyPairSync, sign} from 'node:crypto';
 
 import {importConsole, rememberSignatures} from '../support/console_modules.mjs';
 
-export const {computeChain, verifyEvidence} =
-    await importConsole(['proof/evidence'], `${rememberSignatures} export {computeChain};`);
+export const {computeChain, readGenesis, verifyEvidence, verifySingleProof} = await importConsole(
+    ['proof/evidence', 'proof/proof', 'proof/single_proof'], `${rememberSignatures} export {computeChain};`);
 
 export function varint(value) {
   const bytes = [];

@@ -113,7 +113,10 @@ test('a browser with no key and no node verifies the file', async () => {
   await editor.see('The file contains no readable prices.');
   await assertChain(editor);
   await editor.type('#trusted-fingerprint', fingerprint);
-  await editor.see('The file is genuine');
+  await editor.see('The fingerprints match');
+  assert.equal(
+      await editor.run('return document.querySelector(".verdict.amber h2").textContent'),
+      'Signed by the validators of epoch 1; not compared with the current log');
 });
 
 test('the saved page has its translations, and keeps the result when the language changes', async () => {

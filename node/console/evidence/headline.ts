@@ -1,0 +1,102 @@
+// Renders the verdict on a verified file. It is green only if the network is confirmed, the file is up to date with the
+// node's log, and nothing in it needs attention.
+import {provenConcerns, wholeAssessment} from '../custody/chain_concerns';
+import {Caveat} from '../proof/single_proof';
+import {Child, h} from '../ui/dom';
+import {count, translate, translateName} from '../words/words';
+
+import {Comparison, Verified} from './comparison';
+import {blockText} from './record_view';
+import {recordName, verdictBox} from './rejection_view';
+
+/// How the file's fingerprint compares with the one that the user typed ("genuine", "mismatch"), or else with the
+/// node's ("own", "foreign"). "intact" means that there is neither.
+export type NetworkVerdict = 'genuine'|'mismatch'|'own'|'foreign'|'intact';
+
+/// Something that keeps an unaltered file from being called genuine without qualification.
+interface Reservation {
+  title: string;
+  text: string;
+  isRed: boolean;
+}
+
+const caveatTitles = {
+  unusable: 'unusable',
+  arrived: 'conditions',
+  not_cleared: 'conditions',
+  amended: 'conditions',
+  not_issued: 'not_issued',
+  other_spelling: 'inconclusive',
+  not_recorded: 'inconclusive',
+  other_records: 'inconclusive',
+  unconnected: 'inconclusive',
+  absent: 'absent',
+  total: 'lacks',
+} as const;
+
+function reservationOf({kind, detail = ''}: Caveat, {key, certificate}: Verified): Reservation {
+  const title = caveatTitles[kind];
+  const values = {detail, record: recordName(key), state: translateName(certificate?.state ?? '')};
+  const text = translate(`evidence_caveat_${kind}`, values);
+  return {
+    title: translate(`evidence_reserved_${title}`),
+    text: title === 'inconclusive' ? translate('evidence_caveat_printed', {text}) : text,
+    isRed: title === 'unusable' || title === 'not_issued',
+  };
+}
+
+/// Returns the reservations, worst first.
+function reservationsOf(file: Verified): Reservation[] {
+  const {concerns, unchecked} = wholeAssessment(provenConcerns(file.concerns));
+  const when = (applies: boolean, name: 'stop'|'check'|'omits'|'lacks') => {
+    const [title, text] = [translate(`evidence_reserved_${name}`), translate(`evidence_reserved_${name}_text`)];
+    return applies ? [{title, text, isRed: name === 'stop'}] : [];
+  };
+  return [
+    ...when(concerns[0]?.level === 'stop', 'stop'),
+    ...'caveat' in file && file.caveat ? [reservationOf(file.caveat, file)] : [],
+    ...when(concerns[0]?.level === 'check', 'check'),
+    ...when('chain' in file && file.omitsReexports, 'omits'),
+    ...when(unchecked.length > 0, 'lacks'),
+  ];
+}
+
+const order = (text: string) => h('p', {class: 'order'}, text);
+
+/// Renders the verdict on a file that the node's log disproves.
+export function forgeryHeadline(outcome: 'fork'|'retired_keys', {log}: Verified): HTMLElement {
+  return verdictBox(
+      'red', translate(`evidence_${outcome}`),
+      h('p', {}, translate(`evidence_${outcome}_text`, {epoch: count(log.epoch)})),
+      order(translate('evidence_report')));
+}
+
+/// The doubt about a network outranks every reservation about the records. `actions` appear at the end.
+export function headline(
+    network: NetworkVerdict, file: Verified, {outcome, cause, now = file}: Comparison, actions: Child): HTMLElement {
+  const aboutNetwork = translate(`evidence_${network}_text`);
+  if (network === 'mismatch') return verdictBox('red', translate('evidence_mismatch'), h('p', {}, aboutNetwork));
+  const aboutLog = [
+    h('p', {}, translate(`evidence_${outcome}_text`, {time: blockText(now)})),
+    cause ? h('p', {class: 'cause'}, cause) : null
+  ];
+  if (outcome === 'outdated') return verdictBox('red', translate('evidence_outdated'), aboutLog, actions);
+
+  const reservations = reservationsOf(file);
+  const [worst] = reservations;
+  const limit = outcome === 'current' ?
+      undefined :
+      translate(outcome === 'unknown' ? 'evidence_unknown' : 'evidence_not_compared', {epoch: count(file.log.epoch)});
+  const isConfirmed = network === 'genuine' || network === 'own';
+  // A forger must not be able to displace the missing comparison with a milder reservation.
+  const qualified = worst?.isRed ? worst.title : limit ?? worst?.title;
+  const title = (isConfirmed && qualified) || translate(`evidence_${network}`);
+  const signed = translate(
+      'chain' in file ? 'evidence_chain_signed' : 'evidence_proof_signed', {number: file.certificate?.name ?? ''});
+  return verdictBox(
+      worst?.isRed                       ? 'red' :
+          worst || limit || !isConfirmed ? 'amber' :
+                                           'green',
+      title, reservations.map(({text}) => order(text)), limit && limit !== title ? order(limit) : null, aboutLog,
+      h('p', {}, network === 'foreign' ? null : [signed, ' '], aboutNetwork), actions);
+}
