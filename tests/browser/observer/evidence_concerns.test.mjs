@@ -9,7 +9,6 @@ import {join} from 'node:path';
 import {buffer} from 'node:stream/consumers';
 import {test} from 'node:test';
 
-import {languages} from '../support/full_run.mjs';
 import {startNetwork} from '../support/network.mjs';
 
 import {fieldOf, labelled, readGenesis, relatedOf, verifyEvidence, verifySingleProof, withRelated} from './evidence_files.mjs';
@@ -131,7 +130,7 @@ for (const [name, template] of [[undefined, 'network'], ['mixed', 'mixed-network
       assert.deepEqual(summary.unchecked, [], one.number);
       if (one.code) assert.ok(summary.concerns.some(({code}) => code === one.code), `${one.number} lacks ${one.code}`);
       await compareOmissions(home, file, one);
-      for (const related of languages || one.source ? [0, 1] : [1])
+      for (const related of process.env.KIMBERLITE_FULL || one.source ? [0, 1] : [1])
         await compareProof(network, summary.number, related);
     }
     if (!name) await compareAbsences(network);
