@@ -28,6 +28,7 @@ bool is_of_other_network(std::string_view signed_bytes, const GenesisDocument& g
 Result<void> check_genesis(TileSource& source, const GenesisDocument& genesis, LogSize size) {
   if (size.value == 0) return {};
   const TileId first = bundle_at(size, 0);
+  source.prefetch(first.path());
   TRY_ASSIGN(const auto bundle, fetch_tile(source, first));
   const auto leaves = split_bundle(bundle, first.width, true).leaves;
   if (leaves.empty())

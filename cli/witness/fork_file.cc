@@ -10,6 +10,7 @@
 #include "proto/base/files.h"
 #include "proto/base/json_object.h"
 #include "proto/base/text_file.h"
+#include "proto/messages/file_kind.h"
 
 namespace kimberlite::cli {
 
@@ -18,7 +19,6 @@ namespace {
 namespace fs = std::filesystem;
 namespace json = boost::json;
 
-constexpr std::string_view kAnyForkFormat = "kimberlite/fork-evidence/";
 constexpr std::string_view kForkFormat = "kimberlite/fork-evidence/1";
 constexpr std::size_t kRootDigitsInName = 16;
 
@@ -77,7 +77,7 @@ std::string encode_fork_file(const GenesisDocument& genesis, const Fork& fork) {
 bool is_fork_file(std::string_view bytes) {
   const std::string text = decode_text_file(bytes);
   const std::size_t start = text.find_first_not_of(" \t\n");
-  return start != std::string::npos && text[start] == '{' && text.contains(kAnyForkFormat);
+  return start != std::string::npos && text[start] == '{' && text.contains(kForkFormatFamily);
 }
 
 Result<ProvenFork> verify_fork_file(std::string_view bytes) {

@@ -7,6 +7,7 @@
 #include <boost/json/serialize.hpp>
 #include <cerrno>
 #include <charconv>
+#include <cstdint>
 #include <map>
 #include <string>
 #include <system_error>
@@ -26,6 +27,8 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::string_view kUncomparedFolder = "uncompared";
+/// The longest log that is copied, whose hashes take 32 GiB. A forged checkpoint can claim any size.
+constexpr std::uint64_t kRememberedLeavesMax = std::uint64_t{1} << 30;
 
 /// Returns the files of the checkpoints that wait for a comparison, by the size of their logs.
 std::multimap<LogSize, fs::path> deferred_files(const fs::path& folder) {
@@ -193,6 +196,10 @@ Result<CopiedTiles> LogMemory::observe(const SignedLog& presented, const CopyPro
   TRY(write_if_changed(options_.folder / "genesis.json", genesis_.bytes));
   TRY(compare(presented));
   const LogSize size = presented.checkpoint.size;
+  if (size.value > kRememberedLeavesMax)
+    return fail(Reason::PROOF_INVALID, presented.tiles->name(),
+                "the checkpoint claims " + std::to_string(size.value) + " log entries, but at most " +
+                    std::to_string(kRememberedLeavesMax) + " can be copied. Do not rely on it, and inform the Chair.");
   CopiedTiles copied;
   if (!longest_ || (size >= longest_->checkpoint.size && size > verified_)) {
     const std::vector<TileId> tiles = tiles_since(verified_, size, options_.keeps_entries);

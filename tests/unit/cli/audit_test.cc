@@ -549,7 +549,9 @@ TEST(Mirror, DoesNotReportInvalidTilesAsFork) {
   altered.files.at("tile/0/000.p/8").front() ^= 1;
   const Error error = test::error_of(mirror_log(altered, stored.genesis(), folder.path(), silent));
   EXPECT_EQ(error.reason, Reason::PROOF_INVALID) << error.to_string();
-  EXPECT_EQ(MemoryTiles(folder.path()).files, honest.files);
+  auto files = MemoryTiles(folder.path()).files;
+  EXPECT_EQ(std::erase_if(files, [](const auto& file) { return file.first.starts_with("uncompared/8-"); }), 1U);
+  EXPECT_EQ(files, honest.files);
 }
 
 }  // namespace
