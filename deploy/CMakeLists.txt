@@ -23,10 +23,17 @@ add_custom_command(OUTPUT "${texts}/changelog.gz"
   COMMAND gzip -9nc "${CMAKE_CURRENT_SOURCE_DIR}/package/changelog" > "${texts}/changelog.gz"
   DEPENDS package/changelog VERBATIM)
 
+# The released verifier comes from the code that serves it, so that a node's copy matches the signed checksum.
+add_executable(print_verifier "${CMAKE_SOURCE_DIR}/node/console/print_verifier.cc")
+target_link_libraries(print_verifier PRIVATE kimberlite_warnings kimberlite_console)
+add_custom_command(OUTPUT "${texts}/kimberlite-verifier.html"
+  COMMAND print_verifier > "${texts}/kimberlite-verifier.html"
+  DEPENDS print_verifier VERBATIM)
+
 # The package lays out its documents differently from the source tree, so package/documents rewrites their links. Each
 # entry is SOURCE=INSTALLED.
 file(GLOB_RECURSE pages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS manual/*.md manual/pictures/*)
-set(examples alerts.yml grafana-dashboard.json nginx.conf kimberlited.toml network.toml)
+set(examples alerts.yml monitor-alerts.yml grafana-dashboard.json nginx.conf kimberlited.toml network.toml)
 foreach(unit IN ITEMS backup backup-quick due mirror)
   list(APPEND examples kimberlite-${unit}.service kimberlite-${unit}.timer)
 endforeach()
@@ -52,7 +59,8 @@ add_custom_command(OUTPUT "${texts}/documents/manual/README.md"
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
   DEPENDS package/documents ${document_sources} VERBATIM)
 add_custom_target(texts ALL DEPENDS
-  "${texts}/kimberlite.1.gz" "${texts}/kimberlited.8.gz" "${texts}/changelog.gz" "${texts}/documents/manual/README.md")
+  "${texts}/kimberlite.1.gz" "${texts}/kimberlited.8.gz" "${texts}/changelog.gz" "${texts}/documents/manual/README.md"
+  "${texts}/kimberlite-verifier.html")
 
 install(TARGETS kimberlited kimberlite RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}")
 install(FILES "${texts}/kimberlite.1.gz" DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
@@ -60,7 +68,8 @@ install(FILES "${texts}/kimberlited.8.gz" DESTINATION "${CMAKE_INSTALL_MANDIR}/m
 install(FILES "${texts}/kimberlite.bash" DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions" RENAME kimberlite)
 install(FILES "${texts}/kimberlite.fish" DESTINATION "${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d")
 install(FILES "${texts}/_kimberlite" DESTINATION "${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions")
-install(FILES package/kimberlited.service DESTINATION lib/systemd/system)
+install(FILES "${texts}/kimberlite-verifier.html" DESTINATION "${CMAKE_INSTALL_DATADIR}/kimberlite")
+install(FILES package/kimberlited.service package/kimberlite-monitor.service DESTINATION lib/systemd/system)
 install(FILES package/copyright "${texts}/changelog.gz" DESTINATION "${CMAKE_INSTALL_DOCDIR}")
 # deploy/package/build writes this file, because it comes from Debian's packages.
 install(FILES "${texts}/THIRD-PARTY-NOTICES.gz" DESTINATION "${CMAKE_INSTALL_DOCDIR}" OPTIONAL)

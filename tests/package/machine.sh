@@ -22,7 +22,8 @@ make_machine() {
     --customize-hook="chroot \"\$1\" apt-get install --yes --quiet --quiet --no-install-recommends /kimberlite.deb" \
     --customize-hook="mkdir -p \"\$1/optional/partial\"" \
     --customize-hook="chroot \"\$1\" apt-get install --yes --quiet --quiet --no-install-recommends --download-only \
-      --option Dir::Cache::archives=/optional age nginx curl ca-certificates exim4-daemon-light tinyproxy-bin" \
+      --option Dir::Cache::archives=/optional age nginx curl ca-certificates exim4-daemon-light tinyproxy-bin \
+      prometheus-node-exporter" \
     bookworm "$1" "${sources[@]}" >"$log" 2>&1 ||
     { tail -n 20 "$log" >&2 && die "the package could not be installed" "see the output of apt above"; }
   [ -z "$cache" ] || cp -aT "$1" "$cache"
@@ -66,9 +67,9 @@ print(manual.numbered_steps(sys.argv[1])[sys.argv[2], int(sys.argv[3])].directiv
 run_step() {
   local code=$1 name=$2 title=$3 number=${4:-1} commands directive status wanted=0 deadline=0
   local scratch="$folder/step-$code"
-  local step=("$scratch/$name" "$title" "$number")
+  local step=("$scratch/${name##*/}" "$title" "$number")
   mkdir -p "$scratch"
-  sed -e "s/\\bBW\\b/$code/g; s/bw\\.example/${code,,}.example/g" -e "${5:-}" "$RUNBOOKS/$name" >"$scratch/$name"
+  sed -e "s/\\bBW\\b/$code/g; s/bw\\.example/${code,,}.example/g" -e "${5:-}" "$RUNBOOKS/$name" >"${step[0]}"
   commands=$(manual commands "${step[@]}")
   directive=$(directive_of "${step[@]}")
   [[ $directive != exit* ]] || wanted=${directive#exit }
@@ -97,6 +98,7 @@ run_step() {
 # runs all other sections.
 readonly BARE_MACHINE_SECTIONS=$'^install.md\t
 ^upgrade.md\t
+^log-monitor.md\t
 ^keys.md\tEncrypt the node key\t
 ^backup.md\t(Encrypt a backup|Open a backup with age alone|Back up every day|Mirror the log every hour)\t
 ^monitor.md\t(Check your node|Set up health checks and alerts|Email overdue tasks|Read the log)\t'
