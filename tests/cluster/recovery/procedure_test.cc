@@ -33,6 +33,14 @@ class RecoveryProcedure : public RecoveryFixture {
     return files;
   }
 
+  /// Lets a monitor check EC's node once, checks its exit status, and returns its JSON lines.
+  std::string monitor(const Words& options, int exit_code) const {
+    Words command{"--json", "monitor", "--once", "--state", file("monitor")};
+    command.insert(command.end(), {"--tiles", "http://" + network_.address("EC").http});
+    command.insert(command.end(), options.begin(), options.end());
+    return cli(command, exit_code);
+  }
+
   /// Runs a program on a terminal, and types `response` at its prompt.
   static std::string on_terminal(const std::string& response, const Words& command) {
     std::string line = "python3 " KIMBERLITE_SOURCE_DIR "/tests/cluster/keys/on_terminal.py '[y/N]' " + response;
@@ -48,6 +56,7 @@ class RecoveryProcedure : public RecoveryFixture {
 TEST_F(RecoveryProcedure, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
   const Words both = statements({"BW", "EC"});
   const Words new_node = register_new_node();
+  EXPECT_THAT(monitor({}, 0), HasSubstr(R"("alerts":[])"));
   EXPECT_THAT(propose("BW", "no", {{both[0]}, new_node}, kDaemonRefuses),
               HasSubstr("statements from 2 of the 4 validators are required, but the proposal has only 1"));
   EXPECT_THAT(propose("BW", "no", {both}, kDaemonRefuses), HasSubstr("none of the files changes the validators"));
@@ -92,6 +101,12 @@ TEST_F(RecoveryProcedure, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
   EXPECT_TRUE(
       wait_until(kWaitTimeoutMs, [&] { return network_.run_cli({"today", "IN"}).output.contains("1 recovery"); }));
   EXPECT_THAT(cli({"query", "root_key_uses", "participant=EC"}), Not(HasSubstr("recovery"))) << "EC did not sign";
+
+  // The alert outlasts the run that raised it, until the observer accepts this very recovery.
+  const auto alerts = AllOf(HasSubstr(R"("alerts":["recovery"])"), HasSubstr("AE, BW, IN"));
+  EXPECT_THAT(monitor({}, 4), alerts);
+  EXPECT_THAT(monitor({"--accept-recovery", "2"}, 4), alerts);
+  EXPECT_THAT(monitor({"--accept-recovery", "1"}, 0), HasSubstr(R"("alerts":[])"));
 }
 
 TEST_F(RecoveryProcedure, AHomeSignsASecondProposalOnlyIfTheUserNamesTheFirst) {
