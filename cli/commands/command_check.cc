@@ -15,7 +15,7 @@
 #include <ostream>
 #include <vector>
 
-#include "cli/commands/certificate_verdict.h"
+#include "cli/certificates/certificate_verdict.h"
 #include "cli/commands/commands.h"
 #include "cli/event/certificate_records.h"
 #include "cli/event/offline_completion.h"

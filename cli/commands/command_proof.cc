@@ -1,41 +1,37 @@
-// The commands `prove` and `verify`, which write and check an offline proof of one ledger record, or the
-// evidence for a chain of custody.
+// The commands `prove` and `verify`, which write and check the proof of one ledger record, or the evidence for a chain
+// of custody. `verify` also checks the evidence of a fork.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json.hpp>
 #include <filesystem>
 #include <memory>
 
-#include "cli/commands/certificate_display.h"
-#include "cli/commands/certificate_verdict.h"
 #include "cli/commands/commands.h"
 #include "cli/custody/evidence_file.h"
-#include "cli/custody/evidence_summary.h"
 #include "cli/custody/number_spelling.h"
 #include "cli/event/certificate_records.h"
-#include "cli/event/offline_completion.h"
 #include "cli/event/value_display.h"
 #include "cli/home/files.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/unchecked_totals.h"
-#include "cli/recovery/recovery_report.h"
+#include "cli/proofs/comparison_summary.h"
+#include "cli/proofs/evidence_summary.h"
+#include "cli/proofs/fork_summary.h"
+#include "cli/proofs/log_comparison.h"
+#include "cli/proofs/proof_summary.h"
+#include "cli/proofs/verified_file.h"
 #include "cli/terminal/context.h"
-#include "cli/terminal/record_table.h"
 #include "cli/terminal/state_key.h"
 #include "cli/terminal/table.h"
-#include "kimberlite/v1/genesis.pb.h"
+#include "cli/witness/fork_file.h"
+#include "cli/witness/log_location.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/concerns/proven_records.h"
 #include "node/guidance/verdicts/certificate_ids.h"
-#include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/base/printable.h"
 #include "proto/messages/binary_file.h"
 #include "proto/messages/file_kind.h"
 #include "proto/messages/strict.h"
-#include "proto/state/state_proof.h"
-#include "proto/text/message_json.h"
-#include "proto/text/record_json.h"
+#include "proto/state/outside_signatures.h"
 
 namespace kimberlite::cli {
 
@@ -43,9 +39,7 @@ namespace {
 
 namespace json = boost::json;
 
-constexpr std::string_view kProvenCertificate = "certificate/";
 constexpr std::string_view kProvenIncident = "incident/";
-constexpr std::string_view kProvenRecordings = "recordings/";
 
 struct ProveOptions {
   std::string key;
@@ -55,142 +49,18 @@ struct ProveOptions {
 };
 
 struct VerifyOptions {
-  std::string file;
-  std::string genesis;
-  std::string fingerprint;
+  std::string file = {};
+  LogLocation log = {};
 };
 
-/// If the proof shows that a record is absent, but a genuine certificate with its number could exist on paper, returns
-/// sentences that state this. Otherwise returns "".
-std::string limits_of_absence(const ProvenState& proven, const GenesisDocument& genesis) {
-  if (proven.value) return "";
-  const std::string number = proven.key.substr(proven.key.find('/') + 1);
-  const std::string caveat = " The proof does not show whether a printed certificate with this number is genuine.";
-  if (!proven.key.starts_with(kProvenRecordings) && !proven.key.starts_with(kProvenCertificate)) return "";
-  const auto spellings =
-      genesis_records(genesis).read([&](const StateReader& state) { return guidance::spellings_of_id(state, number); });
-  if (spellings && spellings->size() > 1)
-    return "The ledger may have this number as " + spellings->back() + "." + caveat;
-  if (proven.key.starts_with(kProvenRecordings)) return "No importer had recorded " + number + " from paper." + caveat;
-  if (is_recorded_id(number))
-    return "No importer's record had this id, but the number may have other records." + caveat;
-  const auto is_unconnected = genesis_records(genesis).read(
-      [&](const StateReader& state) { return is_listed_as_unconnected(state, prefix_holder_now(state, number)); });
-  if (!is_unconnected.value_or(false)) return "";
-  return "The exporter did not use this ledger when it was founded, and importers record its certificates under other "
-         "keys." +
-         caveat;
-}
-
-/// Returns what the proof of a proven total leaves open, or "" for any other proof. Only the certificates show who
-/// could open their values.
-std::string limits_of_total(const ProvenState& proven) {
-  if (!proven.value || !proven.key.starts_with(kProvenTotalKey)) return "";
-  return "This proof does not check whether a second government could open every value in the total. If none could "
-         "open a value, that value can cancel any amount. To see how many are unchecked, run `kimberlite show " +
-         proven.key + "`.";
-}
-
-/// Returns the verdict on the certificate in the proof, as of the proof's block. Returns nullopt if the proof is about
-/// another kind of record, or is inconclusive.
-std::optional<guidance::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,
-                                                                         const GenesisDocument& genesis) {
-  if (!proven.key.starts_with(kProvenCertificate) || !limits_of_absence(proven, genesis).empty()) return std::nullopt;
-  if (!proven.value) return guidance::assessment_with(v1::PAPER_VERDICT_NOT_ISSUED);
-  return guidance::assess_proof(proven, genesis.genesis->clock() == v1::CLOCK_REPLAY);
-}
-
-json::object proven_to_json(const ProvenState& proven, const GenesisDocument& genesis, ValueDisplay& values) {
-  json::array signers;
-  for (const std::size_t signer : proven.checkpoint.signers)
-    signers.push_back(json::value(proven.validators[signer].participant));
-  json::object object{{"verified", true},
-                      {"key", proven.key},
-                      {"present", proven.value.has_value()},
-                      {"height", proven.height.value},
-                      {"block_time", format_time(proven.block_time_ms)},
-                      {"network_name", genesis.genesis->network_name()},
-                      {"chain_id", genesis.chain_id.hex()},
-                      {"clock", genesis.genesis->clock() == v1::CLOCK_REPLAY ? "replay" : "wall"},
-                      {"checkpoint_size", proven.checkpoint.checkpoint.size.value},
-                      {"epoch", proven.epoch.value},
-                      {"checkpoint_root", proven.checkpoint.checkpoint.root.hex()},
-                      {"signers", std::move(signers)},
-                      {"recoveries", recoveries_to_json(proven.recoveries)}};
-  if (const auto assessment = assess_proven_certificate(proven, genesis)) {
-    object["paper"] = to_json(*assessment);
-    if (!assessment->receipt.empty()) object["receipt"] = assessment->receipt;
-  }
-  if (proven.value) {
-    if (const auto message = parse_state_value(proven.key, *proven.value)) {
-      values.reveal(**message);
-      values.add_record(**message, object);
-      add_vouching_and_origins(**message, object);
-    }
-  }
-  if (const std::string limits = limits_of_absence(proven, genesis); !limits.empty()) object["caveat"] = limits;
-  if (const std::string limits = limits_of_total(proven); !limits.empty()) object["caveat"] = limits;
-  return object;
-}
-
-void print_proven(const Context& context, const ProvenState& proven, const GenesisDocument& genesis,
-                  ValueDisplay& values) {
-  const json::object all = proven_to_json(proven, genesis, values);
-  const std::string needed = std::to_string(proven.validators.weak_quorum_size());
-  Table links({"check", "passed", "details"});
-  links.add({"state", "yes",
-             proven.key + (proven.value ? " has the value below" : " does not exist") +
-                 " in the ledger state at block " + std::to_string(proven.height.value)});
-  if (!proven.related.empty())
-    links.add({"related", "yes",
-               "the " + format_count(proven.related.size()) +
-                   " records that were read to find concerns are from the same state"});
-  links.add({"record", "yes",
-             "the record of block " + std::to_string(proven.height.value) + " (" + format_time(proven.block_time_ms) +
-                 ") contains the hash of that state"});
-  links.add({"inclusion", "yes",
-             "that block record is one of the " + format_count(proven.checkpoint.checkpoint.size.value) +
-                 " entries in the log"});
-  links.add({"checkpoint", "yes",
-             "the log is signed by " + json_text(all.at("signers")) + " (" + needed + " of " +
-                 std::to_string(proven.validators.size()) + " validators required)"});
-  if (const std::uint64_t changes = proven.epoch.value - 1 - proven.recoveries.size(); changes > 0)
-    links.add({"epochs", "yes",
-               "each change of validators since genesis (" + std::to_string(changes) +
-                   " in total) was finalized by the previous validators"});
-  for (const Recovery& recovery : proven.recoveries) links.add({"recovery", "yes", describe_recovery(recovery)});
-  links.print(context.out);
-  context.out << "\nnetwork " << genesis.genesis->network_name() << ", chain id " << genesis.chain_id.hex() << '\n';
-  if (genesis.genesis->clock() == v1::CLOCK_REPLAY)
-    context.out << "This is a replay network. Its clock shows simulated time, not the current time.\n";
-  context.out << '\n';
-  const auto assessment = assess_proven_certificate(proven, genesis);
-  if (assessment) print_verdict(context.out, *assessment);
-  if (!proven.value) {
-    if (assessment) context.out << '\n';
-    context.out << "The ledger had no record " << printable(proven.key) << " at block " << proven.height.value << ".\n";
-    if (const std::string limits = limits_of_absence(proven, genesis); !limits.empty())
-      context.out << printable(limits) << '\n';
-    return;
-  }
-  const auto message = parse_state_value(proven.key, *proven.value);
-  if (!message) return;
-  if (print_vouching(context.out, **message)) context.out << '\n';
-  values.reveal(**message);
-  const json::object record = all.contains("confidential") ? values.fields(**message) : all.at("record").get_object();
-  record_fields(record).print(context.out);
-  if (assessment) print_history(context.out, record);
-  if (const std::string limits = limits_of_total(proven); !limits.empty())
-    context.out << "NOTE: " << printable(limits) << '\n';
-}
-
-ExitCode report_invalid_proof(const Context& context, const std::string& file, const Error& error) {
+/// `details` has further keys for the JSON output.
+ExitCode report_invalid_proof(const Context& context, const std::string& file, const Error& error,
+                              const json::object& details = {}) {
   if (context.options.json) {
-    context.out << json::object{{"verified", false},
-                                {"link", error.field},
-                                {"reason", reason_name(error.reason)},
-                                {"message", error.message}}
-                << '\n';
+    json::object rejection{
+        {"verified", false}, {"link", error.field}, {"reason", reason_name(error.reason)}, {"message", error.message}};
+    for (const auto& detail : details) rejection[detail.key()] = detail.value();
+    context.out << rejection << '\n';
   }
   // Most general remedies are for the signer of an event, and do not help the holder of a proof.
   const bool has_fix =
@@ -200,28 +70,13 @@ ExitCode report_invalid_proof(const Context& context, const std::string& file, c
                         ExitCode::kVerificationFailed);
 }
 
-/// Prints the summary of an evidence file, if it is valid and for the trusted network.
-ExitCode report_evidence(const Context& context, const Result<custody::VerifiedEvidence>& evidence,
-                         const std::string& file, const TrustedNetwork& trusted) {
-  if (!evidence) return report_invalid_proof(context, file, evidence.error());
-  const auto trusted_by = compare_network(evidence->genesis, trusted);
-  if (!trusted_by && trusted_by.error().reason == Reason::WRONG_NETWORK)
-    return report_invalid_proof(context, file, trusted_by.error());
-  if (!trusted_by) return context.report(trusted_by.error(), ExitCode::kUsage);
-  if (context.options.json)
-    context.out << evidence_to_json(*evidence, *trusted_by) << '\n';
-  else
-    print_evidence_summary(context.out, *evidence, *trusted_by);
-  return ExitCode::kOk;
-}
-
 /// Returns the path of the home folder's genesis document, which need not exist.
 std::filesystem::path home_genesis_file(const Context& context) {
   return std::filesystem::path(context.options.home) / "genesis.json";
 }
 
 /// Returns the network that the options name or, if they name none, that of the home folder, if it has one.
-TrustedNetwork trusted_network(const Context& context, const VerifyOptions& options) {
+TrustedNetwork trusted_network(const Context& context, const LogLocation& options) {
   std::error_code ignored;
   const bool uses_home = options.genesis.empty() && options.fingerprint.empty() &&
                          std::filesystem::exists(home_genesis_file(context), ignored);
@@ -235,18 +90,46 @@ ExitCode write_proof(const Context& context, const std::string& file, const std:
   return ExitCode::kOk;
 }
 
-/// Verifies and prints a proof. The nodes in `config`, which may have none, are asked only to open confidential values.
-ExitCode check_proof(const Context& context, const Result<std::string>& bytes, const std::string& file,
-                     const GenesisDocument& genesis, const ClientConfig& config) {
-  const auto proven = bytes ? verify_state_proof(*bytes, genesis) : std::unexpected(bytes.error());
-  if (!proven) return report_invalid_proof(context, file, proven.error());
-  auto values = ValueDisplay::create(context.options, config, &genesis);
-  if (!values) return context.report(values.error(), ExitCode::kUsage);
-  if (context.options.json)
-    context.out << proven_to_json(*proven, genesis, *values) << '\n';
-  else
-    print_proven(context, *proven, genesis, *values);
-  return ExitCode::kOk;
+/// Reports an error of compare_network().
+ExitCode report_untrusted_network(const Context& context, const std::string& file, const Error& error) {
+  return error.reason == Reason::WRONG_NETWORK ? report_invalid_proof(context, file, error)
+                                               : context.report(error, ExitCode::kUsage);
+}
+
+/// Reports a problem of the log in --tiles. The codes for a refused event and a missing record would mislead here.
+ExitCode report_unusable_log(const Context& context, const Error& error) {
+  const ExitCode code = exit_code_of(error.reason);
+  if (code == ExitCode::kNotFound) return context.report(error, ExitCode::kUnreachable);
+  return context.report(error, code == ExitCode::kRefused ? ExitCode::kVerificationFailed : code);
+}
+
+/// Prints a file, unless it is invalid, is for another network than `trusted`, or is disproved by the log in `options`.
+/// The nodes in `config`, which may have none, are asked only to open confidential values.
+ExitCode report_verified_file(const Context& context, const Result<VerifiedFile>& file, const VerifyOptions& options,
+                              const TrustedNetwork& trusted, const ClientConfig& config = {}) {
+  if (!file) return report_invalid_proof(context, options.file, file.error());
+  const auto trusted_by = compare_network(file->genesis, trusted);
+  if (!trusted_by) return report_untrusted_network(context, options.file, trusted_by.error());
+  const LogComparison comparison =
+      options.log.tiles.empty()
+          ? LogComparison()
+          : compare_file_with_log(context, *file, options.log.tiles, std::filesystem::path(options.file).parent_path());
+  if (comparison.error && comparison.rejects_file())
+    return report_invalid_proof(context, options.file, *comparison.error,
+                                {{"epoch", file->proven.epoch.value}, {"comparison", comparison_to_json(comparison)}});
+  if (file->evidence && context.options.json) {
+    context.out << evidence_to_json(*file->evidence, *trusted_by, comparison) << '\n';
+  } else if (file->evidence) {
+    print_evidence_summary(context.out, *file->evidence, *trusted_by, comparison);
+  } else {
+    auto values = ValueDisplay::create(context.options, config, &file->genesis);
+    if (!values) return context.report(values.error(), ExitCode::kUsage);
+    if (context.options.json)
+      context.out << proof_summary_to_json(*file, comparison, *values) << '\n';
+    else
+      print_proof_summary(context.out, *file, comparison, *values);
+  }
+  return comparison.error ? report_unusable_log(context, *comparison.error) : ExitCode::kOk;
 }
 
 std::string default_file(const std::string& key) {
@@ -294,10 +177,10 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
                                 "the node returned a proof for " + proof->key() + " instead of " + *key +
                                     ". Do not trust this node. Choose another one with --node."});
   }
-  const std::string bytes = serialize_canonical(*proof);
+  const std::string bytes = proof_without_outside_signatures(serialize_canonical(*proof), *genesis);
   const std::string file = options.out.empty() ? default_file(*key) : options.out;
-  if (const ExitCode checked = check_proof(context, bytes, file, *genesis, *config); checked != ExitCode::kOk)
-    return checked;
+  const ExitCode checked = report_verified_file(context, verify_proof_file(bytes, *genesis), {file}, {}, *config);
+  if (checked != ExitCode::kOk) return checked;
   if (!context.options.json && !proof->value().empty()) print_unchecked_totals(context, *key);
   const auto is_confidential = [](const v1::ProvenRecord& record) {
     return !record.value().empty() &&
@@ -318,42 +201,63 @@ ExitCode prove_custody(const Context& context, const ProveOptions& options) {
   const std::string number = key->substr(kProvenCertificate.size());
   const auto bytes = fetch_evidence(context, number, !options.no_related);
   if (!bytes) return context.report(bytes.error());
-  const auto evidence = custody::verify_evidence(*bytes);
-  const std::string id = evidence ? evidence->ancestry.front().goods.name : number;
+  const auto evidence = verify_evidence_file(*bytes);
+  const std::string id = evidence ? evidence->proven.key.substr(kProvenCertificate.size()) : number;
   if (id != number && printed_number_of(id) != number)
     return context.report(Error{Reason::PROOF_INVALID, "key",
                                 "the node returned the evidence for " + id + " instead of " + number +
                                     ". Do not trust this node. Choose another one with --node."});
   const std::string file = options.out.empty() ? id + std::string(custody::kEvidenceExtension) : options.out;
-  const ExitCode checked = report_evidence(context, evidence, file, trusted_network(context, {}));
+  const ExitCode checked = report_verified_file(context, evidence, {file}, trusted_network(context, {}));
   return checked == ExitCode::kOk ? write_proof(context, file, *bytes) : checked;
+}
+
+/// Never succeeds, because scripts take the exit code 0 and "verified" to mean that a file proves a record.
+ExitCode verify_fork_evidence(const Context& context, const VerifyOptions& options, const std::string& bytes) {
+  const auto proven = verify_fork_file(bytes);
+  if (!proven) {
+    Error error = proven.error();
+    if (!error.message.ends_with('.')) error.message += ". This file proves no fork. Ask its sender for the original.";
+    return report_invalid_proof(context, options.file, error);
+  }
+  const auto trusted_by = compare_network(proven->genesis, trusted_network(context, options.log));
+  if (!trusted_by) return report_untrusted_network(context, options.file, trusted_by.error());
+  if (!options.log.tiles.empty()) context.err << "warning: --tiles is not used for the evidence of a fork.\n";
+  if (!context.options.json) print_fork_summary(context.out, *proven, *trusted_by);
+  return report_invalid_proof(context, options.file,
+                              {Reason::LOG_INCONSISTENT, "",
+                               "this file proves a fork, and nothing about any certificate. Send it to the Chair."},
+                              {{"fork", fork_summary_to_json(*proven, *trusted_by)}});
+}
+
+/// A proof has no genesis document. This function never takes one from a log without a fingerprint.
+Result<GenesisDocument> genesis_for_proof(const Context& context, const LogLocation& log) {
+  if (!log.fingerprint.empty() && log.tiles.empty())
+    return fail(Reason::BAD_REQUEST, "--fingerprint",
+                "the proof of a single record lacks the genesis document that a fingerprint identifies. Add --tiles to "
+                "fetch that document from a node or mirror, or use --genesis instead.");
+  if (!log.genesis.empty()) return load_genesis(log.genesis);
+  return log.fingerprint.empty() ? load_genesis(home_genesis_file(context)) : open_trusted_genesis(context, log);
 }
 
 ExitCode verify(const Context& context, const VerifyOptions& options) {
   const auto bytes = read_file(options.file);
   if (!bytes) return context.report(bytes.error(), ExitCode::kUsage);
   if (custody::is_evidence_file(*bytes))
-    return report_evidence(context, custody::verify_evidence(*bytes), options.file, trusted_network(context, options));
-  const std::string genesis_file = options.genesis.empty() ? home_genesis_file(context).string() : options.genesis;
-  const auto genesis = load_genesis(genesis_file);
-  if (const std::string wrong = describe_wrong_file(*bytes, FileKind::kProof); !wrong.empty()) {
-    // The reason and the exit code are those that any other file gets with these options.
-    if (!options.fingerprint.empty() || !genesis)
-      return context.report(
-          Error{options.fingerprint.empty() ? genesis.error().reason : Reason::BAD_REQUEST, options.file, wrong},
-          ExitCode::kUsage);
-    const auto original = restore_binary_file(*bytes, "");
-    const auto proven = original ? verify_state_proof(*original, *genesis) : std::unexpected(original.error());
-    if (!proven) return report_invalid_proof(context, options.file, {proven.error().reason, "", wrong});
+    return report_verified_file(context, verify_evidence_file(*bytes), options, trusted_network(context, options.log));
+  if (is_fork_file(*bytes)) return verify_fork_evidence(context, options, *bytes);
+  const auto genesis = genesis_for_proof(context, options.log);
+  // A wrong kind of file gets the reason and the exit code that any other file gets with these options.
+  const std::string wrong = describe_wrong_file(*bytes, FileKind::kProof);
+  if (!genesis) {
+    const Error error = wrong.empty() ? genesis.error() : Error{genesis.error().reason, options.file, wrong};
+    const bool is_from_log = !options.log.fingerprint.empty() && options.log.genesis.empty();
+    return is_from_log ? report_unusable_log(context, error) : context.report(error, ExitCode::kUsage);
   }
-  if (!options.fingerprint.empty())
-    return context.report(
-        Error{Reason::BAD_REQUEST, "--fingerprint",
-              "only an evidence file contains the genesis document that a fingerprint identifies, and "
-              "this is not one. To verify the proof of a single record, use --genesis."},
-        ExitCode::kUsage);
-  if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  return check_proof(context, restore_binary_file(*bytes, ""), options.file, *genesis, {});
+  const auto original = restore_binary_file(*bytes, "");
+  const auto file = original ? verify_proof_file(*original, *genesis) : std::unexpected(original.error());
+  if (!file && !wrong.empty()) return report_invalid_proof(context, options.file, {file.error().reason, "", wrong});
+  return report_verified_file(context, file, options, {options.log.fingerprint, ""});
 }
 
 }  // namespace
@@ -382,20 +286,29 @@ void add_proof_commands(CLI::App& app, Context& context) {
       return (prove_options->custody ? prove_custody : prove)(context, *prove_options);
     };
   });
-  auto* verify_command = app.add_subcommand("verify", "Verify a proof or an evidence file offline");
+  auto* verify_command = app.add_subcommand("verify", "Verify a proof or an evidence file, offline or against a log");
   const auto verify_options = std::make_shared<VerifyOptions>();
   verify_command
       ->add_option("FILE", verify_options->file,
-                   "File written by `kimberlite prove`, or downloaded from the web console")
+                   "File written by `kimberlite prove` or downloaded from the web console, or the evidence of a fork")
       ->required();
   verify_command
-      ->add_option("--genesis", verify_options->genesis,
+      ->add_option("--genesis", verify_options->log.genesis,
                    "Genesis document to trust (default: genesis.json in the home folder)")
       ->type_name("FILE");
   verify_command
-      ->add_option("--fingerprint", verify_options->fingerprint,
-                   "Fingerprint of the network to trust, for an evidence file, which has its own genesis document")
+      ->add_option("--fingerprint", verify_options->log.fingerprint,
+                   "Fingerprint of the network to trust. The proof of a single record then needs --tiles")
       ->type_name("CHAIN_ID");
+  verify_command
+      ->add_option("--tiles", verify_options->log.tiles,
+                   "Node or mirror that you trust. Checks that the file is part of its log, and lists later changes")
+      ->type_name("URL|DIR");
+  verify_command->footer(
+      "The exit code is 0 for a valid file, whatever its verdict, and even if it is outdated. It is 3 if the log is "
+      "unreachable or shorter than the file's. It is 4 if the file or the log is invalid, if they contradict each "
+      "other, and "
+      "for the evidence of a fork.");
   verify_command->callback([&context, verify_options] {
     context.action = [&context, verify_options] { return verify(context, *verify_options); };
   });

@@ -12,9 +12,9 @@
 #include <optional>
 #include <utility>
 
-#include "cli/commands/certificate_display.h"
+#include "cli/certificates/certificate_display.h"
+#include "cli/certificates/certificate_verdict.h"
 #include "cli/commands/certificate_notes.h"
-#include "cli/commands/certificate_verdict.h"
 #include "cli/commands/commands.h"
 #include "cli/event/certificate_records.h"
 #include "cli/event/corrections/correction_listing.h"

@@ -6,6 +6,7 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <boost/json.hpp>
+#include <cstdint>
 #include <filesystem>
 #include <limits>
 #include <map>
@@ -21,11 +22,13 @@
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/value_reader.h"
+#include "cli/proofs/comparison_summary.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/state_key.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "kimberlite/v1/proof.pb.h"
 #include "node/ledger/state_key.h"
 #include "node/tables/csv.h"
 #include "proto/base/civil_time.h"
@@ -346,6 +349,15 @@ void print_exported_table(std::ostream& out, const json::array& rows) {
   table.print(out);
 }
 
+/// Returns the epochs whose validators signed the proofs. REQUIRES: the export was verified.
+std::set<Epoch> epochs_of_export(const v1::ValueExport& content) {
+  std::set<Epoch> epochs;
+  for (const std::string& bytes : content.proofs())
+    if (v1::StateProof proof; proof.ParseFromString(bytes))
+      epochs.insert(Epoch{static_cast<std::uint64_t>(proof.epochs_size()) + 1});
+  return epochs;
+}
+
 ExitCode check_values(const Context& context, const ValueCheckArguments& arguments) {
   const auto bytes = read_file(arguments.file, kValueExportBytesMax);
   if (!bytes) return context.report(bytes.error(), ExitCode::kUsage);
@@ -365,19 +377,26 @@ ExitCode check_values(const Context& context, const ValueCheckArguments& argumen
     return context.report(error, ExitCode::kVerificationFailed);
   }
   const json::array rows = exported_rows(*certificates);
+  const std::set<Epoch> epochs = epochs_of_export(*content);
   if (context.options.json) {
+    json::array numbers;
+    for (const Epoch epoch : epochs) numbers.emplace_back(epoch.value);
     context.out << json::object{{"verified", true},
                                 {"network_name", genesis->genesis->network_name()},
                                 {"chain_id", genesis->chain_id.hex()},
-                                {"values", rows}}
+                                {"values", rows},
+                                {"epochs", numbers},
+                                {"comparison", comparison_to_json({})}}
                 << '\n';
   } else if (arguments.csv) {
     context.out << exported_csv(rows);
+    context.err << describe_uncompared(epochs) << '\n';
   } else {
     print_exported_table(context.out, rows);
-    context.out << "\nVerified: the values shown are those on the ledger of "
-                << printable(genesis->genesis->network_name()) << ", chain id " << genesis->chain_id.hex()
-                << ".\nThe export does not show later changes, or whether other certificates exist.\n";
+    context.out << "\nVerified: the values shown match signed records of "
+                << printable(genesis->genesis->network_name()) << ", chain id " << genesis->chain_id.hex() << ".\n"
+                << describe_uncompared(epochs)
+                << "\nThe export does not show later changes, or whether other certificates exist.\n";
   }
   if (const auto closed = std::ranges::count_if(rows, [](const json::value& row) { return row.at("usd").is_null(); });
       closed > 0)

@@ -10,8 +10,13 @@
 namespace kimberlite::cli {
 
 /// Returns the unverified evidence file for a certificate's id or printed number. `with_related` requests the records
-/// in which a verifier looks for concerns. Fails like download_from_nodes().
+/// in which a verifier looks for concerns. It has no outside signatures. Fails like download_from_nodes().
 Result<std::string> fetch_evidence(const Context& context, const std::string& number, bool with_related);
+
+/// Shown for a file whose own genesis document was compared with nothing.
+inline constexpr std::string_view kUnconfirmedNetworkWarning =
+    "Anyone can create a network with this name. Before you rely on this file, get the fingerprint of the real\n"
+    "network from a source that you trust, and pass it with --fingerprint.\n";
 
 /// What the user has given to identify the real network.
 struct TrustedNetwork {

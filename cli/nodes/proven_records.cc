@@ -7,6 +7,7 @@
 #include "cli/nodes/parallel_calls.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/messages/strict.h"
+#include "proto/state/outside_signatures.h"
 #include "proto/state/state_proof.h"
 
 namespace kimberlite::cli {
@@ -22,6 +23,11 @@ Result<ProvenRecord> prove_at_node(NodeClient& node, const GenesisDocument& gene
 Result<ProvenRecord> verify_fetched_proof(std::string bytes, const GenesisDocument& genesis, const std::string& key,
                                           const std::string& address) {
   auto proven = verify_state_proof(bytes, genesis);
+  // Outside signatures are rare, and looking for them in every proof would double the work of a large export.
+  if (!proven) {
+    bytes = proof_without_outside_signatures(std::move(bytes), genesis);
+    proven = verify_state_proof(bytes, genesis);
+  }
   if (!proven || proven->key != key)
     return fail(proven ? Reason::PROOF_INVALID : proven.error().reason, key,
                 "the node " + address + " returned " +

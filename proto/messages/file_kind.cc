@@ -50,6 +50,8 @@ FileKindWords words_for_file(FileKind kind) {
       return {"an offer"};
     case FileKind::kCheckpoint:
       return {"a checkpoint"};
+    case FileKind::kFork:
+      return {"the evidence of a fork", "To check it, run `kimberlite verify`."};
     case FileKind::kTemplate:
       return {"a network template"};
     case FileKind::kConfiguration:
@@ -136,6 +138,8 @@ std::optional<FileKind> kind_of_text_file(std::string_view bytes) {
   if (has_line("network_name =")) return FileKind::kTemplate;
   const bool has_keys = text.contains("\"root_key\"");
   if (text.contains("\n\n\u2014 ")) return has_keys || text.contains('{') ? FileKind::kOffer : FileKind::kCheckpoint;
+  if (text.starts_with('{') && text.contains(kForkFormatFamily) && text.contains("\"format\"") && !has_keys)
+    return FileKind::kFork;
   return has_keys && text.contains("\"network_name\"") ? FileKind::kGenesis : FileKind::kOtherText;
 }
 

@@ -13,6 +13,8 @@ namespace kimberlite {
 
 /// The start of the `format` of an evidence file, in every version.
 inline constexpr std::string_view kEvidenceFormatFamily = "kimberlite/custody-evidence/";
+/// The same for the evidence of a fork.
+inline constexpr std::string_view kForkFormatFamily = "kimberlite/fork-evidence/";
 
 enum class FileKind : std::uint8_t {
   // Kimberlite's binary files
@@ -26,6 +28,7 @@ enum class FileKind : std::uint8_t {
   kGenesis,
   kOffer,
   kCheckpoint,
+  kFork,
   kTemplate,
   kConfiguration,
   kSigningKey,

@@ -6,6 +6,8 @@
 #include <tuple>
 #include <utility>
 
+#include "proto/log/cosignatures.h"
+
 namespace kimberlite::runtime {
 
 Checkpoints::Checkpoints(std::string origin, CheckpointSigners signers, std::string stored, Published published,
@@ -17,10 +19,11 @@ Checkpoints::Checkpoints(std::string origin, CheckpointSigners signers, std::str
   for (const ValidatorSet* set : {&signers_.now, &signers_.before}) {
     const auto verified = verify_checkpoint(stored, origin_, *set, set->weak_quorum_size());
     if (!verified || &signers_.of(verified->checkpoint.size) != set) continue;
-    SignedNote plain = *parse_note(stored);
-    const std::size_t cosignatures =
-        std::erase_if(plain.signatures, [this](const NoteSignature& line) { return line.name != origin_; });
-    note_ = {format_note(plain), verified->checkpoint.size, verified->signers.size(), std::move(stored), cosignatures};
+    // A note that was restored from a mirror may have outside signatures, which would make every proof invalid.
+    const ValidatorLines lines = validator_lines(*parse_note(stored), *set);
+    const std::string plain = format_note({verified->checkpoint.text(), lines.as_log});
+    stored = plain + format_signatures(lines.as_witness);
+    note_ = {plain, verified->checkpoint.size, lines.as_log.size(), std::move(stored), lines.as_witness.size()};
     if (note_.signatures == set->size()) complete_ = note_;
     return;
   }

@@ -152,6 +152,11 @@ class Surfaces:
         self._network.run("prove", "--custody", self._on_ledger(case), "--out", self._network.home / "evidence")
         return self._text("verify", self._network.home / "evidence")
 
+    def verify_against_log(self, case):
+        """The proof has no related records, so the concerns must come from the node."""
+        self._network.run("prove", self._on_ledger(case), "--no-related", "--out", self._network.home / "proof")
+        return self._text("verify", self._network.home / "proof", "--tiles", self._network.url)
+
     def dry_run(self, case):
         return self._text(*self._next_event(case)[1], "--dry-run", exits=DRY_RUN_EXITS)
 
@@ -190,6 +195,7 @@ class Surfaces:
 
 
 SURFACES = [name for name in vars(Surfaces) if not name.startswith("_")]
+REASSURING = re.compile("GENUINE AND VALID|VALID ACCORDING TO (THIS FILE|THE LOG):")
 CHAINS = ("trace", "evidence_file")
 
 
@@ -241,7 +247,7 @@ def disagreements(network, cases, names=SURFACES):
                 is_right = not has_warning(output)
             else:
                 is_right = shows(output, next(one for one in concerns if one["code"] == case["code"]))
-                is_right &= case["level"] == "note" or "GENUINE AND VALID" not in str(output)
+                is_right &= case["level"] == "note" or not REASSURING.search(str(output))
             if not is_right:
                 yield f"{name} disagrees about {case['number']} ({case['code']}):\n{output}"
 

@@ -322,6 +322,14 @@ TEST(Checkpoints, StoredNoteSurvivesARestart) {
   EXPECT_EQ(again.newest().size.value, 5U);
   EXPECT_EQ(again.newest().bytes, world.checkpoints->newest().bytes);
   EXPECT_EQ(again.newest().cosigned, world.checkpoints->newest().cosigned);
+  const SignedNote note = parse_note(world.published.back()).value();
+  const SecretKey outsider = SecretKey::generate();
+  const std::string witnessed =
+      world.published.back() + format_signatures({sign_note(note.text, "witness.example", outsider),
+                                                  sign_note(note.text, kOrigin, outsider), note.signatures.front()});
+  const Checkpoints restored(kOrigin, signers, witnessed, [](const std::string&, bool) {}, kExpectNoContradiction);
+  EXPECT_EQ(restored.newest().bytes, again.newest().bytes);
+  EXPECT_EQ(restored.newest().cosigned, again.newest().cosigned);
   const Checkpoints damaged(
       kOrigin, signers, world.published.back().substr(1), [](const std::string&, bool) {}, kExpectNoContradiction);
   EXPECT_TRUE(damaged.newest().bytes.empty());

@@ -1,4 +1,4 @@
-#include "cli/commands/certificate_display.h"
+#include "cli/certificates/certificate_display.h"
 
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>

@@ -1,4 +1,4 @@
-#include "cli/custody/evidence_summary.h"
+#include "cli/proofs/evidence_summary.h"
 
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
@@ -11,8 +11,10 @@
 #include <vector>
 
 #include "cli/custody/chain_concerns.h"
+#include "cli/custody/evidence_file.h"
 #include "cli/custody/trace_text.h"
 #include "cli/network/genesis_review.h"
+#include "cli/proofs/comparison_summary.h"
 #include "cli/recovery/recovery_report.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/genesis.pb.h"
@@ -158,10 +160,7 @@ void print_evidence_checks(std::ostream& out, const custody::VerifiedEvidence& e
   fields.add("records", format_count(evidence.record_count()) + ", all unaltered; no source is omitted");
   fields.add("prices", evidence.has_prices() ? "the file contains prices in US dollars" : "the file reveals no price");
   fields.print(out);
-  if (trusted_by.empty())
-    out << "\nAnyone can create a network with this name. Before you rely on this file, get the fingerprint of the "
-           "real\n"
-           "network from a source that you trust, and pass it with --fingerprint.\n";
+  if (trusted_by.empty()) out << '\n' << kUnconfirmedNetworkWarning;
   if (evidence.genesis.genesis->clock() == v1::CLOCK_REPLAY)
     out << "\nThis is a replay network. Its clock shows simulated time, not the current time.\n";
 }
@@ -186,20 +185,24 @@ std::vector<EvidenceHeadline> evidence_headlines(const custody::VerifiedEvidence
     headlines.push_back(
         {"incomplete",
          "NOT FULLY CHECKED: The file lacks records that could show further concerns. Get a new file from a node."});
-  if (headlines.empty()) headlines.push_back({"clear", "No record in this chain has a concern that needs a check."});
+  if (headlines.empty()) headlines.push_back({"clear", "The file shows no concern that needs a check."});
   return headlines;
 }
 
 }  // namespace
 
-void print_evidence_summary(std::ostream& out, const custody::VerifiedEvidence& evidence, std::string_view trusted_by) {
+void print_evidence_summary(std::ostream& out, const custody::VerifiedEvidence& evidence, std::string_view trusted_by,
+                            const LogComparison& comparison) {
   const Step& subject = evidence.ancestry.front();
+  print_comparison(out, comparison, evidence.certificate.epoch);
   out << "Chain of custody of " << printable(subject.goods.name) << ": "
       << format_hundredths_grouped(subject.goods.weight_centicarats) << " ct, " << printable(describe_step(subject))
       << "\n\n";
   const ChainConcerns concerns = ChainConcerns::of_evidence(evidence);
-  for (const EvidenceHeadline& headline : evidence_headlines(evidence, concerns)) out << headline.text << '\n';
-  out << '\n';
+  if (!comparison.is_outdated()) {
+    for (const EvidenceHeadline& headline : evidence_headlines(evidence, concerns)) out << headline.text << '\n';
+    out << '\n';
+  }
   concerns.print(out);
   print_evidence_checks(out, evidence, trusted_by);
   out << '\n';
@@ -211,7 +214,8 @@ void print_evidence_summary(std::ostream& out, const custody::VerifiedEvidence& 
   out << "\nThe file shows what the authorities recorded, and nothing that happened after its block.\n";
 }
 
-boost::json::object evidence_to_json(const custody::VerifiedEvidence& evidence, std::string_view trusted_by) {
+boost::json::object evidence_to_json(const custody::VerifiedEvidence& evidence, std::string_view trusted_by,
+                                     const LogComparison& comparison) {
   const ProvenState& proven = evidence.certificate;
   const ChainConcerns concerns = ChainConcerns::of_evidence(evidence);
   boost::json::object summary{{"verified", true},
@@ -235,6 +239,8 @@ boost::json::object evidence_to_json(const custody::VerifiedEvidence& evidence, 
                               {"links", chain_rows_to_json(custody::link_rows(evidence.ancestry, evidence.reexports))}};
   summary["corrections"] = chain_rows_to_json(custody::correction_rows(evidence.corrections));
   concerns.add_to_json(summary);
+  summary["comparison"] = comparison_to_json(comparison);
+  if (comparison.is_outdated()) summary["headline"] = "outdated";
   return summary;
 }
 

@@ -1,4 +1,4 @@
-#include "cli/commands/certificate_verdict.h"
+#include "cli/certificates/certificate_verdict.h"
 
 #include <ostream>
 
@@ -8,19 +8,12 @@
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
+namespace {
 
-std::string describe_issuer_contact(const guidance::CertificateAssessment& assessment) {
-  if (!assessment.issuer_contact) return "";
-  return "Issuing authority: " + printable(guidance::describe_contact(*assessment.issuer_contact));
-}
-
-void print_concerns(std::ostream& out, const guidance::Concerns& concerns) {
-  for (const std::string& line : guidance::concern_lines(concerns)) out << printable(line) << '\n';
-}
-
-void print_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment) {
+void print_titled_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment,
+                          std::string_view title) {
   const v1::VerdictOption& words = guidance::verdict_texts(assessment.headline());
-  out << words.title() << ": " << guidance::fill_placeholders(assessment.text, assessment) << ' '
+  out << title << ": " << guidance::fill_placeholders(assessment.text, assessment) << ' '
       << guidance::fill_placeholders(words.order(), assessment) << '\n';
   if (assessment.revision > 1 || assessment.of_revision == v1::PAPER_VERDICT_ALTERED)
     out << "The current revision is " << assessment.revision << ". A printed copy that shows none is revision 1.\n";
@@ -33,6 +26,30 @@ void print_verdict(std::ostream& out, const guidance::CertificateAssessment& ass
                 ? "If you hold an import receipt, ask the office about the concerns above before you rely on it:\n"
                 : "That instruction is for border officers. If you hold an import receipt, this applies instead:\n")
         << assessment.receipt << '\n';
+}
+
+}  // namespace
+
+std::string describe_issuer_contact(const guidance::CertificateAssessment& assessment) {
+  if (!assessment.issuer_contact) return "";
+  return "Issuing authority: " + printable(guidance::describe_contact(*assessment.issuer_contact));
+}
+
+void print_concerns(std::ostream& out, const guidance::Concerns& concerns) {
+  for (const std::string& line : guidance::concern_lines(concerns)) out << printable(line) << '\n';
+}
+
+void print_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment) {
+  print_titled_verdict(out, assessment, guidance::verdict_texts(assessment.headline()).title());
+}
+
+void print_qualified_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment,
+                             std::string_view qualifier) {
+  if (assessment.verdict != v1::PAPER_VERDICT_VALID) return print_verdict(out, assessment);
+  std::string title = "VALID " + std::string(qualifier);
+  if (assessment.headline() == v1::PAPER_VERDICT_CONCERNS) title += ", BUT WITH CONCERNS";
+  if (assessment.headline() == v1::PAPER_VERDICT_PARTLY_CHECKED) title += ", BUT NOT FULLY CHECKED";
+  print_titled_verdict(out, assessment, title);
 }
 
 boost::json::object to_json(const guidance::CertificateAssessment& assessment) {

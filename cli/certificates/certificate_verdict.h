@@ -4,6 +4,7 @@
 #include <boost/json/object.hpp>
 #include <iosfwd>
 #include <string>
+#include <string_view>
 
 #include "node/guidance/verdicts/printed_certificate.h"
 
@@ -18,6 +19,10 @@ void print_concerns(std::ostream& out, const guidance::Concerns& concerns);
 /// Prints one line with the headline, its explanation and the instruction for the officer, then the concerns and the
 /// published contacts. For a confirmed import, two more lines address the holder of a receipt.
 void print_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment);
+/// Prints the same for a file that may be forged or outdated. A valid certificate is not called genuine, but "VALID"
+/// followed by `qualifier`.
+void print_qualified_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment,
+                             std::string_view qualifier);
 
 /// Returns an object with the keys "verdict", "headline", "title", "text", "order", "concerns" and "unchecked", with
 /// the same values as /v1/check. The keys "issuer" and "call" hold the contacts, if they are published. An amended
