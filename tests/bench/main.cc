@@ -63,6 +63,7 @@ struct Options {
   VersionsStudy versions;
   TablesStudy tables;
   TraceStudy trace;
+  FlowsStudy flows;
   AllocationStudy allocation;
   YearsStudy years;
   ImportStudy imports;
@@ -167,6 +168,14 @@ CLI::App* add_trace_study(CLI::App& app, TraceStudy& study) {
   return trace;
 }
 
+CLI::App* add_flows_study(CLI::App& app, FlowsStudy& study) {
+  auto* flows = app.add_subcommand("flows", "Measure flows by origin and holdings, and blocks while they are queried");
+  flows->add_option("--certificates", study.certificates, "Number of certificates")
+      ->check(CLI::Range(1'000, 9'000'000))
+      ->capture_default_str();
+  return flows;
+}
+
 CLI::App* add_documents_study(CLI::App& app, DocumentsStudy& study) {
   auto* documents = app.add_subcommand("documents", "Measure latency while the nodes replicate a large document");
   documents->add_option("--rate", study.rate, "Envelopes per second")
@@ -261,7 +270,8 @@ void add_options(CLI::App& app, Options& options) {
   for (auto* study :
        {add_worldwide_study(app, options), add_bulk_import_study(app, options), add_history_study(app, options),
         add_sustained_study(app, options), sizes, recovery, loss, add_documents_study(app, options.documents), soak,
-        rules, versions, tables, trace, add_allocation_study(app, options.allocation), years, imports})
+        rules, versions, tables, trace, add_flows_study(app, options.flows),
+        add_allocation_study(app, options.allocation), years, imports})
     study->callback([&options, study] { options.study = study->get_name(); });
 }
 
@@ -292,6 +302,7 @@ bool run(const Options& options, ReportText& text) {
   if (options.study == "versions") return study_versions(options.versions, text);
   if (options.study == "tables") return study_tables(options.tables, text);
   if (options.study == "trace") return study_trace(options.trace, text);
+  if (options.study == "flows") return study_flows(options.flows, text);
   if (options.study == "allocation") return study_allocation(options.allocation, text);
   if (options.study == "years") return study_years(options.years, text);
   if (options.study == "import") return study_import(options.imports, limits, text);

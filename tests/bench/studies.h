@@ -133,6 +133,13 @@ struct TraceStudy {
 /// Measures `trace` with shares for a certificate with 1,000 ancestors. Returns false if the shares are incomplete.
 bool study_trace(const TraceStudy& study, ReportText& text);
 
+struct FlowsStudy {
+  std::size_t certificates = 1'000'000;  ///< Certificates that 45 participants trade over ten years.
+};
+/// Measures the queries of flows by origin and of holdings, and the time until a block is final while they run. Throws
+/// if a query fails, or if the flows do not add up to the shipped weight.
+bool study_flows(const FlowsStudy& study, ReportText& text);
+
 struct AllocationStudy {
   std::size_t lots = 100'000;  ///< Open lots of one participant.
 };
