@@ -292,7 +292,7 @@ void print_explained(const Context& context, const TableOptions& options, const 
   else
     footnotes.clear();
   if (tables::make_totals_readable(table, shown)) footnotes.push_back(tables::kUncheckedFootnote);
-  if (tables::shows_remaining_stock(table) && rules_lack_write_offs(context, options))
+  if ((tables::shows_remaining_stock(table) || table == "holdings") && rules_lack_write_offs(context, options))
     footnotes.push_back(tables::kStockUpperBoundNote);
   for (const std::string_view footnote : tables::make_origins_readable(table, shown)) footnotes.push_back(footnote);
   print(context, table, without_unused_columns(std::move(shown)), empty_message);

@@ -3,7 +3,7 @@ set(manual "${CMAKE_SOURCE_DIR}/deploy/manual")
 
 # Every sandbox tries the default ports first, so only one of these tests runs at a time.
 foreach(page IN ITEMS tutorial guides/officers-command-line guides/corrections guides/registers guides/statistics
-        guides/traders guides/auditors guides/governance guides/documents guides/few-governments)
+        guides/traders guides/auditors guides/governance guides/documents guides/few-governments guides/origins)
   get_filename_component(name "${page}" NAME)
   add_test(NAME manual.${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/manual.py" run "${manual}/${page}.md" "${CMAKE_BINARY_DIR}")
   set_tests_properties(manual.${name} PROPERTIES LABELS manual RESOURCE_LOCK sandbox TIMEOUT 600)

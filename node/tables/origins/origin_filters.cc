@@ -1,12 +1,11 @@
 #include "node/tables/origins/origin_filters.h"
 
-#include <absl/strings/ascii.h>
-#include <absl/strings/match.h>
 #include <absl/strings/str_cat.h>
 
 #include <algorithm>
 #include <iterator>
 
+#include "node/tables/custody/trade_tables.h"
 #include "proto/base/formats.h"
 
 namespace kimberlite::tables {
@@ -34,13 +33,6 @@ std::string declared_origins_sql(const std::string& table) {
                       "_origins o WHERE o.key = ", table, ".key) || iif(unknown_origin, '; unknown', ''), 'unknown')");
 }
 
-/// Returns the origin as the tables spell it, or nullopt if the text is not a single origin.
-std::optional<std::string> stored_origin(const std::string& typed) {
-  if (absl::EqualsIgnoreCase(typed, "unknown")) return "unknown";
-  const std::string code = absl::AsciiStrToUpper(typed);
-  return is_participant_code(code) ? std::optional(code) : std::nullopt;
-}
-
 }  // namespace
 
 bool has_mined_in(std::string_view table) {
@@ -52,10 +44,8 @@ bool selects_mined_in(const Query& query, const Condition& condition) {
 }
 
 Result<Comparison> compare_mined_in(const Query& query, const Condition& condition, std::size_t parameter) {
-  const std::optional<std::string> origin = stored_origin(condition.value);
-  if (!origin)
-    return fail(Reason::BAD_REQUEST, condition.column,
-                quoted_excerpt(condition.value) + " is not an origin. Give a two-letter code, such as ZW, or unknown.");
+  const Result<std::string> origin = parse_followed_origin(condition.value);
+  if (!origin) return fail(origin.error().reason, condition.column, origin.error().message);
   return Comparison{lists_origin(declared_origins_sql(query.table), absl::StrCat("?", parameter)), *origin};
 }
 
@@ -67,7 +57,7 @@ std::optional<OmittedGoods> omitted_goods(const Query& query) {
   const bool lists_goods = has_mined_in(query.table) || names_one_of(kOtherTablesOfGoods, query.table);
   std::optional<OmittedGoods> omitted;
   for (const Condition& condition : query.conditions) {
-    const std::string origin = stored_origin(condition.value).value_or("CODE");
+    const std::string origin = parse_followed_origin(condition.value).value_or("CODE");
     if (lists_goods && names_one_of(kColumnsOfOrigins, condition.column))
       return OmittedGoods{
           "mixed", absl::StrCat("The condition on ", condition.column,

@@ -55,8 +55,7 @@ void remove_from_result(QueryResult& result, std::string_view column) {
 
 std::vector<std::string_view> make_origins_readable(std::string_view table, QueryResult& result) {
   if (table != "origin_flows" && table != "holdings") return {};
-  if (result.rows.empty())
-    return {"Goods of unknown origin, or without a record of their mine, may still hold such stones."};
+  if (result.rows.empty()) return {"The ledger can follow stones only if a record names their origin or their mine."};
   std::vector<std::string_view> footnotes{
       table == "holdings"
           ? "\"ct\" is the weight of these stones in each record, so the same stones count in several records.\n"
