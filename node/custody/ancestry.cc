@@ -2,10 +2,13 @@
 
 #include <algorithm>
 #include <optional>
+#include <ranges>
+#include <span>
 #include <unordered_map>
 #include <unordered_set>
 #include <utility>
 
+#include "node/custody/traversal.h"
 #include "node/ledger/lookups/amounts.h"
 #include "proto/base/decimal.h"
 
@@ -76,25 +79,11 @@ class AncestryReader {
     draw_count_ += draws.size();
   }
 
-  // The export note of a replacement is stored under the number of the first certificate.
-  Result<NamedDraws> read_export_note(const Goods& certificate) {
-    TRY_ASSIGN(std::optional<NamedDraws> draws, source_.read_export_note(certificate.name));
-    std::string lost = certificate.replaces;
-    for (int step = 0; !draws && !lost.empty() && step < kReplacementsMax; ++step) {
-      // A certificate is replaced only once. Forged records could otherwise have one large record read many times.
-      if (!replaced_.insert(lost).second) return impossible_chain(lost);
-      TRY_ASSIGN(draws, source_.read_export_note(lost));
-      if (draws) break;
-      TRY_ASSIGN(lost, source_.read_replaced(lost));
-    }
-    return std::move(draws).value_or(NamedDraws());
-  }
-
   Result<void> read_export_notes() {
     first_note_ = steps_.size();
     for (std::size_t index = 0; index < first_note_ && !is_full(); ++index) {
       if (!steps_[index].is_entry || !steps_[index].goods.is_production) continue;
-      TRY_ASSIGN(const NamedDraws draws, read_export_note(steps_[index].goods));
+      TRY_ASSIGN(const NamedDraws draws, read_export_draws(source_, steps_[index].goods, replaced_));
       link_notes(index, draws);
     }
     return {};
@@ -123,40 +112,37 @@ class AncestryReader {
   std::size_t draw_count_{};
 };
 
-/// Returns the carats that each step is known to have held. An importer can receive, and then use, more than was
+/// Returns the carats that are known to have left each step. An importer can receive, and then use, more than was
 /// declared. That does not count for the traced certificate and its replacements, whose declared weight is divided.
-std::vector<std::int64_t> held_centicarats(const Ancestry& steps) {
-  std::vector<std::int64_t> held;
-  held.reserve(steps.size());
-  for (const Step& step : steps) held.push_back(step.goods.weight_centicarats);
+std::vector<std::int64_t> taken_centicarats(const Ancestry& steps) {
+  std::vector<std::int64_t> taken(steps.size());
   for (const Step& step : steps) {
     if (!step.goods.replaced_by.empty()) continue;
     // A voided certificate's draw is no longer part of its source's total.
     for (const Step::Draw& draw : step.draws)
-      held[draw.source] = std::max({held[draw.source], steps[draw.source].goods.used_centicarats(), draw.centicarats});
+      taken[draw.source] =
+          std::max({taken[draw.source], steps[draw.source].goods.used_centicarats(), draw.centicarats});
   }
-  return held;
+  return taken;
 }
 
 /// Visits each step once, after all steps that draw on it, so that its share is complete when it is divided.
 Result<void> divide_among_sources(Ancestry& steps) {
-  std::vector<std::size_t> open_draws(steps.size());
-  for (const Step& step : steps)
-    for (const Step::Draw& draw : step.draws) ++open_draws[draw.source];
-  if (open_draws.front() != 0) return impossible_chain(steps.front().goods.name);
+  const auto order = sources_first(steps.size(), [&](std::size_t index) { return std::span(steps[index].draws); });
+  if (!order || order->back() != 0) return impossible_chain(steps.front().goods.name);
   steps.front().share = fine_weight(steps.front().goods.weight_centicarats);
   steps.front().tracked = steps.front().share;
-  const std::vector<std::int64_t> held = held_centicarats(steps);
-  std::vector<std::size_t> ready{0};
-  for (std::size_t next = 0; next < ready.size(); ++next) {
-    Step& step = steps[ready[next]];
+  const std::vector<std::int64_t> taken = taken_centicarats(steps);
+  for (const std::size_t index : std::views::reverse(*order)) {
+    Step& step = steps[index];
     std::int64_t total = 0;
     for (const Step::Draw& draw : step.draws) {
       const std::optional<std::int64_t> sum = checked_add(total, draw.centicarats);
       if (!sum || draw.centicarats <= 0) return impossible_chain(step.goods.name);
       total = *sum;
     }
-    const std::int64_t whole = step.goods.replaced_by.empty() ? std::max(total, held[ready[next]]) : total;
+    const std::int64_t whole =
+        step.goods.replaced_by.empty() ? held_centicarats(step.goods.weight_centicarats, total, taken[index]) : total;
     const bool ends_tracking = step.draws.empty() || step.goods.has_allocated_sources;
     step.uncovered = ends_tracking ? step.tracked : fraction_of(step.tracked, whole - total, whole);
     for (Step::Draw& draw : step.draws) {
@@ -167,10 +153,8 @@ Result<void> divide_among_sources(Ancestry& steps) {
       if (draw.is_allocated) source.is_beyond_allocation = true;
       if (!ends_tracking)
         source.tracked += draw.is_allocated ? fraction_of(step.tracked, draw.centicarats, whole) : draw.share;
-      if (--open_draws[draw.source] == 0) ready.push_back(draw.source);
     }
   }
-  if (ready.size() != steps.size()) return impossible_chain(steps.front().goods.name);
   return {};
 }
 
@@ -184,6 +168,20 @@ Result<Ancestry> read_and_divide(RecordSource& source, const std::string& id, co
 }
 
 }  // namespace
+
+Result<NamedDraws> read_export_draws(RecordSource& source, const Goods& certificate,
+                                     std::unordered_set<std::string>& replaced) {
+  TRY_ASSIGN(std::optional<NamedDraws> draws, source.read_export_note(certificate.name));
+  std::string lost = certificate.replaces;
+  for (int step = 0; !draws && !lost.empty() && step < kReplacementsMax; ++step) {
+    // A certificate is replaced only once. Forged records could otherwise have one large record read many times.
+    if (!replaced.insert(lost).second) return impossible_chain(lost);
+    TRY_ASSIGN(draws, source.read_export_note(lost));
+    if (draws) break;
+    TRY_ASSIGN(lost, source.read_replaced(lost));
+  }
+  return std::move(draws).value_or(NamedDraws());
+}
 
 Result<Ancestry> read_ancestry(RecordSource& source, const std::string& id, const ChainLimits& limits) {
   TRY_ASSIGN(Ancestry ancestry, read_and_divide(source, id, limits, /*reads_all_origins=*/false));

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <string>
+#include <unordered_set>
 #include <vector>
 
 #include "node/custody/record_source.h"
@@ -19,5 +20,11 @@ using Ancestry = std::vector<Step>;
 
 /// Reads the ancestry of the certificate `id`. Fails with the source's errors, or with impossible_chain().
 Result<Ancestry> read_ancestry(RecordSource& source, const std::string& id, const ChainLimits& limits = {});
+
+/// Returns the draws of a certificate's export note, which for a replacement is stored under an earlier number. Adds
+/// the lost certificates on the way to `replaced`. Fails with the source's errors, or with impossible_chain() if
+/// `replaced` already has one of them.
+Result<NamedDraws> read_export_draws(RecordSource& source, const Goods& certificate,
+                                     std::unordered_set<std::string>& replaced);
 
 }  // namespace kimberlite::custody

@@ -1,9 +1,11 @@
 #include "node/custody/reexports.h"
 
 #include <algorithm>
+#include <span>
 #include <unordered_map>
 #include <utility>
 
+#include "node/custody/traversal.h"
 #include "node/ledger/lookups/amounts.h"
 
 namespace kimberlite::custody {
@@ -40,23 +42,21 @@ std::int64_t base_centicarats(const Goods& goods) {
 /// Visits each step once, after all of its sources, so that their shares are complete.
 Result<void> divide_among_reexports(Reexports& reexports) {
   std::vector<Step>& steps = reexports.steps;
-  std::vector<std::vector<std::size_t>> drawers(steps.size());
-  std::vector<std::size_t> open_draws;
   for (std::size_t index = 0; index < steps.size(); ++index) {
-    open_draws.push_back(steps[index].draws.size());
+    if (index != 0 && steps[index].draws.empty()) return impossible_chain(steps.front().goods.name);
     for (const Step::Draw& draw : steps[index].draws) {
       std::int64_t& unlisted = reexports.unlisted_centicarats[draw.source];
       if (draw.centicarats <= 0 || draw.centicarats > unlisted) return impossible_chain(steps[index].goods.name);
       unlisted -= draw.centicarats;
-      drawers[draw.source].push_back(index);
     }
   }
   const std::int64_t base = base_centicarats(steps.front().goods);
   if (base > ledger::kWeightMaxCenticarats) return impossible_chain(steps.front().goods.name);
   steps.front().share = fine_weight(base);
-  std::vector<std::size_t> ready{0};
-  for (std::size_t next = 0; next < ready.size(); ++next) {
-    Step& step = steps[ready[next]];
+  const auto order = sources_first(steps.size(), [&](std::size_t index) { return std::span(steps[index].draws); });
+  if (!order) return impossible_chain(steps.front().goods.name);
+  for (const std::size_t index : *order) {
+    Step& step = steps[index];
     for (Step::Draw& draw : step.draws) {
       const Step& drawn_on = steps[draw.source];
       draw.share = fraction_of(drawn_on.share, draw.centicarats, base_centicarats(drawn_on.goods));
@@ -64,10 +64,7 @@ Result<void> divide_among_reexports(Reexports& reexports) {
       draw.is_allocated = step.goods.has_allocated_sources || drawn_on.is_beyond_allocation;
       if (draw.is_allocated) step.is_beyond_allocation = true;
     }
-    for (const std::size_t drawer : drawers[ready[next]])
-      if (--open_draws[drawer] == 0) ready.push_back(drawer);
   }
-  if (ready.size() != steps.size()) return impossible_chain(steps.front().goods.name);
   return {};
 }
 

@@ -14,18 +14,10 @@ namespace {
 constexpr std::int64_t kWholeInBasisPoints = 10'000;
 
 struct ShareGroup {
-  FineWeight share = 0;
+  FineShare share = {};
   std::string origins = {};  ///< Empty unless the shares are by origin.
-  FineWeight allocated = 0;
 
-  void add(const Step& step, FineWeight part) {
-    share += part;
-    if (step.goods.has_allocated_sources) allocated += part;
-  }
-  /// Rounds `allocated`, given the centicarats to which `share` was rounded.
-  [[nodiscard]] std::int64_t allocated_part_of(std::int64_t centicarats) const {
-    return allocated == share ? centicarats : std::min(nearest_centicarats(allocated), centicarats);
-  }
+  void add(const Step& step, FineWeight part) { share.add(part, step.goods.has_allocated_sources); }
 };
 /// Ordered by name, which decides ties in rounding.
 using ShareGroups = std::map<std::string, ShareGroup>;
@@ -55,7 +47,7 @@ ShareGroups shares_by_origin(const Ancestry& ancestry) {
       for (const auto origin : absl::StrSplit(step.goods.origins, "; ")) missing.emplace(origin);
       continue;
     }
-    ShareGroup& group = groups[absl::StrReplaceAll(step.goods.origins, {{"; ", " or "}})];
+    ShareGroup& group = groups[origin_share_name(step.goods.origins)];
     group.add(step, share_brought_by(step));
     group.origins = step.goods.origins;
   }
@@ -103,7 +95,7 @@ ShareGroups shares_by_reach(const Ancestry& ancestry) {
 void append_shares(std::vector<Share>& all, std::int64_t weight, std::string_view kind, const ShareGroups& groups) {
   std::vector<FineWeight> shares;
   shares.reserve(groups.size());
-  for (const auto& [name, group] : groups) shares.push_back(group.share);
+  for (const auto& [name, group] : groups) shares.push_back(group.share.weight);
   const std::vector<std::int64_t> centicarats = round_to_total(shares, weight);
   for (std::size_t index = 0; index < shares.size(); ++index)
     shares[index] = fraction_of(fine_weight(kWholeInBasisPoints), centicarats[index], weight);
@@ -117,12 +109,25 @@ void append_shares(std::vector<Share>& all, std::int64_t weight, std::string_vie
                                             group.origins,
                                             centicarats[index],
                                             basis_points[index],
-                                            group.allocated_part_of(centicarats[index])};
+                                            group.share.allocated_part_of(centicarats[index])};
   }
   for (auto& [order, share] : sorted) all.push_back(std::move(share));
 }
 
 }  // namespace
+
+std::string origin_share_name(std::string_view origins) {
+  return absl::StrReplaceAll(std::string(origins), {{"; ", std::string(kOriginSeparator)}});
+}
+
+bool share_has_origin(std::string_view name, std::string_view origin) {
+  const std::vector<std::string> origins = absl::StrSplit(std::string(name), std::string(kOriginSeparator));
+  return std::ranges::find(origins, origin) != origins.end();
+}
+
+std::int64_t FineShare::allocated_part_of(std::int64_t centicarats) const {
+  return allocated == weight ? centicarats : std::min(nearest_centicarats(allocated), centicarats);
+}
 
 std::vector<Share> shares_of(const Ancestry& ancestry) {
   const std::int64_t weight = ancestry.front().goods.weight_centicarats;

@@ -21,6 +21,8 @@ constexpr TablePolicy kViewPolicies[] = {
     {"tables", kSchemeParties, "version chain_id height log_size clock clock_ms replay"},
 
     // Views.
+    {"activity", kMembersAndObservers,
+     "log_index position height at party action number public_key envelope_id licence area mined_in"},
     {"certificate_duties", kDerivedView, "participant duty about due partner remarks duty_id"},
     {"citations", kCitations,
      "digest action field record participant year party at public_key envelope_id log_index position"},
@@ -52,7 +54,8 @@ constexpr TablePolicy kViewPolicies[] = {
     {"key_status", kKeys, "public_key participant kind holder status revoked recovery_key recovery_from"},
     {"latest_totals", kAssessment,
      "year issued issued_centicarats in_transit in_transit_centicarats imports imported_centicarats"},
-    {"library", kPublic, "key party digest bytes type added action field record participant year review"},
+    {"library", kPublic,
+     "key party digest bytes type added action field record participant year review removed removal cause"},
     {"matters", kGovernmentView, "record id participant state due text given needed"},
     {"papers", kDerivedView, "number exporter issued features digest used_from"},
     {"parameters_now", kPublic,
@@ -172,6 +175,7 @@ constexpr TablePolicy kViewPolicies[] = {
 
     // Results that rows.cc and search.cc compute for one certificate number or search text.
     {"check", kPublic, "number genuine state issued changed as_of"},
+    {"lookup", kPublic, "kind participant id is_exact"},
     {"search", kDerivedView,
      "found_by number state exporter importer exporter_trader importer_trader weight_centicarats parcels seals "
      "origin basis issuing_body issued expiry_date shipped receiving_body received received_centicarats "
@@ -201,6 +205,13 @@ constexpr TablePolicy kViewPolicies[] = {
     {"mining_trace", kDerivedView,
      "depth kind record drawn_by drawn_centicarats share_centicarats licence licence_kind holder zone mined "
      "licence_revoked allocated"},
+    {"origin_flows", kAssessment,
+     "year quarter exporter importer origin centicarats grouped_centicarats allocated_centicarats "
+     "confirmed_centicarats coverage"},
+    {"holdings", kAssessment,
+     "kind record state exporter importer quarter participant weight_centicarats centicarats allocated_centicarats "
+     "passed_on_centicarats written_off_centicarats left_centicarats possible_centicarats "
+     "possible_written_off_centicarats possible_left_centicarats allocated in_stock"},
 
     // Temporary views over the node's own refusals (refusals.cc).
     {"refusals", kLocalRefusals, "at party public_key action number reason envelope_id"},
@@ -221,6 +232,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"correction_notice_start", kInternalView},
     {"duty_sign_correction", kInternalView},
     {"earlier_supplements", kInternalView},
+    {"export_draws", kInternalView},
     {"confidentiality", kInternalSetting, "confidential_values"},
     {"connected_participants", kInternalView},
     {"contested_certificates", kInternalView},
@@ -261,8 +273,10 @@ constexpr TablePolicy kViewPolicies[] = {
     {"duty_weigh_indication", kInternalView},
     {"duty_write_review_report", kInternalView},
     {"ended_supplements", kLookupView},
+    {"former_publications", kInternalView},
     {"held_viewing_keys", kInternalTable, "participant serial"},
     {"importer_reports", kInternalView},
+    {"named_subjects", kNamedSubjects},
     {"notice_of_applied_correction", kInternalView},
     {"notice_of_assigned_key", kInternalView},
     {"notice_of_corrected_shipment", kInternalView},
@@ -340,6 +354,8 @@ constexpr TablePolicy kViewPolicies[] = {
     {"open_incident_reports", kInternalView},
     {"opening_stock", kInternalView},
     {"outdated_reports", kInternalView},
+    {"packed_certificates", kInternalTable, "issued number facts origins goods zone exporter"},
+    {"packed_certificates_counted", kInternalView},
     {"partial_coverage", kInternalView},
     {"proven_quarters", kInternalView},
     {"proven_spans", kInternalView},
@@ -348,6 +364,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"public_reports", kInternalView},
     {"received_stock", kInternalView},
     {"recent_proposals", kLookupView},
+    {"record_ids", kRecordIds},
     {"recording_events", kUnfilteredInternalView},
     {"redirections", kLookupView},
     {"reexports_lacking_origins", kInternalView},

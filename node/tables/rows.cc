@@ -17,6 +17,7 @@
 
 #include "node/tables/columns.h"
 #include "node/tables/custody/custody_tables.h"
+#include "node/tables/custody/trade_tables.h"
 #include "node/tables/dollars/readable_totals.h"
 #include "node/tables/explorer/subjects.h"
 #include "node/tables/origins/origin_filters.h"
@@ -191,12 +192,13 @@ Result<std::string> order_of(SqlBuilder& builder) {
   const std::string& order = builder.query.order;
   const bool descending = order.starts_with('-');
   const std::string_view direction = descending ? " DESC" : "";
+  const bool is_in_order = order.empty() && find_trade_table(builder.query.table) != nullptr;
   std::string text;
   if (!order.empty()) {
     TRY_ASSIGN(const auto column, column_named(builder.columns, builder.query.table, order.substr(descending ? 1 : 0)));
     builder.cursor_columns.push_back(column - builder.columns.data());
     text = " ORDER BY " + builder.name(builder.cursor_columns.back()) + std::string(direction) + " NULLS LAST";
-  } else if (!builder.query.conditions.empty()) {
+  } else if (!builder.query.conditions.empty() && !is_in_order) {
     return text;  // Leave the order to SQLite, so that it can use the best index.
   }
   std::vector<std::size_t> keys;
@@ -208,7 +210,7 @@ Result<std::string> order_of(SqlBuilder& builder) {
     text.append(text.empty() ? " ORDER BY " : ", ").append(builder.name(key)).append(direction);
     builder.cursor_columns.push_back(key);
   }
-  return text;
+  return is_in_order ? "" : text;
 }
 
 /// Returns the SQL condition that selects the rows after the paging cursor in `Query::after`. A unary plus before each
@@ -334,6 +336,7 @@ Result<void> check_empty_result(Database& database, const Query& query, const st
       continue;
     if (selects_mined_in(query, condition)) continue;
     if (is_subject_condition(query, condition)) continue;
+    if (is_trade_argument(query, condition)) continue;
     if (selects_concerned(query, condition)) {
       if (is_party_code(condition.value)) continue;
       return fail(Reason::BAD_REQUEST, "party", "must be a participant's code in capital letters, such as BW.");
@@ -353,8 +356,13 @@ Result<std::string> statement_of(SqlBuilder& builder) {
   // The table and column names are safe to embed in SQL, because they are checked against the schema.
   const char* prefix = std::ranges::any_of(builder.query.conditions, is_office) ? "office_" : "";
   std::string from = absl::StrCat(" FROM \"", prefix, builder.query.table, "\"");
+  if (const TradeTable* computed = find_trade_table(builder.query.table)) {
+    builder.values.emplace_back();  // Reserves the first parameter for the rows.
+    from = " FROM " + computed->subquery();
+  }
   std::string_view separator = " WHERE ";
   for (const Condition& condition : builder.query.conditions) {
+    if (is_trade_argument(builder.query, condition)) continue;
     TRY_ASSIGN(auto comparison, comparison_of(builder, condition));
     builder.values.emplace_back(std::move(comparison.value));
     from.append(separator).append(comparison.sql);
@@ -422,6 +430,8 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   TRY_ASSIGN(auto found, sought == nullptr ? std::string() : numbers_found(database, *sought, names));
   SqlBuilder builder{query, columns, is_confidential, std::move(found)};
   TRY_ASSIGN(const auto text, statement_of(builder));
+  const TradeTable* computed = find_trade_table(query.table);
+  if (computed != nullptr) TRY(RowSource::enable(database));
   auto statement = database.prepare_cached(text + " LIMIT ? OFFSET ?");
   TRY(statement);
   int next = 0;
@@ -429,6 +439,11 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
     const std::int64_t* number = std::get_if<std::int64_t>(&value);
     number != nullptr ? statement->bind(next++, *number)
                       : statement->bind(next++, std::string_view(std::get<std::string>(value)));
+  }
+  if (computed != nullptr) {
+    TRY_ASSIGN(auto source, compute_trade_rows(database, *computed, query));
+    RowSource::bind(*statement, 0, std::move(source));
+    database.cancel_after(kQueryTimeout);  // The calculation has its own limits.
   }
   // Fetch one extra row to detect whether another page follows.
   statement->bind(next, query.limit == kAllRows ? -1 : static_cast<std::int64_t>(query.limit) + 1);

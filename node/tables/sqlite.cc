@@ -148,8 +148,8 @@ Statement& Statement::bind(int parameter, std::string_view text) {
   return *this;
 }
 
-Statement& Statement::bind_pointer(int parameter, void* pointer, const char* type) {
-  sqlite3_bind_pointer(statement_.get(), parameter + 1, pointer, type, nullptr);
+Statement& Statement::bind_pointer(int parameter, void* pointer, const char* type, void (*release)(void*)) {
+  sqlite3_bind_pointer(statement_.get(), parameter + 1, pointer, type, release);
   return *this;
 }
 
@@ -200,9 +200,14 @@ std::int64_t Statement::number(int column) const {
 }
 
 std::string Statement::text(int column) const {
+  return std::string(text_view(column));
+}
+
+std::string_view Statement::text_view(int column) const {
   const auto* text = reinterpret_cast<const char*>(sqlite3_column_text(statement_.get(), column));
-  return text == nullptr ? ""
-                         : std::string(text, static_cast<std::size_t>(sqlite3_column_bytes(statement_.get(), column)));
+  return text == nullptr
+             ? ""
+             : std::string_view(text, static_cast<std::size_t>(sqlite3_column_bytes(statement_.get(), column)));
 }
 
 void Database::Close::operator()(sqlite3* database) const {

@@ -37,7 +37,8 @@ class Statement {
   /// Binds a copy of `text`.
   Statement& bind(int parameter, std::string_view text);
   /// Binds a pointer that only a virtual table can read, and only if it asks for `type`, which must be a constant.
-  Statement& bind_pointer(int parameter, void* pointer, const char* type);
+  /// The statement passes it to `release`, if given, when it no longer needs it.
+  Statement& bind_pointer(int parameter, void* pointer, const char* type, void (*release)(void*) = nullptr);
   /// Advances to the next row, and returns false if there is none. Fails with OVERLOADED if cancelled, with BAD_REQUEST
   /// for an SQL error, or with STORE_CORRUPT or STORE_IO.
   Result<bool> step();
@@ -53,6 +54,8 @@ class Statement {
   [[nodiscard]] bool is_number(int column) const;
   [[nodiscard]] std::int64_t number(int column) const;
   [[nodiscard]] std::string text(int column) const;
+  /// Like text(), but valid only until the next step.
+  [[nodiscard]] std::string_view text_view(int column) const;
 
  private:
   struct Finalize {

@@ -222,7 +222,10 @@ def check_tables() -> None:
         found.extend(f"{path} has no parameter {column}" for column in missing)
     for name in ("trace", "shares", "mining_trace", "custody_links", "custody_corrections"):
         call("/v1/" + name, f"?number={NUMBER}")
+    for name in ("origin_flows", "holdings"):
+        call("/v1/" + name, "?origin=BW")
     call("/v1/search", f"?text={NUMBER}")
+    call("/v1/lookup", "?text=authority")
     for name in ("refusals", "refusals_a24", "refusals_odd"):
         call("/v1/" + name)
     for name in ("json", "csv", "sheet", "html", "xlsx"):

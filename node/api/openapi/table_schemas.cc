@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "node/tables/columns.h"
+#include "node/tables/custody/trade_tables.h"
 #include "node/tables/origins/origin_filters.h"
 #include "node/tables/schema_objects.h"
 #include "node/tables/table_policy.h"
@@ -79,13 +80,16 @@ TableSchema schema_of_table(tables::Database& database, const tables::TablePolic
     table.is_computed = extra.is_the_only_one;
   }
   if (tables::has_mined_in(policy.name)) table.conditions[tables::kMinedIn] = json::object{{"type", "string"}};
+  if (const tables::TradeTable* computed = tables::find_trade_table(policy.name))
+    for (const std::string_view name : computed->arguments) table.conditions[name] = json::object{{"type", "string"}};
   for (const TableColumn& column :
        tables::columns_of(database, table.name, visibility).value_or(declared_columns(policy))) {
     const json::object schema = column_schema(column);
     table.columns[column.name] = schema;
     if (table.is_computed) continue;
     table.conditions[column.name] = schema;
-    if (schema.contains("anyOf") || column.value_kind == TableColumn::ValueKind::kNumbers ||
+    const bool is_period = column.name == "year" || column.name == "quarter";
+    if (is_period || schema.contains("anyOf") || column.value_kind == TableColumn::ValueKind::kNumbers ||
         column.value_kind == TableColumn::ValueKind::kTimes)
       for (const char* end : {".from", ".to"}) table.conditions[column.name + end] = schema;
   }

@@ -53,20 +53,53 @@ LEFT JOIN event_correct_receipt w USING (log_index, position)
 LEFT JOIN event_correct_certificate v ON v.log_index = e.log_index AND v.position = e.position AND h.event = e.action
 GROUP BY h.key, h.entry;
 
--- The production and purchase notes that a certificate's goods come from, traced back step by step to the mine or the
--- digger. A transfer has one row for each depth at which it is reached. With UNION ALL it would have one for each path,
--- and their number grows exponentially.
+-- The notes that each export note draws on. Other exports may have drawn the carats of a released one since.
+CREATE VIEW export_draws AS
+SELECT key AS number, entry, note, weight_centicarats AS centicarats
+FROM export_notes_sources JOIN export_notes USING (key) WHERE released IS NULL;
+
+-- The production and purchase notes that a certificate's goods come from, back to the mine or the digger. It lists the
+-- links that node/custody/ follows, in plain SQL so that any SQLite client can read it. The rules allow no cycle.
+--
+-- A transfer has one row for each depth at which it is reached. With UNION ALL it would have one for each path, and their
+-- number grows exponentially. The recursion runs for each export note, so that a query for one does not follow them all.
 CREATE VIEW diggings AS
-WITH RECURSIVE steps(number, depth, drawn_by, entry, note, centicarats) AS (
-  SELECT key, 1, key, entry, note, weight_centicarats FROM export_notes_sources JOIN export_notes USING (key)
-  WHERE released IS NULL
-  UNION
-  SELECT number, depth + 1, s.key, s.entry, s.note, s.weight_centicarats
-  FROM steps JOIN trade_notes_sources s ON s.key = steps.note
-  WHERE depth < 20
-)
-SELECT number, depth, note, n.kind, centicarats, n.mined_date AS mined, l.id AS licence, l.holder, l.area
-FROM steps JOIN trade_notes n ON n.key = note JOIN licences l ON l.key = n.licence;
+SELECT e.key AS number, json_extract(step.value, '$[0]') AS depth, n.key AS note, n.kind,
+       CAST(json_extract(step.value, '$[2]') AS INTEGER) AS centicarats, n.mined_date AS mined, l.id AS licence, l.holder, l.area
+FROM export_notes e CROSS JOIN json_each((
+  WITH RECURSIVE steps(depth, drawn_by, entry, note, centicarats) AS (
+    SELECT 1, d.number, entry, note, centicarats FROM export_draws d WHERE d.number = e.key
+    UNION
+    SELECT depth + 1, s.key, s.entry, s.note, s.weight_centicarats FROM steps JOIN trade_notes_sources s ON s.key = steps.note
+  )
+  SELECT json_group_array(json_array(depth, note, centicarats)) FROM steps)) step
+CROSS JOIN trade_notes n ON n.key = json_extract(step.value, '$[1]') CROSS JOIN licences l ON l.key = n.licence;
+
+-- What custody/whole_trade.cc reads of each certificate, oldest first. SQLite's cost is for each row and column, so the
+-- values are packed into few texts. No row depends on another certificate, so a correction rewrites only its own.
+-- - `facts` has the members of RecordFacts.
+-- - `origins` is a long list for a re-export, and is NULL if its tracked sources have always covered all its carats.
+-- - `goods` has the weight, the drawn and the written-off carats, 1 for an allocation, and each source with its carats.
+CREATE VIEW packed_certificates_counted AS
+SELECT coalesce(issued, '') AS issued, key AS number,
+       printf('certificate,%s,%s,%s,%s,%d', (SELECT quarter FROM exports e WHERE e.number = c.key), exporter, importer, state,
+              received IS NOT NULL) AS facts,
+       iif(allocated OR corrections OR max(weight_centicarats, coalesce(received_centicarats, 0), coalesce(drawn_centicarats, 0)) >
+             (SELECT total(s.weight_centicarats) FROM certificates_sources s WHERE s.key = c.key), origins, NULL) AS origins,
+       printf('%d %d %d %d %s', weight_centicarats, drawn_centicarats, written_off_centicarats, allocated,
+              (SELECT group_concat(s.number || ' ' || s.weight_centicarats, ' ') FROM certificates_sources s
+               WHERE s.key = c.key)) AS goods,
+       zone, exporter
+FROM described_certificates c;
+CREATE TABLE packed_certificates (issued TEXT, number TEXT, facts TEXT, origins TEXT, goods TEXT, zone TEXT, exporter TEXT,
+                                  PRIMARY KEY (issued, number)) WITHOUT ROWID;
+CREATE TRIGGER packed_with AFTER INSERT ON certificates BEGIN
+  INSERT OR REPLACE INTO packed_certificates SELECT * FROM packed_certificates_counted WHERE number = NEW.key;
+END;
+CREATE TRIGGER packed_after AFTER UPDATE ON certificates BEGIN
+  DELETE FROM packed_certificates WHERE issued = coalesce(OLD.issued, '') AND number = OLD.key;
+  INSERT INTO packed_certificates SELECT * FROM packed_certificates_counted WHERE number = NEW.key;
+END;
 
 -- The expected appearance of each printed certificate: the specimen that its exporter used on the day of issue.
 -- For a recorded certificate, `issued` is the time of recording, so its printed date counts.

@@ -10,22 +10,18 @@
 #include <vector>
 
 #include "node/tables/sqlite.h"
+#include "node/tables/writing/row_source.h"
 
 namespace kimberlite::tables {
 
-/// The maximum number of columns in a batch.
-inline constexpr std::size_t kBatchColumnsMax = 96;
 /// Writers run their statements once a batch has this many rows, which limits the memory of the undo journal.
 inline constexpr std::size_t kBatchRowsMax = 128;
 
-class RowBatch {
+class RowBatch final : public RowSource {
  public:
-  /// REQUIRES: `columns` is between 1 and kBatchColumnsMax.
+  /// REQUIRES: `columns` is between 1 and kRowSourceColumnsMax.
   explicit RowBatch(std::size_t columns);
 
-  /// Makes batches available on a connection. Call it once, before preparing a statement that reads one. Fails with
-  /// STORE_IO.
-  static Result<void> enable(Database& database);
   /// Returns a SELECT statement that yields the rows in order, with the columns c0, c1 and so on. Embed it in a
   /// statement that has no other parameter. It ends with a WHERE clause, so ON CONFLICT may follow it.
   [[nodiscard]] std::string select() const;
@@ -35,7 +31,8 @@ class RowBatch {
   RowBatch& add(std::string_view text);
   RowBatch& add_null();
 
-  [[nodiscard]] std::size_t rows() const { return cells_.size() / columns_; }
+  [[nodiscard]] std::size_t rows() const override { return cells_.size() / columns_; }
+  [[nodiscard]] Value value(std::size_t row, std::size_t column) const override;
   [[nodiscard]] bool is_full() const { return rows() >= kBatchRowsMax; }
   /// Runs a statement that embeds select(), and then empties the batch. Fails like Statement::step(). REQUIRES: the
   /// last row is complete.
@@ -44,7 +41,6 @@ class RowBatch {
   void clear();
 
  private:
-  friend struct RowBatchModule;
   struct Cell {
     enum class Kind : std::uint8_t { kNull, kNumber, kText } kind{};
     std::uint32_t text_bytes{};

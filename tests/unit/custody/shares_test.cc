@@ -7,15 +7,19 @@
 
 #include <boost/multiprecision/cpp_int.hpp>
 #include <map>
+#include <optional>
 #include <random>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "node/custody/ancestry.h"
+#include "node/custody/mixtures.h"
+#include "node/custody/origin_flows.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/tables/custody/statements.h"
 #include "node/tables/custody/table_records.h"
+#include "node/tables/custody/whole_trade.h"
 #include "tests/unit/custody/table_lines.h"
 #include "tests/unit/tables/handmade_tables.h"
 #include "tests/world/events.h"
@@ -137,6 +141,61 @@ class SharesTest : public HandmadeTablesTest {
     return number(2 * levels - 1);
   }
 };
+
+class SharedFlowsTest : public SharesTest {
+ protected:
+  /// Ships each certificate on a route of its own.
+  void ship_all() {
+    run("UPDATE certificates SET shipped = '2007-01-01', exporter = key, importer = 'IN';"
+        "INSERT INTO packed_certificates SELECT * FROM packed_certificates_counted");
+  }
+  void expect_flows_equal_shares(const std::string& number) {
+    Lines expected;
+    for (const std::string& share : shares(number))
+      if (!share.contains("|0|")) expected.push_back(share.substr(0, share.rfind('|')));
+    EXPECT_THAT(lines("origin_flows?limit=1000&exporter=" + number, {"origin", "centicarats"}),
+                testing::UnorderedElementsAreArray(expected))
+        << number;
+  }
+};
+
+TEST_F(SharedFlowsTest, TiesAndTheLargestWeightsAreRoundedAlike) {
+  Lines numbers{insert_ladder(100)};
+  run("BEGIN");
+  for (std::uint64_t seed = 0; seed < 45; ++seed) numbers.push_back(insert_random_graph(seed).back().number);
+  ship_all();
+  for (const std::string& number : numbers) expect_flows_equal_shares(number);
+}
+
+TEST_F(SharedFlowsTest, NegligibleTracesChangeNoShare) {
+  run("BEGIN");
+  Lines mixes{"IN-0"};
+  insert(mixes.back(), 1'000'000'000, "AA");
+  for (std::size_t step = 1; step < 3 * custody::kCompletePortionsMax; ++step) {
+    const std::string origin{static_cast<char>('A' + step / 26), static_cast<char>('A' + step % 26)};
+    insert(origin, 400'000'001, origin);
+    mixes.push_back(absl::StrCat("IN-", step));
+    insert(mixes.back(), 1'000'000'000, origin, {{mixes[step - 1], 599'999'999}, {origin, 400'000'001}});
+  }
+  ship_all();
+  for (std::size_t step = 0; step < mixes.size(); step += 10) expect_flows_equal_shares(mixes[step]);
+}
+
+TEST_F(SharedFlowsTest, ALimitOrACycleIsAnError) {
+  insert_ladder(5);
+  ship_all();
+  custody::TradeGraph graph = read_international_trade(*database_).value().graph;
+  const std::vector<std::optional<custody::Shipment>> all(graph.records.size(), custody::Shipment());
+  ASSERT_TRUE(custody::sum_origin_flows(graph, all));
+  for (const auto limit : {&custody::TradeLimits::mixture_bytes, &custody::TradeLimits::flow_rows,
+                           &custody::TradeLimits::multiplications}) {
+    custody::TradeLimits limits;
+    limits.*limit = 1;
+    EXPECT_EQ(custody::sum_origin_flows(graph, all, limits).error().reason, Reason::OVERLOADED);
+  }
+  graph.draws.front().source = graph.draws.back().source;
+  EXPECT_EQ(custody::sum_origin_flows(graph, all).error().reason, Reason::BAD_REQUEST);
+}
 
 TEST_F(SharesTest, MatchExactFractionsOnRandomGraphs) {
   constexpr std::uint64_t kSeeds = 150;

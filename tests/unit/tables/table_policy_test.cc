@@ -66,7 +66,8 @@ TEST_F(TablePolicyTest, DeclaresExactlyTheExistingTablesAndColumns) {
   add_columns("check", "?number=BW-0000001");
   for (const char* table : {"trace", "shares", "mining_trace", "custody_links", "custody_corrections"})
     add_columns(table, "?number=BW-0000001");
-  add_columns("search", "?text=1");
+  for (const char* table : {"search", "lookup"}) add_columns(table, "?text=1");
+  for (const char* table : {"origin_flows", "holdings"}) add_columns(table, "?origin=BW");
   ASSERT_TRUE(add_refusals(*database_, folder_.path() / "refusals.sqlite"));
   for (const char* table : {"refusals", "refusals_odd", "refusals_a24"}) add_columns(table, "");
 

@@ -1,0 +1,178 @@
+// Computes the table `origin_flows`.
+#include <absl/strings/str_split.h>
+
+#include <algorithm>
+#include <compare>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "node/custody/origin_flows.h"
+#include "node/custody/shares.h"
+#include "node/tables/custody/trade_tables.h"
+#include "node/tables/custody/whole_trade.h"
+#include "proto/base/text_normalization.h"
+
+namespace kimberlite::tables {
+namespace {
+
+struct FlowRoute {
+  std::string quarter;
+  std::string exporter;
+  std::string importer;
+
+  [[nodiscard]] std::string_view year() const { return std::string_view(quarter).substr(0, 4); }
+  auto operator<=>(const FlowRoute&) const = default;
+};
+/// The number of each route.
+using FlowRoutes = std::map<FlowRoute, std::uint32_t>;
+/// The last quarter in which the ledger has only a part of each participant's trade.
+using PartialQuarters = std::map<std::string, std::string>;
+
+class OriginFlowRows final : public RowSource {
+ public:
+  /// Keeps the flows whose origin has all of `origins`.
+  OriginFlowRows(FlowRoutes routes, custody::OriginFlows flows, const PartialQuarters& partial,
+                 const std::vector<std::string>& origins)
+      : routes_(std::move(routes)), flows_(std::move(flows)) {
+    std::vector<bool> is_shown;
+    for (const std::string& name : flows_.origins)
+      is_shown.push_back(
+          std::ranges::all_of(origins, [&](const std::string& one) { return custody::share_has_origin(name, one); }));
+    for (const auto& [route, number] : routes_) {
+      const auto last = partial.find(route.exporter);
+      const bool is_partial = last != partial.end() && route.quarter <= last->second;
+      for (const custody::OriginFlow& flow : flows_.routes[number])
+        if (is_shown[flow.origin]) rows_.push_back({&route, &flow, is_partial});
+    }
+  }
+
+  [[nodiscard]] std::size_t rows() const override { return rows_.size(); }
+  [[nodiscard]] Value value(std::size_t row, std::size_t column) const override {
+    const auto& [route, flow, is_partial] = rows_[row];
+    const std::string_view origin = flows_.origins[flow->origin];
+    switch (static_cast<Column>(column)) {
+      case Column::kYear:
+        return route->year();
+      case Column::kQuarter:
+        return route->quarter;
+      case Column::kExporter:
+        return route->exporter;
+      case Column::kImporter:
+        return route->importer;
+      case Column::kOrigin:
+        return origin;
+      case Column::kCarats:
+        return flow->centicarats;
+      case Column::kGrouped:
+        return origin.contains(custody::kOriginSeparator) ? flow->centicarats : 0;
+      case Column::kAllocated:
+        return flow->allocated_centicarats;
+      case Column::kConfirmed:
+        return flow->confirmed_centicarats;
+      case Column::kPartial:
+        return is_partial ? Value(std::string_view("partial")) : Value();
+    }
+    return {};
+  }
+
+ private:
+  /// In the order of origin_flows_table().
+  enum class Column {
+    kYear,
+    kQuarter,
+    kExporter,
+    kImporter,
+    kOrigin,
+    kCarats,
+    kGrouped,
+    kAllocated,
+    kConfirmed,
+    kPartial
+  };
+  struct Row {
+    const FlowRoute* route;
+    const custody::OriginFlow* flow;
+    bool is_partial;
+  };
+
+  FlowRoutes routes_;
+  custody::OriginFlows flows_;
+  std::vector<Row> rows_;
+};
+
+/// Returns true if SQL would drop the route's rows, so that they need not be computed.
+bool excludes_route(const Condition& condition, const FlowRoute& route) {
+  std::string_view cell;
+  if (condition.column == "year") cell = route.year();
+  if (condition.column == "quarter") cell = route.quarter;
+  if (condition.column == "exporter") cell = route.exporter;
+  if (condition.column == "importer") cell = route.importer;
+  if (cell.empty() || cell == condition.value) return false;
+  return condition.kind != (cell < condition.value ? Condition::Kind::kTo : Condition::Kind::kFrom);
+}
+
+/// Returns the shipment of each record that the query counts, and numbers their routes in `routes`.
+std::vector<std::optional<custody::Shipment>> select_shipments(const WholeTrade& trade, const Query& query,
+                                                               FlowRoutes& routes) {
+  std::vector<std::optional<custody::Shipment>> by_facts(trade.packed_facts.size());
+  for (std::size_t number = 0; number < by_facts.size(); ++number) {
+    const RecordFacts facts(trade.packed_facts.name(number));
+    const FlowRoute route{std::string(facts.quarter), std::string(facts.exporter), std::string(facts.importer)};
+    const auto excludes = [&](const Condition& condition) { return excludes_route(condition, route); };
+    if (facts.quarter.empty() || std::ranges::any_of(query.conditions, excludes)) continue;
+    const auto numbered = routes.try_emplace(route, static_cast<std::uint32_t>(routes.size())).first;
+    by_facts[number] = custody::Shipment{numbered->second, facts.is_received};
+  }
+  std::vector<std::optional<custody::Shipment>> shipments;
+  shipments.reserve(trade.facts.size());
+  for (const std::uint32_t facts : trade.facts) shipments.push_back(by_facts[facts]);
+  return shipments;
+}
+
+Result<PartialQuarters> read_partial_quarters(Database& database) {
+  TRY_ASSIGN(Statement rows, database.prepare("SELECT code, last_quarter FROM partial_coverage"));
+  PartialQuarters quarters;
+  auto more = rows.step();
+  for (; more && *more; more = rows.step()) quarters.emplace(rows.text(0), rows.text(1));
+  TRY(more);
+  return quarters;
+}
+
+Result<std::unique_ptr<RowSource>> origin_flow_rows(Database& database, const Query& query) {
+  std::vector<std::string> origins;
+  for (const Condition& condition : query.conditions) {
+    if (condition.column != "origin") continue;
+    for (const auto text : absl::StrSplit(to_upper_ascii(condition.value), to_upper_ascii(custody::kOriginSeparator))) {
+      TRY_ASSIGN(std::string origin, parse_followed_origin(std::string(text)));
+      origins.push_back(std::move(origin));
+    }
+  }
+  TRY_ASSIGN(const WholeTrade trade, read_international_trade(database));
+  TRY_ASSIGN(const PartialQuarters partial, read_partial_quarters(database));
+  FlowRoutes routes;
+  TRY_ASSIGN(auto flows, custody::sum_origin_flows(trade.graph, select_shipments(trade, query, routes)));
+  return std::make_unique<OriginFlowRows>(std::move(routes), std::move(flows), partial, origins);
+}
+
+}  // namespace
+
+const TradeTable& origin_flows_table() {
+  static const TradeTable kTable{.name = "origin_flows",
+                                 .columns = {{"year", "TEXT"},
+                                             {"quarter", "TEXT", 1},
+                                             {"exporter", "TEXT", 2},
+                                             {"importer", "TEXT", 3},
+                                             {"origin", "TEXT", 4},
+                                             {"centicarats"},
+                                             {"grouped_centicarats"},
+                                             {"allocated_centicarats"},
+                                             {"confirmed_centicarats"},
+                                             {"coverage", "TEXT"}},
+                                 .arguments = {"origin"},
+                                 .rows = origin_flow_rows};
+  return kTable;
+}
+
+}  // namespace kimberlite::tables

@@ -1,0 +1,245 @@
+#include "node/tables/custody/whole_trade.h"
+
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_replace.h>
+
+#include <algorithm>
+#include <charconv>
+#include <limits>
+#include <unordered_set>
+
+#include "node/custody/ancestry.h"
+#include "node/custody/shares.h"
+#include "node/ledger/lookups/amounts.h"
+#include "node/tables/custody/table_records.h"
+
+namespace kimberlite::tables {
+namespace {
+
+// The next three statements select a record's key, its packed facts, its label, and its goods in the form of the table
+// `packed_certificates`.
+constexpr const char* kAllCertificatesSql = "SELECT number, facts, {label}, goods FROM packed_certificates";
+
+// A draw names a lot only if no certificate has the same name.
+constexpr const char* kAllLotsSql = R"(
+SELECT source || iif(source IN (SELECT key FROM certificates), ' lot', ''), 'lot,,,,,,' || participant, {label},
+  printf('%d %d %d 0', reexported_centicarats + written_off_centicarats + left_centicarats, reexported_centicarats,
+         written_off_centicarats)
+FROM opening_stock)";
+
+constexpr const char* kAllNotesSql = R"(
+SELECT n.key || ' note', n.kind || ',,,,,,' || n.participant, {label},
+  printf('%d %d 0 0 %s', iif(n.cancelled, 0, n.weight_centicarats), n.drawn_centicarats,
+         (SELECT group_concat(s.note || ' ' || s.weight_centicarats, ' ') FROM trade_notes_sources s WHERE s.key = n.key))
+FROM trade_notes n LEFT JOIN licences l ON l.key = n.licence)";
+
+constexpr std::string_view kAllExportNotesSql =
+    "SELECT number, group_concat(note || ' ' || centicarats, ' ') FROM export_draws GROUP BY number";
+constexpr std::string_view kAllReplacementsSql = "SELECT replaced_by, key FROM certificates WHERE state = 'replaced'";
+constexpr std::string_view kAllStockSql =
+    "SELECT source || iif(vouched_by = 'opening_stock' AND source IN (SELECT key FROM certificates), ' lot', ''), "
+    "left_centicarats FROM stock";
+
+/// The SQL for the labels. The parameters are kFollowedLabel, Followed::name and Followed::mined_in.
+struct LabelSql {
+  const char* certificate;
+  const char* lot;
+  const char* note;
+};
+
+LabelSql label_sql(Followed::Kind kind) {
+  if (kind == Followed::Kind::kOrigins) return {"origins", "origins", "n.participant"};
+  if (kind == Followed::Kind::kLicence) return {"NULL", "NULL", "iif(n.licence = ?2, ?1, NULL)"};
+  // The area of a buyer's licence does not tell where the goods were mined.
+  return {"iif(zone = ?2 AND ?3 IN ('', exporter), ?1, NULL)", "NULL",
+          "iif(n.kind = 'production' AND l.area = ?2 AND ?3 IN ('', n.participant), ?1, NULL)"};
+}
+
+/// Removes the first field and its separator from `text`, and returns the field.
+std::string_view take_packed_field(std::string_view& text, char separator) {
+  const std::string_view field(text.begin(), std::ranges::find(text, separator));
+  text.remove_prefix(std::min(text.size(), field.size() + 1));
+  return field;
+}
+
+/// Old rules versions accepted notes of any weight, which must not overflow the arithmetic.
+std::int64_t within_weight_limit(std::int64_t centicarats) {
+  return std::clamp<std::int64_t>(centicarats, 0, ledger::kWeightMaxCenticarats);
+}
+
+std::int64_t take_packed_amount(std::string_view& text) {
+  std::int64_t amount = 0;
+  const char* end = std::from_chars(text.data(), text.data() + text.size(), amount).ptr;
+  text.remove_prefix(std::min(text.size(), static_cast<std::size_t>(end - text.data()) + 1));
+  return within_weight_limit(amount);
+}
+
+class WholeTradeReader {
+ public:
+  WholeTradeReader(Database& database, Followed followed, const custody::TradeLimits& limits)
+      : database_(database), followed_(std::move(followed)), limits_(limits) {
+    trade_.graph.labels.number_of(custody::kUnknownShare);  // Records without a label have the number 0.
+  }
+
+  Result<void> read_goods() {
+    TRY_ASSIGN(const auto columns, database_.describe("packed_certificates"));
+    if (columns.empty())
+      return fail(Reason::NOT_FOUND, "table",
+                  "an older release wrote these tables, so they cannot follow origins. Wait until the node has "
+                  "rebuilt them, or write the file again with `kimberlite audit --sqlite`.");
+    TRY(read_records(kAllCertificatesSql, label_sql(followed_.kind).certificate, Sources::kGoods));
+    return read_records(kAllLotsSql, label_sql(followed_.kind).lot, Sources::kGoods);
+  }
+
+  Result<void> read_notes() {
+    TRY(read_records(kAllNotesSql, label_sql(followed_.kind).note, Sources::kNotes));
+    if (followed_.kind == Followed::Kind::kOrigins) return {};
+    TRY(for_each_row(kAllExportNotesSql, [&](const Statement& row) -> Result<void> {
+      set_draws(index_of(row.text_view(0)), row.text_view(1), Sources::kNotes);
+      return {};
+    }));
+    TableRecords records(database_);
+    return for_each_row(kAllReplacementsSql, [&](const Statement& row) -> Result<void> {
+      std::unordered_set<std::string> replaced;
+      const custody::Goods replacement{.name = row.text(0), .replaces = row.text(1)};
+      TRY_ASSIGN(const custody::NamedDraws draws, custody::read_export_draws(records, replacement, replaced));
+      std::string packed;
+      for (const auto& [note, centicarats] : draws) absl::StrAppend(&packed, note, " ", centicarats, " ");
+      set_draws(index_of(replacement.name), packed, Sources::kNotes);
+      return {};
+    });
+  }
+
+  /// Reads the stock of certificates and lots. That of a note is what nothing has drawn from it.
+  Result<WholeStock> read_stock() {
+    WholeStock stock;
+    stock.left_centicarats.resize(trade_.facts.size());
+    for (std::size_t index = 0; index < trade_.facts.size(); ++index) {
+      const custody::TradeGraph::Record& record = trade_.graph.records[index];
+      if (trade_.keys.name(index).ends_with(kNoteSuffix))
+        stock.left_centicarats[index] = within_weight_limit(record.weight_centicarats - record.drawn_centicarats);
+    }
+    TRY(for_each_row(kAllStockSql, [&](const Statement& row) -> Result<void> {
+      const std::uint32_t index = index_of(row.text_view(0));
+      if (index >= stock.left_centicarats.size()) return custody::impossible_chain(row.text(0));
+      stock.left_centicarats[index] = within_weight_limit(row.number(1));
+      return {};
+    }));
+    TRY(for_each_row("SELECT code, acting FROM stock_holders", [&](const Statement& row) -> Result<void> {
+      stock.holders.emplace(row.text(0), row.text(1));
+      return {};
+    }));
+    return stock;
+  }
+
+  Result<WholeTrade> finish() {
+    const auto missing = std::ranges::find(trade_.facts, kNotRead);
+    if (missing == trade_.facts.end()) return std::move(trade_);
+    return custody::impossible_chain(std::string(trade_.name_of(missing - trade_.facts.begin())));
+  }
+
+ private:
+  enum class Sources { kGoods, kNotes };
+  static constexpr std::string_view kNoteSuffix = " note";
+  /// The facts of a record that so far only a draw has named.
+  static constexpr std::uint32_t kNotRead = std::numeric_limits<std::uint32_t>::max();
+
+  template <typename Visit>
+  Result<void> for_each_row(std::string_view sql, const Visit& visit) {
+    TRY_ASSIGN(Statement rows, database_.prepare(sql));
+    rows.bind(0, kFollowedLabel).bind(1, followed_.name).bind(2, followed_.mined_in);
+    for (;;) {
+      TRY_ASSIGN(const bool has_row, rows.step());
+      if (!has_row) return {};
+      TRY(visit(rows));
+      if (trade_.graph.bytes() + trade_.keys.bytes() + trade_.packed_facts.bytes() > limits_.graph_bytes)
+        return fail(Reason::OVERLOADED, "table",
+                    absl::StrCat("the ledger's records need more than the ", limits_.graph_bytes,
+                                 " bytes of memory that one query may use. Follow single certificates with `trace`."));
+    }
+  }
+
+  std::uint32_t index_of(std::string_view key) {
+    const std::uint32_t index = trade_.keys.number_of(key);
+    if (index == trade_.facts.size()) {
+      trade_.facts.push_back(kNotRead);
+      trade_.graph.records.emplace_back();
+    }
+    return index;
+  }
+
+  /// Does nothing if the record already has draws.
+  void set_draws(std::uint32_t index, std::string_view packed, Sources sources) {
+    custody::TradeGraph& graph = trade_.graph;
+    if (graph.records[index].draw_count != 0) return;
+    graph.records[index].first_draw = static_cast<std::uint32_t>(graph.draws.size());
+    while (!packed.empty()) {
+      const std::string_view name = take_packed_field(packed, ' ');
+      const std::uint32_t source =
+          sources == Sources::kNotes ? index_of(std::string(name).append(kNoteSuffix)) : index_of(name);
+      graph.draws.push_back({source, take_packed_amount(packed)});
+      ++graph.records[index].draw_count;
+    }
+  }
+
+  Result<void> read_records(const char* sql, const char* label_of_row, Sources sources) {
+    return for_each_row(
+        absl::StrReplaceAll(sql, {{"{label}", label_of_row}}), [&](const Statement& row) -> Result<void> {
+          const std::uint32_t index = index_of(row.text_view(0));
+          trade_.facts[index] = trade_.packed_facts.number_of(row.text_view(1));
+          const std::string_view label = row.text_view(2);
+          std::string_view goods = row.text_view(3);
+          // The members of a braced list are evaluated in order.
+          trade_.graph.records[index] = {.weight_centicarats = take_packed_amount(goods),
+                                         .drawn_centicarats = take_packed_amount(goods),
+                                         .written_off_centicarats = take_packed_amount(goods),
+                                         .label = label.empty() ? 0 : trade_.graph.labels.number_of(label),
+                                         .is_allocation = take_packed_amount(goods) != 0};
+          // An allocation has the origins that it declares, and all carats of a purchase have passed its buyer's
+          // licence.
+          const bool ignores_sources = followed_.kind == Followed::Kind::kOrigins
+                                           ? trade_.graph.records[index].is_allocation
+                                           : sources == Sources::kNotes && label == kFollowedLabel;
+          if (!ignores_sources) set_draws(index, goods, sources);
+          return {};
+        });
+  }
+
+  Database& database_;
+  Followed followed_;
+  custody::TradeLimits limits_;
+  WholeTrade trade_;
+};
+
+}  // namespace
+
+RecordFacts::RecordFacts(std::string_view packed)
+    : kind(take_packed_field(packed, ',')),
+      quarter(take_packed_field(packed, ',')),
+      exporter(take_packed_field(packed, ',')),
+      importer(take_packed_field(packed, ',')),
+      state(take_packed_field(packed, ',')),
+      is_received(take_packed_field(packed, ',') == "1"),
+      participant(packed) {}
+
+std::string_view WholeTrade::name_of(std::size_t record) const {
+  std::string_view key = keys.name(record);
+  return take_packed_field(key, ' ');
+}
+
+Result<WholeTrade> read_international_trade(Database& database, const custody::TradeLimits& limits) {
+  WholeTradeReader reader(database, {}, limits);
+  TRY(reader.read_goods());
+  return reader.finish();
+}
+
+Result<std::pair<WholeTrade, WholeStock>> read_trade_and_stock(Database& database, const Followed& followed) {
+  WholeTradeReader reader(database, followed, {});
+  TRY(reader.read_goods());
+  TRY(reader.read_notes());
+  TRY_ASSIGN(WholeStock stock, reader.read_stock());
+  TRY_ASSIGN(WholeTrade trade, reader.finish());
+  return std::pair(std::move(trade), std::move(stock));
+}
+
+}  // namespace kimberlite::tables
