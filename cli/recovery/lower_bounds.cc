@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "cli/audit/resume_file.h"
-#include "cli/audit/tile_fetch.h"
+#include "cli/witness/tile_fetch.h"
 #include "cli/home/files.h"
 #include "cli/home/home.h"
 #include "cli/nodes/tile_source.h"
