@@ -23,9 +23,9 @@ inline constexpr std::uint32_t kNoGroup = std::numeric_limits<std::uint32_t>::ma
 
 /// Every set of origins that was ever declared stays in mixed goods for ever, in ever smaller traces. A record with
 /// more portions than this passes on only those that bring the wanted records 2^-kNegligiblePlaces centicarats or more
-/// in total.
-inline constexpr std::size_t kCompletePortionsMax = 64;
-inline constexpr int kNegligiblePlaces = 40;
+/// in total. A re-export that brings them less than that passes on nothing.
+inline constexpr std::size_t kCompletePortionsMax = 8;
+inline constexpr int kNegligiblePlaces = 24;
 
 /// The carats of one group, either tracked or allocated.
 struct Portion {
@@ -51,6 +51,10 @@ struct Mixture {
  private:
   void divide(std::int64_t centicarats, std::int64_t taken, const auto& add) const {
     if (centicarats == 0) return;
+    if (covered_centicarats == 0) {
+      if (own_group != kNoGroup) add(Portion{fine_weight(centicarats), own_group, record.is_allocation});
+      return;
+    }
     const std::int64_t held = held_centicarats(record.weight_centicarats, covered_centicarats, taken);
     const Fraction fraction(centicarats, held);
     for (const Portion& portion : drawn) add(Portion{fraction.of(portion.weight), portion.group, portion.is_allocated});

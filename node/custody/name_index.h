@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,6 +15,8 @@ class NameIndex {
  public:
   /// Returns the number of `name`, and adds the name if it is new. REQUIRES: bytes() stays below 4 GiB.
   std::uint32_t number_of(std::string_view name);
+  /// Like number_of() for each name, but faster for a large index, because its memory accesses overlap.
+  std::vector<std::uint32_t> numbers_of(std::span<const std::string_view> names);
   /// The result is valid until a name is added, or the index is moved.
   [[nodiscard]] std::string_view name(std::size_t number) const {
     return {texts_.data() + starts_[number], starts_[number + 1] - starts_[number]};
@@ -30,6 +33,7 @@ class NameIndex {
     std::uint32_t hash{};
     std::uint32_t number_plus_one{};  ///< 0 for a free slot.
   };
+  std::uint32_t find_or_add(std::string_view name, std::uint32_t hash);
   void grow();
 
   std::string texts_;

@@ -204,10 +204,10 @@ std::string Statement::text(int column) const {
 }
 
 std::string_view Statement::text_view(int column) const {
-  const auto* text = reinterpret_cast<const char*>(sqlite3_column_text(statement_.get(), column));
-  return text == nullptr
-             ? ""
-             : std::string_view(text, static_cast<std::size_t>(sqlite3_column_bytes(statement_.get(), column)));
+  // One lookup serves both calls. It needs no mutex, because only one thread uses a connection.
+  sqlite3_value* value = sqlite3_column_value(statement_.get(), column);
+  const auto* text = reinterpret_cast<const char*>(sqlite3_value_text(value));
+  return text == nullptr ? "" : std::string_view(text, static_cast<std::size_t>(sqlite3_value_bytes(value)));
 }
 
 void Database::Close::operator()(sqlite3* database) const {

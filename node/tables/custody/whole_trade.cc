@@ -5,8 +5,12 @@
 
 #include <algorithm>
 #include <charconv>
+#include <future>
 #include <limits>
+#include <list>
 #include <unordered_set>
+#include <utility>
+#include <vector>
 
 #include "node/custody/ancestry.h"
 #include "node/custody/shares.h"
@@ -74,6 +78,35 @@ std::int64_t take_packed_amount(std::string_view& text) {
   return within_weight_limit(amount);
 }
 
+/// Doubling would copy these lists too often, and pages that are never written take no memory.
+template <typename Element>
+void reserve_generously(std::vector<Element>& list, std::size_t size) {
+  constexpr std::size_t kGrowth = 8;
+  if (size > list.capacity()) list.reserve(kGrowth * size);
+}
+
+enum class PackedSources { kGoods, kNotes };
+constexpr std::string_view kNoteSuffix = " note";
+constexpr std::size_t kBatchedRecordsMax = 8192;
+
+/// Records whose names have not been looked up yet.
+struct TradeBatch {
+  void add(std::string_view key, std::string_view facts, const custody::TradeGraph::Record& record,
+           std::string_view draws) {
+    texts.append(key).append(facts).append(draws);
+    rows.push_back({record, key.size(), facts.size(), draws.size()});
+  }
+
+  struct Row {
+    custody::TradeGraph::Record record;
+    std::size_t key_bytes{};
+    std::size_t facts_bytes{};
+    std::size_t draws_bytes{};
+  };
+  std::string texts;
+  std::vector<Row> rows;
+};
+
 class WholeTradeReader {
  public:
   WholeTradeReader(Database& database, Followed followed, const custody::TradeLimits& limits)
@@ -87,16 +120,15 @@ class WholeTradeReader {
       return fail(Reason::NOT_FOUND, "table",
                   "an older release wrote these tables, so they cannot follow origins. Wait until the node has "
                   "rebuilt them, or write the file again with `kimberlite audit --sqlite`.");
-    TRY(read_records(kAllCertificatesSql, label_sql(followed_.kind).certificate, Sources::kGoods));
-    return read_records(kAllLotsSql, label_sql(followed_.kind).lot, Sources::kGoods);
+    TRY(read_records(kAllCertificatesSql, label_sql(followed_.kind).certificate, PackedSources::kGoods));
+    return read_records(kAllLotsSql, label_sql(followed_.kind).lot, PackedSources::kGoods);
   }
 
   Result<void> read_notes() {
-    TRY(read_records(kAllNotesSql, label_sql(followed_.kind).note, Sources::kNotes));
+    TRY(read_records(kAllNotesSql, label_sql(followed_.kind).note, PackedSources::kNotes));
     if (followed_.kind == Followed::Kind::kOrigins) return {};
     TRY(for_each_row(kAllExportNotesSql, [&](const Statement& row) -> Result<void> {
-      set_draws(index_of(row.text_view(0)), row.text_view(1), Sources::kNotes);
-      return {};
+      return set_note_draws(row.text_view(0), row.text_view(1));
     }));
     TableRecords records(database_);
     return for_each_row(kAllReplacementsSql, [&](const Statement& row) -> Result<void> {
@@ -105,8 +137,7 @@ class WholeTradeReader {
       TRY_ASSIGN(const custody::NamedDraws draws, custody::read_export_draws(records, replacement, replaced));
       std::string packed;
       for (const auto& [note, centicarats] : draws) absl::StrAppend(&packed, note, " ", centicarats, " ");
-      set_draws(index_of(replacement.name), packed, Sources::kNotes);
-      return {};
+      return set_note_draws(replacement.name, packed);
     });
   }
 
@@ -139,8 +170,6 @@ class WholeTradeReader {
   }
 
  private:
-  enum class Sources { kGoods, kNotes };
-  static constexpr std::string_view kNoteSuffix = " note";
   /// The facts of a record that so far only a draw has named.
   static constexpr std::uint32_t kNotRead = std::numeric_limits<std::uint32_t>::max();
 
@@ -152,57 +181,99 @@ class WholeTradeReader {
       TRY_ASSIGN(const bool has_row, rows.step());
       if (!has_row) return {};
       TRY(visit(rows));
-      if (trade_.graph.bytes() + trade_.keys.bytes() + trade_.packed_facts.bytes() > limits_.graph_bytes)
-        return fail(Reason::OVERLOADED, "table",
-                    absl::StrCat("the ledger's records need more than the ", limits_.graph_bytes,
-                                 " bytes of memory that one query may use. Follow single certificates with `trace`."));
     }
+  }
+
+  /// Makes room for the records whose keys were added.
+  void add_named_records() {
+    reserve_generously(trade_.graph.records, trade_.keys.size());
+    trade_.facts.resize(trade_.keys.size(), kNotRead);
+    trade_.graph.records.resize(trade_.keys.size());
   }
 
   std::uint32_t index_of(std::string_view key) {
     const std::uint32_t index = trade_.keys.number_of(key);
-    if (index == trade_.facts.size()) {
-      trade_.facts.push_back(kNotRead);
-      trade_.graph.records.emplace_back();
-    }
+    add_named_records();
     return index;
   }
 
-  /// Does nothing if the record already has draws.
-  void set_draws(std::uint32_t index, std::string_view packed, Sources sources) {
-    custody::TradeGraph& graph = trade_.graph;
-    if (graph.records[index].draw_count != 0) return;
-    graph.records[index].first_draw = static_cast<std::uint32_t>(graph.draws.size());
-    while (!packed.empty()) {
-      const std::string_view name = take_packed_field(packed, ' ');
-      const std::uint32_t source =
-          sources == Sources::kNotes ? index_of(std::string(name).append(kNoteSuffix)) : index_of(name);
-      graph.draws.push_back({source, take_packed_amount(packed)});
-      ++graph.records[index].draw_count;
+  /// Does not touch the graph's labels, which another thread may be adding to.
+  void store(TradeBatch batch, PackedSources sources) {
+    std::vector<custody::TradeGraph::Draw>& draws = trade_.graph.draws;
+    std::vector<std::string_view> keys;  // Of each record, and then of its sources.
+    std::vector<std::string_view> facts;
+    std::list<std::string> note_keys;
+    auto take = [rest = std::string_view(batch.texts)](std::size_t bytes) mutable {
+      return std::exchange(rest, rest.substr(bytes)).substr(0, bytes);
+    };
+    for (TradeBatch::Row& row : batch.rows) {
+      keys.push_back(take(row.key_bytes));
+      facts.push_back(take(row.facts_bytes));
+      row.record.first_draw = static_cast<std::uint32_t>(draws.size());
+      for (std::string_view packed = take(row.draws_bytes); !packed.empty(); ++row.record.draw_count) {
+        keys.push_back(take_packed_field(packed, ' '));
+        if (sources == PackedSources::kNotes) keys.back() = note_keys.emplace_back(keys.back()).append(kNoteSuffix);
+        reserve_generously(draws, draws.size() + 1);
+        draws.emplace_back().centicarats = take_packed_amount(packed);
+      }
+    }
+    const std::vector<std::uint32_t> indexes = trade_.keys.numbers_of(keys);
+    const std::vector<std::uint32_t> fact_numbers = trade_.packed_facts.numbers_of(facts);
+    add_named_records();
+    auto index = indexes.begin();
+    for (std::size_t at = 0; at < batch.rows.size(); ++at) {
+      const custody::TradeGraph::Record& record = batch.rows[at].record;
+      trade_.facts[*index] = fact_numbers[at];
+      trade_.graph.records[*index++] = record;
+      for (std::uint32_t draw = 0; draw < record.draw_count; ++draw) draws[record.first_draw + draw].source = *index++;
     }
   }
 
-  Result<void> read_records(const char* sql, const char* label_of_row, Sources sources) {
-    return for_each_row(
-        absl::StrReplaceAll(sql, {{"{label}", label_of_row}}), [&](const Statement& row) -> Result<void> {
-          const std::uint32_t index = index_of(row.text_view(0));
-          trade_.facts[index] = trade_.packed_facts.number_of(row.text_view(1));
-          const std::string_view label = row.text_view(2);
-          std::string_view goods = row.text_view(3);
-          // The members of a braced list are evaluated in order.
-          trade_.graph.records[index] = {.weight_centicarats = take_packed_amount(goods),
-                                         .drawn_centicarats = take_packed_amount(goods),
-                                         .written_off_centicarats = take_packed_amount(goods),
-                                         .label = label.empty() ? 0 : trade_.graph.labels.number_of(label),
-                                         .is_allocation = take_packed_amount(goods) != 0};
-          // An allocation has the origins that it declares, and all carats of a purchase have passed its buyer's
-          // licence.
-          const bool ignores_sources = followed_.kind == Followed::Kind::kOrigins
-                                           ? trade_.graph.records[index].is_allocation
-                                           : sources == Sources::kNotes && label == kFollowedLabel;
-          if (!ignores_sources) set_draws(index, goods, sources);
-          return {};
-        });
+  [[nodiscard]] Result<void> check_memory() const {
+    if (trade_.graph.bytes() + trade_.keys.bytes() + trade_.packed_facts.bytes() <= limits_.graph_bytes) return {};
+    return fail(Reason::OVERLOADED, "table",
+                absl::StrCat("the ledger's records need more than the ", limits_.graph_bytes,
+                             " bytes of memory that one query may use. Follow single certificates with `trace`."));
+  }
+
+  /// Does nothing if the certificate already has draws.
+  Result<void> set_note_draws(std::string_view number, std::string_view packed) {
+    const std::uint32_t index = index_of(number);
+    if (trade_.facts[index] == kNotRead || trade_.graph.records[index].draw_count != 0) return {};
+    TradeBatch batch;
+    batch.add(number, trade_.packed_facts.name(trade_.facts[index]), trade_.graph.records[index], packed);
+    store(std::move(batch), PackedSources::kNotes);
+    return check_memory();
+  }
+
+  // Looking up the names takes as long as reading the rows, so a second thread does it meanwhile.
+  Result<void> read_records(const char* sql, const char* label_of_row, PackedSources sources) {
+    TradeBatch batch;
+    std::future<void> storing;  // Its destructor waits.
+    const auto read = [&](const Statement& row) -> Result<void> {
+      const std::string_view label = row.text_view(2);
+      std::string_view goods = row.text_view(3);
+      // The members of a braced list are evaluated in order.
+      const custody::TradeGraph::Record record{.weight_centicarats = take_packed_amount(goods),
+                                               .drawn_centicarats = take_packed_amount(goods),
+                                               .written_off_centicarats = take_packed_amount(goods),
+                                               .label = label.empty() ? 0 : trade_.graph.labels.number_of(label),
+                                               .is_allocation = take_packed_amount(goods) != 0};
+      // An allocation has the origins that it declares, and all carats of a purchase have passed its buyer's licence.
+      const bool ignores_sources = followed_.kind == Followed::Kind::kOrigins
+                                       ? record.is_allocation
+                                       : sources == PackedSources::kNotes && label == kFollowedLabel;
+      batch.add(row.text_view(0), row.text_view(1), record, ignores_sources ? "" : goods);
+      if (batch.rows.size() < kBatchedRecordsMax) return {};
+      if (storing.valid()) storing.get();
+      TRY(check_memory());
+      storing = std::async(std::launch::async, &WholeTradeReader::store, this, std::exchange(batch, {}), sources);
+      return {};
+    };
+    TRY(for_each_row(absl::StrReplaceAll(sql, {{"{label}", label_of_row}}), read));
+    if (storing.valid()) storing.get();
+    store(std::move(batch), sources);
+    return check_memory();
   }
 
   Database& database_;

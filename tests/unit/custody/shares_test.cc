@@ -171,7 +171,7 @@ TEST_F(SharedFlowsTest, NegligibleTracesChangeNoShare) {
   run("BEGIN");
   Lines mixes{"IN-0"};
   insert(mixes.back(), 1'000'000'000, "AA");
-  for (std::size_t step = 1; step < 3 * custody::kCompletePortionsMax; ++step) {
+  for (std::size_t step = 1; step < 24 * custody::kCompletePortionsMax; ++step) {
     const std::string origin{static_cast<char>('A' + step / 26), static_cast<char>('A' + step % 26)};
     insert(origin, 400'000'001, origin);
     mixes.push_back(absl::StrCat("IN-", step));
@@ -179,6 +179,15 @@ TEST_F(SharedFlowsTest, NegligibleTracesChangeNoShare) {
   }
   ship_all();
   for (std::size_t step = 0; step < mixes.size(); step += 10) expect_flows_equal_shares(mixes[step]);
+}
+
+// Each certificate draws on the next row, so every batch names records of the following one.
+TEST_F(SharedFlowsTest, LedgerOfSeveralBatchesIsReadWhole) {
+  run("WITH RECURSIVE n(i) AS (SELECT 100001 UNION ALL SELECT i + 1 FROM n WHERE i < 130000) "
+      "INSERT INTO packed_certificates (issued, number, facts, origins, goods) "
+      "SELECT '', i, 'certificate,2007Q1,AE,IN,confirmed,1', iif(i = 130000, 'ZW', NULL), "
+      "'7 7 0 0 ' || iif(i = 130000, '', (i + 1) || ' 7') FROM n");
+  EXPECT_EQ(lines("origin_flows", {"origin", "centicarats"}), Lines{"ZW|210000"});
 }
 
 TEST_F(SharedFlowsTest, ALimitOrACycleIsAnError) {
