@@ -211,12 +211,9 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
   context.out << "\nAudit passed: the log is valid from the genesis document to the checkpoint.\n";
 }
 
-/// A log that agrees with the remembered one may still be the wrong side of a fork.
 void warn_of_earlier_forks(const Context& context, const std::filesystem::path& beside) {
-  if (fork_files(beside).empty()) return;
-  context.err << "warning: " << printable((beside / kSplitViewFolder).string())
-              << " has the evidence of a fork, so validators have also signed a different log. Ask the Chair which one "
-                 "is the true log, and then move that folder away.\n";
+  const auto clear = check_no_known_fork(beside);
+  if (!clear) context.err << "warning: " << printable(clear.error().message) << '\n';
 }
 
 ExitCode audit(const Context& context, const AuditOptions& options) {
@@ -261,7 +258,6 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
     print_findings(context, *report);
     return ExitCode::kVerificationFailed;
   }
-  if (!options.keep.empty()) warn_of_earlier_forks(context, std::filesystem::path(options.keep).parent_path());
   if (!context.options.json) {
     print_text(context, *genesis, *report, source_name, *progress);
     if (tables) context.out << "Wrote the verified ledger to the SQLite database " << options.sqlite << ".\n";
@@ -271,6 +267,8 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
                   ? "It contains the confidential values that your keys decrypt, so only your account may read it.\n"
                   : "The confidential values in it are NULL. To decrypt your own, add --viewing-keys FOLDER.\n");
   }
+  warn_of_earlier_forks(context, source_name);
+  if (!options.keep.empty()) warn_of_earlier_forks(context, std::filesystem::path(options.keep).parent_path());
   if (!options.documents) return ExitCode::kOk;
   const double seconds = progress->seconds();
   const auto documents = audit_documents(context, *document_node, listed);

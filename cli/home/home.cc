@@ -149,7 +149,7 @@ Result<ClientConfig> chosen_nodes(const GlobalOptions& options) {
                   "--node HOST:PORT.");
     }
     // Default to the local node, on the ports that the Debian package configures.
-    const std::string grpc = options.node.empty() ? "127.0.0.1:7200" : options.node;
+    const std::string grpc = options.node.empty() ? kLocalNodeAddress : options.node;
     const std::string http = options.node.empty() && options.http.empty() ? "127.0.0.1:7300" : options.http;
     return ClientConfig{
         .default_node = "node", .nodes = {{"node", grpc, http, options.tls}}, .submit = {}, .chain_id = {}};

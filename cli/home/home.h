@@ -23,6 +23,9 @@ class AccessKey;
 /// The `tls` setting that selects the system's CA certificates instead of a file.
 inline constexpr std::string_view kSystemTrust = "system";
 
+/// The gRPC address that is used if neither client.toml nor --node names one.
+inline constexpr const char* kLocalNodeAddress = "127.0.0.1:7200";
+
 /// How to connect to one node.
 struct NodeAddress {
   std::string name;                                     ///< the code of the node's participant

@@ -114,10 +114,13 @@ void assess_audit(MonitorState& state, const AuditObservation& audit, const Aler
     state.alerts[{AlertKind::kAuditFailed}] = "The log that the validators signed is invalid: " + audit.problem;
   else if (audit.size > LogSize{})
     state.alerts.erase({AlertKind::kAuditFailed});
+  // Sources that are silent or behind have their own alerts.
+  const bool has_source = std::ranges::any_of(
+      state.sources, [&](const auto& source) { return source.second.is_up() && source.second.size == state.size; });
   if (audit.mode == AuditObservation::Mode::kAuditing || audit.has_failed || !audit.has_audited_before) {
     state.unaudited_since_ms.reset();
     state.alerts.erase({AlertKind::kAuditStopped});
-  } else if (run_timer(state.unaudited_since_ms, state.now_ms) >= policy.grace_ms) {
+  } else if (has_source && run_timer(state.unaudited_since_ms, state.now_ms) >= policy.grace_ms) {
     state.alerts[{AlertKind::kAuditStopped}] = "The monitor can no longer audit new blocks: " + audit.problem;
   }
 }

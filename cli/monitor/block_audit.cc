@@ -44,6 +44,7 @@ class BlockAudit::VerifiedEntries final : public TileSource {
     auto bytes = read(parse_tile_path("/" + path).value_or(TileId{}));
     if (bytes) return bytes;
     failure_ = Error{Reason::UNAVAILABLE, bytes.error().field, bytes.error().message};
+    if (bytes.error().reason == Reason::NOT_FOUND) failure_->message = "this copy of the log is behind or incomplete.";
     return std::unexpected(*failure_);
   }
   // A source that refuses the entries gets only one request.
@@ -118,7 +119,7 @@ AuditObservation BlockAudit::advance(SignedLog log, const std::vector<MonitoredS
   const bool is_done = status_.mode == AuditObservation::Mode::kAuditing && status_.size == log.checkpoint.size;
   if (is_done || status_.has_failed || Clock::now() < next_attempt_) return status_;
   status_.mode = AuditObservation::Mode::kHashesOnly;
-  status_.problem = "no source has shown a block.";
+  status_.problem = sources.empty() ? "no source has passed its check." : "the log has no block yet.";
   if (sources.empty() || log.checkpoint.size == LogSize{}) return status_;
   log.tiles = entries_.get();
   for (std::size_t tried = 0; tried < sources.size(); ++tried) {

@@ -67,7 +67,10 @@ using SourceLocations = std::map<std::string, std::string>;
 
 Result<SourceLocations> locate_sources(const Context& context, const MonitorOptions& options) {
   SourceLocations locations;
-  for (const std::string& location : options.tiles) locations[location] = context.options.tls;
+  for (std::string location : options.tiles) {
+    while (location.size() > 1 && location.ends_with('/')) location.pop_back();
+    locations[location] = context.options.tls;
+  }
   if (!context.options.http.empty()) locations[context.options.http] = context.options.tls;
   if (!locations.empty()) return locations;
   const auto config = load_client_config(context.options, false);
@@ -151,6 +154,15 @@ class MonitorRounds {
       if (!next.alerts.contains(id)) output_.resolved(id, next);
   }
 
+  /// A mistyped epoch would silence the alert for a future recovery.
+  void warn_of_unknown_recoveries(const RoundObservations& seen) {
+    if (seen.epoch == Epoch{} || std::exchange(has_checked_recoveries_, true)) return;
+    for (const Epoch epoch : policy_.accepted_recoveries)
+      if (!seen.recoveries.contains(epoch))
+        context_.err << "warning: no known disaster recovery ended epoch " << epoch.value
+                     << ". Give --accept-recovery only the epoch that an alert names.\n";
+  }
+
   [[nodiscard]] Result<void> check_output() const {
     if (context_.out) return {};
     return fail(Reason::STORE_IO, "standard output", "the monitor cannot report its events. Check where they go.");
@@ -161,6 +173,7 @@ class MonitorRounds {
   Result<void> record(const RoundObservations& seen) {
     MonitorState next = assess_round(state_, seen, policy_);
     print_notes(next, seen);
+    warn_of_unknown_recoveries(seen);
     TRY(check_output());
     const Result<void> saved = save_monitor_state(options_.state_file(), next);
     for (const auto& [id, message] : next.alerts)
@@ -185,6 +198,7 @@ class MonitorRounds {
   LogWatch& watch_;
   std::optional<AuditObservation::Mode> mode_;  ///< in the previous round of this process
   std::int64_t next_status_ms_{};
+  bool has_checked_recoveries_{};
 };
 
 Result<ExitCode> monitor_log(const Context& context, const MonitorOptions& options) {

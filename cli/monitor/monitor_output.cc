@@ -102,6 +102,8 @@ void MonitorOutput::status(const MonitorState& state, const AuditObservation& au
   for (const auto& [name, source] : state.sources)
     if (source.failing_since_ms)
       absl::StrAppend(&message, " The check of ", name, " failed: ", sentence(source.problem));
+    else if (source.behind_since_ms)
+      absl::StrAppend(&message, " ", name, " has only the first ", source.size.value, " entries.");
   print("status",
         {{"mode", mode},
          {"log_size", state.size.value},

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "cli/witness/fork_file.h"
 #include "cli/witness/tile_fetch.h"
 #include "proto/base/printable.h"
 #include "proto/log/tile_path.h"
@@ -132,6 +133,8 @@ SourceCheck SharedLogMemory::check(const MonitoredSource& source, const std::fun
       staged.download();
     }
   }
+  if (const auto clear = check_no_known_fork(source.name); !clear)
+    check.observation = failed_observation(clear.error());
   if (observed) return check;
   check.observation = failed_observation(observed.error());
   if (observed.error().reason == Reason::STORE_IO) check.disk_error = observed.error();

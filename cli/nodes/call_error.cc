@@ -7,6 +7,7 @@
 #include <optional>
 #include <string_view>
 
+#include "cli/home/home.h"
 #include "cli/http/connection_advice.h"
 #include "cli/http/web_proxy.h"
 #include "kimberlite/v1/service.pb.h"
@@ -78,7 +79,12 @@ Error error_of_call(const grpc::Status& status, const std::string& address, bool
   // gRPC's own message does not mention the proxy.
   if (std::string why = proxy_failure(address); !why.empty() && status.error_code() == grpc::StatusCode::UNAVAILABLE)
     return {Reason::UNAVAILABLE, address, std::move(why)};
-  return {reason_of(status), address, explain_call_failure(status, uses_tls)};
+  std::string message = explain_call_failure(status, uses_tls);
+  if (address == kLocalNodeAddress && status.error_code() == grpc::StatusCode::UNAVAILABLE && !message.ends_with('.'))
+    message +=
+        ". Start the node on this machine, or give another node's gRPC address with --node HOST:PORT. For this "
+        "request, --http is not enough.";
+  return {reason_of(status), address, std::move(message)};
 }
 
 void silence_grpc_log() {

@@ -25,13 +25,14 @@ namespace kimberlite::cli {
 namespace {
 
 constexpr unsigned kHttpOk = 200;
+constexpr unsigned kHttpKeyRefused = 403;
 constexpr unsigned kHttpNotFound = 404;
 constexpr unsigned kHttpGone = 410;
 constexpr unsigned kHttpUriTooLong = 414;
 constexpr unsigned kHttpTooManyRequests = 429;
 constexpr unsigned kHttpHeadersTooLarge = 431;
 constexpr unsigned kHttpServerErrorMin = 500;
-constexpr std::size_t kErrorExcerptBytesMax = 200;
+constexpr std::size_t kErrorExcerptBytesMax = 400;
 
 /// A node also uses the status 503 for errors that are not about its load, such as a missing document. A response
 /// to HEAD has no body that names the reason, but a node that counts a document's copies has served the request.
@@ -214,7 +215,10 @@ Result<std::string> HttpGet::body_of(HttpResponse response, const std::string& t
     response.body = *std::move(opened);
   }
   if (response.status == kHttpOk) return std::move(response.body);
-  return std::unexpected(error_of_status(response, client_->url_of(target)));
+  Error error = error_of_status(response, client_->url_of(target));
+  if (response.status == kHttpKeyRefused && !access_key_ && target.contains("/tile/entries/"))
+    error.message += " No key was sent. An observer's key belongs in the home folder, as keys/CODE/observer.key.";
+  return std::unexpected(std::move(error));
 }
 
 }  // namespace kimberlite::cli

@@ -67,6 +67,7 @@ std::string describe_uncompared(const std::set<Epoch>& epochs) {
 
 void print_comparison(std::ostream& out, const LogComparison& comparison, Epoch epoch) {
   if (comparison.status != LogComparison::Status::kInLog) {
+    if (comparison.error) out << "COMPARISON FAILED: " << printable(comparison.error->message) << '\n';
     out << describe_uncompared({epoch}) << '\n';
     if (!comparison.error)
       out << "To compare it, run `kimberlite verify FILE --tiles URL` with a node that you trust.\n";

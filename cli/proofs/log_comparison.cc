@@ -125,6 +125,7 @@ class FileComparer {
     TRY_ASSIGN(const auto source, open_log(context_, result_.source, nullptr));
     TRY(check_network(*source));
     TRY_ASSIGN(SignedLog log, read_compatible_log(*source));
+    TRY(check_no_known_fork(result_.source));
     const ComparedSource kind = kind_of_compared_source(*source);
     const bool is_node = kind != ComparedSource::kMirror;
     const auto deadline = std::chrono::steady_clock::now() +

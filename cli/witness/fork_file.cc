@@ -117,6 +117,14 @@ std::vector<fs::path> fork_files(const fs::path& beside) {
   return files;
 }
 
+Result<void> check_no_known_fork(const fs::path& beside) {
+  if (fork_files(beside).empty()) return {};
+  return fail(Reason::LOG_INCONSISTENT, "",
+              (beside / kSplitViewFolder).string() +
+                  " has the evidence of a fork, so validators have also signed a different log. Ask the Chair which "
+                  "one is the true log, and then move that folder away.");
+}
+
 Result<fs::path> save_note(const SignedLog& log, const fs::path& beside) {
   fs::path file = beside / kSplitViewFolder / file_name_of(log.checkpoint);
   TRY(make_folder(file.parent_path()));

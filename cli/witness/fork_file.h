@@ -36,6 +36,8 @@ Result<ProvenFork> verify_fork_file(std::string_view bytes);
 
 /// Returns the fork files in `beside`/kSplitViewFolder, unverified and sorted by name.
 std::vector<std::filesystem::path> fork_files(const std::filesystem::path& beside);
+/// Fails with LOG_INCONSISTENT if there is such a file. The log in that folder may then be the wrong side of the fork.
+Result<void> check_no_known_fork(const std::filesystem::path& beside);
 /// Saves the evidence in `beside`/kSplitViewFolder, and returns the fork file's path. Fails with STORE_IO, or with
 /// FIELD_OUT_OF_RANGE if the folder has kForkFilesMax files.
 Result<std::filesystem::path> save_fork(const GenesisDocument& genesis, const Fork& fork,

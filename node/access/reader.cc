@@ -183,6 +183,8 @@ bool is_public_total(const Reader& reader, const RecordKind* kind, std::string_v
   return ordinal(ledger::quarter_of(day_of(reader.ledger_time))) > ordinal(quarter) + kProvenTotalDelayQuarters;
 }
 
+constexpr std::string_view kAuditingKeys = "a participant or, if values are confidential, of an observer";
+
 /// Returns the error for an observer that requests the log, or the proof of a record with dollars.
 std::unexpected<Error> audit_denied(std::string_view what) {
   return fail(Reason::NOT_A_PARTICIPANT, std::string(what),
@@ -233,7 +235,7 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
   if (value && own_write_off(kind, value, reader) == value) return {};
   if (correction_access(reader, kind, value, state) == CorrectionAccess::kWhole) return {};
   if (reader.scope != AccessScope::kOwnParcels || !is_certificate(kind))
-    return access_denied(reader, key, "a participant");
+    return access_denied(reader, key, kAuditingKeys);
   v1::CertificateRecord certificate;
   if (!value || !certificate.ParseFromString(*value) || names_trader(certificate, reader)) return {};
   return access_denied(reader, key, "a participant or of a trader named on the certificate");
@@ -273,7 +275,7 @@ Result<void> may_list_records(const Reader& reader, std::string_view prefix) {
 Result<void> may_read_log(const Reader& reader) {
   if (reader.scope == AccessScope::kEverything) return {};
   if (reader.scope == AccessScope::kWithoutDollars) return audit_denied("log");
-  return access_denied(reader, "log", "a participant or, if values are confidential, of an observer");
+  return access_denied(reader, "log", kAuditingKeys);
 }
 
 bool may_read_refusals(const Reader& reader) {

@@ -175,6 +175,13 @@ TEST_F(Alerts, FailedAuditOutlastsRestartAndLostAccess) {
   EXPECT_EQ(after(1), "");
 }
 
+TEST_F(Alerts, SilentSourcesDoNotCountAsLostAccess) {
+  seen.audit = {.mode = AuditObservation::Mode::kHashesOnly, .has_audited_before = true};
+  for (auto& [name, source] : seen.sources) source = {kSilent};
+  after(0);
+  EXPECT_THAT(after(60), testing::AllOf(testing::HasSubstr("silent"), testing::Not(testing::HasSubstr("audit"))));
+}
+
 TEST_F(Alerts, MetricsEscapeNamesOfSources) {
   seen.sources["c\"\\\n"] = {kSilent};
   after(0);

@@ -165,6 +165,29 @@ class ComparedFile : public ::testing::Test {
   TestLog other_{test_genesis()};  ///< starts like `log_`
 };
 
+TEST_F(ComparedFile, MirrorThatHasSeenForkVouchesForNothing) {
+  void_certificate(other_);
+  other_.write(path("other"));
+  log_.add_block({});
+  save_files(log_);
+  publish();
+  const auto output_of = [this](Words words, ExitCode expected) {
+    words.insert(words.begin(), {"--home", path("")});
+    std::ostringstream text;
+    EXPECT_EQ(run(words, text, text), expected) << text.str();
+    return text.str();
+  };
+  output_of({"mirror", "--tiles", path("other"), "--out", path("mirror")}, ExitCode::kVerificationFailed);
+  const Shown shown = verify("proof", "mirror");
+  EXPECT_EQ(shown.code, 4);
+  EXPECT_THAT(shown.text, AllOf(StartsWith("COMPARISON FAILED"), Not(HasSubstr("GENUINE"))));
+  EXPECT_THAT(output_of({"audit", "--tiles", path("mirror")}, ExitCode::kOk), HasSubstr("evidence of a fork"));
+  EXPECT_THAT(output_of({"monitor", "--once", "--state", path("state"), "--tiles", path("mirror"), "--tiles",
+                         path("mirror/"), "--accept-recovery", "9"},
+                        ExitCode::kVerificationFailed),
+              AllOf(HasSubstr("alert fork"), HasSubstr("of 1 sources"), HasSubstr("ended epoch 9")));
+}
+
 TEST_F(ComparedFile, WithoutALogNothingIsCalledGenuine) {
   save_files(log_);
   for (const char* file : {"proof", "evidence"}) {
