@@ -38,16 +38,22 @@ void time_flow_queries(cli::HttpGet& http, const std::string& producer, ReportTe
       {"the holdings of the largest origin, by participant", "/v1/holdings?sums=participant&origin=" + producer},
       {"a page of an area's holdings in stock", "/v1/holdings?in_stock=1&area=" + producer + "-0"},
       {"a page of a licence's holdings", "/v1/holdings?licence=" + producer + "-0"}};
-  text.line("\n| query over HTTP | median of %d (ms) | slowest (ms) | kB |\n|---|---:|---:|---:|", kFlowsRepeats);
+  text.line("\n| query over HTTP | median of %d (ms) | slowest (ms) | repeated (ms) | kB |\n|---|---:|---:|---:|---:|",
+            kFlowsRepeats);
   for (const auto& [name, target] : queries) {
     std::vector<double> times;
     std::size_t bytes = 0;
-    for (int run = 0; run < kFlowsRepeats; ++run) {
+    // A node keeps its last flows, so each run adds a different condition that all rows meet. The last is repeated.
+    for (int run = 0; run <= kFlowsRepeats; ++run) {
+      const std::string distinct =
+          target.contains("flows") ? absl::StrCat("&year.from=", 2000 + std::min(run, kFlowsRepeats - 1)) : "";
       const auto start = std::chrono::steady_clock::now();
-      bytes = value_or_throw(http.get(target)).size();
+      bytes = value_or_throw(http.get(target + distinct)).size();
       times.push_back(seconds_since(start) * 1000);
     }
-    text.line("| %s | %.0f | %.0f | %zu |", name, median(times), percentile(times, 1), bytes / 1000);
+    const double repeated = times.back();
+    times.pop_back();
+    text.line("| %s | %.0f | %.0f | %.0f | %zu |", name, median(times), percentile(times, 1), repeated, bytes / 1000);
   }
 }
 

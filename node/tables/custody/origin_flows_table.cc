@@ -5,6 +5,7 @@
 #include <compare>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -30,20 +31,29 @@ using FlowRoutes = std::map<FlowRoute, std::uint32_t>;
 /// The last quarter in which the ledger has only a part of each participant's trade.
 using PartialQuarters = std::map<std::string, std::string>;
 
+/// The flows of a smaller ledger are calculated so quickly that keeping them gains nothing.
+constexpr std::size_t kRecordsOfKeptFlowsMin = 20'000;
+
+struct RouteFlows {
+  std::vector<std::string> inputs;  ///< The block and the conditions that determine the other members.
+  FlowRoutes routes = {};
+  custody::OriginFlows flows = {};
+};
+
 class OriginFlowRows final : public RowSource {
  public:
   /// Keeps the flows whose origin has all of `origins`.
-  OriginFlowRows(FlowRoutes routes, custody::OriginFlows flows, const PartialQuarters& partial,
+  OriginFlowRows(std::shared_ptr<const RouteFlows> all, const PartialQuarters& partial,
                  const std::vector<std::string>& origins)
-      : routes_(std::move(routes)), flows_(std::move(flows)) {
+      : all_(std::move(all)) {
     std::vector<bool> is_shown;
-    for (const std::string& name : flows_.origins)
+    for (const std::string& name : all_->flows.origins)
       is_shown.push_back(
           std::ranges::all_of(origins, [&](const std::string& one) { return custody::share_has_origin(name, one); }));
-    for (const auto& [route, number] : routes_) {
+    for (const auto& [route, number] : all_->routes) {
       const auto last = partial.find(route.exporter);
       const bool is_partial = last != partial.end() && route.quarter <= last->second;
-      for (const custody::OriginFlow& flow : flows_.routes[number])
+      for (const custody::OriginFlow& flow : all_->flows.routes[number])
         if (is_shown[flow.origin]) rows_.push_back({&route, &flow, is_partial});
     }
   }
@@ -51,7 +61,7 @@ class OriginFlowRows final : public RowSource {
   [[nodiscard]] std::size_t rows() const override { return rows_.size(); }
   [[nodiscard]] Value value(std::size_t row, std::size_t column) const override {
     const auto& [route, flow, is_partial] = rows_[row];
-    const std::string_view origin = flows_.origins[flow->origin];
+    const std::string_view origin = all_->flows.origins[flow->origin];
     switch (static_cast<Column>(column)) {
       case Column::kYear:
         return route->year();
@@ -97,8 +107,7 @@ class OriginFlowRows final : public RowSource {
     bool is_partial;
   };
 
-  FlowRoutes routes_;
-  custody::OriginFlows flows_;
+  std::shared_ptr<const RouteFlows> all_;
   std::vector<Row> rows_;
 };
 
@@ -140,6 +149,26 @@ Result<PartialQuarters> read_partial_quarters(Database& database) {
   return quarters;
 }
 
+/// Keeps the last result, because a page's chart, its rows, its CSV and each origin all need the same calculation.
+Result<std::shared_ptr<const RouteFlows>> route_flows(Database& database, const Query& query) {
+  static std::shared_ptr<const RouteFlows> last;  // compute_trade_rows() admits one thread at a time.
+  // While this statement is open, all others read the same block.
+  TRY_ASSIGN(Statement block, database.prepare("SELECT chain_id, height FROM tables"));
+  TRY(block.step());
+  RouteFlows result{{block.text(0), block.text(1)}};
+  for (const Condition& condition : query.conditions)
+    if (condition.column != "origin")
+      result.inputs.insert(result.inputs.end(),
+                           {condition.column, std::to_string(static_cast<int>(condition.kind)), condition.value});
+  if (last && last->inputs == result.inputs) return last;
+  last.reset();
+  TRY_ASSIGN(const WholeTrade trade, read_international_trade(database));
+  TRY_ASSIGN(result.flows, custody::sum_origin_flows(trade.graph, select_shipments(trade, query, result.routes)));
+  auto shared = std::make_shared<const RouteFlows>(std::move(result));
+  if (trade.facts.size() >= kRecordsOfKeptFlowsMin) last = shared;
+  return shared;
+}
+
 Result<std::unique_ptr<RowSource>> origin_flow_rows(Database& database, const Query& query) {
   std::vector<std::string> origins;
   for (const Condition& condition : query.conditions) {
@@ -149,11 +178,9 @@ Result<std::unique_ptr<RowSource>> origin_flow_rows(Database& database, const Qu
       origins.push_back(std::move(origin));
     }
   }
-  TRY_ASSIGN(const WholeTrade trade, read_international_trade(database));
+  TRY_ASSIGN(auto flows, route_flows(database, query));
   TRY_ASSIGN(const PartialQuarters partial, read_partial_quarters(database));
-  FlowRoutes routes;
-  TRY_ASSIGN(auto flows, custody::sum_origin_flows(trade.graph, select_shipments(trade, query, routes)));
-  return std::make_unique<OriginFlowRows>(std::move(routes), std::move(flows), partial, origins);
+  return std::make_unique<OriginFlowRows>(std::move(flows), partial, origins);
 }
 
 }  // namespace

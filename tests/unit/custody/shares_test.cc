@@ -182,12 +182,20 @@ TEST_F(SharedFlowsTest, NegligibleTracesChangeNoShare) {
 }
 
 // Each certificate draws on the next row, so every batch names records of the following one.
-TEST_F(SharedFlowsTest, LedgerOfSeveralBatchesIsReadWhole) {
+TEST_F(SharedFlowsTest, LedgerOfSeveralBatchesIsReadWholeForEachBlock) {
+  run("UPDATE tables SET chain_id = 'large', height = 1");
   run("WITH RECURSIVE n(i) AS (SELECT 100001 UNION ALL SELECT i + 1 FROM n WHERE i < 130000) "
       "INSERT INTO packed_certificates (issued, number, facts, origins, goods) "
       "SELECT '', i, 'certificate,2007Q1,AE,IN,confirmed,1', iif(i = 130000, 'ZW', NULL), "
       "'7 7 0 0 ' || iif(i = 130000, '', (i + 1) || ' 7') FROM n");
   EXPECT_EQ(lines("origin_flows", {"origin", "centicarats"}), Lines{"ZW|210000"});
+  run("UPDATE packed_certificates SET origins = 'BW' WHERE origins = 'ZW'");
+  EXPECT_EQ(lines("origin_flows?origin=ZW", {"centicarats"}), Lines{"210000"}) << "kept for the same block";
+  run("UPDATE tables SET height = 2");
+  EXPECT_EQ(lines("origin_flows?importer=EC", {"origin"}), Lines{});
+  EXPECT_EQ(lines("origin_flows", {"origin", "centicarats"}), Lines{"BW|210000"});
+  run("UPDATE tables SET height = 3; DELETE FROM packed_certificates");
+  EXPECT_EQ(lines("origin_flows", {"origin"}), Lines{});
 }
 
 TEST_F(SharedFlowsTest, ALimitOrACycleIsAnError) {
