@@ -68,7 +68,7 @@ void print_downloaded(const Context& context, const v1::DocumentRecord& record, 
   fields.add("document", document_id_of(record).text());
   fields.add("size", format_count(record.bytes()) + " bytes");
   fields.add("added", absl::StrCat("by ", record.party(), " on ", format_date(day_of(TimeMs{record.added_ms()}))));
-  fields.add("readable by", describe_readers(record.audience(), record.readers()));
+  if (record.withdrawn_ms() == 0) fields.add("readable by", describe_readers(record.audience(), record.readers()));
   fields.print(context.out);
   if (!record.review().empty()) context.out << '\n' << describe_review_report(record) << '\n';
 }

@@ -271,8 +271,8 @@ inline constexpr Audience kRecordIds{
     .observer = kEveryRow,
     .member = kEveryRow,
     .listed = Audience::Listed::kNever};
-inline constexpr Audience kNamedSubjects{.anonymous = kNoRows,
-                                         .applicant = kNoRows,
+inline constexpr Audience kNamedSubjects{.anonymous = rows_where("0"),
+                                         .applicant = rows_where("0"),
                                          .trader = kNoRows,
                                          .observer = kEveryRow,
                                          .member = kEveryRow,

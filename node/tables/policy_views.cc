@@ -121,7 +121,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "value_cents received_value_cents"},
     {"written_off", kDerivedView,
      "id participant trader write_off_date kind weight_centicarats origins sources allocated cancelled cause body "
-     "entered last_correction"},
+     "entered last_correction undone_centicarats"},
     {"yearbook", kDerivedView, "participant name year section item certificates centicarats note", "cents price_cents"},
 
     // Anomalies, and one view for each indicator.

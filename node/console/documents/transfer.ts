@@ -61,13 +61,15 @@ export async function download(ledger: Ledger, id: DocumentId, bytes: number, pr
 }
 
 export interface Availability {
-  state: 'stored'|'missing'|'withdrawn'|'refused'|'unknown';  ///< the state of the file at this node
-  copies: number;                                             ///< the nodes that are known to have the file
-  bytes: number;                                              ///< the size of a stored file
+  /// The state of the file at this node. It is "hidden" if the reader may not read it, or if no such document exists.
+  state: 'stored'|'missing'|'hidden'|'withdrawn'|'refused'|'unknown';
+  copies: number;  ///< the nodes that are known to have the file
+  bytes: number;   ///< the size of a stored file
 }
 
 const states: Record<number, Availability['state']> = {
   200: 'stored',
+  404: 'hidden',
   410: 'withdrawn',
   451: 'refused'
 };

@@ -24,7 +24,8 @@ export function unverifiedNote(height: number|undefined): HTMLElement {
 
 /// Renders the limits of the figures. `own` is the page's own note.
 export function methodCard(own: TextKey): HTMLElement {
-  const notes: TextKey[] = ['flows_note_calculated', own, 'flows_note_undivided', 'flows_note_allocated'];
+  const notes: TextKey[] =
+      ['flows_note_calculated', own, 'flows_note_undivided', 'flows_note_allocated', 'flows_note_allocated_lots'];
   return card(
       translate('flows_notes'),
       h('ul', {id: 'method', class: 'list'}, notes.map((note) => h('li', {}, translate(note)))));
@@ -51,7 +52,8 @@ export function whyRefused({key}: Ledger, error: unknown): HTMLElement {
   }
   // A node of release 0.4.0 lacks the tables.
   if (error.reason === 'NOT_FOUND')
-    return emptyCard(translate(error.field === 'licence' ? 'no_such_record' : 'flows_old_server'));
+    return emptyCard(
+        translate(error.field === 'licence' || error.field === 'area' ? 'no_such_record' : 'flows_old_server'));
   return emptyCard(
       translate('flows_bad_address'),
       [link('/flows', translate('list_clear_filters')), h('small', {}, h('bdi', {}, error.message))]);

@@ -1,8 +1,10 @@
 // Leads forward from an origin, a mining zone or a licence to every record in the node's `holdings`.
-import {Ledger, Query, Row} from '../api/ledger';
+import {Ledger, Query, responseRowsMax, Row} from '../api/ledger';
 import {namesByCode} from '../api/participant_names';
 import {chipsIfAny} from '../concerns/chips';
+import {Concern} from '../concerns/concern';
 import {Assessments, loadConcerns} from '../concerns/load';
+import {concernPanel} from '../concerns/panel';
 import {conditionText, pagedQuery, pagingFooter} from '../queue/paging';
 import {certificateLink, stateTag} from '../records/certificate_link';
 import {addressWith, flowsPath, StoneSource, stoneSources} from '../records/flow_links';
@@ -107,12 +109,31 @@ class StonesPage {
     return addressWith('/stones', {[this.source]: this.id, mined_in: this.minedIn, ...filter});
   }
 
+  /// Only a certificate that names its zone has this concern itself, so the page states it for all records.
+  private async closures(): Promise<Child> {
+    const {ledger, source, id, minedIn} = this;
+    if (source === 'origin') return null;
+    const [licence] = source === 'licence' ? await ledger.query('licences', {key: id}) : [];
+    const [zone, owner] = source === 'licence' ? [licence?.['area'], licence?.['participant']] : [id, minedIn];
+    if (!zone) return null;
+    const rows = await ledger.query(
+        'closed_areas_closures',
+        {zone: String(zone), ...owner ? {key: String(owner)} : {}, order: '-from', limit: responseRowsMax});
+    const concern = ({key, cause, from}: Row): Concern => {
+      const values = {participant: String(key), zone: String(zone), cause: String(cause ?? '')};
+      return {code: 'area_closed', level: 'check', title: '', text: '', values, party: String(key), at: String(from)};
+    };
+    const concerns = rows.filter(({to}) => !to).map(concern);
+    return concernPanel({concerns, unchecked: []}, this.names, {heading: translate('concerns')});
+  }
+
   private async results(): Promise<Child> {
     const {ledger, source, minedIn, filter, paging: {limit, offset}} = this;
     const sought: Query = {[source === 'zone' ? 'area' : source]: this.id, ...minedIn ? {mined_in: minedIn} : {}};
     const sums = await ledger.query('holdings', {...sought, sums: [...listColumns, 'allocated'].join(',')});
     const coverage = coverageNotice(this.participants);
-    if (sums.length === 0) return [emptyCard(translate('stones_none')), coverage];
+    const closures = await this.closures();
+    if (sums.length === 0) return [closures, emptyCard(translate('stones_none')), coverage];
     const order = filter['in_stock'] ? '-left_centicarats' : '-centicarats';
     const {rows, height} = await ledger.table('holdings', {...sought, ...filter, order, limit, offset});
     const assessments =
@@ -126,7 +147,9 @@ class StonesPage {
     records.id = 'stone-rows';
     // A reader who narrows the list or turns a page wants its rows, and not the charts again.
     const charts = offset === 0 && Object.keys(filter).length === 0 ? this.charts(sums) : null;
-    return [totals(sums), coverage, unverifiedNote(height), charts, records, methodCard('stones_note_counted')];
+    return [
+      closures, totals(sums), coverage, unverifiedNote(height), charts, records, methodCard('stones_note_counted')
+    ];
   }
 
   /// A list that a chart has led to gets a tab of its own.
@@ -190,7 +213,10 @@ class StonesPage {
 
 /// Shows the records with the stones that the URL names, or the flows if it names none. Throws Refusal.
 export async function showStones(ledger: Ledger, page: HTMLElement): Promise<void> {
-  const source = stoneSources.find((name) => new URLSearchParams(location.search).get(name));
+  // The table `holdings` calls a zone `area`.
+  const {area, ...parameters} = Object.fromEntries(new URLSearchParams(location.search));
+  if (area) return redirect(addressWith('/stones', {...parameters, zone: area}));
+  const source = stoneSources.find((name) => parameters[name]);
   if (!source) return redirect('/flows');
   await new StonesPage(ledger, await ledger.query('participants'), source).show(page);
 }

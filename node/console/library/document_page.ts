@@ -47,6 +47,7 @@ function obstacle({withdrawn, cause}: Fields, {state, copies}: Availability): Ch
         'attention', h('b', {}, translate('document_withdrawn_on', {day: day(String(withdrawn))})),
         h('p', {}, h('q', {dir: 'auto'}, String(cause ?? ''))), h('p', {}, translate('document_withdrawn_text')));
   if (state === 'refused') return alertBox('attention', translate('document_refused'));
+  if (state === 'hidden') return alertBox('attention', translate('document_readers_only'));
   if (state !== 'missing') return null;
   return alertBox('attention', translate(copies > 0 ? 'document_on_its_way' : 'document_missing'));
 }
@@ -54,16 +55,18 @@ function obstacle({withdrawn, cause}: Fields, {state, copies}: Availability): Ch
 function detailsCard(context: Context, record: Fields, availability?: Availability): HTMLElement {
   const {state = 'unknown', copies} = availability ?? {};
   const {party, added, audience, digest, withdrawn} = record;
-  return card(
-      translate('record_details'), facts([
-        [translate('document_file'), formatAndSize(record)],
-        [translate('document_added_by'), context.nameOf(String(party))],
-        [translate('document_added'), moment(String(added))],
-        [translate('field_audience'), withdrawn ? null : optionalText(`audience_${audience}`)],
-        [translate('field_readers'), withdrawn ? null : namesOf(context, record['readers']).join(' · ')],
-        [translate('document_copies'), withdrawn || state === 'unknown' || state === 'refused' ? null : count(copies)],
-        [translate('field_digest'), h('code', {dir: 'ltr', class: 'fingerprint'}, String(digest))],
-      ]));
+  return card(translate('record_details'), facts([
+                [translate('document_file'), formatAndSize(record)],
+                [translate('document_added_by'), context.nameOf(String(party))],
+                [translate('document_added'), moment(String(added))],
+                [translate('field_audience'), withdrawn ? null : optionalText(`audience_${audience}`)],
+                [translate('field_readers'), withdrawn ? null : namesOf(context, record['readers']).join(' · ')],
+                [
+                  translate('document_copies'),
+                  withdrawn || ['unknown', 'hidden', 'refused'].includes(state) ? null : count(copies)
+                ],
+                [translate('field_digest'), h('code', {dir: 'ltr', class: 'fingerprint'}, String(digest))],
+              ]));
 }
 
 /// Renders the actions of the party that added the document.

@@ -56,10 +56,13 @@ export async function loadWriteOff(ledger: Ledger, record: string): Promise<Row|
   return kind === 'write-off' ? (await ledger.query('written_off', {id}))[0] : undefined;
 }
 
+/// Returns the weight that was entered, in hundredths of a carat, even if the write-off was undone.
+export const enteredWeight = (row: Row) => Number(row[row['cancelled'] ? 'undone_centicarats' : 'weight_centicarats']);
+
 export function writeOffCard(row: Row, names: Names): HTMLElement {
-  const {kind, weight_centicarats: weight, trader, write_off_date: date, cause} = row;
+  const {kind, trader, write_off_date: date, cause} = row;
   const pairs: [string, Child][] = [
-    [choiceLabel(String(kind)), carats(weight)],
+    [choiceLabel(String(kind)), carats(enteredWeight(row))],
     [translate('list_date'), day(date)],
     [translate('field_stock_trader'), trader && h('bdi', {}, names.companies.ofTrader(trader))],
     [translate('stock_origin'), originsOfRow(row, names)],

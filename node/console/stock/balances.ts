@@ -14,9 +14,11 @@ import {Column, dataTable} from '../ui/table';
 import {amount, carats, translate, translateCount} from '../words/words';
 
 import {Listing, loadListing, totalOf} from './lots';
-import {filterList, isFiltered, moreButton, pageRows, StockInput, StockView} from './view';
+import {filterList, isFiltered, moreButton, originNotice, pageRows, StockInput, StockView} from './view';
 
 const table = 'stock_balances';
+/// Begins those values in the list of origins that include mixed goods.
+const mixedOrNot = '+';
 
 /// Returns the label and the table's column of each figure.
 function figuresOf({ledger}: StockView): [string, string][] {
@@ -46,8 +48,8 @@ const isSubtotal = (row: Row) => !('origins' in row);
 const ownerName = ({names}: StockView, row: Row) =>
     names.companies.ofTrader(ownerOf(row)) || translate('stock_no_owner');
 
-function conditionsOf({stock}: StockView, {owner, origins}: StockFilter): Query {
-  return {...owner ? {owner} : {}, ...origins ? {origins} : {}, ...stock.own};
+function conditionsOf({stock}: StockView, {owner, origin, origins}: StockFilter): Query {
+  return {...owner ? {owner} : {}, ...origin ? {mined_in: origin} : {}, ...origins ? {origins} : {}, ...stock.own};
 }
 
 /// Renders the stops and checks of a row's lots. The node assesses lots one by one, so only those of `listing` are
@@ -129,6 +131,23 @@ async function download(view: StockView, filter: StockFilter): Promise<void> {
   saveCsv('stock-balances.csv', [heading, ...rows.map(line)]);
 }
 
+function originFilter(value: string): StockFilter {
+  return value.startsWith(mixedOrNot) ? {origin: value.slice(mixedOrNot.length)} : {origins: value};
+}
+
+/// Offers each set of origins, and each single origin together with its mixed goods.
+function originList({stock, names}: StockView, sets: string[], chosen: StockFilter): HTMLSelectElement {
+  const label = (value: string) => {
+    const {origin} = originFilter(value);
+    return origin ? translate('stock_mixed_or_not', {name: stock.originName(origin)}) :
+                    translate('stock_only_origins', {list: originsOfRow({origins: value}, names)});
+  };
+  const single = sets.flatMap((set) => set.split('; ')).map((origin) => mixedOrNot + origin);
+  return filterList(
+      'origins', translate('stock_all_origins'), [...single, ...sets], label,
+      chosen.origin ? mixedOrNot + chosen.origin : chosen.origins);
+}
+
 /// `oldest` is the first page of all lots. Throws Refusal.
 export async function balanceList(view: StockView, oldest: Listing, input: StockInput): Promise<Child> {
   const {ledger, stock, names} = view;
@@ -146,23 +165,21 @@ export async function balanceList(view: StockView, oldest: Listing, input: Stock
       isFiltered(filter) && oldest.more ? loadListing(view, filter) : oldest
     ]);
     const rows = [...before, ...page.rows];
-    if (rows.length === 0) return emptyState(translate('stock_no_match'));
+    if (rows.length === 0) return [originNotice(filter), emptyState(translate('stock_no_match'))];
     // The node sorts by pseudonym. A list with several pages keeps that order, so that new rows appear at its end.
     if (!page.more && before.length === 0)
       owners.sort(
           (one, other) => Number(!ownerOf(one)) - Number(!ownerOf(other)) ||
               ownerName(view, one).localeCompare(ownerName(view, other)));
     const more = page.more ? moreButton(list, translate('list_show_more'), () => load(filter, rows)) : null;
-    return [balanceTable(view, owners, rows, listing), more];
+    return [originNotice(filter), balanceTable(view, owners, rows, listing), more];
   };
   const owner = filterList(
       'owner', translate('stock_all_owners'), allOwners.map(ownerOf), (one) => names.companies.ofTrader(one),
       input.filter.owner);
-  const origins = filterList(
-      'origins', translate('stock_all_origins'), allOrigins.map((row) => String(row['origins'])),
-      (one) => translate('stock_only_origins', {list: originsOfRow({origins: one}, names)}), input.filter.origins);
+  const origins = originList(view, allOrigins.map((row) => String(row['origins'])), input.filter);
   const changeFilter = () => {
-    input.filter = {owner: owner.value, origins: origins.value};
+    input.filter = {owner: owner.value, ...originFilter(origins.value)};
     void showLoaded(list, () => load(input.filter));
   };
   replace(list, await load(input.filter));

@@ -12,7 +12,7 @@ import {Column, dataTable} from '../ui/table';
 import {afterTyping} from '../ui/typing';
 import {actionLabel, amount, carats, count, day, translate, translateCount, translateName} from '../words/words';
 
-import {filterList, isFiltered, moreButton, pageRows, StockInput, StockView} from './view';
+import {filterList, isFiltered, moreButton, originNotice, pageRows, StockInput, StockView} from './view';
 
 /// The most lots that can be selected, because their names go into the address of the form.
 const selectedMax = 100;
@@ -224,10 +224,10 @@ export async function lotList(view: StockView, oldest: Listing, input: StockInpu
     return render(longer);
   };
   const render = (listing: Listing): Child => {
-    if (listing.lots.length === 0) return emptyState(translate('stock_no_match'));
+    if (listing.lots.length === 0) return [originNotice(listing.filter), emptyState(translate('stock_no_match'))];
     const columns = [...selection ? [selection.column(listing)] : [], ...lotColumns(view, listing)];
     return [
-      stock.ignoredWordsNote(listing.filter.text), dataTable(columns, listing.lots),
+      originNotice(listing.filter), stock.ignoredWordsNote(listing.filter.text), dataTable(columns, listing.lots),
       listing.more ? moreButton(list, translate('stock_show_more'), () => loadLonger(listing)) : null
     ];
   };

@@ -4,6 +4,8 @@ import {Stock, StockFilter} from '../issuing/stock';
 import {Names} from '../records/correction_changes';
 import {Child, h, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
+import {alertBox} from '../ui/status';
+import {translate} from '../words/words';
 
 /// A list shows this many rows at first, and this many more on each request.
 export const pageRows = 100;
@@ -48,6 +50,13 @@ export function filterList(
       (value) => h('option', {value, selected: value === chosen}, labelOf(value)));
   options.sort((one, other) => one.text.localeCompare(other.text));
   return h('select', {name, 'aria-label': all}, h('option', {value: ''}, all), options);
+}
+
+/// Says which goods the filter by origin leaves out, or returns null if there is no such filter.
+export function originNotice({origin, origins}: StockFilter): Child {
+  if (origins) return h('div', {class: 'pad'}, alertBox('attention', translate('origin_filter_exact')));
+  if (!origin || origin === 'unknown') return null;
+  return h('div', {class: 'pad'}, alertBox('progress', translate('origin_filter_declared')));
 }
 
 /// Renders a button that replaces the content of `list` with the result of `loadLonger`. The button has a place of its

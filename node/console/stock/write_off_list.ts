@@ -4,7 +4,7 @@ import {choicePage, correctionPage} from '../api/corrections';
 import {responseRowsMax, Row, tableToDownload, unlessRefused} from '../api/ledger';
 import {decimalText} from '../issuing/controls';
 import {choiceLabel} from '../records/labels';
-import {mayWriteOff, newestFirst, originsOfRow, writeOffSources} from '../records/write_offs';
+import {enteredWeight, mayWriteOff, newestFirst, originsOfRow, writeOffSources} from '../records/write_offs';
 import {downloadButton, saveCsv} from '../tables/table_view';
 import {Child, h, link, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
@@ -58,7 +58,7 @@ function columnsOf(view: StockView, pending: Row[], total: Row): Column<Row>[] {
   const goods = (row: Row) => showsOwner && row['trader'] ?
       [h('bdi', {}, names.companies.ofTrader(row['trader'])), h('small', {}, originsOfRow(row, names))] :
       originsOfRow(row, names);
-  const weight = (row: Row) => h(row['cancelled'] ? 'del' : 'b', {}, amount(Number(row['weight_centicarats'])));
+  const weight = (row: Row) => h(row['cancelled'] ? 'del' : 'b', {}, amount(enteredWeight(row)));
   const status = translate('changed_state');
   return [
     {label: translate('kind_write_off'), cell: what, total: translate('stock_total'), isUnlabelled: true},
@@ -90,7 +90,7 @@ async function download({ledger, names}: StockView, conditions: Query): Promise<
     [translate('field_stock_trader'), ({trader}) => names.companies.ofTrader(trader)],
     [translate('field_kind'), ({kind}) => choiceLabel(String(kind))],
     [translate('stock_origin'), (row) => originsOfRow(row, names)],
-    [translate('goods_weight'), (row) => decimalText(BigInt(row['weight_centicarats'] ?? 0))],
+    [translate('goods_weight'), (row) => decimalText(BigInt(enteredWeight(row)))],
     [translate('field_sources'), text('sources')],
     [translate('allocated_mark'), flag('allocated')],
     [translate('write_off_undone'), flag('cancelled')],

@@ -2,9 +2,14 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <string>
+#include <unordered_set>
 #include <utility>
+#include <vector>
 
+#include "node/custody/ancestry.h"
 #include "node/custody/holdings.h"
+#include "node/tables/custody/table_records.h"
 #include "node/tables/custody/trade_tables.h"
 #include "node/tables/custody/whole_trade.h"
 #include "proto/base/formats.h"
@@ -23,13 +28,17 @@ class HoldingRows final : public RowSource {
   }
 
   /// Finds the rows. Call it once.
-  Result<void> find(std::string_view label) {
+  Result<void> find(Database& database, const Followed& followed) {
     std::vector<bool> is_in_use;
     for (const std::uint32_t number : trade_.facts) {
       const std::string_view state = facts_[number].state;
       is_in_use.push_back(state != "voided" && state != "expired" && state != "returned" && state != "replaced");
     }
+    TRY(mark_unreleased(database, is_in_use));
+    const bool follows_origin = followed.kind == Followed::Kind::kOrigins;
+    const std::string_view label = follows_origin ? followed.name : kFollowedLabel;
     TRY_ASSIGN(holdings_, custody::find_holdings(trade_.graph, label, is_in_use, stock_.left_centicarats));
+    if (follows_origin) TRY(add_undeclaring_allocations(database, is_in_use));
     trade_.graph.draws = std::vector<custody::TradeGraph::Draw>();  // A download can keep the rows for minutes.
     std::map<std::string_view, std::vector<Row>> by_kind;
     for (const custody::Holding& holding : holdings_)
@@ -114,6 +123,51 @@ class HoldingRows final : public RowSource {
     const custody::Holding* holding;
   };
 
+  /// A certificate that has ended keeps the carats of its export note until they are released.
+  Result<void> mark_unreleased(Database& database, std::vector<bool>& is_in_use) {
+    constexpr const char* kSql = R"(
+        SELECT key, replaces FROM certificates WHERE state IN ('voided', 'expired', 'returned')
+          AND (replaces IS NOT NULL OR key IN (SELECT key FROM export_notes)))";
+    TRY_ASSIGN(Statement ended, database.prepare(kSql));
+    TableRecords records(database);
+    for (;;) {
+      TRY_ASSIGN(const bool has_row, ended.step());
+      if (!has_row) return {};
+      const custody::Goods goods{.name = ended.text(0), .replaces = ended.text(1)};
+      std::unordered_set<std::string> replaced;
+      TRY_ASSIGN(const custody::NamedDraws draws, custody::read_export_draws(records, goods, replaced));
+      const std::uint32_t record = trade_.keys.number_of(goods.name);
+      if (record >= is_in_use.size()) return custody::impossible_chain(goods.name);
+      if (!draws.empty()) is_in_use[record] = true;
+    }
+  }
+
+  /// An allocation has only the origins that it declares. If it drew on the stones without declaring their origin, it
+  /// gets a row without carats, which shows where they went.
+  Result<void> add_undeclaring_allocations(Database& database, const std::vector<bool>& is_in_use) {
+    std::vector<bool> has_stones(is_in_use.size());
+    for (const custody::Holding& holding : holdings_) has_stones[holding.record] = true;
+    for (std::uint32_t record = 0; record < is_in_use.size(); ++record) {
+      if (!is_in_use[record] || has_stones[record] || !trade_.graph.records[record].is_allocation) continue;
+      TRY_ASSIGN(const bool drew_stones, draws_on_any(database, record, has_stones));
+      if (drew_stones) holdings_.push_back({.record = record, .is_allocated = true});
+    }
+    return {};
+  }
+
+  /// The graph of an origin lacks the draws of allocations, so this reads them from the tables.
+  Result<bool> draws_on_any(Database& database, std::uint32_t record, const std::vector<bool>& is_sought) {
+    TRY_ASSIGN(auto sources, database.prepare_cached("SELECT number FROM certificates_sources WHERE key = ?"));
+    sources.bind(0, trade_.name_of(record));
+    for (;;) {
+      TRY_ASSIGN(const bool has_row, sources.step());
+      if (!has_row) return false;
+      const std::uint32_t source = trade_.keys.number_of(sources.text_view(0));
+      if (source >= is_sought.size()) return custody::impossible_chain(sources.text(0));
+      if (is_sought[source]) return true;
+    }
+  }
+
   WholeTrade trade_;
   WholeStock stock_;
   std::vector<RecordFacts> facts_;
@@ -163,7 +217,7 @@ Result<std::unique_ptr<RowSource>> holding_rows(Database& database, const Query&
   TRY_ASSIGN(const Followed followed, followed_by(database, query));
   TRY_ASSIGN(auto read, read_trade_and_stock(database, followed));
   auto rows = std::make_unique<HoldingRows>(std::move(read.first), std::move(read.second));
-  TRY(rows->find(followed.kind == Followed::Kind::kOrigins ? followed.name : kFollowedLabel));
+  TRY(rows->find(database, followed));
   return rows;
 }
 

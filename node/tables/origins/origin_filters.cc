@@ -66,10 +66,12 @@ std::optional<OmittedGoods> omitted_goods(const Query& query) {
     const bool selects_entry =
         names_one_of(kTablesByOrigin, query.table) && (condition.column == "value" || condition.column == "origin");
     if (is_participant_code(origin) && (selects_entry || selects_mined_in(query, condition)))
-      omitted = OmittedGoods{"undeclared", absl::StrCat("This result omits goods that hold stones from ", origin,
-                                                        " without declaring them, such as mixed goods of rules "
-                                                        "versions 1 to 3. To find them, query holdings with origin=",
-                                                        origin, ".")};
+      omitted = OmittedGoods{
+          "undeclared",
+          absl::StrCat("This result omits goods that hold stones from ", origin,
+                       " without declaring them, such as mixed goods of rules "
+                       "versions 1 to 3. Authorities and observers can find them in the table holdings, with origin=",
+                       origin, ".")};
   }
   return omitted;
 }

@@ -1,10 +1,17 @@
 #include "node/tables/origins/readable_origins.h"
 
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_cat.h>
+
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <optional>
 #include <string>
 
-#include "node/tables/query.h"
+#include "node/tables/custody/trade_tables.h"
+#include "proto/base/decimal.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -19,7 +26,8 @@ constexpr OptionalFigure kOptionalFigures[] = {
      "\"grouped ct\" is the part of \"ct\" whose origins were declared together, without their weights.\n"
      "All or none of it may be from any one of those origins."},
     {"possible_centicarats",
-     "\"possible ct\" is in addition to \"ct\". It declares this origin together with others, without their weights."},
+     "\"possible ct\" is in addition to \"ct\". It declares this origin together with others, without their weights.\n"
+     "The stones of this origin weigh at least \"ct\", and at most \"ct\" plus \"possible ct\"."},
     {"allocated_centicarats",
      "\"allocated ct\" is the part of \"ct\" that is allocated, not tracked: a re-export did not know its true "
      "sources."},
@@ -27,6 +35,12 @@ constexpr OptionalFigure kOptionalFigures[] = {
     {"possible_written_off_centicarats"},
     {"possible_left_centicarats"},
 };
+
+constexpr std::string_view kAllocationFootnote =
+    "An allocation counts with the origins that it declares, but with the areas and licences of its allocated lots.\n"
+    "If those lots have an origin that it does not declare, the holdings of that origin list it with 0.00 ct.";
+constexpr std::string_view kUnreleasedFootnote =
+    "A voided, expired or returned certificate keeps the carats of its notes until `kimberlite export release`.";
 
 /// Returns the column's index, or the number of columns if there is no such column.
 std::ptrdiff_t place_in_result(const QueryResult& result, std::string_view column) {
@@ -42,6 +56,27 @@ bool shows_figure(const QueryResult& result, std::string_view column) {
   return result_has(result, column) && std::ranges::any_of(result.rows, [&](const auto& row) {
            return !row[place].is_null && row[place].text != "0";
          });
+}
+
+bool shows_ended_certificate(const QueryResult& result) {
+  const std::ptrdiff_t place = place_in_result(result, "state");
+  return result_has(result, "state") && std::ranges::any_of(result.rows, [&](const auto& row) {
+           return row[place].text == "voided" || row[place].text == "expired" || row[place].text == "returned";
+         });
+}
+
+/// Returns nullopt if the column is missing, or has anything but weights.
+std::optional<std::int64_t> total_in_result(const QueryResult& result, std::string_view column) {
+  if (!result_has(result, column)) return std::nullopt;
+  std::int64_t total = 0;
+  for (const auto& row : result.rows) {
+    std::int64_t weight = 0;
+    if (!absl::SimpleAtoi(row[place_in_result(result, column)].text, &weight) || weight < 0 ||
+        weight > std::numeric_limits<std::int64_t>::max() - total)
+      return std::nullopt;
+    total += weight;
+  }
+  return total;
 }
 
 void remove_from_result(QueryResult& result, std::string_view column) {
@@ -67,6 +102,9 @@ std::vector<std::string_view> make_origins_readable(std::string_view table, Quer
       remove_from_result(result, figure.column);
     else if (!figure.footnote.empty())
       footnotes.push_back(figure.footnote);
+  if (shows_figure(result, "allocated") || shows_figure(result, "allocated_centicarats"))
+    footnotes.push_back(kAllocationFootnote);
+  if (shows_ended_certificate(result)) footnotes.push_back(kUnreleasedFootnote);
   // In a result with sums, the following columns are those that the user groups by.
   if (result_has(result, "rows")) return footnotes;
   remove_from_result(result, "year");
@@ -78,6 +116,18 @@ std::vector<std::string_view> make_origins_readable(std::string_view table, Quer
       flag = {flag.text == "1" ? "allocated, not tracked" : "no"};
     }
   return footnotes;
+}
+
+std::string origin_range_line(const Query& query, const QueryResult& result) {
+  const auto condition = std::ranges::find(query.conditions, "origin", &Condition::column);
+  if (query.table != "origin_flows" || condition == query.conditions.end()) return "";
+  const Result<std::string> origin = parse_followed_origin(condition->value);
+  const auto most = total_in_result(result, "centicarats");
+  const auto grouped = total_in_result(result, "grouped_centicarats");
+  if (!origin || !most || !grouped || *grouped == 0) return "";
+  return absl::StrCat("Origin ", *origin, " in the rows shown: ", format_hundredths_grouped(*most - *grouped),
+                      " ct, and up to ", format_hundredths_grouped(*grouped), " ct more in undivided groups (at most ",
+                      format_hundredths_grouped(*most), " ct).\n");
 }
 
 }  // namespace kimberlite::tables

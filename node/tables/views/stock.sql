@@ -189,12 +189,14 @@ CREATE INDEX write_offs_by_date ON write_offs (participant, write_off_date);
 CREATE INDEX write_offs_by_trader ON write_offs (participant, trader, write_off_date);
 CREATE INDEX write_offs_by_source ON write_offs_sources (number);
 
--- One row for each write-off, with its lists as text.
+-- One row for each write-off, with its lists as text. An undone one has its weight in the last column, so that a sum
+-- does not count it as written off.
 CREATE VIEW written_off AS
-SELECT key AS id, participant, trader, write_off_date, kind, weight_centicarats,
+SELECT key AS id, participant, trader, write_off_date, kind, iif(cancelled, 0, weight_centicarats) AS weight_centicarats,
        coalesce((SELECT group_concat(value, '; ') FROM write_offs_origins o WHERE o.key = w.key) ||
                   iif(unknown_origin, '; unknown', ''), 'unknown') AS origins,
        (SELECT group_concat(printf('%s:%d.%02d', number, s.weight_centicarats / 100, s.weight_centicarats % 100), '; ')
         FROM write_offs_sources s WHERE s.key = w.key) AS sources,
-       allocated, cancelled, cause, body, entered, last_correction
+       allocated, cancelled, cause, body, entered, last_correction,
+       iif(cancelled, weight_centicarats, 0) AS undone_centicarats
 FROM write_offs w;

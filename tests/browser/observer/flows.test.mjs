@@ -109,6 +109,7 @@ test('a licence and a closed area lead to every record with their stones', async
     await browser.click('main a[href^="/stones"]');
     assert.deepEqual(await firstWords('#stone-rows tbody tr'), ['BW-P-2', 'BW-0000001', 'IN-0000001', 'IN-0000002']);
     assert.deepEqual(await lines('#stone-totals dd'), ['3', '225.00 ct', '0.00 ct', '50.00 ct']);
+    await browser.see('The mining area BW-TULI has been closed');
   }
   assert.deepEqual(await lines('#stone-charts tbody tr'), [
     'India 125.00', 'European Community 100.00', 'Received and confirmed 350.00',
@@ -120,6 +121,7 @@ test('a licence and a closed area lead to every record with their stones', async
 
 test('a chain of custody leads to the stones of an origin that it has only in a group', async () => {
   await open('/custody/IN-0000001');
+  await browser.see('Mining area closed');
   await browser.find('#shares a[href="/stones?zone=BW-TULI"]');
   await browser.click('#shares a[href="/stones?origin=AO"]');
   assert.deepEqual(await firstWords('#stone-rows tbody tr').then((ids) => ids.sort()), [paper, 'IN-0000001']);
@@ -137,6 +139,34 @@ test('the certificate list includes mixed goods, or says that it does not', asyn
     await browser.press('Include mixed goods');
     assert.equal((await lines('main tbody tr')).length, 4);
   }
+});
+
+test('an address may name an area, and an open one has no concern', async () => {
+  await open('/stones?area=BW-ORAPA');
+  await browser.see('BW-P-1');
+  assert.doesNotMatch(await browser.text(), /has been closed/);
+  await open('/stones?area=BW-NOWHERE');
+  await browser.see('This record does not exist.');
+});
+
+test('a visitor to a public log is not offered a restricted file', async () => {
+  const digest = 'ab'.repeat(32);
+  send('BW', {action: 'document.add', digest, bytes: 9, type: 'other', audience: 'participants'});
+  await open(`/document/BW-${digest}`);
+  await browser.see('Only this document’s readers can download the file.');
+  assert.doesNotMatch(await browser.text(), /Download the file/);
+});
+
+test('the stock page includes mixed goods, or says that it does not', async () => {
+  await browser.signIn(node, keyFile('IN', 'body-IN-AUTHORITY'));
+  await open('/stock');
+  await browser.choose('origins', 'BW');
+  assert.match((await lines('#balances'))[0], /omits goods that are mixed.* Total 1,000\.00/);
+  await browser.choose('origins', '+BW');
+  assert.match((await lines('#balances'))[0], /includes mixed goods.* Total 1,200\.00/);
+  await open('/stock?list=lots&origins=BW');
+  await browser.see('This filter omits goods that are mixed');
+  await browser.signOut();
 });
 
 test('a wrong address and an older node are explained', async (context) => {

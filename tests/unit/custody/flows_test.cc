@@ -31,6 +31,11 @@ class FlowsTest : public CustodyLedgerTest {
     return lines("holdings?" + conditions,
                  {"record", "centicarats", "passed_on_centicarats", "written_off_centicarats", "left_centicarats"});
   }
+  std::string printed(const std::string& table, const std::string& condition) {
+    std::ostringstream out;
+    cli::run({"query", table, condition, "--tables", ledger_.file().string()}, out, out);
+    return out.str();
+  }
 };
 
 TEST_F(FlowsTest, SharesOutTheShipmentsThatTheStatisticsCount) {
@@ -55,6 +60,9 @@ TEST_F(FlowsTest, AnOriginIncludesItsGroups) {
   EXPECT_THAT(flows("origin=ZA%20or%20unknown"), ElementsAre("EC|IN|ZA or unknown|5000"));
   EXPECT_THAT(lines("origin_flows?origin=unknown&sums=", {"centicarats", "grouped_centicarats"}),
               ElementsAre("20000|5000"));
+  EXPECT_THAT(printed("origin_flows", "origin=unknown"),
+              HasSubstr("150.00 ct, and up to 50.00 ct more in undivided groups (at most 200.00 ct)"));
+  EXPECT_THAT(printed("origin_flows", "importer=IN"), testing::Not(HasSubstr("at most")));
   EXPECT_THAT(lines("holdings?origin=unknown&participant=IN",
                     {"centicarats", "left_centicarats", "possible_centicarats", "possible_left_centicarats"}),
               ElementsAre("15000|13500|5000|4500"));
@@ -103,6 +111,37 @@ TEST_F(FlowsTest, MarksAllocations) {
   const Lines columns{"centicarats", "allocated_centicarats", "possible_centicarats", "allocated"};
   EXPECT_THAT(lines("holdings?area=BW-TULI&importer=AE", columns), ElementsAre("200|150|0|1"));
   EXPECT_THAT(lines("holdings?origin=BW&importer=AE", columns), ElementsAre("100|0|300|1"));
+  for (const std::string& text : {printed("holdings", "area=BW-TULI"), printed("origin_flows", "origin=BW")})
+    EXPECT_THAT(text, HasSubstr("the areas and licences of its allocated lots"));
+}
+
+TEST_F(FlowsTest, ListsAnAllocationThatDoesNotDeclareTheStonesThatItDrew) {
+  mix();
+  by("EC", test::amend_certificate(world_, "AO-0000123-EC", {{"origins", boost::json::array{"AO", "NA", "RU"}}}));
+  v1::CertificateIssue issue = test::reexport(world_, "IN-0000002", "AE", {{"EC-0000001", 1'000}});
+  issue.set_allocated(true);
+  for (const char* origin : {"AO", "BW", "NA", "ZA"}) issue.add_origins(origin);
+  issue.set_unknown_origin(true);
+  deliver(issue);
+  EXPECT_THAT(lines("holdings?origin=RU&record=IN-0000002", {"centicarats", "possible_centicarats", "allocated"}),
+              ElementsAre("0|0|1"));
+  EXPECT_THAT(printed("holdings", "origin=RU"), HasSubstr("list it with 0.00 ct"));
+  EXPECT_THAT(flows("origin=RU&exporter=IN"), IsEmpty());
+  EXPECT_THAT(holdings("origin=ZW&record=IN-0000002"), IsEmpty());
+}
+
+TEST_F(FlowsTest, ListsAVoidedCertificateUntilItsNotesAreReleased) {
+  mine();
+  by("BW", test::production(world_, "BW-0000009", "EC", 6'000),
+     R"({"action":"export.note","number":"BW-0000009","sources":[{"note":"P-2","carats":"60.00"}]})",
+     R"({"action":"cert.void","number":"BW-0000009","cause":"TEST"})");
+  const Lines subjects{"area=BW-TULI", "licence=L-2", "origin=BW"};
+  for (const std::string& subject : subjects)
+    EXPECT_THAT(holdings(subject + "&record=BW-0000009"), ElementsAre("BW-0000009|6000|0|0|0")) << subject;
+  EXPECT_THAT(printed("holdings", "licence=L-2"), HasSubstr("export release"));
+  by("BW", R"({"action":"export.release","number":"BW-0000009"})");
+  for (const std::string& subject : subjects)
+    EXPECT_THAT(holdings(subject + "&record=BW-0000009"), IsEmpty()) << subject;
 }
 
 TEST_F(FlowsTest, AHeavierReceiptAddsNothingToAMine) {

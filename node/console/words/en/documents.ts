@@ -76,6 +76,7 @@ export const documentTexts = {
   document_lead: 'Your browser checks the file’s digital fingerprint before it saves the file.',
   document_open: 'Open the document',
   document_none: 'No file is available to you.',
+  document_readers_only: 'Only this document’s readers can download the file. Sign in with a key of one of them.',
   document_not_found: 'This document does not exist, or you are not among its readers.',
   document_file_only:
       'A delegate’s key can download this file, but cannot read its details or change it here. To do that, sign in ' +

@@ -41,6 +41,9 @@ export const flowTexts = {
   flows_note_allocated:
       '“Allocated, not tracked” means that a re-exporter declared the origin, and the goods were booked against its' +
       ' stock only to balance it. The stones may come from other lots.',
+  flows_note_allocated_lots:
+      'An allocation counts with the origins that it declares, but with the zones and licences of its allocated ' +
+      'lots. If those lots have an origin that it does not declare, it is listed under that origin with 0 carats.',
   flows_note_unverified:
       'This server calculated the figures at block {height}, and your browser has not verified them. Compare them ' +
       'with the same page on another participant’s website.',
@@ -68,7 +71,7 @@ export const flowTexts = {
   stones_note_counted:
       'Stones appear in every record that they passed through, so only the remaining carats can be added up. Cut ' +
       'stones stay in stock until they are written off. Goods without a mine record may hold further stones. Void, ' +
-      'expired, returned and replaced certificates are not listed.',
+      'expired, returned and replaced certificates are not listed, unless they still hold carats from mine records.',
 
   origin_filter_declared:
       'This filter includes mixed goods that declare this origin, with their whole weight. Goods that declare no ' +

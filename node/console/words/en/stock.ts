@@ -21,6 +21,7 @@ export const stockTexts = {
   stock_owner_and_origin: 'Trader and origin',
   stock_no_owner: 'No trader recorded',
   stock_only_origins: 'Only “{list}”',
+  stock_mixed_or_not: '{name}, mixed or not',
   stock_in_lots: '{weight} in {count} lots',
   stock_in_lots_one: '{weight} in 1 lot',
   stock_view_lots: 'View {count} lots',

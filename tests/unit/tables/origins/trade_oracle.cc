@@ -205,11 +205,17 @@ Differences holding_differences(const OracleTrade& trade, const std::filesystem:
   const auto sought = [&](const StoneLabel& label) { return certain(label) || possible(label); };
   const auto marked = [&](const StoneLabel& label) { return sought(label) && label.second; };
   StoneMixer mixer(trade, condition, value);
+  const auto has_stones = [&](const std::string& name) {
+    return mixer.declared(name).sum(sought) + mixer.taken(name, trade.at(name).stocked).sum(sought) != 0;
+  };
   OracleRows expected;
   for (const auto& [name, goods] : trade) {
+    const bool drew_stones = goods.is_allocated && std::ranges::any_of(goods.sources, [&](const auto& draw) {
+                               return has_stones(draw.first);
+                             });
     const StoneHeap whole = mixer.declared(name);
     const StoneHeap stocked = mixer.taken(name, goods.stocked);
-    if (goods.is_returned || whole.sum(sought) + stocked.sum(sought) == 0) continue;
+    if (goods.is_returned || (whole.sum(sought) + stocked.sum(sought) == 0 && !drew_stones)) continue;
     const StoneHeap drawn = mixer.taken(name, mixer.drawn(name));
     const StoneHeap used = mixer.taken(name, mixer.drawn(name) + goods.written_off);
     const std::array amounts{whole.nearest(certain),
@@ -220,7 +226,8 @@ Differences holding_differences(const OracleTrade& trade, const std::filesystem:
                              whole.nearest(possible),
                              used.nearest(possible) - drawn.nearest(possible),
                              stocked.nearest(possible) - used.nearest(possible)};
-    expected.insert(absl::StrCat(name, "|", absl::StrJoin(amounts, "|"), whole.sum(marked) != 0 ? "|1" : "|0",
+    expected.insert(absl::StrCat(name, "|", absl::StrJoin(amounts, "|"),
+                                 drew_stones || whole.sum(marked) != 0 ? "|1" : "|0",
                                  goods.stocked > mixer.drawn(name) + goods.written_off ? "|1" : "|0"));
   }
   auto database = tables::Database::open(file, tables::Database::Mode::kRead).value();
