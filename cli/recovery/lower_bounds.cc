@@ -10,10 +10,10 @@
 #include <utility>
 
 #include "cli/audit/resume_file.h"
-#include "cli/witness/tile_fetch.h"
 #include "cli/home/files.h"
 #include "cli/home/home.h"
 #include "cli/nodes/tile_source.h"
+#include "cli/witness/tile_fetch.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/proof.pb.h"
 #include "proto/base/text_file.h"

@@ -192,7 +192,7 @@ TEST_F(SharedFlowsTest, LedgerOfSeveralBatchesIsReadWholeForEachBlock) {
   run("UPDATE packed_certificates SET origins = 'BW' WHERE origins = 'ZW'");
   EXPECT_EQ(lines("origin_flows?origin=ZW", {"centicarats"}), Lines{"210000"}) << "kept for the same block";
   run("UPDATE tables SET height = 2");
-  EXPECT_EQ(lines("origin_flows?importer=EC", {"origin"}), Lines{});
+  EXPECT_EQ(lines("origin_flows?year=2008", {"origin"}), Lines{});
   EXPECT_EQ(lines("origin_flows", {"origin", "centicarats"}), Lines{"BW|210000"});
   run("UPDATE tables SET height = 3; DELETE FROM packed_certificates");
   EXPECT_EQ(lines("origin_flows", {"origin"}), Lines{});
