@@ -4,7 +4,7 @@ import {sha256} from '../proof/sha2';
 import {toHex} from '../proof/wire';
 
 /// The browser hashes a file in memory, so it does not read a larger one.
-export const hashedBytesMax = 512 * 1024 * 1024;
+export const hashedBytesMax = 0x2000_0000;  // 512 MiB
 
 /// Returns the SHA-256 digest in hex. It also works on a plain HTTP page, which has no WebCrypto.
 export async function digestOf(bytes: Uint8Array): Promise<string> {

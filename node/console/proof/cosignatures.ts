@@ -8,7 +8,7 @@ const evidenceProofField = 3;
 
 /// Throws if the proof is malformed.
 export function proofWithoutCosignatures(file: Uint8Array, genesis: Genesis): Uint8Array {
-  const {checkpoint, epochs} = read(file, proofFile);
+  const {checkpoint, epochs} = read(file, proofFile());
   const note = validatorsNote(checkpoint, genesis, epochs[epochs.length - 1]?.validators ?? genesis.validators);
   return withField(file, checkpointField, () => new TextEncoder().encode(note));
 }

@@ -22,7 +22,7 @@ const formats = [`${formatFamily}1`, `${formatFamily}2`];
 const evidence: Shape = {
   1: ['format', 'text'],
   2: ['genesis', 'bytes'],
-  3: ['certificate', proofFile],
+  3: ['certificate', proofFile()],
   4: ['records', ['bytes']],
   5: ['omitsReexports', 1n],
 };

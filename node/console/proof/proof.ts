@@ -9,9 +9,9 @@ import {Message, read, readRecordValue, Shape} from './reader';
 import {equal, join, sha256, tagged} from './sha2';
 import {toHex} from './wire';
 
-const most32 = 2n ** 32n - 1n;
-const most64 = 2n ** 64n - 1n;
-const mostTime = 2n ** 63n - 1n;
+const most32 = 0xffff_ffffn;
+const most64 = 0xffff_ffff_ffff_ffffn;
+const mostTime = 0x7fff_ffff_ffff_ffffn;
 const noteSignaturesMax = 256;
 
 const certificate: Shape = {
@@ -52,10 +52,10 @@ const stateProof: Shape = {
   10: ['epochs', [link]],
 };
 /// A proof with its related records. They stay bytes, so that the verifier can pause while it parses them.
-export const proofFile: Shape = {
-  ...stateProof,
-  11: ['related', ['bytes']]
-};
+/// As a constant, it would keep these shapes in the script of the first visit.
+export function proofFile(): Shape {
+  return {...stateProof, 11: ['related', ['bytes']]};
+}
 const blockRecord: Shape = {
   1: ['chainId', 'bytes'],
   2: ['epoch', most64],
@@ -139,7 +139,7 @@ export class ProofError extends Error {
   }
 }
 
-const utf8 = new TextEncoder();
+const utf8 = /* @__PURE__ */ new TextEncoder();
 /// The ways in which a genesis document can write CLOCK_REPLAY.
 const replayClock = ['replay', 'CLOCK_REPLAY', 2];
 
@@ -433,7 +433,7 @@ export function readSignedLog(note: string, epochChain: Uint8Array, genesis: Gen
 }
 
 const isZero = (digest: Uint8Array) => digest.every((byte) => byte === 0);
-const mapNodeTag = utf8.encode('kimberlite/v1/map-node\n');
+const mapNodeTag = /* @__PURE__ */ utf8.encode('kimberlite/v1/map-node\n');
 const mapNode = (left: Uint8Array, right: Uint8Array) =>
     isZero(left) && isZero(right) ? new Uint8Array(32) : sha256(mapNodeTag, left, right);
 

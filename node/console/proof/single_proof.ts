@@ -79,7 +79,7 @@ function certificateIn({key, value}: Proven): Step|undefined {
 
 /// Verifies a proof against the genesis document that the reader trusts. Throws Rejection, also if there is none.
 export async function verifySingleProof(file: Uint8Array, genesis: Genesis|undefined): Promise<VerifiedProof> {
-  const message = rejectingAs('damaged', () => read(file, proofFile));
+  const message = rejectingAs('damaged', () => read(file, proofFile()));
   const {chainId} = rejectingAs('damaged', () => readRecord(message['record'], 'record'));
   if (!genesis) throw new Rejection('needs_genesis', 'a proof has no genesis document');
   if (!equal(chainId, genesis.chainId)) throw new Rejection('other_network', 'the block has another chain id');
