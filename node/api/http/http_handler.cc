@@ -237,6 +237,8 @@ constexpr Route kRoutes[] = {
     {kDocumentPathPrefix, limits::kDocuments, handle_document},
     {kRegisterPath, limits::kRegisters, handle_register, Post::kOnly},
     {"/v1/check", limits::kChecks, handle_table_query},
+    {"/v1/origin_flows", limits::kWholeTrade, handle_table_query},
+    {"/v1/holdings", limits::kWholeTrade, handle_table_query},
     {kApiPrefix, limits::kWaitingQueries, handle_table_query, Post::kNever, waits_for_height},
     {kApiPrefix, limits::kTableQueries, handle_table_query},
 };

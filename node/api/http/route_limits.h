@@ -41,6 +41,7 @@ inline constexpr RouteLimit kProofs{4, kShortQueue};
 // These read the tables, which can take seconds of processor time, or wait until the tables include a block.
 inline constexpr RouteLimit kTableQueries{6, kShortQueue};  ///< as many as one browser sends
 inline constexpr RouteLimit kWaitingQueries{4, kShortQueue};
+inline constexpr RouteLimit kWholeTrade{2, kShortQueue};  ///< their calculations take turns
 inline constexpr RouteLimit kEvidenceFiles{2, kShortQueue};
 inline constexpr RouteLimit kTradeDrafts{1, kShortQueue};
 

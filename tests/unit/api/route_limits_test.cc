@@ -65,6 +65,8 @@ TEST_F(StuckRoutes, LeaveThreadsForAllOtherRoutes) {
        {"/v1/office/companies", "/v1/office-notes", "/v1/parcels", "/v1/parcels?wait_for=9",
         "/v1/concerns?number=BW-0000001", "/v1/custody/BW-0000001", "/v1/trade-draft", "/v1/proof/network"})
     fill(target);
+  fill("/v1/origin_flows?year=2007");
+  EXPECT_EQ(&limit_of({.target = "/v1/holdings?origin=ZW"}), &limits::kWholeTrade);
   fill("/v1/document/BW-" + std::string(64, 'a'));
   fill("/v1/office/companies", true);
   fill("/v1/envelope", true);
