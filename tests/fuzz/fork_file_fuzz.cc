@@ -7,6 +7,7 @@
 #include "proto/base/assert.h"
 #include "proto/log/merkle_log.h"
 #include "sample_proof.h"
+#include "samples.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace kimberlite;
