@@ -167,6 +167,8 @@ class EventSubmission {
   Result<void> allocate_sources(v1::Event& event);
   /// Sets `advice_` for a completed event that `party_` signs.
   void fetch_advice(const v1::Event& event);
+  /// Adds a warning to `advice_` if the envelope's `other_events` leave little of the document quota.
+  void advise_on_attachments(const std::vector<v1::Event>& other_events);
   /// On a network with confidential values, lets completion read the signer's prices, and replaces unpublished text in
   /// `event` with its digest.
   Result<void> prepare_confidential_event(const std::string& party, v1::Event& event);

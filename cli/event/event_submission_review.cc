@@ -7,6 +7,7 @@
 #include <ostream>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "cli/event/certificate_records.h"
 #include "cli/event/confirmation.h"
@@ -20,6 +21,7 @@
 #include "node/guidance/seals.h"
 #include "node/guidance/stock/allocator.h"
 #include "node/guidance/verdicts/certificate_ids.h"
+#include "node/guidance/warnings/document_warnings.h"
 #include "node/guidance/warnings/repeat_finder.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
@@ -116,6 +118,14 @@ void EventSubmission::fetch_advice(const v1::Event& event) {
   using enum guidance::Facts;
   if (!event_certificate_number(event).empty())
     advice_.concerns.missing = {kIncidents, kRestrictions, kTraderReports, kSources};
+}
+
+void EventSubmission::advise_on_attachments(const std::vector<v1::Event>& other_events) {
+  if (!status_ || attachments_.empty()) return;
+  const auto warning = completion_.read_stored(party_, [&](const StateReader& state) {
+    return guidance::document_quota_warning(state, other_events, {party_, ledger_time_});
+  });
+  if (warning && *warning) advice_.warnings.push_back(**warning);
 }
 
 void EventSubmission::warn(std::string text) {

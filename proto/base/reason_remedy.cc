@@ -229,8 +229,8 @@ std::string_view reason_remedy(Reason reason) {
     case Reason::NOT_CONFIDENTIAL:
       return "This is possible only on a network that was founded with confidential values.";
     case Reason::DOCUMENT_QUOTA_SPENT:
-      return "Add a smaller file, wait until your document quota has refilled, or open a motion to raise the network "
-             "parameter document_megabytes.";
+      return "To file a report now, cite only its digest (omit --audience), and add the file later. You can also add a "
+             "smaller file, or open a motion to raise the network parameter document_megabytes.";
     case Reason::DOCUMENT_TOO_LARGE:
       return "Compress the file or split it into parts, and add each part as its own document.";
     case Reason::WRONG_DIGEST:

@@ -274,3 +274,16 @@ test('HTML and SVG that are declared as PDF or PNG run nothing, at the node or a
     }
   }
 });
+
+test('the review warns before a scan leaves little of the document quota', async () => {
+  for (const letter of 'abcde')
+    send(
+        'IN', {action: 'document.add', digest: letter.repeat(64), bytes: 32_000_000, type: 'pdf', audience: 'members'});
+  await signIn('IN');
+  await open('library?add');
+  await browser.chooseFile('[name=document-file]', makeFile('scan.pdf', '%PDF-1.4 scan').path);
+  await browser.see('Who may read this file?');
+  await browser.choose('document-audience', 'participants');
+  assert.match(await review(), /leaves only 39\.9\d MB of your allowance for documents, which grows by 200\.00 MB/);
+  await sign();
+});

@@ -140,6 +140,21 @@ function prepareAttachment(schema: Schema, attachment: Attachment): Prepared {
   return {kind: eventKind(schema, event), event, signed: event, card: attachmentCard(attachment), warnings};
 }
 
+function mayDryRun(ledger: Ledger): boolean {
+  return ledger.key?.kind !== 'delegate' || ledger.status.log_readers !== 'members';
+}
+
+/// Returns the node's warning if the files leave little of the document quota. Throws Refusal.
+async function quotaWarnings(ledger: Ledger, all: Prepared[]): Promise<string[]> {
+  const additions = all.filter(({kind}) => kind.name === 'document.add').map(({signed}) => signed);
+  if (additions.length === 0 || !mayDryRun(ledger)) return [];
+  // In a dry run, the last warning also counts the earlier files.
+  const completed = await complete(ledger, additions, {isDryRun: true});
+  return completed.flatMap(({warnings}) => warnings.filter(({code}) => code === 'document_quota'))
+      .slice(-1)
+      .map(({text}) => text);
+}
+
 /// Returns the state of the event's certificate in the `records` of a dry run. The id of a newly recorded certificate
 /// is the last entry in the list of its number's records.
 function stateAfter({action, number}: Fields, records: Record<string, Fields>): Json|undefined {
@@ -150,8 +165,7 @@ function stateAfter({action, number}: Fields, records: Record<string, Fields>): 
 /// Dry-runs the events. A delegate on a members-only network may not do that, but may add documents, and the node
 /// checks an upload's size and quota before it reads the file. Throws Refusal.
 async function dryRun(ledger: Ledger, all: Prepared[]): Promise<{records: Record<string, Fields>}> {
-  const isForbidden = ledger.key?.kind === 'delegate' && ledger.status.log_readers === 'members';
-  if (isForbidden && all.every(({kind}) => kind.name === 'document.add')) return {records: {}};
+  if (!mayDryRun(ledger) && all.every(({kind}) => kind.name === 'document.add')) return {records: {}};
   return dryRunEnvelope(ledger, all.map(({signed}) => signed));
 }
 
@@ -225,9 +239,9 @@ async function reviewPrepared(
   const followUp =
       {...options.followUp, savedInput: [options.saved?.ids ?? []], shownWarnings, correction: correction?.id};
   const submission = new Submission(ledger, all.map(({signed}) => signed), followUp);
-  const [cards, concerns, parties, changes] = await Promise.all([
+  const [cards, concerns, parties, changes, quota] = await Promise.all([
     eventCards(ledger, all, options), concernPanels(ledger, all), finalPartiesCard(ledger, first.event),
-    correction && correctionCards(ledger, correction, options.editButton)
+    correction && correctionCards(ledger, correction, options.editButton), quotaWarnings(ledger, all)
   ]);
   const texts = all.flatMap(({text}) => text ?? []);
   const step = place ?? openStep();
@@ -272,7 +286,7 @@ async function reviewPrepared(
     lead,
     concerns,
     warnings: [
-      ...options.warnings ?? [], ...all.flatMap(({warnings}) => warnings),
+      ...options.warnings ?? [], ...quota, ...all.flatMap(({warnings}) => warnings),
       ...texts.map(({fileName}) => translate('review_file_saved', {name: fileName}))
     ],
     content: [changes, options.content, parties, cards],

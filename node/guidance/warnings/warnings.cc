@@ -9,6 +9,7 @@
 #include "node/guidance/encryption.h"
 #include "node/guidance/warnings/amendment_draft.h"
 #include "node/guidance/warnings/ban_warnings.h"
+#include "node/guidance/warnings/document_warnings.h"
 #include "node/guidance/warnings/finality_warnings.h"
 #include "node/guidance/warnings/membership_warnings.h"
 #include "node/guidance/warnings/party_warnings.h"
@@ -181,6 +182,7 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
   add_finality_warnings(state, event, *signer, warnings);
   add_ban_warnings(state, event, *signer, warnings);
   add_membership_warnings(state, event, *signer, warnings);
+  if (auto warning = document_quota_warning(state, {&event, 1}, *signer)) warnings.push_back(*std::move(warning));
   return warnings;
 }
 

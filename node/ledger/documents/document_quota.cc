@@ -13,6 +13,16 @@ namespace kimberlite::ledger {
 namespace {
 
 constexpr std::int64_t kDocumentQuotaDays = 365;
+// The quota grows in whole seconds, because its product with a year in milliseconds could exceed 63 bits.
+constexpr std::int64_t kDocumentQuotaSeconds = kDocumentQuotaDays * kDayMs / 1'000;
+
+/// Returns the first time at which the quota has `charge` bytes. REQUIRES: `balance` < `charge` <= `yearly`.
+TimeMs document_quota_refill_time(const v1::DocumentBalanceRecord& balance, std::int64_t charge, std::int64_t yearly) {
+  const std::int64_t seconds = ((charge - balance.bytes()) * kDocumentQuotaSeconds + yearly - 1) / yearly;
+  return TimeMs{balance.at_ms() + seconds * 1'000};
+}
+
+}  // namespace
 
 std::int64_t yearly_document_bytes(const v1::Parameters& parameters) {
   constexpr std::int64_t kMegabyte = 1'000'000;
@@ -20,24 +30,25 @@ std::int64_t yearly_document_bytes(const v1::Parameters& parameters) {
          (parameters.has_document_megabytes() ? parameters.document_megabytes() : kDocumentMegabytesDefault);
 }
 
-}  // namespace
-
 Result<std::int64_t> document_quota_after(const Transaction& transaction, const v1::NetworkRecord& network,
                                           std::string_view party, TimeMs now, std::uint64_t file_bytes) {
   const std::int64_t yearly = yearly_document_bytes(network.parameters());
   std::int64_t left = yearly;
-  if (const auto record = transaction.find<v1::DocumentBalanceRecord>(party)) {
-    // The quota grows in whole seconds, because its product with a year in milliseconds could exceed 63 bits.
-    constexpr std::int64_t kYearSeconds = kDocumentQuotaDays * kDayMs / 1'000;
-    const std::int64_t seconds = std::clamp<std::int64_t>((now.value - record->at_ms()) / 1'000, 0, kYearSeconds);
-    left = std::min(yearly, record->bytes() + yearly * seconds / kYearSeconds);
+  const auto record = transaction.find<v1::DocumentBalanceRecord>(party);
+  if (record) {
+    const std::int64_t seconds =
+        std::clamp<std::int64_t>((now.value - record->at_ms()) / 1'000, 0, kDocumentQuotaSeconds);
+    left = std::min(yearly, record->bytes() + yearly * seconds / kDocumentQuotaSeconds);
   }
   const std::int64_t charge = std::max(static_cast<std::int64_t>(file_bytes), kDocumentChargeBytesMin);
   if (charge <= left) return left - charge;
+  const std::string outlook =
+      record && charge <= yearly
+          ? "will have enough at " + format_time(document_quota_refill_time(*record, charge, yearly))
+          : concat({"never holds more than ", std::to_string(yearly), " bytes"});
   return fail(Reason::DOCUMENT_QUOTA_SPENT, "bytes",
               concat({"this file counts as ", std::to_string(charge), " bytes, but the document quota of ", party,
-                      " has only ", std::to_string(left), " bytes left and grows by ",
-                      std::to_string(yearly / kDocumentQuotaDays), " bytes a day"}));
+                      " has only ", std::to_string(left), " bytes left, and ", outlook}));
 }
 
 Result<void> charge_document_quota(Context& context, std::uint64_t file_bytes) {

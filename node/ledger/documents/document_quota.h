@@ -15,6 +15,9 @@ namespace kimberlite::ledger {
 /// block and messages.
 inline constexpr std::int64_t kDocumentChargeBytesMin = 20'000;
 
+/// Returns the bytes of a full quota.
+std::int64_t yearly_document_bytes(const v1::Parameters& parameters);
+
 /// Returns the bytes that would remain in the party's quota after it adds a file of `file_bytes` at the ledger's time
 /// `now`. Fails with DOCUMENT_QUOTA_SPENT if too little is left.
 Result<std::int64_t> document_quota_after(const Transaction& transaction, const v1::NetworkRecord& network,

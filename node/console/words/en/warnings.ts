@@ -93,6 +93,9 @@ export const warningTexts = {
   doubt_drops_changes:
       'These changes of {correction} will be dropped: {changes}. To keep them, include them in this correction, or ' +
       'have that one signed first.',
+  doubt_document_quota:
+      'This leaves only {left} MB of your allowance for documents, which grows by {yearly} MB a year. Keep the rest ' +
+      'for reports, such as the annual report. For scans, record only the fingerprint.',
   doubt_licence_uncovers:
       'After this correction, any records under the licence {licence} can no longer be drawn from, until each is ' +
       'corrected to its true licence.',
