@@ -339,10 +339,10 @@ export const fieldTexts = {
   hint_receipt_hold_cause: 'Include any finding for which this form has no field.',
   field_receipt_parcels: 'Number of parcels received',
   field_receipt_close_dispute_cause: 'Your decision and its reason',
-  field_receipt_confirm_cause: 'Reason for accepting a duplicate number or an unconfirmed delivery',
+  field_receipt_confirm_cause: 'Reason for an exceptional confirmation',
   hint_receipt_confirm_cause:
-      'Enter a reason only if the certificate number was presented twice, or if the importing trader must confirm ' +
-      'delivery and has not done so yet.',
+      'Enter a reason only if the certificate number was presented twice, if the exporting country has recorded ' +
+      'the receipt, or if the importing trader must confirm delivery and has not done so yet.',
   hint_receipt_confirm_receipt_date: 'Leave this empty if the goods were received today.',
   field_receipt_supplement_carats: 'Measured weight of the additional goods',
   field_receipt_supplement_id: 'Reference for this delivery',

@@ -129,6 +129,41 @@ export const stockTexts = {
       'This row is not entered, because the write-off {id} has the same details, apart from the reference. If these are two write-offs, list both in one file.',
   doubt_write_off_undone:
       'The same write-off was entered as {id}, and then undone. Check that you want to enter it again.',
+  duty_stock_to_compare: 'shipments to compare with your opening stock',
+  advice_stock_to_compare:
+      'These goods were shipped before you joined the ledger. Before you confirm them, check whether your opening' +
+      ' stock already includes them.',
+  adoption_notice:
+      'The exporting country has already recorded this receipt. Confirming it adds the goods to your stock. Do so' +
+      ' only if you still have them and your opening stock lacks them.',
+  changed_receipt_vouched_by: 'Receipt confirmed by',
+  doubt_opening_stock:
+      'These goods were shipped before your country joined the ledger on {date}, so they may already be in its ' +
+      'opening stock. A receipt would then count them twice.',
+  doubt_opening_stock_ask_office:
+      'If you had the goods before that day, do not confirm them, and tell your importing office.',
+  doubt_opening_stock_leave: 'If they are part of it, do not confirm. The shipment is already closed.',
+  doubt_opening_stock_write_off:
+      'If they are part of it, confirm them with their true date of receipt. Then write the same carats off the ' +
+      'opening lot as “declared stock that never existed”, with this certificate’s number as the reason.',
+  doubt_opening_stock_hold: 'If they are part of it, put them on hold, which removes the trader’s receipt.',
+  doubt_opening_stock_note:
+      'If they are part of it, do not confirm, but say so with “Record evidence on the ledger”. Closing the ' +
+      'shipment without adding carats needs rules version 5.',
+  doubt_recorded_export:
+      'The importing country has already recorded this certificate as {id}. Do not issue it again. Open that ' +
+      'record, and confirm it as genuine or contest it.',
+  doubt_recorded_number:
+      'The record {id} has another weight or importing country. If it is the same shipment, do not issue it. Have' +
+      ' any mistake corrected, and confirm the record as genuine.',
+  doubt_issued_again:
+      'You have also issued {id} on the ledger. If both are the same shipment, this step does not remove the ' +
+      'duplicate.',
+  doubt_issued_again_void: 'Void the certificate that you issued.',
+  doubt_issued_again_cancel: 'Cancel the shipment that you entered.',
+  doubt_issued_again_void_record:
+      'Ask the importing country to void its record, and to confirm your certificate instead. If it has re-' +
+      'exported the goods, the repair needs rules version 5.',
   doubt_written_off_before_receipt:
       '{source} was received on {date}, after the date of this write-off. Check the date and the lot.',
   record_written_off_carats: 'Carats polished or written off',
