@@ -4,12 +4,15 @@
     inventory.py libraries tarball|image PROGRAM...     prints the libraries that this artifact adds
     inventory.py package-notices                        prints the notices of the code that is compiled into the programs
     inventory.py notices PROGRAM...                     prints the notices of everything in any artifact
+    inventory.py describe-image ROOT PROGRAM...         writes the image's distribution and package database into ROOT
     inventory.py bill VERSION COMMIT FOLDER PROGRAM...  prints a CycloneDX bill of materials for the artifacts in FOLDER
+
+Debian publishes advisories by distribution and source package, so a vulnerability scanner needs both. It reports
+nothing if the distribution is missing, and misses most libraries if it has only their binary packages' names.
 """
 
 import dataclasses
 import datetime
-import functools
 import hashlib
 import json
 import os
@@ -31,6 +34,9 @@ SYSTEM_PACKAGES = {"libc6", "libgcc-s1", "libstdc++6"}
 # A longer copyright file is reduced to its licence texts. Boost's lists thousands of files that are not compiled in.
 COPYRIGHT_CHARACTERS_MAX = 500_000
 ARTIFACT_SUFFIXES = {".deb": "package", ".tar.gz": "tarball", ".oci.tar": "image"}
+DPKG_FORMAT = (
+    "${Package}|${Version}|${Architecture}|${source:Package}|${source:Version}|${Built-Using},${Static-Built-Using}"
+)
 
 
 @dataclasses.dataclass(frozen=True, order=True)
@@ -40,14 +46,16 @@ class Package:
     architecture: str
     source: str
     source_version: str
+    # The other source packages that Debian compiled into this one, such as "unicode-data (= 15.0.0-1)".
+    built_using: str = ""
 
     @property
     def purl(self) -> str:
-        system = os_release()
+        system, release = distribution()
         source = urllib.parse.quote(f"{self.source}@{self.source_version}", safe="")
         return (
-            f"pkg:deb/{system['ID']}/{urllib.parse.quote(self.name)}@{urllib.parse.quote(self.version)}"
-            f"?arch={self.architecture}&distro={system['ID']}-{system.get('VERSION_ID', '')}&upstream={source}"
+            f"pkg:deb/{system}/{urllib.parse.quote(self.name)}@{urllib.parse.quote(self.version)}"
+            f"?arch={self.architecture}&distro={system}-{release}&upstream={source}"
         )
 
     def copyright(self) -> str:
@@ -68,15 +76,34 @@ def os_release() -> dict[str, str]:
     return dict(re.findall(r'^(\w+)="?([^"\n]*)', Path("/etc/os-release").read_text(), re.MULTILINE))
 
 
-@functools.cache
-def package_of(file: str) -> Package:
-    real = os.path.realpath(file)
+def distribution() -> tuple[str, str]:
+    """Returns this system's name and release, such as ("debian", "12")."""
+    system = os_release()
+    if "VERSION_ID" not in system:
+        sys.exit("/etc/os-release has no VERSION_ID, which vulnerability scanners need. Build on a stable Debian.")
+    return system["ID"], system["VERSION_ID"]
+
+
+def packages_of(files: list[str]) -> list[Package]:
+    """Returns the package of each file, in the same order."""
     # /lib is a link to /usr/lib, and dpkg knows each file under only one of the two names.
-    found = subprocess.run(["dpkg-query", "--search", real, real.removeprefix("/usr")], capture_output=True, text=True)
-    if not found.stdout:
-        sys.exit(f"{file} belongs to no Debian package, so its origin is unknown. Build on a plain Debian system.")
-    fields = "${Package} ${Version} ${Architecture} ${source:Package} ${source:Version}"
-    return Package(*output_of("dpkg-query", "--show", "--showformat", fields, found.stdout.split(": ")[0]).split())
+    paths = [os.path.realpath(file).removeprefix("/usr") for file in files]
+    search = ["dpkg-query", "--search", *paths, *("/usr" + path for path in paths)]
+    found = subprocess.run(search, capture_output=True, text=True).stdout
+    owners = {path: name for name, path in re.findall(r"^(\S+): (?:/usr)?(/.*)$", found, re.MULTILINE)}
+    for file, path in zip(files, paths):
+        if path not in owners:
+            sys.exit(f"{file} belongs to no Debian package, so its origin is unknown. Build on a plain Debian system.")
+    shown = output_of("dpkg-query", "--show", "--showformat=${binary:Package}|" + DPKG_FORMAT + "\n", *owners.values())
+    packages = {name: Package(*fields) for name, *fields in (line.split("|") for line in shown.splitlines())}
+    return [packages[owners[path]] for path in paths]
+
+
+def with_embedded_sources(packages: set[Package]) -> list[Package]:
+    """Returns the packages and the source packages inside them, sorted. Scanners do not read Built-Using themselves."""
+    sources = {each for package in packages for each in re.findall(r"([^\s,]+) \(= (\S+)\)", package.built_using)}
+    sources -= {(package.source, package.source_version) for package in packages}
+    return sorted(packages | {Package(name, version, "source", name, version) for name, version in sources})
 
 
 def libraries_of(programs: list[str]) -> list[str]:
@@ -86,14 +113,16 @@ def libraries_of(programs: list[str]) -> list[str]:
 
 def added_libraries(artifact: str, programs: list[str]) -> list[str]:
     is_image = artifact == "image"
-    return [file for file in libraries_of(programs) if (package_of(file).name in SYSTEM_PACKAGES) == is_image]
+    files = libraries_of(programs)
+    return [file for file, package in zip(files, packages_of(files)) if (package.name in SYSTEM_PACKAGES) == is_image]
 
 
 def contents(programs: list[str]) -> dict[str, set[Package]]:
     """Returns the packages of which each artifact contains code or data."""
-    package = set(map(package_of, COMPILED_IN))
-    tarball = package | set(map(package_of, added_libraries("tarball", programs)))
-    image = tarball | set(map(package_of, [*added_libraries("image", programs), CA_CERTIFICATES]))
+    package = set(packages_of(COMPILED_IN))
+    *libraries, certificates = packages_of([*libraries_of(programs), CA_CERTIFICATES])
+    tarball = package | {library for library in libraries if library.name not in SYSTEM_PACKAGES}
+    image = package | {*libraries, certificates}
     return {"package": package, "tarball": tarball, "image": image}
 
 
@@ -112,8 +141,44 @@ def notices(packages: set[Package]) -> str:
     return f"\n{'=' * 100}\n".join(sections)
 
 
+def status_of(package: Package) -> str:
+    """Returns the package's paragraph in dpkg's status file."""
+    return (
+        f"Package: {package.name}\n"
+        "Status: install ok installed\n"
+        f"Maintainer: {os_release()['NAME']}\n"
+        f"Architecture: {package.architecture}\n"
+        f"Source: {package.source} ({package.source_version})\n"
+        f"Version: {package.version}\n"
+        "Description: only the parts that Kimberlite uses\n\n"
+    )
+
+
+def describe_image(root: Path, programs: list[str]) -> None:
+    system, release = distribution()
+    files = {
+        "etc/os-release": f'ID={system}\nVERSION_ID="{release}"\nPRETTY_NAME="{os_release()["PRETTY_NAME"]}"\n',
+        # Trivy recognizes Debian by this file. The build machine's copy changes with every point release.
+        "etc/debian_version": release + "\n",
+        "var/lib/dpkg/status": "".join(map(status_of, with_embedded_sources(contents(programs)["image"]))),
+    }
+    for name, text in files.items():
+        (root / name).parent.mkdir(parents=True, exist_ok=True)
+        (root / name).write_text(text, encoding="utf-8")
+
+
+def trivy_properties(package: Package) -> list[dict[str, str]]:
+    """Names the source package for Trivy, which unlike Grype ignores the qualifier `upstream` of the package URL."""
+    epoch, _, rest = package.source_version.rpartition(":")
+    upstream, revision = rest.rsplit("-", 1) if "-" in rest else (rest, "")
+    values = {"SrcName": package.source, "SrcEpoch": epoch, "SrcVersion": upstream, "SrcRelease": revision}
+    return [{"name": f"aquasecurity:trivy:{name}", "value": value} for name, value in values.items() if value]
+
+
 def component_of(package: Package) -> dict[str, object]:
-    names = sorted(set(re.findall(r"^License: *(\S.*?) *$", package.copyright(), re.MULTILINE)))
+    # An embedded source package is not installed, so this machine lacks its copyright file.
+    text = "" if package.architecture == "source" else package.copyright()
+    names = sorted(set(re.findall(r"^License: *(\S.*?) *$", text, re.MULTILINE)))
     return {
         "type": "library",
         "bom-ref": package.purl,
@@ -121,13 +186,16 @@ def component_of(package: Package) -> dict[str, object]:
         "name": package.name,
         "version": package.version,
         "purl": package.purl,
+        "properties": trivy_properties(package),
         # Debian's copyright file names the licences of the whole source package, not only those of this library.
         "evidence": {"licenses": [{"license": {"name": name}} for name in names]},
     }
 
 
 def bill(version: str, commit: str, folder: Path, programs: list[str]) -> dict[str, object]:
-    packages = contents(programs)
+    packages = {kind: with_embedded_sources(each) for kind, each in contents(programs).items()}
+    system, release = distribution()
+    operating_system = {"type": "operating-system", "bom-ref": "distribution", "name": system, "version": release}
     files = {kind: next(folder.glob("*" + suffix)) for suffix, kind in ARTIFACT_SUFFIXES.items()}
     artifacts: list[dict[str, object]] = [
         {
@@ -154,11 +222,14 @@ def bill(version: str, commit: str, folder: Path, programs: list[str]) -> dict[s
         "metadata": {
             "timestamp": made.strftime("%Y-%m-%dT%H:%M:%SZ"),
             "component": product,
-            "properties": [{"name": "compiler", "value": package_of("/usr/bin/c++").purl}],
+            "properties": [{"name": "compiler", "value": packages_of(["/usr/bin/c++"])[0].purl}],
         },
-        "components": artifacts + [component_of(package) for package in sorted(packages["image"])],
-        "dependencies": [{"ref": "kimberlite", "dependsOn": list(files)}]
-        + [{"ref": kind, "dependsOn": [package.purl for package in sorted(packages[kind])]} for kind in files],
+        "components": [*artifacts, operating_system, *map(component_of, packages["image"])],
+        "dependencies": [
+            {"ref": "kimberlite", "dependsOn": [*files, "distribution"]},
+            *({"ref": kind, "dependsOn": [package.purl for package in packages[kind]]} for kind in files),
+            {"ref": "distribution", "dependsOn": [package.purl for package in packages["image"]]},
+        ],
     }
 
 
@@ -167,9 +238,11 @@ def main() -> None:
         case ["libraries", "tarball" | "image" as artifact, *programs]:
             print("\n".join(added_libraries(artifact, programs)))
         case ["package-notices"]:
-            print(notices(set(map(package_of, COMPILED_IN))))
+            print(notices(set(packages_of(COMPILED_IN))))
         case ["notices", *programs]:
             print(notices(contents(programs)["image"]))
+        case ["describe-image", root, *programs]:
+            describe_image(Path(root), programs)
         case ["bill", version, commit, folder, *programs]:
             print(json.dumps(bill(version, commit, Path(folder), programs), indent=2))
         case _:

@@ -82,5 +82,8 @@ add_test(NAME source_rules
   COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/source_rules/source_rules_test.py")
 add_test(NAME test_report COMMAND "${Python3_EXECUTABLE}" "${CMAKE_SOURCE_DIR}/tests/report_test.py")
 set_tests_properties(source_rules test_report PROPERTIES LABELS unit TIMEOUT ${KIMBERLITE_TEST_TIMEOUT_SECONDS})
+add_test(NAME release_inventory COMMAND "${Python3_EXECUTABLE}" "${CMAKE_SOURCE_DIR}/tests/package/inventory_check.py"
+  programs $<TARGET_FILE:kimberlite> $<TARGET_FILE:kimberlited>)
+set_tests_properties(release_inventory PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${KIMBERLITE_TEST_TIMEOUT_SECONDS})
 kimberlite_share_headers()
 add_subdirectory(signature_guards)
