@@ -100,7 +100,8 @@ const std::vector<Setting>& settings() {
       {"limits.verify_threads", "`2`", "Number of threads that verify signatures, from 1 to 64."},
       {"sync.from", "`genesis`",
        "How a new node gets the ledger. With `genesis`, it executes every event in the log. With `snapshot`, it "
-       "downloads the log and a recent copy of the ledger's state that a quorum of validators certified. The setting "
+       "downloads the log and a recent copy of the ledger's state that a quorum of validators certified, and falls "
+       "back to `genesis` if no peer supplies one. The setting "
        "is ignored once the node has stored a ledger."},
       {"sync.snapshot_every_blocks", "`10000`",
        "Number of blocks between the state snapshots that this node takes for joining nodes. `0` disables snapshots."},

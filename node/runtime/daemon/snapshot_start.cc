@@ -1,9 +1,11 @@
 #include "node/runtime/daemon/snapshot_start.h"
 
+#include <algorithm>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 #include <chrono>
+#include <cstdint>
 #include <memory>
 #include <set>
 #include <string>
@@ -25,6 +27,13 @@
 
 namespace kimberlite::runtime {
 namespace {
+
+/// How long connected peers may offer no snapshot before the node executes the log instead. It leaves time for a thin
+/// link, and for finding validators with new keys. Faulty peers can only make the node take the slower way.
+constexpr int kSecondsWithoutOfferMax = 60;
+/// The same limit if most validators are connected, and their logs are so short that little is lost by executing them.
+constexpr int kShortLogSecondsWithoutOfferMax = 5;
+constexpr std::uint64_t kShortLogBlocksMax = 10'000;
 
 // The genesis state, held in memory.
 class GenesisState final : public StateReader {
@@ -68,6 +77,7 @@ class SnapshotBootstrap {
     boost::asio::post(context_, [this] {
       sync_.start();
       discover_peers();
+      give_up_without_offer();
     });
     context_.run();
     network_.reset();
@@ -78,8 +88,9 @@ class SnapshotBootstrap {
   net::NetworkHandlers handlers() {
     return {
         .connected =
-            [this](std::size_t peer, const net::PeerHello&) {
-              boost::asio::post(context_, [this, peer] {
+            [this](std::size_t peer, const net::PeerHello& hello) {
+              boost::asio::post(context_, [this, peer, height = hello.final_height] {
+                peer_height_ = std::max(peer_height_, height);
                 connected_.insert(peer);
                 sync_.peer_connected(peer);
               });
@@ -101,11 +112,25 @@ class SnapshotBootstrap {
   // Until a connected peer offers a snapshot, query the other addresses for the current validators' keys. The nodes
   // that have a snapshot may all have replaced their genesis keys.
   void discover_peers() {
-    const bool is_served = !connected_.empty() && sync_.has_offer();
+    const bool is_served = !connected_.empty() && sync_.can_expect_snapshot();
     validator_discovery_.poll(is_served ? std::vector<std::string>() : unconnected_addresses());
     timer_.expires_after(std::chrono::milliseconds(kDiscoveryIntervalMs));
     timer_.async_wait([this](const boost::system::error_code& error) {
       if (!error) discover_peers();
+    });
+  }
+
+  void give_up_without_offer() {
+    seconds_without_offer_ = connected_.empty() || sync_.can_expect_snapshot() ? 0 : seconds_without_offer_ + 1;
+    const bool is_short = peer_height_ < kShortLogBlocksMax && 2 * connected_.size() > membership_.validators().size();
+    if (seconds_without_offer_ >= (is_short ? kShortLogSecondsWithoutOfferMax : kSecondsWithoutOfferMax)) {
+      log_event(Level::kInfo, "snapshot_sync_skipped",
+                {{"why", "no peer supplies a snapshot, so the node executes the log from the genesis document"}});
+      return context_.stop();
+    }
+    offer_timer_.expires_after(std::chrono::seconds(1));
+    offer_timer_.async_wait([this](const boost::system::error_code& error) {
+      if (!error) give_up_without_offer();
     });
   }
 
@@ -157,6 +182,9 @@ class SnapshotBootstrap {
   SnapshotSync sync_;
   ValidatorDiscovery validator_discovery_;
   Timer timer_{context_};
+  Timer offer_timer_{context_};
+  int seconds_without_offer_{};
+  std::uint64_t peer_height_{};  // the greatest that a peer has reported
   std::set<std::size_t> connected_;
   std::unique_ptr<net::PeerNetwork> network_;
   Result<void> result_;

@@ -10,7 +10,8 @@ namespace kimberlite::runtime {
 
 /// If the node has no store, creates one from the peers' snapshot and log (snapshot_sync.h). Blocks until the store is
 /// complete, without a timeout. The node does not vote meanwhile. If the process is killed, the next call resumes the
-/// import. Fails with the errors of Node::start.
+/// import. Succeeds without a store if peers are connected, but none supplies a snapshot. Fails with the errors of
+/// Node::start.
 Result<void> make_store_from_snapshot(const Configuration& configuration, const std::string& software);
 
 /// Returns true if another process is in make_store_from_snapshot() for this configuration. REQUIRES: this one is not.

@@ -82,6 +82,14 @@ void SnapshotSync::receive(std::size_t peer, const v1::PeerMessage& message) {
   }
 }
 
+bool SnapshotSync::can_expect_snapshot() const {
+  if (fetching_ && missing_chunks_.empty()) return true;
+  return std::ranges::any_of(offers_, [this](const auto& offer) {
+    const auto failed = failures_.find(offer.first);
+    return failed == failures_.end() || failed->second < kOfferFailuresMax;
+  });
+}
+
 void SnapshotSync::arm_timer() {
   timer_.expires_after(ms(kSyncTickMs));
   timer_.async_wait([this](const boost::system::error_code& error) {
@@ -462,11 +470,11 @@ void SnapshotSync::finish(Result<void> result) {
 void SnapshotSync::log_waiting() {
   if (target_ || now() - logged_at_ < ms(kProgressIntervalMs)) return;
   logged_at_ = now();
-  log_event(Level::kWarn, "snapshot_sync",
-            {{"peers", std::uint64_t{parts_.connected_peers().size()}},
-             {"why",
-              "no connected peer offers a snapshot. If the network is too new to have one, set sync.from = \"genesis\" "
-              "and restart the node."}});
+  const std::uint64_t peers = parts_.connected_peers().size();
+  log_event(peers == 0 ? Level::kWarn : Level::kInfo, "snapshot_sync",
+            {{"peers", peers},
+             {"why", peers == 0 ? "no peer is connected. Check the firewall, and that the node key is registered."
+                                : "no connected peer offers a snapshot yet"}});
 }
 
 void SnapshotSync::log_progress() {

@@ -46,6 +46,8 @@ inline constexpr std::int64_t kSnapshotStuckMs = 60'000;
 /// This keeps a Byzantine peer from stalling the sync forever. The limit doubles with each retry of the same peer, so
 /// that a slow but honest peer eventually succeeds.
 inline constexpr std::int64_t kSoleOfferTimeoutMs = 600'000;
+/// After this many abandoned downloads, a peer's offer no longer keeps the node from executing the log instead.
+inline constexpr int kOfferFailuresMax = 3;
 /// How long a peer gets no chunk requests after one has timed out.
 inline constexpr std::int64_t kChunkBackoffMs = 10'000;
 /// Maximum number of outstanding chunk requests, per peer and in total.
@@ -71,8 +73,8 @@ class SnapshotSync {
   void start();
   void peer_connected(std::size_t peer);
   void receive(std::size_t peer, const v1::PeerMessage& message);
-  /// Returns true if any peer has offered a snapshot that has not been abandoned.
-  [[nodiscard]] bool has_offer() const { return !offers_.empty(); }
+  /// Returns true if the state is complete, or if a peer with fewer than kOfferFailuresMax failures offers a snapshot.
+  [[nodiscard]] bool can_expect_snapshot() const;
 
  private:
   using Time = NodeClock::time_point;

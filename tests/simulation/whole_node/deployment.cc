@@ -23,7 +23,7 @@ constexpr std::int64_t kLeavingDeltas = 20;
 // How often a client checks whether its envelope was lost, in multiples of delta_ms.
 constexpr std::int64_t kResubmitDeltas = 20;
 constexpr std::int64_t kNeverIdleIntervalMs = 60'000;
-// Joining from a snapshot: the random stream's salt, the probability per node, and how long the operator waits for an
+// Joining from a snapshot: the random stream's salt, the probability per node, and how long the node waits for an
 // offer.
 constexpr std::uint64_t kSnapshotSyncsDraw = 1869;
 constexpr std::uint64_t kSnapshotSyncPerMille = 700;
@@ -141,8 +141,8 @@ bool Deployment::snapshot_is_offered(NodeId to) const {
   });
 }
 
-// A joining node that is offered no useful snapshot looks for the other nodes' current keys. If that does not help, its
-// operator sets sync.from to "genesis" (deploy/manual/operations/join.md).
+// A joining node that is offered no useful snapshot looks for the other nodes' current keys. If that does not help, it
+// starts from the genesis document. This stands in for node/runtime/daemon/snapshot_start.cc, which needs sockets.
 void Deployment::watch_snapshot_join(NodeId id, bool has_discovered) {
   world.after(kSnapshotWaitMs, [this, id, has_discovered, life = nodes_[id]->incarnation()] {
     Node& one = *nodes_[id];

@@ -473,6 +473,22 @@ TEST_F(SnapshotSyncTest, AbandonsAPeerThatKeepsChangingItsOffer) {
   expect_same_store();
 }
 
+// Otherwise one Byzantine peer could keep a node from joining a network that has no snapshot yet.
+TEST_F(SnapshotSyncTest, ExpectsNoSnapshotFromAPeerThatNeverDelivers) {
+  FastForwardTime time;
+  const auto begun = NodeClock::now();
+  auto last_expected = begun;
+  // The sync keeps requesting offers from the silent peers, so this runs every few simulated seconds.
+  tamper_ = [&](std::size_t peer, v1::PeerMessage& message) {
+    if (sync_->can_expect_snapshot()) last_expected = NodeClock::now();
+    if (NodeClock::now() - begun > std::chrono::minutes(10)) core_.stop();
+    return peer == 0 && message.has_snapshot_offer();
+  };
+  EXPECT_FALSE(run());
+  EXPECT_GT(last_expected - begun, std::chrono::minutes(2));
+  EXPECT_LT(last_expected - begun, std::chrono::minutes(4));
+}
+
 // Honest peers can replace their snapshot while a node is joining.
 TEST_F(SnapshotSyncTest, FollowsPeersToANewerSnapshot) {
   FastForwardTime time;
