@@ -33,7 +33,7 @@ add_custom_command(OUTPUT "${texts}/kimberlite-verifier.html"
 # The package lays out its documents differently from the source tree, so package/documents rewrites their links. Each
 # entry is SOURCE=INSTALLED.
 file(GLOB_RECURSE pages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS manual/*.md manual/pictures/*)
-set(examples alerts.yml monitor-alerts.yml grafana-dashboard.json nginx.conf kimberlited.toml network.toml)
+set(examples alerts.yml monitor-alerts.yml grafana-dashboard.json nginx.conf kimberlited.toml network.toml scheme.toml)
 foreach(unit IN ITEMS backup backup-quick due mirror)
   list(APPEND examples kimberlite-${unit}.service kimberlite-${unit}.timer)
 endforeach()
@@ -69,7 +69,9 @@ install(FILES "${texts}/kimberlite.bash" DESTINATION "${CMAKE_INSTALL_DATADIR}/b
 install(FILES "${texts}/kimberlite.fish" DESTINATION "${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d")
 install(FILES "${texts}/_kimberlite" DESTINATION "${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions")
 install(FILES "${texts}/kimberlite-verifier.html" DESTINATION "${CMAKE_INSTALL_DATADIR}/kimberlite")
-install(FILES package/kimberlited.service package/kimberlite-monitor.service DESTINATION lib/systemd/system)
+install(FILES package/kimberlited.service package/kimberlite-monitor.service package/kimberlite-backup.service
+  package/kimberlite-backup.timer package/kimberlite-backup-quick.service package/kimberlite-backup-quick.timer
+  DESTINATION lib/systemd/system)
 install(FILES package/copyright "${texts}/changelog.gz" DESTINATION "${CMAKE_INSTALL_DOCDIR}")
 # deploy/package/build writes this file, because it comes from Debian's packages.
 install(FILES "${texts}/THIRD-PARTY-NOTICES.gz" DESTINATION "${CMAKE_INSTALL_DOCDIR}" OPTIONAL)

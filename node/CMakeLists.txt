@@ -125,7 +125,7 @@ target_link_libraries(kimberlite_api
   PUBLIC kimberlite_runtime kimberlite_console kimberlite_guidance kimberlite_registers
   PRIVATE kimberlite_warnings kimberlite_rpc gRPC::grpc++ gRPC::grpc++_reflection PkgConfig::qrencode)
 
-file(GLOB command_sources CONFIGURE_DEPENDS commands/*.cc)
+file(GLOB command_sources CONFIGURE_DEPENDS commands/*.cc commands/setup/*.cc)
 add_executable(kimberlited main.cc allocator_settings.cc ${command_sources})
 target_link_libraries(kimberlited
   PRIVATE kimberlite_warnings kimberlite_commit kimberlite_api CLI11::CLI11 absl::synchronization)

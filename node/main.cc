@@ -25,6 +25,7 @@
 #include "node/commands/recovery_commands.h"
 #include "node/commands/reload.h"
 #include "node/commands/service_user.h"
+#include "node/commands/setup/setup_command.h"
 #include "node/registers/process/reader_process.h"
 #include "node/runtime/daemon/configuration.h"
 #include "node/runtime/daemon/node.h"
@@ -245,6 +246,7 @@ int main_with(int argc, char** argv) {
   for (auto* command : {run_command, check_command, doctor_command})
     command->add_option("--config", file, "Path of the configuration file")->type_name("FILE")->capture_default_str();
   std::function<Result<void>()> chosen_command;
+  setup::add_setup_command(app, chosen_command);
   add_backup_commands(app, file, chosen_command);
   add_accept_loss_command(app, file, chosen_command);
   add_recovery_commands(app, file, chosen_command);

@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "node/api/server_certificate.h"
-#include "node/commands/folder_owner.h"
 #include "node/commands/service_user.h"
 #include "node/runtime/backup/make_backup.h"
 #include "node/runtime/backup/restore.h"
@@ -45,22 +44,10 @@ struct BackupArguments {
   bool is_quick{};
 };
 
-backup::NodeFiles files_of_node(const runtime::Configuration& configuration) {
-  const auto owner = service_account(configuration.data_dir);
-  if (!owner) return backup::NodeFiles();
-  return backup::NodeFiles(backup::NodeFiles::Owner{
-      owner->user, owner->group, {configuration.data_dir, configuration.viewing_keys_dir}, as_folder_owner});
-}
-
-Result<std::optional<backup::AgeIdentity>> identity_of(const BackupArguments& arguments) {
-  if (arguments.identity_file.empty()) return std::nullopt;
-  TRY_ASSIGN(auto identity, backup::AgeIdentity::read(arguments.identity_file));
+Result<std::optional<backup::AgeIdentity>> identity_in(const std::string& file) {
+  if (file.empty()) return std::nullopt;
+  TRY_ASSIGN(auto identity, backup::AgeIdentity::read(file));
   return identity;
-}
-
-Result<backup::Backup> open_backup(const BackupArguments& arguments) {
-  TRY_ASSIGN(auto identity, identity_of(arguments));
-  return backup::Backup::open(arguments.folder, std::move(identity));
 }
 
 template <typename Value>
@@ -158,7 +145,7 @@ Result<void> run_backup(const std::string& file, const BackupArguments& argument
 }
 
 Result<void> run_verification(const std::string& /*file*/, const BackupArguments& arguments) {
-  TRY_ASSIGN(const auto contents, open_backup(arguments));
+  TRY_ASSIGN(const auto contents, open_backup(arguments.folder, arguments.identity_file));
   TRY_ASSIGN(const auto log_entries, backup::verify_backup(contents));
   print_contents(contents, log_entries);
   warn_about_tls(contents.manifest().tls_problem);
@@ -200,43 +187,20 @@ void print_outcome(const backup::Restored& restored) {
   if (restored.tip)
     print_tip(*restored.tip);
   else
-    std::cout << "No log was restored, so the node will fetch all of it from its peers. To save time, first run "
-                 "`kimberlited seed` with a full backup or a mirror.\n";
-}
-
-Result<void> check_undamaged(const backup::Backup& contents, const backup::DamagedFiles& damaged) {
-  if (damaged.empty()) return {};
-  std::string advice;
-  bool has_other_files = false;
-  for (const auto& [file, why] : damaged)
-    if (const auto kind = backup::store_kind_of(file.native()))
-      advice += " Run `kimberlited restore BACKUP --only " + std::string(runtime::private_data::part_of(*kind)) +
-                "` with another copy or an earlier backup.";
-    else
-      has_other_files = true;
-  if (has_other_files) advice += " See \"If the backup is damaged\" in manual/operations/recover.md.";
-  return fail(Reason::STORE_CORRUPT, contents.folder().string(),
-              "the node was restored without the damaged files that are marked NOT RESTORED." + advice);
+    std::cout << "No log was restored, so the node will fetch all of it from its peers.\n";
 }
 
 Result<void> run_restore(const std::string& file, const BackupArguments& arguments) {
-  TRY_ASSIGN(const auto contents, open_backup(arguments));
+  TRY_ASSIGN(const auto contents, open_backup(arguments.folder, arguments.identity_file));
   if (contents.is_locked()) return backup::identity_required(arguments.folder);
   TRY_ASSIGN(const auto configuration, backup::configuration_for_restore(contents, file));
   if (!arguments.only.empty()) return restore_one_database(contents, configuration, arguments.only);
-  TRY_ASSIGN(const auto restored,
-             backup::restore_node(contents, file, configuration, files_of_node(configuration), runtime::wall_now_ms()));
-  print_contents(contents, restored.tip ? restored.tip->log_size.value : 0, restored.damaged);
-  print_outcome(restored);
+  TRY_ASSIGN(const auto restored, restore_and_report(contents, file, configuration));
+  if (!restored.tip) std::cout << "To save time, first run `kimberlited seed` with a full backup or a mirror.\n";
   warn_about_tls(tls_problem_of(configuration));
-  if (!contents.manifest().omitted.empty())
-    std::cout << "WARNING: NOT RESTORED: the parts that are marked OMITTED, unless their records are counted above. "
-                 "Keep your earlier backups, and see "
-                 "manual/operations/private-data.md.\n";
-  const Signature proof =
-      restored.node_key.sign_tagged(kKeyClaimTag, key_claim({}, configuration.participant, kNodeKeyUse));
   std::cout << "Restored the node, with a new node key in " << printable(configuration.key_file.string())
-            << ".\npublic key " << restored.node_key.public_key().hex() << "\nproof " << to_hex(proof.view())
+            << ".\npublic key " << restored.node_key.public_key().hex() << "\nproof "
+            << node_key_proof(restored.node_key, configuration.participant)
             << "\nNext: register that key with `kimberlite node register`, and start the node.\n";
   return check_undamaged(contents, restored.damaged);
 }
@@ -250,7 +214,7 @@ Result<void> run_seed(const std::string& file, const BackupArguments& arguments)
   if (std::filesystem::is_directory(folder / backup::kLogFolder, ignored)) folder /= backup::kLogFolder;
   std::optional<backup::AgeIdentity> key;
   if (std::filesystem::exists(folder / backup::stored_name(backup::kCheckpointFile, true), ignored)) {
-    TRY_ASSIGN(key, identity_of(arguments));
+    TRY_ASSIGN(key, identity_in(arguments.identity_file));
     if (!key) return backup::identity_required(arguments.folder);
   }
   TRY_ASSIGN(const auto copy, backup::verify_log_copy(backup::log_files_in(folder, key), identity.genesis));
@@ -278,6 +242,43 @@ void add_options_of_backup(CLI::App& command, BackupArguments& arguments) {
 }
 
 }  // namespace
+
+Result<backup::Backup> open_backup(const std::string& folder, const std::string& identity_file) {
+  TRY_ASSIGN(auto identity, identity_in(identity_file));
+  return backup::Backup::open(folder, std::move(identity));
+}
+
+Result<backup::Restored> restore_and_report(const backup::Backup& contents, const std::filesystem::path& file,
+                                            const runtime::Configuration& configuration) {
+  TRY_ASSIGN(auto restored,
+             backup::restore_node(contents, file, configuration, files_of_node(configuration), runtime::wall_now_ms()));
+  print_contents(contents, restored.tip ? restored.tip->log_size.value : 0, restored.damaged);
+  print_outcome(restored);
+  if (!contents.manifest().omitted.empty())
+    std::cout << "WARNING: NOT RESTORED: the parts that are marked OMITTED, unless their records are counted above. "
+                 "Keep your earlier backups, and see "
+                 "manual/operations/private-data.md.\n";
+  return restored;
+}
+
+Result<void> check_undamaged(const backup::Backup& contents, const backup::DamagedFiles& damaged) {
+  if (damaged.empty()) return {};
+  std::string advice;
+  bool has_other_files = false;
+  for (const auto& [file, why] : damaged)
+    if (const auto kind = backup::store_kind_of(file.native()))
+      advice += " Run `kimberlited restore BACKUP --only " + std::string(runtime::private_data::part_of(*kind)) +
+                "` with another copy or an earlier backup.";
+    else
+      has_other_files = true;
+  if (has_other_files) advice += " See \"If the backup is damaged\" in manual/operations/recover.md.";
+  return fail(Reason::STORE_CORRUPT, contents.folder().string(),
+              "the node was restored without the damaged files that are marked NOT RESTORED." + advice);
+}
+
+std::string node_key_proof(const SecretKey& key, const std::string& participant) {
+  return to_hex(key.sign_tagged(kKeyClaimTag, key_claim({}, participant, kNodeKeyUse)).view());
+}
 
 void add_backup_commands(CLI::App& app, std::string& configuration_file, std::function<Result<void>()>& chosen) {
   using Command = Result<void> (*)(const std::string& file, const BackupArguments&);

@@ -2,23 +2,11 @@
 
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_split.h>
-#include <openssl/ssl.h>
 #include <sys/timex.h>
 #include <unistd.h>
 
-#include <boost/asio/connect.hpp>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/ssl/context.hpp>
-#include <boost/asio/ssl/stream.hpp>
-#include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/core/tcp_stream.hpp>
-#include <boost/beast/http/read.hpp>
-#include <boost/beast/http/string_body.hpp>
-#include <boost/beast/http/write.hpp>
 #include <boost/json.hpp>
 #include <cerrno>
-#include <chrono>
 #include <cstdio>
 #include <filesystem>
 #include <optional>
@@ -28,6 +16,7 @@
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/api/server_certificate.h"
+#include "node/commands/local_request.h"
 #include "node/commands/service_user.h"
 #include "node/office/counts.h"
 #include "node/runtime/daemon/backup_record.h"
@@ -41,7 +30,6 @@
 #include "node/runtime/private_data/inventory.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/files.h"
-#include "proto/base/host_port.h"
 #include "proto/base/printable.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/text/message_json.h"
@@ -49,7 +37,6 @@
 namespace kimberlite {
 namespace {
 
-namespace asio = boost::asio;
 namespace http = boost::beast::http;
 
 class Report {
@@ -74,56 +61,6 @@ class Report {
   std::set<std::string> problems_;
 };
 
-/// A response of the local node. The body is empty if the node does not respond.
-struct LocalResponse {
-  http::status status{};
-  std::string body = {};
-  std::string certificate = {};  ///< the fingerprint of the TLS certificate that the node presented, if any
-};
-
-template <typename Stream>
-LocalResponse get_path(const std::string& path, Stream& stream, boost::beast::tcp_stream& connection,
-                       asio::io_context& context) {
-  http::request<http::string_body> request{http::verb::get, path, 11};
-  request.set(http::field::host, "localhost");
-  http::response<http::string_body> response;
-  boost::beast::flat_buffer buffer;
-  boost::system::error_code error = asio::error::timed_out;
-  http::async_write(stream, request, [&](const boost::system::error_code& unsent, std::size_t) {
-    if (unsent) return;
-    http::async_read(stream, buffer, response,
-                     [&](const boost::system::error_code& unread, std::size_t) { error = unread; });
-  });
-  context.run();
-  connection.close();
-  return error ? LocalResponse() : LocalResponse{response.result(), response.body()};
-}
-
-LocalResponse fetch_from_node(const runtime::Configuration& configuration, const std::string& path) {
-  constexpr std::chrono::seconds kTimeout{10};
-  const auto address = parse_host_port(configuration.listen_http, "listen.http");
-  if (!address) return {};
-  const bool everywhere = address->host == "0.0.0.0" || address->host == "::";
-  asio::io_context context;
-  boost::system::error_code error;
-  const auto endpoints = asio::ip::tcp::resolver(context).resolve(everywhere ? "localhost" : address->host,
-                                                                  std::to_string(address->port), error);
-  if (error) return {};
-  // Skips TLS verification: this is a health check of the local node.
-  asio::ssl::context tls(asio::ssl::context::tls_client);
-  asio::ssl::stream<boost::beast::tcp_stream> stream(context, tls);
-  boost::beast::tcp_stream& connection = stream.next_layer();
-  connection.expires_after(kTimeout);
-  connection.connect(endpoints, error);
-  if (error) return {};
-  if (configuration.tls_certificate_file.empty()) return get_path(path, connection, connection, context);
-  stream.handshake(asio::ssl::stream_base::client, error);
-  if (error) return {};
-  LocalResponse response = get_path(path, stream, connection, context);
-  response.certificate = api::fingerprint_of(SSL_get0_peer_certificate(stream.native_handle()));
-  return response;
-}
-
 /// Returns a warning if the kernel reports that the clock is not synchronised, and otherwise an empty string.
 std::string clock_warning() {
   timex state{};
@@ -139,8 +76,8 @@ void examine_node(const runtime::Configuration& configuration, std::string respo
     return report.problem(
         "node",
         "the node is running, but responds only after it has downloaded a snapshot from its peers. `journalctl -u "
-        "kimberlited` shows the progress. If it shows that no peer offers a snapshot, set sync.from = \"genesis\" and "
-        "restart the node.");
+        "kimberlited` shows the progress. If it shows that no peer is connected, check the firewall, and that the node "
+        "key is registered.");
   if (response.empty())
     return report.problem("node", "the node does not respond at " + configuration.listen_http +
                                       ". Check whether it is running with `systemctl status kimberlited`.");

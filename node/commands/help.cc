@@ -43,7 +43,8 @@ const std::vector<Topic>& topics() {
         {std::to_string(kExitNeedsFix), "`kimberlited doctor` found a problem."},
         {std::to_string(kExitUsage), "The configuration or the command line is invalid."},
         {std::to_string(kExitRefused),
-         "The node could not start, or a backup, restore or recovery command failed. The error message gives the "
+         "The node could not start, or a setup, backup, restore or recovery command failed. The error message gives "
+         "the "
          "cause, such as a wrong "
          "key, a wrong clock, a missing file or a port in use. A running node also exits with this status if the "
          "network moves to a rules version that it does not support."},

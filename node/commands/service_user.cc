@@ -32,12 +32,23 @@ Result<void> switch_user(const passwd& account) {
 
 }  // namespace
 
+std::optional<FolderOwner> package_account() {
+  const passwd* account = getpwnam(kPackageAccount);
+  return account == nullptr ? std::nullopt : std::optional(FolderOwner{account->pw_uid, account->pw_gid});
+}
+
 std::optional<FolderOwner> service_account(const std::filesystem::path& data_dir) {
   if (geteuid() != 0) return std::nullopt;
   struct stat folder{};
   if (stat(data_dir.c_str(), &folder) == 0) return FolderOwner{folder.st_uid, folder.st_gid};
-  const passwd* account = getpwnam(kPackageAccount);
-  return account == nullptr ? std::nullopt : std::optional(FolderOwner{account->pw_uid, account->pw_gid});
+  return package_account();
+}
+
+runtime::backup::NodeFiles files_of_node(const runtime::Configuration& configuration) {
+  const auto owner = service_account(configuration.data_dir);
+  if (!owner) return runtime::backup::NodeFiles();
+  return runtime::backup::NodeFiles(runtime::backup::NodeFiles::Owner{
+      owner->user, owner->group, {configuration.data_dir, configuration.viewing_keys_dir}, as_folder_owner});
 }
 
 Result<void> switch_to_service_user(const std::string& name, const std::filesystem::path& data_dir) {

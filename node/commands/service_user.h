@@ -7,13 +7,19 @@
 #include <string>
 
 #include "node/commands/folder_owner.h"
+#include "node/runtime/backup/node_files.h"
+#include "node/runtime/daemon/configuration.h"
 #include "proto/base/error.h"
 
 namespace kimberlite {
 
+/// Returns the account "kimberlite", which runs the packaged service, if it exists.
+std::optional<FolderOwner> package_account();
 /// Returns the account for which root acts: the owner of `data_dir`, or the account "kimberlite" if that folder does
 /// not exist yet. Returns nullopt if there is no such account, or if this process is not root.
 std::optional<FolderOwner> service_account(const std::filesystem::path& data_dir);
+/// Returns access to the node's files on behalf of service_account().
+runtime::backup::NodeFiles files_of_node(const runtime::Configuration& configuration);
 
 /// Permanently switches this process to the account `name`. If `name` is empty, switches to the result of
 /// service_account(), if there is one.

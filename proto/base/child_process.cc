@@ -6,7 +6,11 @@
 #include <spawn.h>
 #include <unistd.h>
 
+#include <sys/wait.h>
 #include <algorithm>
+#include <cerrno>
+#include <cstdlib>
+#include <sstream>
 
 namespace kimberlite {
 namespace {
@@ -50,6 +54,23 @@ std::expected<pid_t, std::error_code> start_child_process(ChildProcess child) {
                     child.environment ? pointers_to(*child.environment).data() : environ);
   if (error != 0) return std::unexpected(std::error_code(error, std::generic_category()));
   return started;
+}
+
+bool exits_successfully(pid_t child) {
+  int status = 0;
+  while (::waitpid(child, &status, 0) < 0)
+    if (errno != EINTR) return false;
+  return WIFEXITED(status) && WEXITSTATUS(status) == 0;
+}
+
+std::optional<std::filesystem::path> find_program(const std::string& name) {
+  const char* path = std::getenv("PATH");
+  std::istringstream folders(path == nullptr ? "/usr/bin" : path);
+  for (std::string folder; std::getline(folders, folder, ':');) {
+    const auto program = std::filesystem::path(folder) / name;
+    if (program.is_absolute() && ::access(program.c_str(), X_OK) == 0) return program;
+  }
+  return std::nullopt;
 }
 
 }  // namespace kimberlite

@@ -28,5 +28,10 @@ struct ChildProcess {
 /// Starts the program with no other open files, no blocked signals and the default signal handlers. Returns its process
 /// ID, for which the caller must wait, or the system's error.
 std::expected<pid_t, std::error_code> start_child_process(ChildProcess child);
+/// Waits for the child, and returns true if it exits with status 0.
+bool exits_successfully(pid_t child);
+
+/// Looks for an executable file in the absolute folders of the PATH.
+std::optional<std::filesystem::path> find_program(const std::string& name);
 
 }  // namespace kimberlite

@@ -6,14 +6,12 @@
 #include <absl/strings/str_split.h>
 #include <fcntl.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstddef>
-#include <cstdlib>
 #include <limits>
 
 #include "proto/base/child_process.h"
@@ -24,13 +22,11 @@ namespace kimberlite::runtime::backup {
 namespace {
 
 constexpr std::size_t kRecipientsFileBytesMax = 64UL * 1024;
+constexpr const char* kKeyProgram = "age-keygen";
 
-Result<std::filesystem::path> find_age() {
-  const char* folders = std::getenv("PATH");
-  const std::vector<std::string> list = absl::StrSplit(folders == nullptr ? "/usr/bin" : folders, ':');
-  for (const std::filesystem::path folder : list)
-    if (folder.is_absolute() && ::access((folder / "age").c_str(), X_OK) == 0) return folder / "age";
-  return fail(Reason::NOT_FOUND, "age",
+Result<std::filesystem::path> find_age(const std::string& name = "age") {
+  if (auto program = find_program(name)) return *std::move(program);
+  return fail(Reason::NOT_FOUND, name,
               "an encrypted backup needs this program, which is not on the PATH. Install it, for example with `apt-get "
               "install age`.");
 }
@@ -44,13 +40,6 @@ Result<int> memory_file(std::string_view content) {
   ::lseek(descriptor, 0, SEEK_SET);
   std::move(close_file).Cancel();
   return descriptor;
-}
-
-bool exits_successfully(pid_t child) {
-  int status = 0;
-  while (::waitpid(child, &status, 0) < 0)
-    if (errno != EINTR) return false;
-  return WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }
 
 std::string first_line_of(int descriptor) {
@@ -67,17 +56,18 @@ struct AgeRun {
   std::string subject;      ///< the field of an error
   std::string_view advice;  ///< the fix for an error of `age`
   int input_file = -1;      ///< an open file that takes the place of `input`
+  std::string program = "age";
 };
 
 Result<void> run_age(AgeRun run, const Sink& sink) {
-  TRY_ASSIGN(const auto program, find_age());
+  TRY_ASSIGN(const auto program, find_age(run.program));
   TRY_ASSIGN(const int input, memory_file(run.input));
   const absl::Cleanup close_input = [input] { ::close(input); };
   TRY_ASSIGN(const int errors, memory_file(""));
   const absl::Cleanup close_errors = [errors] { ::close(errors); };
   std::array<int, 2> output{};
   if (::pipe2(output.data(), O_CLOEXEC) != 0) return io_failure(program, "cannot create a pipe", errno);
-  run.arguments.insert(run.arguments.begin(), "age");
+  run.arguments.insert(run.arguments.begin(), run.program);
   const auto child = start_child_process({.program = program,
                                           .arguments = std::move(run.arguments),
                                           .input = run.input_file < 0 ? input : run.input_file,
@@ -147,6 +137,32 @@ Result<AgeIdentity> AgeIdentity::read(const std::filesystem::path& file) {
   const AgeRun unlock{{"--decrypt"}, keys, file.string(), "Run the command on a terminal, and enter the passphrase."};
   TRY_ASSIGN(auto unlocked, content_of([&unlock](const Sink& sink) { return run_age(unlock, sink); }));
   return AgeIdentity(std::move(unlocked));
+}
+
+Result<AgeIdentity> AgeIdentity::generate() {
+  const AgeRun run{.arguments = {},
+                   .input = "",
+                   .subject = kKeyProgram,
+                   .advice = "Install the package age again.",
+                   .program = kKeyProgram};
+  TRY_ASSIGN(auto keys, content_of([&run](const Sink& sink) { return run_age(run, sink); }));
+  return AgeIdentity(std::move(keys));
+}
+
+Result<void> AgeIdentity::save(const std::filesystem::path& file) const {
+  return write_new_file(file, keys_, kSecretMode);
+}
+
+Result<Recipients> AgeIdentity::recipients() const {
+  const AgeRun run{.arguments = {"-y"},
+                   .input = keys_,
+                   .subject = kKeyProgram,
+                   .advice = "The identity file is not one that this program wrote.",
+                   .program = kKeyProgram};
+  TRY_ASSIGN(const auto text, content_of([&run](const Sink& sink) { return run_age(run, sink); }));
+  Recipients keys = absl::StrSplit(text, '\n', absl::SkipEmpty());
+  std::ranges::sort(keys);
+  return keys;
 }
 
 Source AgeIdentity::decrypted(const std::filesystem::path& file) const {

@@ -34,7 +34,13 @@ class AgeIdentity {
   /// Reads the file, which may be a pipe. If it has a passphrase, `age` prompts for it once. Fails with NOT_FOUND if
   /// the file or `age` is missing, or with STORE_IO.
   static Result<AgeIdentity> read(const std::filesystem::path& file);
+  /// Creates a new key in memory. Fails with NOT_FOUND if `age-keygen` is missing, or with STORE_IO.
+  static Result<AgeIdentity> generate();
 
+  /// Writes an identity file without a passphrase. Fails like write_new_file().
+  [[nodiscard]] Result<void> save(const std::filesystem::path& file) const;
+  /// Returns the public keys, sorted. Fails like generate(), also for an SSH key.
+  [[nodiscard]] Result<Recipients> recipients() const;
   /// Returns the plaintext of `file`. The source refers to this object. It fails with NOT_FOUND if the file is missing,
   /// and with STORE_IO if the file is damaged or was encrypted to other keys.
   [[nodiscard]] Source decrypted(const std::filesystem::path& file) const;

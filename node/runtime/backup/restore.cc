@@ -106,8 +106,8 @@ std::unexpected<Error> machine_has_node(const std::filesystem::path& file, std::
   return fail(Reason::BAD_REQUEST, file.string(),
               "this machine already has " + std::string(what) +
                   ", so nothing was restored. A whole backup can be restored only on a machine without a node. To "
-                  "restore the notes or the office records, add --only. To replace a damaged store, use `kimberlited "
-                  "seed`.");
+                  "restore the notes or the office records, use `kimberlited restore --only`. To replace a damaged "
+                  "store, use `kimberlited seed`.");
 }
 
 Result<void> check_no_node(const Configuration& configuration) {
@@ -122,7 +122,7 @@ Result<void> check_no_node(const Configuration& configuration) {
 /// Returns the key that an interrupted restore created, or else a new one.
 Result<SecretKey> choose_node_key(const Configuration& configuration) {
   const std::filesystem::path& file = configuration.key_file;
-  if (file.native().starts_with("/run/"))
+  if (is_service_credential(file))
     return fail(Reason::BAD_CONFIGURATION, "node.key_file",
                 "the new node key cannot be stored in " + file.string() + ". Copy the backup's " +
                     std::string(kConfigurationFile) +
@@ -238,7 +238,45 @@ Result<std::vector<Error>> restore_files(const Backup& backup, const std::vector
   return skipped;
 }
 
+bool has_begun_restore(const Backup& backup, const PublicKey& key, const Configuration& configuration) {
+  return read_file(restored_key_path(configuration.data_dir)).value_or("") == restored_key_text(key, backup);
+}
+
+struct RestorePlan {
+  GenesisDocument genesis;
+  std::vector<Placement> placements;
+  Restored outcome;  ///< as far as it is known beforehand
+};
+
+Result<RestorePlan> plan_restore(const Backup& backup, const std::filesystem::path& configuration_file,
+                                 const Configuration& configuration) {
+  TRY(check_no_node(configuration));
+  TRY_ASSIGN(auto damaged, find_damaged_files(backup));
+  TRY_ASSIGN(const auto genesis, backup.genesis());
+  TRY(check_same_network(genesis, configuration));
+  TRY_ASSIGN(auto key, choose_node_key(configuration));
+  Restored restored{std::move(key), std::nullopt, {}, {}, std::move(damaged)};
+  std::vector<Placement> placements = place_files(backup, configuration_file, configuration);
+  std::erase_if(placements, [&](const Placement& placement) { return restored.damaged.contains(placement.file); });
+  const bool is_repeated = has_begun_restore(backup, restored.node_key.public_key(), configuration);
+  TRY_ASSIGN(restored.kept, find_kept_files(backup, placements, is_repeated));
+  return RestorePlan{genesis, std::move(placements), std::move(restored)};
+}
+
 }  // namespace
+
+Result<DamagedFiles> check_restore(const Backup& backup, const std::filesystem::path& configuration_file,
+                                   const Configuration& configuration) {
+  TRY_ASSIGN(auto plan, plan_restore(backup, configuration_file, configuration));
+  return std::move(plan.outcome.damaged);
+}
+
+bool is_restored(const Backup& backup, const Configuration& configuration) {
+  const auto key = read_restored_key(configuration.data_dir);
+  const auto store = configuration.data_dir / "store";
+  return key && has_begun_restore(backup, *key, configuration) &&
+         (storage::store_exists(store) || storage::is_importing(store));
+}
 
 Result<Configuration> configuration_for_restore(const Backup& backup, const std::filesystem::path& file) {
   if (!is_present(file)) {
@@ -254,28 +292,20 @@ Result<Configuration> configuration_for_restore(const Backup& backup, const std:
 
 Result<Restored> restore_node(const Backup& backup, const std::filesystem::path& configuration_file,
                               const Configuration& configuration, const NodeFiles& files, TimeMs now) {
-  TRY(check_no_node(configuration));
-  TRY_ASSIGN(auto damaged, find_damaged_files(backup));
-  TRY_ASSIGN(const auto genesis, backup.genesis());
-  TRY(check_same_network(genesis, configuration));
-  TRY_ASSIGN(auto key, choose_node_key(configuration));
-  Restored restored{std::move(key), std::nullopt, {}, {}, std::move(damaged)};
-  std::vector<Placement> placements = place_files(backup, configuration_file, configuration);
-  std::erase_if(placements, [&](const Placement& placement) { return restored.damaged.contains(placement.file); });
-  const std::filesystem::path marker = restored_key_path(configuration.data_dir);
-  const std::string marker_text = restored_key_text(restored.node_key.public_key(), backup);
-  TRY_ASSIGN(restored.kept, find_kept_files(backup, placements, read_file(marker).value_or("") == marker_text));
+  TRY_ASSIGN(auto plan, plan_restore(backup, configuration_file, configuration));
+  Restored restored = std::move(plan.outcome);
   // The key is named before any other file exists, so that even an interrupted restore keeps other keys from voting.
   TRY(files.make_private_folder(configuration.data_dir));
-  TRY(files.write(marker, marker_text));
+  TRY(files.write(restored_key_path(configuration.data_dir),
+                  restored_key_text(restored.node_key.public_key(), backup)));
   TRY(files.write(configuration.key_file, format_key(restored.node_key).view()));
   TRY(files.at(configuration.data_dir / private_data::kInventoryFolder,
                [&] { return record_lost_databases(backup, restored.damaged, configuration.data_dir); }));
-  TRY_ASSIGN(restored.skipped, restore_files(backup, placements, configuration.data_dir, files, now));
+  TRY_ASSIGN(restored.skipped, restore_files(backup, plan.placements, configuration.data_dir, files, now));
   const auto log = verify_log_of(backup);
   if (!log) restored.skipped.push_back(log.error());
   if (!log || !*log) return restored;
-  TRY_ASSIGN(restored.tip, seed_store(configuration, genesis, **log, restored.node_key.public_key(), files));
+  TRY_ASSIGN(restored.tip, seed_store(configuration, plan.genesis, **log, restored.node_key.public_key(), files));
   return restored;
 }
 

@@ -39,6 +39,13 @@ struct Restored {
 Result<Restored> restore_node(const Backup& backup, const std::filesystem::path& configuration_file,
                               const Configuration& configuration, const NodeFiles& files, TimeMs now);
 
+/// Makes the checks of restore_node() without changing anything, and returns the files that it would leave out.
+Result<DamagedFiles> check_restore(const Backup& backup, const std::filesystem::path& configuration_file,
+                                   const Configuration& configuration);
+/// Returns true if the machine's node comes from this backup, and has or is downloading its store. The node forgets its
+/// origin at its first restart as a validator.
+bool is_restored(const Backup& backup, const Configuration& configuration);
+
 /// Replaces one of kDatabases on a stopped node, and ends its series of backups. Returns the new path of the replaced
 /// file, or an empty path if there was none. Fails with STORE_LOCKED if the node is running, with NOT_FOUND if the
 /// backup lacks the database, with STORE_OTHER_NETWORK, or like verify_file().

@@ -177,6 +177,10 @@ Result<SecretKey> read_key_file(const std::filesystem::path& file) {
               "path in node.key_file.");
 }
 
+bool is_service_credential(const std::filesystem::path& file) {
+  return file.native().starts_with("/run/");
+}
+
 std::filesystem::path journal_path(const std::filesystem::path& data_dir, const PublicKey& key) {
   return data_dir / ("votes-" + key.hex().substr(0, kJournalNameKeyChars) + ".journal");
 }

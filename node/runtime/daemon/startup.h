@@ -38,6 +38,8 @@ struct Startup {
 /// Reads a key file, which has the line "kimberlite-key-v1 <base64 seed>". Other lines are ignored. Fails with
 /// BAD_CONFIGURATION.
 Result<SecretKey> read_key_file(const std::filesystem::path& file);
+/// Returns true for a key file that systemd supplies, which exists only while the service runs.
+bool is_service_credential(const std::filesystem::path& file);
 /// Returns the path of a key's vote journal.
 std::filesystem::path journal_path(const std::filesystem::path& data_dir, const PublicKey& key);
 /// Fails with WRONG_CLOCK if `now` is more than a minute before the newest block, or earlier than this software's

@@ -50,7 +50,7 @@ TEST(Doctor, TellsANodeThatWaitsForASnapshotFromAStoppedOne) {
   network.start("BW");
   ASSERT_TRUE(
       wait_until(kWaitTimeoutMs, [&] { return read(network.log_file("BW")).contains("snapshot_sync_started"); }));
-  EXPECT_THAT(doctor_report(network), HasSubstr("no peer offers a snapshot, set sync.from = \"genesis\""));
+  EXPECT_THAT(doctor_report(network), HasSubstr("responds only after it has downloaded a snapshot"));
   network.signal("BW", SIGKILL);
   EXPECT_THAT(doctor_report(network), HasSubstr("the node does not respond"));
 }
