@@ -209,6 +209,8 @@ Result<void> verify_map_proof(const Digest& state_root, std::string_view key, st
     map.other_leaf = StateMapProof::OtherLeaf{*path, *digest};
   }
   Result<void> holds = verify_state_map(state_root, key, value.empty() ? std::nullopt : std::optional(value), map);
+  // A list whose last entry was removed stays in the state as a record of no bytes, which means the same as no record.
+  if (!holds && value.empty() && verify_state_map(state_root, key, value, map)) return {};
   if (!holds) {
     return step_error("map", std::move(holds.error()),
                       "the key, the value or the path to the state root was altered, or belongs to another block");

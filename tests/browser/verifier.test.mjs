@@ -2,11 +2,12 @@
 // PROOF_ORACLE is the program that prints proofs with the C++ verifier's results.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
+import {createHash} from 'node:crypto';
 import {test} from 'node:test';
 
 import {importConsole, rememberSignatures} from './support/console_modules.mjs';
 
-const {checkProof, readGenesis} = await importConsole(['proof/proof'], rememberSignatures);
+const {checkMap, checkProof, readGenesis} = await importConsole(['proof/proof'], rememberSignatures);
 const fromHex = (text) => Uint8Array.from(Buffer.from(text, 'hex'));
 
 test('both verifiers agree on each proof', () => {
@@ -27,4 +28,12 @@ test('both verifiers agree on each proof', () => {
     ++counts[holds ? 'sound' : 'refused'];
   }
   assert.ok(counts.sound >= proofs / 10 && counts.refused > proofs / 2, JSON.stringify(counts));
+});
+
+test('a record of no bytes is proven, but no other record passes as one', () => {
+  const hash = (...parts) => parts.reduce((state, part) => state.update(part), createHash('sha256')).digest();
+  const rootWith = (value) => hash('kimberlite/v1/map-leaf\n', hash('candidates'), hash(value));
+  const empty = {key: 'candidates', value: new Uint8Array()};
+  checkMap(empty, rootWith(''));
+  assert.throws(() => checkMap(empty, rootWith('a node')));
 });

@@ -438,7 +438,7 @@ const mapNode = (left: Uint8Array, right: Uint8Array) =>
     isZero(left) && isZero(right) ? new Uint8Array(32) : sha256(mapNodeTag, left, right);
 
 /// Throws ProofError unless the field `map` of `proof` proves its `key` and `value` against the state root.
-export function checkMap(proof: Message, stateRoot: Uint8Array): void {
+export function checkMap(proof: Message, stateRoot: Uint8Array, isStored = proof['value'].length > 0): void {
   const where = 'map';
   const map = (proof['map'] ?? {siblings: [], otherPath: new Uint8Array(), otherValue: new Uint8Array()}) as Message;
   const siblings = map['siblings'] as Uint8Array[];
@@ -452,11 +452,10 @@ export function checkMap(proof: Message, stateRoot: Uint8Array): void {
       siblings.length === 0 || siblings[siblings.length - 1]?.some((byte) => byte !== 0) === true, where,
       'the path ends with an empty subtree');
   const named = other.length > 0 || otherValue.length > 0;
-  const value = proof['value'] as Uint8Array;
   let hash = new Uint8Array(32);
-  if (value.length > 0) {
+  if (isStored) {
     must(!named, where, 'a proof of presence names another leaf');
-    hash = tagged('kimberlite/v1/map-leaf', path, sha256(value));
+    hash = tagged('kimberlite/v1/map-leaf', path, sha256(proof['value']));
   } else if (named) {
     must(other.length === 32 && otherValue.length === 32 && !equal(other, path), where, 'the other leaf is invalid');
     must(
@@ -468,7 +467,10 @@ export function checkMap(proof: Message, stateRoot: Uint8Array): void {
     const sibling = siblings[depth] ?? new Uint8Array();
     hash = bit(path, depth) ? mapNode(sibling, hash) : mapNode(hash, sibling);
   }
-  must(equal(hash, stateRoot), where, 'the record and its proof do not match the state root');
+  if (equal(hash, stateRoot)) return;
+  must(!isStored && !named, where, 'the record and its proof do not match the state root');
+  // A list whose last entry was removed stays in the state as a record of no bytes, which means the same as no record.
+  checkMap(proof, stateRoot, true);
 }
 
 /// Verifies a proof file and returns the proven value. Throws an error that names the step that failed.
