@@ -39,6 +39,7 @@ constexpr std::string_view kConfidentialOnly = "; only on a network with confide
 using Submit = std::function<Result<Verdict>(EventSubmission& submission, const EventArguments& arguments)>;
 
 ExitCode submit_one(const Context& context, const Submit& submit, const EventArguments& arguments) {
+  if (const auto valid = check_review_arguments(arguments.key_review); !valid) return context.report(valid.error());
   auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
   auto genesis = load_home_genesis(context.options);
@@ -284,15 +285,6 @@ void add_send_options(CLI::App& command, EventArguments& arguments, bool depends
       ->needs(save);
 }
 
-CLI::Option* add_revoke_since(CLI::App& command, std::string& time) {
-  return command
-      .add_option(
-          "--revoke-since", time,
-          "Revoke the keys that the old root key, or an office or administrator under it, has added since this date "
-          "or time. Needs rules version 4 or later")
-      ->type_name("TIME");
-}
-
 /// Adds --office or --trader to the command of an event that one of them can sign.
 void add_holder_option(CLI::App& command, const EventVerb& verb, std::string& holder) {
   const v1::EventOption::Signer signer = verb.event->option->signed_by();
@@ -489,7 +481,8 @@ void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
   add_send_options(*command, *arguments, built_for_rules_version(*verb.event));
   add_confidential_options(*command, *verb.event, *arguments);
   if (verb.event->name == kReplaceEvent)
-    add_revoke_since(*command, arguments->revoke_since)->excludes("--save")->excludes("--dry-run");
+    for (CLI::Option* option : add_key_review_options(*command, arguments->key_review))
+      option->excludes("--save")->excludes("--dry-run");
   const auto others = std::make_shared<std::vector<std::string>>();
   if (accepts_several_certificates(verb))
     command
@@ -533,29 +526,6 @@ void add_carry_out(CLI::App& app, Context& context) {
   });
 }
 
-/// Adds `key review`. REQUIRES: the `key` command exists.
-void add_key_review(CLI::App& app, Context& context) {
-  auto* command = app.get_subcommand("key")->add_subcommand(
-      "review", "List the keys that your previous root key registered, and revoke those that you do not trust");
-  const auto arguments = std::make_shared<KeyReviewArguments>();
-  command->add_option("--as", arguments->party, "Code of the participant whose root key was replaced")
-      ->type_name("CODE")
-      ->required();
-  add_revoke_since(*command, arguments->revoke_since);
-  command->add_flag("--yes,-y", arguments->yes, "Do not ask which keys to revoke");
-  command->footer(
-      "Keys from the genesis document, from an admission or from before rules version 4 have no registration time. The "
-      "command lists them, but --revoke-since never revokes them.");
-  command->callback([&context, arguments] {
-    context.action = [&context, arguments] {
-      const auto review = review_keys(context, *arguments);
-      if (!review) return context.report(review.error());
-      if (context.options.json) context.out << *review << '\n';
-      return ExitCode::kOk;
-    };
-  });
-}
-
 }  // namespace
 
 void add_event_commands(CLI::App& app, Context& context, const std::function<bool(std::string_view)>& is_needed) {
@@ -581,7 +551,7 @@ void add_event_commands(CLI::App& app, Context& context, const std::function<boo
     context.action = [&context, arguments] { return submit_one(context, &EventSubmission::submit_raw, *arguments); };
   });
   add_carry_out(app, context);
-  add_key_review(app, context);
+  add_key_review_command(app, context);
 }
 
 }  // namespace kimberlite::cli

@@ -1,5 +1,5 @@
-// The commands `node replace` and `key rotate-viewing`, which rotate the keys that a node holds. They can be run again
-// after an interruption.
+// The commands `node replace`, `key rotate-viewing` and `key review`, which change keys in several steps. They can be
+// run again after an interruption.
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -9,29 +9,25 @@
 #include <chrono>
 #include <filesystem>
 #include <memory>
-#include <optional>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "cli/commands/commands.h"
 #include "cli/event/confirmation.h"
-#include "cli/event/event_submission.h"
+#include "cli/event/key_review.h"
+#include "cli/event/keys/key_rotation.h"
 #include "cli/home/files.h"
 #include "cli/home/viewing_keys.h"
 #include "cli/home/wallet.h"
 #include "cli/import/validator_change.h"
-#include "cli/network/local_node.h"
-#include "cli/network/network_template.h"
 #include "cli/nodes/any_node.h"
+#include "cli/nodes/remote_state.h"
 #include "cli/terminal/context.h"
-#include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "node/ledger/voting_set.h"
-#include "proto/base/civil_time.h"
-#include "proto/base/encoding.h"
-#include "proto/base/formats.h"
 #include "proto/messages/schema.h"
 
 namespace kimberlite::cli {
@@ -110,32 +106,6 @@ Result<void> confirm_if_network_stops(const Context& context, const ClientConfig
               "validators are online.");
 }
 
-/// Submits the event named `action` for the key in `file`. `already_sent` is the refusal reason which shows that an
-/// earlier run has submitted the event. Such a refusal counts as success.
-Result<void> submit_key_event(const Context& context, std::string_view action, const std::string& file,
-                              const std::string& party, std::optional<Reason> already_sent = std::nullopt) {
-  TRY_ASSIGN(auto config, load_client_config(context.options));
-  TRY_ASSIGN(auto genesis, load_home_genesis(context.options));
-  const auto verb =
-      std::ranges::find_if(event_verbs(), [&](const EventVerb& one) { return one.event->name == action; });
-  EventArguments arguments;
-  arguments.first = file;
-  arguments.party = party;
-  arguments.yes = true;
-  arguments.quorum_checked = true;
-  // Create an empty value, as the parser does for an omitted option.
-  for (const EventOption& option : verb->options) arguments.texts[option.flag];
-  EventSubmission submission(context, std::move(config), std::move(genesis));
-  TRY_ASSIGN(const auto verdict, submission.submit(*verb, arguments));
-  if (!verdict.refusal) {
-    context.out << "accepted " << action << ": final in block " << verdict.height << '\n';
-    return {};
-  }
-  const Reason reason = reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST);
-  if (reason == already_sent) return {};
-  return fail(reason, verdict.refusal->field, verdict.refusal->message);
-}
-
 /// Waits until every online validator has reached the current final height. Until then the old key's votes are needed.
 Result<void> wait_final_everywhere(const Context& context, const ClientConfig& config) {
   std::string late;
@@ -189,7 +159,8 @@ Result<void> register_new_key(const Context& context, const ClientConfig& config
   TRY(submit_key_event(context, "node.register", next, fresh.participant, Reason::KEY_EXISTS));
   // Under rules version 1, node.register changes the validator set at once. Later versions also need node.ready.
   TRY_ASSIGN(const auto set, ledger_view(context, config).read(ledger::voting_set));
-  return is_validator(set, fresh) ? Result<void>() : submit_key_event(context, "node.ready", next, fresh.participant);
+  if (!is_validator(set, fresh)) TRY(submit_key_event(context, "node.ready", next, fresh.participant));
+  return {};
 }
 
 /// Rotates the node key, and returns the path of the old key's backup.
@@ -226,110 +197,6 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
   return install_new_key(context, next, file, old_key);
 }
 
-struct ViewingKeyArguments {
-  std::string party;
-  std::string node_configuration;
-  bool force = false;
-};
-
-struct RotatedViewingKey {
-  std::uint32_t serial{};
-  std::string public_key;
-  std::filesystem::path file;
-  std::filesystem::path node_file;  ///< empty if the node did not get the key
-};
-
-/// Returns the file whose presence shows that the registration of a viewing key has begun and not finished.
-std::filesystem::path rotation_marker(const Context& context, const std::string& party, std::uint32_t serial) {
-  return home_viewing_key_file(context.options.home, party, serial).replace_extension(".pending");
-}
-
-/// Fails unless the network has confidential values and the home folder has the participant's root key.
-Result<void> check_can_rotate(const Context& context, const GenesisDocument& genesis, const std::string& party) {
-  if (!has_confidential_values(*genesis.genesis))
-    return fail(Reason::NOT_CONFIDENTIAL, "key rotate-viewing",
-                "this network has plaintext values, so it needs no viewing keys. Check --home.");
-  if (!is_participant_code(party))
-    return fail(Reason::BAD_REQUEST, "--as", "only a participant has a viewing key. Give its code, such as BW.");
-  const std::filesystem::path root = std::filesystem::path(context.options.home) / "keys" / party / "root.key";
-  if (std::error_code status; std::filesystem::exists(root, status)) return {};
-  return fail(Reason::BAD_REQUEST, root.string(),
-              "the root key must sign the registration, but this file does not exist. Check --as and --home. If the "
-              "root key is offline, use `kimberlite keys new FILE --viewing` and `kimberlite key viewing`.");
-}
-
-/// Fails if the current key was registered so recently that the user may not know of it, or that the key before it
-/// still counts.
-Result<void> check_not_just_rotated(const Context& context, const ClientConfig& config, const GenesisDocument& genesis,
-                                    const v1::ViewingKeyRecord& record) {
-  if (record.from_ms() <= genesis.genesis->genesis_time_ms() && record.earlier().empty()) return {};
-  TRY_ASSIGN(const auto status,
-             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
-  if (status.ledger_time_ms() >= record.from_ms() + ledger::kPreviousViewingKeyDays * kDayMs) return {};
-  return fail(Reason::BAD_REQUEST, "--force",
-              record.participant() + " already registered viewing key " + std::to_string(record.serial()) + " at " +
-                  format_time(TimeMs{record.from_ms()}) + ", less than " +
-                  std::to_string(ledger::kPreviousViewingKeyDays) +
-                  " days ago, so nothing was changed. If a key is lost or stolen, add --force. Events that were signed "
-                  "for an earlier key are then refused at once.");
-}
-
-/// Copies the key to the participant's node on this machine. Returns the path of the copy, or "" if there is no such
-/// node.
-Result<std::filesystem::path> copy_to_node(const Context& context, const std::optional<LocalNode>& node,
-                                           bool is_required, const std::filesystem::path& file, const ViewingKey& key) {
-  if (!node) return std::filesystem::path();
-  auto copy = install_viewing_key(*node, file.filename().string(), key);
-  if (copy || is_required) return copy;
-  context.err << "warning: the node did not get the key: " << copy.error().to_string() << '\n';
-  return std::filesystem::path();
-}
-
-Result<RotatedViewingKey> rotate_viewing_key(const Context& context, const ViewingKeyArguments& arguments) {
-  const std::string& party = arguments.party;
-  TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
-  TRY(check_can_rotate(context, genesis, party));
-  const bool names_node = !arguments.node_configuration.empty();
-  std::optional<LocalNode> node;
-  if (names_node) {
-    TRY_ASSIGN(auto named, read_local_node(arguments.node_configuration, party, genesis.chain_id));
-    node = std::move(named);
-  } else {
-    node = find_local_node(context.options.home, party, genesis.chain_id);
-  }
-  TRY_ASSIGN(const auto config, load_client_config(context.options));
-  TRY_ASSIGN(const auto value, ledger_view(context, config).read([&](const StateReader& records) {
-    return records.get(ledger::key_of<v1::ViewingKeyRecord>(party));
-  }));
-  v1::ViewingKeyRecord record;
-  if (value) record.ParseFromString(*value);
-
-  std::error_code status;
-  const auto current = load_viewing_key(home_viewing_key_file(context.options.home, party, record.serial()));
-  const bool is_registered = current && current->public_key() == record.public_key() &&
-                             std::filesystem::exists(rotation_marker(context, party, record.serial()), status);
-  const std::uint32_t serial = record.serial() + (is_registered ? 0 : 1);
-  const std::filesystem::path marker = rotation_marker(context, party, serial);
-  const bool resumed = std::filesystem::exists(marker, status);
-  if (!resumed && !arguments.force) TRY(check_not_just_rotated(context, config, genesis, record));
-
-  // Values may be encrypted to the key from the moment of its registration, so it must be on disk before.
-  const std::filesystem::path file = home_viewing_key_file(context.options.home, party, serial);
-  if (!resumed && serial > kFirstViewingKeySerial && std::filesystem::exists(file, status))
-    context.err << "warning: " << file.string()
-                << " already exists, so its key is registered instead of a new one. If others may know that key, "
-                   "rotate again with --force.\n";
-  TRY_ASSIGN(const auto key, find_or_create_viewing_key(file));
-  TRY_ASSIGN(auto node_file, copy_to_node(context, node, names_node, file, key));
-  if (!resumed) TRY(write_new_file(marker, ""));
-  if (!is_registered) {
-    const Context quiet{context.options, context.options.json ? context.err : context.out, context.err, {}};
-    TRY(submit_key_event(quiet, "key.viewing", to_hex(key.public_key()), party));
-  }
-  std::filesystem::remove(marker, status);
-  return RotatedViewingKey{serial, to_hex(key.public_key()), file, std::move(node_file)};
-}
-
 void print_rotated_key(const Context& context, const std::string& party, const RotatedViewingKey& key) {
   if (context.options.json) {
     boost::json::object result{{"participant", party},
@@ -356,6 +223,60 @@ void print_rotated_key(const Context& context, const std::string& party, const R
 }
 
 }  // namespace
+
+std::vector<CLI::Option*> add_key_review_options(CLI::App& command, KeyReviewArguments& arguments) {
+  return {
+      command
+          .add_option("--since", arguments.since,
+                      "Earliest possible date or time of the theft. Only the log since then is downloaded and listed")
+          ->type_name("TIME"),
+      command
+          .add_option("--revoke-since", arguments.revoke_since,
+                      "Like --since, and also end the listed keys that were added since then")
+          ->type_name("TIME"),
+      command.add_option("--keep", arguments.keep, "Never end this key, which you recognize; repeat for each key")
+          ->type_name("KEY")
+          ->allow_extra_args(false)};
+}
+
+void add_key_review_command(CLI::App& app, Context& context) {
+  auto* command = app.get_subcommand("key")->add_subcommand(
+      "review", "List all that a stolen key has signed or registered, and end what you do not recognize");
+  const auto arguments = std::make_shared<KeyReviewArguments>();
+  command->add_option("--as", arguments->party, "Code of the participant whose key was stolen")
+      ->type_name("CODE")
+      ->required();
+  command
+      ->add_option("--key", arguments->stolen_key,
+                   "The stolen key of an office, administrator, delegate or trader, which --revoke-since also ends "
+                   "(default: your former root keys)")
+      ->type_name("KEY");
+  add_key_review_options(*command, *arguments);
+  command
+      ->add_option("--revoke", arguments->revoke,
+                   "End this listed key, and the keys that it added; repeat for each key")
+      ->type_name("KEY")
+      ->allow_extra_args(false);
+  command
+      ->add_option("--undo", arguments->undo,
+                   "Take back this log entry, such as a ban, an objection or contact details; repeat for each entry")
+      ->type_name("ENTRY")
+      ->allow_extra_args(false);
+  command->add_flag("--yes,-y", arguments->yes, "Do not ask what to end");
+  command->footer(
+      "Ending a viewing key registers up to two new ones. --revoke-since skips the keys from the genesis document or "
+      "an "
+      "admission. Without the root key, the command prints what to sign offline. If it is interrupted, run it again. A "
+      "script must check \"complete\" in the output of --json.");
+  command->callback([&context, arguments] {
+    context.action = [&context, arguments] {
+      const auto review = review_keys(context, *arguments);
+      if (!review) return context.report(review.error());
+      if (context.options.json) context.out << *review << '\n';
+      return ExitCode::kOk;
+    };
+  });
+}
 
 void add_viewing_key_command(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("key")->add_subcommand(

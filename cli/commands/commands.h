@@ -4,14 +4,17 @@
 
 #include <functional>
 #include <string_view>
+#include <vector>
 
 namespace CLI {
 class App;
-}
+class Option;
+}  // namespace CLI
 
 namespace kimberlite::cli {
 
 struct Context;
+struct KeyReviewArguments;
 
 /// Adds `keys` and `whoami`.
 void add_key_commands(CLI::App& app, Context& context);
@@ -29,6 +32,10 @@ void add_sandbox_command(CLI::App& app, Context& context);
 void add_event_commands(CLI::App& app, Context& context, const std::function<bool(std::string_view)>& is_needed);
 /// Adds `node replace`. Call it after add_event_commands, which creates the `node` group.
 void add_node_key_command(CLI::App& app, Context& context);
+/// Adds `key review`. REQUIRES: the `key` group exists.
+void add_key_review_command(CLI::App& app, Context& context);
+/// Adds the options that `key replace` shares with `key review`, and returns them.
+std::vector<CLI::Option*> add_key_review_options(CLI::App& command, KeyReviewArguments& arguments);
 /// Adds `key rotate-viewing`. Call it after add_event_commands, which creates the `key` group.
 void add_viewing_key_command(CLI::App& app, Context& context);
 /// Adds `stats publish`. Call it after add_event_commands, which creates the `stats` group.

@@ -14,6 +14,7 @@
 #include "cli/documents/attachments.h"
 #include "cli/event/certificate_signer.h"
 #include "cli/event/event_verbs.h"
+#include "cli/event/keys/review_arguments.h"
 #include "cli/event/possession_proofs.h"
 #include "cli/event/price_encryption.h"
 #include "cli/event/proposal.h"
@@ -52,7 +53,7 @@ struct EventArguments {
   std::string offer;               ///< --offer: the applicant's signed offer file, which supplies an admission's fields
   std::string save;                ///< --save: file to write the signed envelope to, instead of sending it
   std::uint32_t rules = 0;         ///< --rules: the network's rules version, for signing offline; 0 if it was not given
-  std::string revoke_since;        ///< --revoke-since of `key replace`
+  KeyReviewArguments key_review;   ///< the further options of `key replace`
   std::vector<std::string> proof_files = {};  ///< --with-proof: proofs of the records that encryption needs offline
   std::string findings_file = {};             ///< --findings of the review commands
   std::string replaced_record = {};           ///< --replaces of `record`
@@ -77,8 +78,6 @@ class EventSubmission {
   [[nodiscard]] std::string created_id();
   /// Returns the party that signed the event.
   [[nodiscard]] const std::string& party() const { return party_; }
-  /// Returns the rules version for which the event was signed.
-  [[nodiscard]] std::uint32_t rules_version() const { return rules_version_; }
   /// Returns the name of the submitted event, such as "cert.ship".
   [[nodiscard]] const std::string& action() const { return action_; }
   /// Returns the event's certificate number, or "" if it is not about a certificate.

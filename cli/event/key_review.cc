@@ -2,256 +2,400 @@
 
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 
 #include <algorithm>
 #include <boost/json.hpp>
+#include <cstddef>
+#include <cstdint>
 #include <filesystem>
 #include <iostream>
-#include <map>
+#include <iterator>
+#include <optional>
+#include <set>
 #include <span>
-#include <tuple>
-#include <vector>
+#include <utility>
 
 #include "cli/event/confirmation.h"
-#include "cli/home/home.h"
+#include "cli/event/keys/inverse_events.h"
+#include "cli/event/keys/key_rotation.h"
+#include "cli/event/keys/theft_findings.h"
+#include "cli/event/keys/theft_report.h"
 #include "cli/home/signing.h"
+#include "cli/home/viewing_keys.h"
 #include "cli/home/wallet.h"
 #include "cli/nodes/any_node.h"
-#include "cli/nodes/submitter.h"
-#include "cli/terminal/table.h"
 #include "kimberlite/v1/event.pb.h"
-#include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
 #include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
 #include "proto/rules_features.h"
-#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 namespace {
 
-/// A key of an office or a trader that the holder of the old root key may control.
-struct KeyToReview {
-  v1::KeyRecord record;
-  std::string source;  ///< how the key came onto the ledger, in words
+/// Until its revocation, an administrator can add offices, and those can add traders.
+constexpr int kRevocationRoundsMax = 3;
+/// The ledger accepts values for the last two viewing keys. One more run may only finish an interrupted rotation.
+constexpr int kViewingRotationsMax = 3;
+
+/// What the user wants to end.
+struct ReviewChoice {
+  TheftScope scope = {};
+  std::optional<TimeMs> revoke_since = {};
+  std::set<std::string> keys = {};
+  std::set<std::uint64_t> entries = {};
 };
 
-struct KeyReview {
-  TimeMs ledger_time;
-  std::uint32_t rules_version{};
-  std::vector<std::string> undone;  ///< one sentence each
-  std::vector<KeyToReview> keys;    ///< newest first; keys without a registration time come last
-  std::vector<v1::ValidatorEntry> nodes;
-};
-
-/// Returns the record under `key`, or an empty record if there is none.
-template <typename Record>
-Result<Record> fetch_record(NodeClient& node, const std::string& key) {
-  TRY_ASSIGN(const auto value, node.value(key));
-  Record record;
-  record.ParseFromString(value.value_or(""));
-  return record;
+Result<std::optional<TimeMs>> parse_review_time(const std::string& option, const std::string& text) {
+  if (text.empty()) return std::optional<TimeMs>();
+  if (const auto time = parse_time(text.contains('T') ? text : text + "T00:00:00Z")) return std::optional(*time);
+  return fail(Reason::BAD_REQUEST, option,
+              "this is neither a date nor a time. Write it as 2007-01-31 or 2007-01-31T12:00:00Z.");
 }
 
-/// Returns the records under `prefix` in which `party_of` is `party`.
-template <typename Record, typename PartyOf>
-Result<std::vector<Record>> fetch_records_of(NodeClient& node, const std::string& prefix, const std::string& party,
-                                             const PartyOf& party_of) {
-  TRY_ASSIGN(const auto values, node.values(prefix));
-  std::vector<Record> records;
-  for (const auto& entry : values)
-    if (Record record; record.ParseFromString(entry.second) && party_of(record) == party)
-      records.push_back(std::move(record));
-  return records;
-}
-
-bool can_still_sign(const v1::KeyRecord& key, TimeMs time) {
-  return key.revoked_ms() == 0 && (key.to_ms() == 0 || key.to_ms() > time.value);
-}
-
-/// Describes what the latest replacement of the participant's root key has undone.
-Result<std::vector<std::string>> acts_undone(NodeClient& node, const v1::ParticipantRecord& participant,
-                                             const std::vector<v1::KeyRecord>& keys) {
-  const TimeMs replaced{participant.root_replaced_ms()};
-  std::vector<std::string> undone;
-  // A cancelled withdrawal stays in this list until its time has passed.
-  TRY_ASSIGN(const auto network, fetch_record<v1::NetworkRecord>(node, "network"));
-  for (const v1::Departure& departure : network.departures())
-    if (departure.participant() == participant.code() && participant.withdrawn_ms() == 0)
-      undone.push_back(
-          absl::StrCat("The withdrawal that was due at ", format_time(TimeMs{departure.at_ms()}), " is cancelled."));
-  const auto target_of = [](const v1::MeasureRecord& measure) { return measure.target(); };
-  TRY_ASSIGN(const auto measures, fetch_records_of<v1::MeasureRecord>(node, "measure/", participant.code(), target_of));
-  for (const v1::MeasureRecord& measure : measures)
-    if (measure.kind() == v1::MEASURE_KIND_SELF_SUSPENSION && measure.to_ms() == replaced.value)
-      undone.push_back(absl::StrCat("The self-suspension ", measure.id(), " has ended."));
-  for (const v1::KeyRecord& key : keys)
-    if (ledger::ends_with_root_key(key) && can_still_sign(key, replaced) &&
-        key.root_replacements() + 1 == participant.root_replacements())
-      undone.push_back(absl::StrCat(key.awaits_approval()           ? "The unapproved key of the office "
-                                    : ledger::is_administrator(key) ? "The key of the administrator "
-                                                                    : "The key of the delegate ",
-                                    key.holder(), " is revoked."));
-  return undone;
-}
-
-/// Selects the keys that the previous root key registered or approved, those that its administrators and the offices
-/// of both registered, and those whose registrant is unknown.
-std::vector<KeyToReview> keys_to_review(const std::vector<v1::KeyRecord>& keys, TimeMs now) {
-  const auto root = std::ranges::find_if(keys, [](const v1::KeyRecord& key) {
-    return key.kind() == v1::KEY_KIND_ROOT && key.revoked_ms() == 0 && key.successor().empty() &&
-           !key.replaces().empty();
-  });
-  if (root == keys.end()) return {};
-  std::map<std::string, std::string> registrants{{"", "not recorded"}, {root->replaces(), "old root key"}};
-  for (const v1::KeyKind kind : {v1::KEY_KIND_ADMINISTRATOR, v1::KEY_KIND_BODY})
-    for (const v1::KeyRecord& key : keys)
-      if (key.kind() == kind && !key.registered_by().empty() && registrants.contains(key.registered_by()))
-        registrants.emplace(key.public_key(), (ledger::is_administrator(key) ? "administrator " : "") + key.holder());
-  std::vector<KeyToReview> found;
-  for (const v1::KeyRecord& key : keys) {
-    if ((key.kind() != v1::KEY_KIND_BODY && key.kind() != v1::KEY_KIND_TRADER) || !can_still_sign(key, now)) continue;
-    if (ledger::ends_with_root_key(key)) continue;
-    if (const auto registrant = registrants.find(key.registered_by()); registrant != registrants.end())
-      found.push_back({key, registrant->second});
-    else if (key.approved_by() == root->replaces())
-      found.push_back({key, "an office, with the old root key's approval"});
+Result<std::set<std::string>> parse_review_keys(const std::string& option, const std::vector<std::string>& texts) {
+  std::set<std::string> keys;
+  for (const std::string& text : texts) {
+    const auto bytes = from_hex(text);
+    if (!bytes || bytes->size() != PublicKey::kSize)
+      return fail(Reason::BAD_REQUEST, option,
+                  "a public key has 64 hexadecimal digits. Copy it from the list of keys.");
+    keys.insert(*bytes);
   }
-  std::ranges::sort(found, {}, [](const KeyToReview& key) {
-    return std::tuple(-key.record.registered_ms(), key.record.holder(), key.record.public_key());
+  return keys;
+}
+
+Result<ReviewChoice> parse_review_choice(const KeyReviewArguments& arguments) {
+  ReviewChoice choice{.scope = {.party = arguments.party}};
+  choice.entries.insert(arguments.undo.begin(), arguments.undo.end());
+  TRY_ASSIGN(choice.revoke_since, parse_review_time("--revoke-since", arguments.revoke_since));
+  TRY_ASSIGN(choice.scope.since, parse_review_time("--since", arguments.since));
+  if (choice.revoke_since)
+    choice.scope.since = std::min(*choice.revoke_since, choice.scope.since.value_or(*choice.revoke_since));
+  TRY_ASSIGN(choice.keys, parse_review_keys("--revoke", arguments.revoke));
+  TRY_ASSIGN(choice.scope.recognized, parse_review_keys("--keep", arguments.keep));
+  if (std::ranges::find_first_of(choice.keys, choice.scope.recognized) != choice.keys.end())
+    return fail(Reason::BAD_REQUEST, "--keep", "--revoke names the same key. Remove one of the two options.");
+  if (!arguments.stolen_key.empty()) {
+    TRY_ASSIGN(const auto stolen, parse_review_keys("--key", {arguments.stolen_key}));
+    choice.scope.stolen_key = *stolen.begin();
+    if (choice.revoke_since) choice.keys.insert(choice.scope.stolen_key);
+  }
+  return choice;
+}
+
+/// Fails if an option names something that the review cannot end. What an earlier run has ended is accepted.
+Result<void> check_review_choice(const ReviewChoice& choice, const TheftFindings& found) {
+  // Under older rules, only the log shows when a key was registered.
+  const bool needs_log =
+      !choice.entries.empty() ||
+      (choice.revoke_since && !has_feature(found.rules_version, RulesFeature::kOfficesManageTraders));
+  if (needs_log && found.log_error) return std::unexpected(*found.log_error);
+  const auto is_viewing_key = [&](const std::string& key) {
+    return std::ranges::count(found.viewing_keys, key, &v1::EarlierViewingKey::public_key) != 0;
+  };
+  for (const std::string& key : choice.scope.recognized)
+    if (!found.records.contains(key) && !is_viewing_key(key))
+      return fail(Reason::BAD_REQUEST, "--keep", to_hex(key) + " is not one of your keys. Copy the key from the list.");
+  for (const std::string& key : choice.keys)
+    if (found.listed(key) == nullptr && !found.ended.contains(key))
+      return fail(Reason::BAD_REQUEST, "--revoke",
+                  to_hex(key) + " is not among the listed keys. Copy the key from the list.");
+  for (const std::uint64_t entry : choice.entries)
+    if (std::ranges::none_of(found.acts, [&](const SignedAct& act) {
+          return act.log_index == entry && (remedy_for(act, found).undo || remedy_for(act, found).has_ended);
+        }))
+      return fail(
+          Reason::BAD_REQUEST, "--undo",
+          absl::StrCat("entry ", entry,
+                       " is not a listed event that the root key can take back. Follow the advice in the list."));
+  return {};
+}
+
+/// Returns the listed keys that the user has chosen, and those that the chosen keys have added.
+std::vector<KeyToReview> chosen_keys(const ReviewChoice& choice, const TheftFindings& found) {
+  std::set<std::string> chosen = choice.keys;
+  for (const SignedAct& act : found.acts)
+    if (chosen.contains(act.signer) && !choice.scope.recognized.contains(act.signer) &&
+        act.time.value >= choice.revoke_since.value_or(TimeMs{}).value)
+      chosen.insert(act.keys.begin(), act.keys.end());
+  std::vector<KeyToReview> keys;
+  std::ranges::copy_if(found.keys, std::back_inserter(keys), [&](const KeyToReview& key) {
+    const bool is_recent = choice.revoke_since && key.added_ms != 0 && key.added_ms >= choice.revoke_since->value;
+    return (is_recent || chosen.contains(key.public_key)) && !choice.scope.recognized.contains(key.public_key);
   });
-  return found;
+  return keys;
 }
 
-Result<KeyReview> fetch_key_review(NodeClient& node, const std::string& party) {
-  TRY_ASSIGN(const auto status, node.status());
-  TRY_ASSIGN(const auto participant, fetch_record<v1::ParticipantRecord>(node, "participant/" + party));
-  if (participant.root_replacements() == 0)
-    return fail(Reason::NOT_FOUND, "--as",
-                absl::StrCat(party, " is not a participant whose root key was replaced under rules version ",
-                             first_version_with(RulesFeature::kRecoveryUndoesRecentActs),
-                             " or later. To list its keys, run `kimberlite query keys party=", party, "`."));
-  const auto party_of = [](const v1::KeyRecord& key) { return key.party(); };
-  TRY_ASSIGN(const auto keys, fetch_records_of<v1::KeyRecord>(node, "key/", party, party_of));
-  TRY_ASSIGN(auto undone, acts_undone(node, participant, keys));
-  const TimeMs now{status.ledger_time_ms()};
-  KeyReview review{now, status.rules(), std::move(undone), keys_to_review(keys, now), {}};
-  TRY_ASSIGN(auto validators, fetch_record<v1::ValidatorsRecord>(node, "validators"));
-  TRY_ASSIGN(const auto candidates, fetch_record<v1::CandidatesRecord>(node, "candidates"));
-  validators.mutable_validators()->MergeFrom(candidates.nodes());
-  for (const v1::ValidatorEntry& entry : validators.validators())
-    if (entry.participant() == party) review.nodes.push_back(entry);
-  return review;
+std::vector<v1::Event> chosen_undo_events(const ReviewChoice& choice, const TheftFindings& found) {
+  std::vector<v1::Event> events;
+  for (const SignedAct& act : found.acts)
+    if (choice.entries.contains(act.log_index))
+      if (auto undo = remedy_for(act, found).undo) events.push_back(*std::move(undo));
+  return events;
 }
 
-void print_key_review(const KeyReview& review, std::ostream& out) {
-  out << '\n';
-  if (review.undone.empty()) out << "There was no withdrawal, recent self-suspension or delegate to undo.\n";
-  for (const std::string& sentence : review.undone) out << printable(sentence) << '\n';
-  for (const v1::ValidatorEntry& node : review.nodes)
-    out << "The node at " << printable(node.node_address()) << " has the key " << to_hex(node.node_key())
-        << ".\nIf that is not your node's key, register your own (kimberlite node register). If only the address is "
-           "wrong, correct it (kimberlite node set-address).\n";
-  Table table({">no.", "registered", "registered by", "kind", "holder", "public key"});
-  std::size_t number = 0;
-  for (const auto& [key, source] : review.keys)
-    table.add({std::to_string(++number), key.registered_ms() == 0 ? "" : format_time(TimeMs{key.registered_ms()}),
-               source, key.kind() == v1::KEY_KIND_BODY ? "office" : "trader", key.holder(), to_hex(key.public_key())});
-  if (table.empty()) return;
-  out << "\nThese keys are still valid. If the old root key was stolen, the thief may hold some of them:\n\n";
-  table.print(out);
-  out << '\n';
+/// Parses numbers and ranges, such as "1-3 5". Returns nullopt unless all typed numbers are among `allowed`.
+std::optional<std::set<std::uint64_t>> parse_chosen_numbers(const std::string& reply,
+                                                            const std::set<std::uint64_t>& allowed) {
+  std::set<std::uint64_t> numbers;
+  for (const auto word : absl::StrSplit(reply, absl::ByAnyChar(", "), absl::SkipEmpty())) {
+    const std::vector<std::string> ends = absl::StrSplit(word, absl::MaxSplits('-', 1));
+    std::uint64_t first = 0;
+    std::uint64_t last = 0;
+    if (!absl::SimpleAtoi(ends.front(), &first) || !absl::SimpleAtoi(ends.back(), &last) || first > last ||
+        !allowed.contains(first) || !allowed.contains(last))
+      return std::nullopt;
+    numbers.insert(allowed.find(first), allowed.upper_bound(last));
+  }
+  return numbers;
 }
 
-/// Asks how many of the newest keys to revoke, and returns 0 unless the user confirms a number up to `listed`.
-std::size_t ask_how_many_to_revoke(const Context& context, std::size_t listed) {
-  context.out.flush();
-  context.err << "To revoke the keys from no. 1 to no. N, enter N. To keep all keys, press Enter: " << std::flush;
-  std::string reply;
-  std::getline(std::cin, reply);
-  std::size_t count = 0;
-  if (!absl::SimpleAtoi(reply, &count) || count == 0 || count > listed) return 0;
-  return prompt_yes_no(context, absl::StrCat("A revocation is permanent. Revoke no. 1 to ", count, "?")) ? count : 0;
-}
-
-Result<void> revoke_reviewed_keys(const Context& context, const ClientConfig& config, const std::string& party,
-                                  std::span<const KeyToReview> keys, TimeMs ledger_time) {
-  TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
-  Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
-  TRY_ASSIGN(const auto root, wallet.root(party));
-  Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err);
-  while (!keys.empty()) {
-    std::vector<v1::Event> events;
-    for (const KeyToReview& key : keys.first(std::min(keys.size(), kEnvelopeEventsMax)))
-      events.emplace_back().mutable_key_revoke()->set_public_key(key.record.public_key());
-    keys = keys.subspan(events.size());
-    const TimeMs not_after{ledger_time.value + kNotAfterMs};
-    TRY_ASSIGN(const auto verdict,
-               submitter.submit(sign_events(genesis.chain_id, root, events, not_after, random_nonce()), party));
-    if (const auto& refusal = verdict.refusal)
-      return fail(reason_from_name(refusal->reason).value_or(Reason::BAD_REQUEST), refusal->field, refusal->message);
-    if (!context.options.json)
-      context.out << "Revoked " << events.size() << (events.size() == 1 ? " key" : " keys") << ": final in block "
-                  << verdict.height << ".\n";
+/// Repeats the question until the reply is valid or the input ends.
+std::set<std::uint64_t> ask_for_numbers(const Context& context, const std::string& question,
+                                        const std::set<std::uint64_t>& allowed) {
+  for (std::string reply; !allowed.empty();) {
+    context.err << question << " For none, press Enter: " << std::flush;
+    if (!std::getline(std::cin, reply)) break;
+    if (auto numbers = parse_chosen_numbers(reply, allowed)) return *std::move(numbers);
   }
   return {};
 }
 
-boost::json::object key_review_to_json(const KeyReview& review, std::size_t revoked) {
-  boost::json::array kept;
-  boost::json::array gone;
-  for (const KeyToReview& key : review.keys)
-    (gone.size() < revoked ? gone : kept).push_back(message_to_json(key.record));
-  boost::json::array nodes;
-  for (const v1::ValidatorEntry& node : review.nodes) nodes.push_back(message_to_json(node));
-  return {{"undone", boost::json::array(review.undone.begin(), review.undone.end())},
-          {"revoked", std::move(gone)},
-          {"kept", std::move(kept)},
-          {"nodes", std::move(nodes)}};
+/// Lets the user add to the choice, and empties it unless the user confirms all that it would end.
+void ask_what_to_end(const Context& context, const TheftFindings& found, ReviewChoice& choice) {
+  context.out.flush();
+  std::set<std::uint64_t> rows;
+  for (std::size_t row = 1; row <= found.keys.size(); ++row) rows.insert(row);
+  for (const std::uint64_t row :
+       ask_for_numbers(context, "Which keys may the thief hold? Give their numbers, such as 1-3 5.", rows))
+    choice.keys.insert(found.keys[row - 1].public_key);
+  std::set<std::uint64_t> entries;
+  for (const SignedAct& act : found.acts)
+    if (remedy_for(act, found).undo) entries.insert(act.log_index);
+  choice.entries = ask_for_numbers(
+      context, "This command can take back the entries " + absl::StrJoin(entries, " ") + ". Which are not yours?",
+      entries);
+  std::string plan;
+  for (const KeyToReview& key : chosen_keys(choice, found))
+    plan += "  end the " + describe_listed_key(key, found) + "\n";
+  for (const v1::Event& event : chosen_undo_events(choice, found))
+    plan += "  " + printable(command_that_sends(event, choice.scope.party)) + "\n";
+  if (!plan.empty() && !prompt_yes_no(context, plan + "A key ends permanently. Go ahead?"))
+    choice = {.scope = choice.scope};
 }
+
+v1::Event revocation_of(const KeyToReview& key) {
+  v1::Event event;
+  event.mutable_key_revoke()->set_public_key(key.public_key);
+  return event;
+}
+
+/// One run of the review. It keeps no file of its own, because the ledger shows what is left to do.
+class GuidedReview {
+ public:
+  GuidedReview(const Context& context, ClientConfig config, GenesisDocument genesis, ReviewChoice choice,
+               std::uint64_t height)
+      : context_(context),
+        notes_(context.options.json ? context.err : context.out),
+        config_(std::move(config)),
+        genesis_(std::move(genesis)),
+        choice_(std::move(choice)),
+        search_(context, config_, genesis_, choice_.scope),
+        wallet_(std::filesystem::path(context.options.home) / "keys", context.err),
+        height_(height) {}
+
+  Result<boost::json::object> run(bool may_ask, bool follows_replacement) {
+    TRY(refresh());
+    const bool prints = !context_.options.json;
+    if (prints) print_theft_findings(found_, context_.out);
+    const std::uint64_t shown = found_.acts.empty() ? 0 : found_.acts.back().sequence;
+    TRY(check_review_choice(choice_, found_));
+    const bool asks =
+        may_ask && prints && on_terminal() && !choice_.revoke_since && choice_.keys.empty() && choice_.entries.empty();
+    // A needless rotation loses nothing, whereas a price that a thief's key receives stays exposed.
+    for (const KeyToReview& key : found_.keys)
+      if (key.is_foreign && (asks || follows_replacement)) choice_.keys.insert(key.public_key);
+    if (asks) ask_what_to_end(context_, found_, choice_);
+    const Result<void> ended = end_chosen();
+    print_new_viewing_keys();
+    if (prints) {
+      print_signed_acts(found_, shown, "These events were signed in the meantime:", context_.out);
+      print_theft_summary(found_, context_.out);
+    }
+    TRY(ended);
+    boost::json::object result = theft_findings_to_json(found_, revoked_);
+    boost::json::array& files = result["new_viewing_keys"].emplace_array();
+    for (const RotatedViewingKey& key : rotated_) files.emplace_back(key.file.string());
+    return result;
+  }
+
+ private:
+  [[nodiscard]] const std::string& party() const { return choice_.scope.party; }
+
+  Result<void> refresh() {
+    TRY_ASSIGN(found_, search_.find(height_));
+    return {};
+  }
+
+  Result<void> end_chosen() {
+    const std::vector<KeyToReview> keys = chosen_keys(choice_, found_);
+    if (keys.empty() && chosen_undo_events(choice_, found_).empty()) return {};
+    std::uint32_t viewing_serial = 0;
+    for (const KeyToReview& key : keys) viewing_serial = std::max(viewing_serial, key.viewing_serial);
+    if (const auto usable = check_root_key(); !usable) {
+      print_offline_commands(keys, viewing_serial);
+      return usable;
+    }
+    TRY(revoke_signing_keys());
+    if (viewing_serial != 0) TRY(rotate_past(viewing_serial));
+    // One refusal, such as for a motion that has closed, must not hold up the other events.
+    Result<void> outcome;
+    const std::vector<v1::Event> events = chosen_undo_events(choice_, found_);
+    for (const v1::Event& event : events)
+      if (const auto sent = submit({&event, 1}, "accepted " + std::string(event_name(event))); !sent) {
+        context_.err << "warning: this failed: " << printable(command_that_sends(event, party())) << '\n';
+        outcome = sent;
+      }
+    if (!events.empty()) TRY(refresh());
+    return outcome;
+  }
+
+  [[nodiscard]] Result<void> check_root_key() const {
+    const auto file = std::filesystem::path(context_.options.home) / "keys" / party() / "root.key";
+    const auto key = public_key_for_display(file, context_.err);
+    const auto record = found_.records.find(key ? std::string(key->view()) : "");
+    if (record != found_.records.end() && !found_.ended.contains(record->first)) return {};
+    return fail(Reason::BAD_REQUEST, file.string(),
+                "this file does not hold the current root key, so nothing was ended. Put that key there, or use the "
+                "commands above.");
+  }
+
+  void print_offline_commands(const std::vector<KeyToReview>& keys, std::uint32_t viewing_serial) {
+    notes_ << "With an offline root key, run these commands on its machine:\n";
+    int number = 0;
+    const auto print_signing = [&](const std::string& command) {
+      notes_ << "  " << printable(command) << " --save review-" << ++number << ".envelope\n";
+    };
+    for (const KeyToReview& key : keys)
+      if (key.viewing_serial == 0) print_signing(command_that_sends(revocation_of(key), party()));
+    for (const v1::Event& event : chosen_undo_events(choice_, found_))
+      print_signing(command_that_sends(event, party()));
+    if (viewing_serial != 0) {
+      for (std::uint32_t serial = found_.viewing_keys.back().serial() + 1; serial <= viewing_serial + 2; ++serial) {
+        const std::string file = home_viewing_key_file("", party(), serial).string();
+        notes_ << "  kimberlite keys new " << file << " --viewing\n";
+        print_signing("kimberlite key viewing " + file + " --as " + party());
+      }
+      notes_ << "Back up the new viewing keys. " << node_installation();
+    }
+    notes_ << "Then submit the files in order with `kimberlite send FILE`, and review again.\n";
+  }
+
+  Result<void> submit(std::span<const v1::Event> events, const std::string& success) {
+    TRY_ASSIGN(const auto root, wallet_.root(party()));
+    Submitter submitter(config_, context_.timeout_ms(), context_.timeout_ms() * kSubmitTimeoutFactor, context_.err);
+    const TimeMs not_after{found_.ledger_time.value + kNotAfterMs};
+    TRY_ASSIGN(const auto verdict,
+               submitter.submit(sign_events(genesis_.chain_id, root, events, not_after, random_nonce()), party()));
+    if (const auto& refusal = verdict.refusal)
+      return fail(reason_from_name(refusal->reason).value_or(Reason::BAD_REQUEST), refusal->field, refusal->message);
+    height_ = verdict.height;
+    if (!context_.options.json) context_.out << success << ": final in block " << verdict.height << ".\n";
+    return {};
+  }
+
+  Result<void> revoke_signing_keys() {
+    for (int round = 0; round <= kRevocationRoundsMax; ++round) {
+      std::vector<v1::Event> events;
+      for (const KeyToReview& key : chosen_keys(choice_, found_))
+        if (key.viewing_serial == 0) {
+          events.push_back(revocation_of(key));
+          revoked_.push_back(found_.records.at(key.public_key));
+        }
+      if (events.empty()) return {};
+      for (std::span<const v1::Event> left = events; !left.empty();) {
+        const std::size_t count = std::min(left.size(), kEnvelopeEventsMax);
+        TRY(submit(left.first(count), absl::StrCat("Revoked ", count, count == 1 ? " key" : " keys")));
+        left = left.subspan(count);
+      }
+      TRY(refresh());
+    }
+    return fail(Reason::WRONG_STATE, "key review",
+                "further keys are still being added. Review again, and revoke the key that adds them.");
+  }
+
+  /// Rotates the viewing key until a proof shows that the ledger refuses values for the key with this serial number.
+  Result<void> rotate_past(std::uint32_t serial) {
+    for (int rotation = 0; rotation < kViewingRotationsMax; ++rotation) {
+      TRY_ASSIGN(auto key, rotate_viewing_key(context_, {.party = party(), .force = true}));
+      height_ = std::max(height_, key.height);
+      rotated_.push_back(std::move(key));
+      TRY(refresh());
+      if (found_.viewing_keys.back().serial() < serial + 2) continue;
+      notes_ << "The ledger now refuses new prices for viewing key " << serial << " and all earlier ones.\n";
+      return {};
+    }
+    return fail(Reason::UNAVAILABLE, "key review",
+                "the ledger does not show the new viewing keys. Review again with another --node.");
+  }
+
+  [[nodiscard]] std::string node_installation() const {
+    return "Your node cannot open new prices until you copy the keys to viewing-keys/" + party() +
+           "/ in its home folder, and run `kimberlited setup " + party() + "` there.\n";
+  }
+
+  void print_new_viewing_keys() {
+    for (const RotatedViewingKey& key : rotated_)
+      notes_ << "Back up the new viewing key " << key.file.string() << " now."
+             << (key.node_file.empty() ? "\n" : " Your node has a copy.\n");
+    if (std::ranges::any_of(rotated_, [](const RotatedViewingKey& key) { return key.node_file.empty(); }))
+      notes_ << node_installation();
+  }
+
+  const Context& context_;
+  std::ostream& notes_;  ///< for instructions that must not get lost with --json
+  ClientConfig config_;
+  GenesisDocument genesis_;
+  ReviewChoice choice_;
+  TheftSearch search_;
+  Wallet wallet_;
+  std::uint64_t height_;  ///< the block of the last event that this command has sent
+  TheftFindings found_;
+  std::vector<v1::KeyRecord> revoked_;
+  std::vector<RotatedViewingKey> rotated_;
+};
 
 }  // namespace
 
-Result<TimeMs> parse_revoke_since(const std::string& text, std::uint32_t rules_version) {
-  if (!has_feature(rules_version, RulesFeature::kOfficesManageTraders))
-    return fail(Reason::NOT_YET_IN_FORCE, "--revoke-since",
-                "under rules version " + std::to_string(rules_version) +
-                    ", the ledger does not record when a key was registered. Omit this option, and revoke each key "
-                    "with `kimberlite key revoke`.");
-  const auto time = parse_time(text.contains('T') ? text : text + "T00:00:00Z");
-  if (time) return *time;
-  return fail(Reason::BAD_REQUEST, "--revoke-since",
-              "this is neither a date nor a time. Write it as 2007-01-31 or 2007-01-31T12:00:00Z.");
+Result<void> check_review_arguments(const KeyReviewArguments& arguments) {
+  TRY(parse_review_choice(arguments));
+  return {};
 }
 
-Result<boost::json::object> review_keys(const Context& context, const KeyReviewArguments& arguments) {
-  // The configuration is loaded again, because the replacement may have revoked the key that gave read access.
-  TRY_ASSIGN(auto config, load_client_config(context.options));
-  if (config.find(arguments.node) != nullptr) config.default_node = arguments.node;
-  const auto fetch = [&](NodeClient& node) { return fetch_key_review(node, arguments.party); };
-  TRY_ASSIGN(const auto review, call_any_node(config, context.timeout_ms(), fetch));
-  const bool prints = !context.options.json;
-  if (prints) print_key_review(review, context.out);
-  std::size_t count = 0;
-  if (!arguments.revoke_since.empty()) {
-    TRY_ASSIGN(const TimeMs since, parse_revoke_since(arguments.revoke_since, review.rules_version));
-    count = static_cast<std::size_t>(std::ranges::count_if(review.keys, [&](const KeyToReview& key) {
-      return key.record.registered_ms() != 0 && key.record.registered_ms() >= since.value;
-    }));
-    if (prints && count == 0) context.out << "None of the keys has a registration time since then.\n";
-  } else if (prints && !arguments.yes && !review.keys.empty() && on_terminal()) {
-    count = ask_how_many_to_revoke(context, review.keys.size());
-  }
-  if (count > 0)
-    TRY(revoke_reviewed_keys(context, config, arguments.party, std::span(review.keys).first(count),
-                             review.ledger_time));
-  else if (prints && !review.keys.empty())
-    context.out << "Next: to revoke the keys that were registered since a time, run `kimberlite key review --as "
-                << arguments.party << " --revoke-since TIME`.\nTo revoke one key, run `kimberlite key revoke KEY --as "
-                << arguments.party << "`.\n";
-  return key_review_to_json(review, count);
+Result<boost::json::object> review_keys(const Context& context, const KeyReviewArguments& arguments,
+                                        const Verdict* replacement) {
+  TRY_ASSIGN(auto choice, parse_review_choice(arguments));
+  TRY_ASSIGN(auto genesis, load_home_genesis(context.options));
+  Context reader{context.options, context.out, context.err, {}};
+  // The thief or this review may revoke the office key that normally gives read access.
+  const bool signs = replacement != nullptr || choice.revoke_since || !choice.keys.empty() || on_terminal();
+  const auto root_file = std::filesystem::path(context.options.home) / "keys" / arguments.party / "root.key";
+  if (std::error_code status; signs && reader.options.read_as.empty() &&
+                              genesis.genesis->log_readers() == v1::LOG_READERS_MEMBERS &&
+                              std::filesystem::exists(root_file, status))
+    reader.options.read_as = arguments.party;
+  TRY_ASSIGN(auto config, load_client_config(reader.options));
+  if (replacement != nullptr && config.find(replacement->node) != nullptr) config.default_node = replacement->node;
+  return GuidedReview(reader, std::move(config), std::move(genesis), std::move(choice),
+                      replacement != nullptr ? replacement->height : 0)
+      .run(!arguments.yes, replacement != nullptr);
 }
 
 Result<bool> apply_end_with_root_key(NodeClient& node, v1::KeyRecord& key) {

@@ -1,36 +1,30 @@
-// Reviews a participant's keys after its root key was replaced: reports what the replacement has undone, lists the keys
-// that a thief of the old root key could have added, and revokes those that the user chooses. Not thread-safe.
+// The guided step after a theft: lists what a stolen key has left behind, and ends what the user does not recognize.
+// Not thread-safe.
 #pragma once
 
 #include <boost/json/object.hpp>
-#include <cstdint>
 #include <string>
 #include <vector>
 
+#include "cli/event/keys/review_arguments.h"
 #include "cli/home/home.h"
 #include "cli/nodes/client.h"
+#include "cli/nodes/submitter.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/error.h"
-#include "proto/base/types.h"
 
 namespace kimberlite::cli {
 
-struct KeyReviewArguments {
-  std::string party;
-  std::string revoke_since;  ///< revoke the listed keys that were registered at or after this time; may be empty
-  bool yes = false;          ///< never prompt
-  std::string node;          ///< the node to read first, because it has the replacement; may be empty
-};
-
-/// Parses the value of --revoke-since, which is a time or a date (midnight UTC). Fails with BAD_REQUEST if it is
-/// neither, and with NOT_YET_IN_FORCE if the ledger does not record who registers keys under `rules_version`.
-Result<TimeMs> parse_revoke_since(const std::string& text, std::uint32_t rules_version);
+/// Fails with BAD_REQUEST if a time or a key is malformed. A time may be a date, which means midnight UTC.
+Result<void> check_review_arguments(const KeyReviewArguments& arguments);
 
 /// Runs the review, and returns its findings for --json. Without --json, it prints them and may prompt on a terminal.
-/// The revocations share one envelope, unless there are more than kEnvelopeEventsMax. Fails with NOT_FOUND if the party
-/// is not a participant whose root key was replaced under rules that record this, or with the errors of the nodes.
-Result<boost::json::object> review_keys(const Context& context, const KeyReviewArguments& arguments);
+/// `replacement` is the key.replace that this command has just sent, if any. The review then also ends the viewing keys
+/// that the old root key registered and the home folder lacks. Fails as TheftSearch::find() does, with BAD_REQUEST if
+/// an option is wrong or the root key is needed and missing, or with the ledger's refusal. It can then be run again.
+Result<boost::json::object> review_keys(const Context& context, const KeyReviewArguments& arguments,
+                                        const Verdict* replacement = nullptr);
 
 /// Marks the key as revoked and returns true if a replacement of the root key has ended it, which its stored record
 /// does not show. Fails with the node's error.

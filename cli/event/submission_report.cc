@@ -115,7 +115,11 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
 ExitCode report_key_replacement(const Context& context, EventSubmission& submission, const Verdict& verdict,
                                 const EventArguments& arguments) {
   if (!context.options.json) print_submission_result(context, submission, verdict, false);
-  const auto review = review_keys(context, {submission.party(), arguments.revoke_since, arguments.yes, verdict.node});
+  KeyReviewArguments choices = arguments.key_review;
+  choices.party = submission.party();
+  choices.yes = arguments.yes;
+  context.out.flush();
+  const auto review = review_keys(context, choices, &verdict);
   if (context.options.json)
     print_submission_result(context, submission, verdict, false,
                             review ? json::object{{"key_review", *review}} : json::object());
@@ -124,7 +128,7 @@ ExitCode report_key_replacement(const Context& context, EventSubmission& submiss
   context.err << "warning: the root key was replaced, but the review of the other keys failed. Do not replace the key "
                  "again. Run `kimberlite key review --as "
               << submission.party() << "` instead.\n";
-  if (!arguments.revoke_since.empty()) return context.report(review.error());
+  if (!choices.revoke_since.empty()) return context.report(review.error());
   context.err << "warning: " << printable(review.error().to_string()) << '\n';
   return ExitCode::kOk;
 }
@@ -150,8 +154,7 @@ ExitCode report_submission(const Context& context, EventSubmission& submission, 
                            const EventArguments& arguments) {
   if (submission.repeats_correction()) return print_repeated_correction(context, submission);
   if (submission.was_unnecessary()) return print_unchanged_document(context, submission, arguments.dry_run);
-  if (submission.action() == kReplaceEvent && !verdict.refusal && !arguments.dry_run &&
-      has_feature(submission.rules_version(), RulesFeature::kRecoveryUndoesRecentActs))
+  if (submission.action() == kReplaceEvent && !verdict.refusal && !arguments.dry_run)
     return report_key_replacement(context, submission, verdict, arguments);
   return print_submission_result(context, submission, verdict, arguments.dry_run);
 }

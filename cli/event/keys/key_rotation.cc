@@ -1,0 +1,139 @@
+#include "cli/event/keys/key_rotation.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "cli/event/event_submission.h"
+#include "cli/home/files.h"
+#include "cli/home/viewing_keys.h"
+#include "cli/network/local_node.h"
+#include "cli/network/network_template.h"
+#include "cli/nodes/any_node.h"
+#include "kimberlite/v1/genesis.pb.h"
+#include "node/ledger/state_key.h"
+#include "node/ledger/values/encrypted_values.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/encoding.h"
+#include "proto/base/formats.h"
+
+namespace kimberlite::cli {
+namespace {
+
+/// Returns the file whose presence shows that the registration of a viewing key has begun and not finished.
+std::filesystem::path rotation_marker(const Context& context, const std::string& party, std::uint32_t serial) {
+  return home_viewing_key_file(context.options.home, party, serial).replace_extension(".pending");
+}
+
+/// Fails unless the network has confidential values and the home folder has the participant's root key.
+Result<void> check_can_rotate(const Context& context, const GenesisDocument& genesis, const std::string& party) {
+  if (!has_confidential_values(*genesis.genesis))
+    return fail(Reason::NOT_CONFIDENTIAL, "key rotate-viewing",
+                "this network has plaintext values, so it needs no viewing keys. Check --home.");
+  if (!is_participant_code(party))
+    return fail(Reason::BAD_REQUEST, "--as", "only a participant has a viewing key. Give its code, such as BW.");
+  const std::filesystem::path root = std::filesystem::path(context.options.home) / "keys" / party / "root.key";
+  if (std::error_code status; std::filesystem::exists(root, status)) return {};
+  return fail(Reason::BAD_REQUEST, root.string(),
+              "the root key must sign the registration, but this file does not exist. Check --as and --home. If the "
+              "root key is offline, use `kimberlite keys new FILE --viewing` and `kimberlite key viewing`.");
+}
+
+/// Fails if the current key was registered so recently that the user may not know of it, or that the key before it
+/// still counts.
+Result<void> check_not_just_rotated(const Context& context, const ClientConfig& config, const GenesisDocument& genesis,
+                                    const v1::ViewingKeyRecord& record) {
+  if (record.from_ms() <= genesis.genesis->genesis_time_ms() && record.earlier().empty()) return {};
+  TRY_ASSIGN(const auto status,
+             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  if (status.ledger_time_ms() >= record.from_ms() + ledger::kPreviousViewingKeyDays * kDayMs) return {};
+  return fail(Reason::BAD_REQUEST, "--force",
+              record.participant() + " already registered viewing key " + std::to_string(record.serial()) + " at " +
+                  format_time(TimeMs{record.from_ms()}) + ", less than " +
+                  std::to_string(ledger::kPreviousViewingKeyDays) +
+                  " days ago, so nothing was changed. If a key is lost or stolen, add --force. Events that were signed "
+                  "for an earlier key are then refused at once.");
+}
+
+/// Copies the key to the participant's node on this machine. Returns the path of the copy, or "" if there is no such
+/// node.
+Result<std::filesystem::path> copy_to_node(const Context& context, const std::optional<LocalNode>& node,
+                                           bool is_required, const std::filesystem::path& file, const ViewingKey& key) {
+  if (!node) return std::filesystem::path();
+  auto copy = install_viewing_key(*node, file.filename().string(), key);
+  if (copy || is_required) return copy;
+  context.err << "warning: the node did not get the key: " << copy.error().to_string() << '\n';
+  return std::filesystem::path();
+}
+
+}  // namespace
+
+Result<std::uint64_t> submit_key_event(const Context& context, std::string_view action, const std::string& file,
+                                       const std::string& party, std::optional<Reason> already_sent) {
+  TRY_ASSIGN(auto config, load_client_config(context.options));
+  TRY_ASSIGN(auto genesis, load_home_genesis(context.options));
+  const auto verb =
+      std::ranges::find_if(event_verbs(), [&](const EventVerb& one) { return one.event->name == action; });
+  EventArguments arguments;
+  arguments.first = file;
+  arguments.party = party;
+  arguments.yes = true;
+  arguments.quorum_checked = true;
+  // Create an empty value, as the parser does for an omitted option.
+  for (const EventOption& option : verb->options) arguments.texts[option.flag];
+  EventSubmission submission(context, std::move(config), std::move(genesis));
+  TRY_ASSIGN(const auto verdict, submission.submit(*verb, arguments));
+  if (!verdict.refusal) {
+    context.out << "accepted " << action << ": final in block " << verdict.height << '\n';
+    return verdict.height;
+  }
+  const Reason reason = reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST);
+  if (reason == already_sent) return 0;
+  return fail(reason, verdict.refusal->field, verdict.refusal->message);
+}
+
+Result<RotatedViewingKey> rotate_viewing_key(const Context& context, const ViewingKeyArguments& arguments) {
+  const std::string& party = arguments.party;
+  TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
+  TRY(check_can_rotate(context, genesis, party));
+  const bool names_node = !arguments.node_configuration.empty();
+  std::optional<LocalNode> node;
+  if (names_node) {
+    TRY_ASSIGN(auto named, read_local_node(arguments.node_configuration, party, genesis.chain_id));
+    node = std::move(named);
+  } else {
+    node = find_local_node(context.options.home, party, genesis.chain_id);
+  }
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  const auto fetch = [&](NodeClient& client) { return client.value(ledger::key_of<v1::ViewingKeyRecord>(party)); };
+  TRY_ASSIGN(const auto value, call_any_node(config, context.timeout_ms(), fetch));
+  v1::ViewingKeyRecord record;
+  if (value) record.ParseFromString(*value);
+
+  std::error_code status;
+  const auto current = load_viewing_key(home_viewing_key_file(context.options.home, party, record.serial()));
+  const bool is_registered = current && current->public_key() == record.public_key() &&
+                             std::filesystem::exists(rotation_marker(context, party, record.serial()), status);
+  const std::uint32_t serial = record.serial() + (is_registered ? 0 : 1);
+  const std::filesystem::path marker = rotation_marker(context, party, serial);
+  const bool resumed = std::filesystem::exists(marker, status);
+  if (!resumed && !arguments.force) TRY(check_not_just_rotated(context, config, genesis, record));
+
+  // Values may be encrypted to the key from the moment of its registration, so it must be on disk before.
+  const std::filesystem::path file = home_viewing_key_file(context.options.home, party, serial);
+  if (!resumed && serial > kFirstViewingKeySerial && std::filesystem::exists(file, status))
+    context.err << "warning: " << file.string()
+                << " already exists, so its key is registered instead of a new one. If others may know that key, "
+                   "rotate again with --force.\n";
+  TRY_ASSIGN(const auto key, find_or_create_viewing_key(file));
+  TRY_ASSIGN(auto node_file, copy_to_node(context, node, names_node, file, key));
+  if (!resumed) TRY(write_new_file(marker, ""));
+  std::uint64_t height = 0;
+  if (!is_registered) {
+    const Context quiet{context.options, context.options.json ? context.err : context.out, context.err, {}};
+    TRY_ASSIGN(height, submit_key_event(quiet, "key.viewing", to_hex(key.public_key()), party));
+  }
+  std::filesystem::remove(marker, status);
+  return RotatedViewingKey{serial, to_hex(key.public_key()), file, std::move(node_file), height};
+}
+
+}  // namespace kimberlite::cli
