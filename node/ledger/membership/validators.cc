@@ -17,6 +17,9 @@ namespace kimberlite::ledger {
 namespace {
 
 constexpr std::int64_t kHourMs = 3'600'000;
+/// How many changes a participant can make ahead of time: one to replace a machine that is lost just after a change,
+/// and one to correct a mistake in that replacement.
+constexpr std::int64_t kEarlyNodeChangesMax = 2;
 
 v1::ValidatorsRecord load_set(const Context& context) {
   auto record = context.transaction.find<v1::ValidatorsRecord>();
@@ -121,12 +124,19 @@ Result<void> record_node_change(Context& context, const std::string& participant
   if (rest_ms == 0) return {};
   std::string key = key_of<v1::NodeChangeRecord>(participant);
   const auto last = context.transaction.load<v1::NodeChangeRecord>(key);
-  if (last && !context.is_recovery && context.now.value < last->at_ms() + rest_ms)
+  const bool allows_early = context.has(RulesFeature::kCorrections);
+  const std::int64_t rested_ms = last ? last->at_ms() + rest_ms : context.now.value;
+  const TimeMs earliest{rested_ms - (allows_early ? kEarlyNodeChangesMax * rest_ms : 0)};
+  if (!context.is_recovery && context.now < earliest)
     return fail(Reason::TOO_MANY_CHANGES, "",
-                concat({participant, " changed its node recently. Try again after ",
-                        format_time(TimeMs{last->at_ms() + rest_ms}), "."}));
+                concat({participant, " changed its node ", allows_early ? "several times " : "",
+                        "recently, and must wait (network parameter node_change_rest_hours). Try again after ",
+                        format_time(earliest),
+                        ". If the node is lost, your offices can use another participant's node until then. A disaster "
+                        "recovery, for a network without a quorum, need not wait."}));
   v1::NodeChangeRecord record;
-  record.set_at_ms(context.now.value);
+  // An early change counts as made when its waiting period ends, so the rate of changes stays the same in the long run.
+  record.set_at_ms(allows_early && !context.is_recovery ? std::max(context.now.value, rested_ms) : context.now.value);
   context.transaction.store(std::move(key), record);
   return {};
 }

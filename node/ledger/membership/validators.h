@@ -37,7 +37,8 @@ Result<void> remove_validator(Context& context, const std::string& participant);
 bool remove_departed(Context& context);
 
 /// Records that the participant changed its node. Fails with TOO_MANY_CHANGES if its last change was less than
-/// `node_change_rest_hours` ago, so that one participant cannot force constant epoch changes. Does nothing if that
+/// `node_change_rest_hours` ago, so that one participant cannot force constant epoch changes, each of which lengthens
+/// later proofs. With kCorrections, a few changes can come early, and delay the later ones. Does nothing if that
 /// parameter is 0.
 Result<void> record_node_change(Context& context, const std::string& participant);
 
