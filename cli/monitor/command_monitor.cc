@@ -69,9 +69,10 @@ Result<SourceLocations> locate_sources(const Context& context, const MonitorOpti
   SourceLocations locations;
   for (std::string location : options.tiles) {
     while (location.size() > 1 && location.ends_with('/')) location.pop_back();
-    locations[location] = context.options.tls;
+    locations[location] = tls_for_log(context.options, location);
   }
-  if (!context.options.http.empty()) locations[context.options.http] = context.options.tls;
+  if (!context.options.http.empty())
+    locations[context.options.http] = tls_for_log(context.options, context.options.http);
   if (!locations.empty()) return locations;
   const auto config = load_client_config(context.options, false);
   const auto nodes = config ? http_nodes(*config) : std::unexpected(config.error());

@@ -40,6 +40,15 @@ Result<GenesisDocument> fingerprinted_genesis(const Context& context, const LogL
 
 }  // namespace
 
+std::string tls_for_log(GlobalOptions options, const std::string& place) {
+  if (!options.tls.empty()) return options.tls;
+  options.http.clear();
+  if (const auto config = load_client_config(options, false))
+    for (const NodeAddress& node : config->nodes)
+      if (place == node.http || place == "https://" + node.http) return node.tls;
+  return {};
+}
+
 Result<std::unique_ptr<TileSource>> open_log(const Context& context, const std::string& tiles,
                                              const GenesisDocument* genesis) {
   if (!tiles.empty()) {
@@ -55,7 +64,7 @@ Result<std::unique_ptr<TileSource>> open_log(const Context& context, const std::
   const std::string& place = tiles.empty() ? context.options.http : tiles;
   if (place.empty()) return open_any_node(context);
   const auto access_key = genesis != nullptr ? load_access_key(context.options, *genesis) : nullptr;
-  return access_key ? open_tiles(place, context.timeout_ms(), *access_key, context.options.tls)
+  return access_key ? open_tiles(place, context.timeout_ms(), *access_key, tls_for_log(context.options, place))
                     : std::unexpected(access_key.error());
 }
 

@@ -29,4 +29,7 @@ Result<GenesisDocument> open_trusted_genesis(const Context& context, const LogLo
 Result<std::unique_ptr<TileSource>> open_log(const Context& context, const std::string& tiles,
                                              const GenesisDocument* genesis);
 
+/// Returns --tls, or else the TLS setting of the node in client.toml whose HTTP address is `place`, or else "".
+std::string tls_for_log(GlobalOptions options, const std::string& place);
+
 }  // namespace kimberlite::cli

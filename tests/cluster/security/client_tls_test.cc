@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/home/home.h"
 #include "cli/nodes/http_get.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
@@ -132,6 +133,10 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
   EXPECT_FALSE(responds(folder / "other.pem")) << "a certificate that the client does not trust";
   const auto status = test::must(cli::NodeClient(address, kWaitTimeoutMs).status());
   EXPECT_EQ(status->participant(), "BW");
+  write(network.folder() / "client.toml",
+        cli::format_client_config({.default_node = address.name, .nodes = {address}, .submit = {}, .chain_id = {}}));
+  run_cli_checked(network, {"audit", "--http", address.http}, 0);
+  run_cli_checked(network, {"audit", "--tiles", "https://" + address.http}, 0);
   for (const std::string& trusted : std::vector<std::string>{"", folder / "other.pem", folder / "tls.key"}) {
     cli::NodeAddress mistaken = address;
     mistaken.tls = trusted;
