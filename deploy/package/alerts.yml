@@ -1,5 +1,5 @@
-# Prometheus alerting rules for Kimberlite nodes. Scrape http://NODE:7300/metrics and list this file under rule_files.
-# Name the scrape job "kimberlite". See manual/operations/monitor.md and manual/reference/metrics.md.
+# Prometheus alerting rules for Kimberlite nodes. List this file under rule_files, and scrape NODE:7300 in a job named
+# "kimberlite", with "scheme: https" if the node has TLS. See manual/operations/monitor.md.
 groups:
   - name: kimberlite
     rules:
@@ -56,14 +56,19 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} has lost data that no other node has. Keep all backups, and follow manual/operations/private-data.md."
-      # These two limits fit the packaged timers. A node that has never had a backup reports the time 0, so both fire.
+      # These two limits fit the packaged timers. A node that has never had a backup reports the time 0, and gets
+      # the same periods for its first one.
       - alert: KimberliteBackupOld
-        expr: time() - kimberlite_last_backup_seconds > 3 * 3600
+        expr: >-
+          time() - kimberlite_last_backup_seconds > 3 * 3600
+          and (kimberlite_last_backup_seconds > 0 or kimberlite_last_backup_seconds offset 3h == 0)
         for: 15m
         annotations:
           summary: "{{ $labels.instance }} has had no complete backup for 3 hours. Run 'journalctl -u kimberlite-backup-quick', and see manual/operations/backup.md."
       - alert: KimberliteFullBackupOld
-        expr: time() - kimberlite_last_full_backup_seconds > 26 * 3600
+        expr: >-
+          time() - kimberlite_last_full_backup_seconds > 26 * 3600
+          and (kimberlite_last_full_backup_seconds > 0 or kimberlite_last_full_backup_seconds offset 26h == 0)
         for: 15m
         annotations:
           summary: "{{ $labels.instance }} has had no complete full backup for 26 hours. Run 'journalctl -u kimberlite-backup', and see manual/operations/backup.md."

@@ -2,8 +2,10 @@
 
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <sys/stat.h>
 
 #include <algorithm>
+#include <cstdint>
 #include <filesystem>
 #include <system_error>
 
@@ -46,6 +48,14 @@ std::vector<std::string> world_readable_secrets(const std::filesystem::path& fol
   }
   std::ranges::sort(names);
   return names;
+}
+
+/// Returns the time from which the key's age counts. The ledger dates a founder's first key by `genesis_time`, which
+/// can be long before the founding, so a first key counts as no older than the node's genesis file.
+std::int64_t viewing_key_start_ms(const Configuration& configuration, const v1::ViewingKeyRecord& record) {
+  struct stat file{};
+  if (record.serial() != 1 || ::stat(configuration.genesis_file.c_str(), &file) != 0) return record.from_ms();
+  return std::max<std::int64_t>(record.from_ms(), file.st_mtim.tv_sec * 1'000);
 }
 
 }  // namespace
@@ -99,7 +109,7 @@ std::vector<ViewingKeyFinding> check_viewing_keys(const Configuration& configura
   if (!missing.empty())
     add(FindingKind::kNote, folder, " lacks these earlier viewing keys: ", absl::StrJoin(missing, ", "),
         ". Unless you erased them on purpose, restore them from a backup, or add your partners' exports.");
-  if (now && now->value - record.from_ms() > kViewingKeyAgeDaysMax * kDayMs)
+  if (now && now->value - viewing_key_start_ms(configuration, record) > kViewingKeyAgeDaysMax * kDayMs)
     add(FindingKind::kProblem, "the current viewing key has been in use since ", since,
         ", which is more than a year. Rotate it with ", rotate, ".");
   return findings;

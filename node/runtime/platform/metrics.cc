@@ -7,6 +7,7 @@
 #include <prometheus/text_serializer.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <mutex>
 #include <set>
@@ -20,15 +21,29 @@
 
 namespace kimberlite::runtime {
 
-/// A metric that is copied from MetricsSnapshot. Each such counter "<name>_total" is also exported as a gauge "<name>",
-/// for dashboards built for release 0.1.0.
+/// A metric that is copied from MetricsSnapshot.
 struct SampledMetric {
   std::uint64_t MetricsSnapshot::* value{};
-  prometheus::Gauge* gauge{};
+  prometheus::Gauge* gauge{};      ///< null for a counter without an alias
   prometheus::Counter* counter{};  ///< null for a gauge
 };
 
 namespace {
+
+/// Releases up to 0.4.0 also exported these counters as gauges, without "_total". The Prometheus text format allows
+/// both names, but OpenMetrics does not, so never add to this list.
+constexpr auto kReleasedGaugeAliases = std::to_array<std::string_view>({
+    "kimberlite_connections_refused",
+    "kimberlite_mail_dropped",
+    "kimberlite_mail_failures",
+    "kimberlite_mail_sent",
+    "kimberlite_peer_faults",
+    "kimberlite_peer_frames_dropped",
+    "kimberlite_peer_received_bytes",
+    "kimberlite_peer_received_frames",
+    "kimberlite_peer_sent_bytes",
+    "kimberlite_synced_writes",
+});
 
 /// Registers the family of a metric from metric_definitions(). `builder` selects its type.
 template <typename Builder>
@@ -43,13 +58,12 @@ SampledMetric register_sampled(const MetricDefinition& metric, prometheus::Regis
   const std::string name = metric.name;
   if (metric.type == MetricType::kGauge)
     return {.value = metric.sample, .gauge = &register_family(prometheus::BuildGauge(), name, registry).Add({})};
-  auto& alias = prometheus::BuildGauge()
-                    .Name(name.substr(0, name.rfind("_total")))
-                    .Help("An alias of " + name + ".")
-                    .Register(registry);
-  return {.value = metric.sample,
-          .gauge = &alias.Add({}),
-          .counter = &register_family(prometheus::BuildCounter(), name, registry).Add({})};
+  SampledMetric sampled{.value = metric.sample,
+                        .counter = &register_family(prometheus::BuildCounter(), name, registry).Add({})};
+  if (const std::string alias = name.substr(0, name.rfind("_total"));
+      std::ranges::count(kReleasedGaugeAliases, alias) != 0)
+    sampled.gauge = &prometheus::BuildGauge().Name(alias).Help("An alias of " + name + ".").Register(registry).Add({});
+  return sampled;
 }
 
 }  // namespace
@@ -146,7 +160,7 @@ std::string Metrics::text(const MetricsSnapshot& now) {
   const std::lock_guard lock(impl_->text_mutex);
   for (const SampledMetric& metric : impl_->sampled) {
     const auto value = static_cast<double>(now.*metric.value);
-    metric.gauge->Set(value);
+    if (metric.gauge != nullptr) metric.gauge->Set(value);
     // Concurrent scrapes can arrive out of order, and a counter must never decrease.
     if (metric.counter != nullptr) metric.counter->Increment(std::max(value - metric.counter->Value(), 0.0));
   }
