@@ -333,7 +333,10 @@ void preview_import(const Context& context, const ImportArguments& arguments, co
     context.err << "warning: the events to sign cannot be shown: " << printable(check.error().to_string()) << '\n';
     return;
   }
-  if (first_unchecked != 0) check->review.omit(first_unchecked);
+  if (first_unchecked != 0) {
+    check->review.omit(first_unchecked);
+    check->history = {};  // It would report the certificates of all further rows as missing.
+  }
   print_signing_review(check->review, context.err);
   if (first_unchecked != 0) context.err << "Of the first " << kPreviewedLinesMax << " rows:\n";
   check->print(context.err);

@@ -107,8 +107,8 @@ std::string after_admission(const StateReader& state, const v1::ParticipantAdmit
   return event.code() +
          " is now connected, and issues and receives its certificates on the ledger.\nNext: " + event.code() +
          (event.node_key().empty() ? "" : " starts its node, and") +
-         " checks the certificates that importers recorded in its name (kimberlite cert attest, kimberlite cert "
-         "contest).";
+         " lists what its partners recorded (kimberlite query before_connecting participant=" + event.code() +
+         ") to compare it with its register (kimberlite import --check).";
 }
 
 /// Returns a hint if the next act is that of a side that is not connected, and the other side records it with the usual

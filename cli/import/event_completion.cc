@@ -94,7 +94,8 @@ Result<guidance::Advice> EventCompletion::advise(const guidance::SigningParty& s
                              .audience = audience_,
                              .is_weight_copied = is_weight_copied,
                              .repeats = &repeats_,
-                             .traders = &traders_},
+                             .traders = &traders_,
+                             .lots = &lots_},
                             event);
   };
   return read(signer.party, assess, can_have_prices(event));

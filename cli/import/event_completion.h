@@ -24,6 +24,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/concerns/advice.h"
 #include "node/guidance/on_ledger.h"
+#include "node/guidance/stock/declared_lots.h"
 #include "node/guidance/warnings/repeat_finder.h"
 #include "node/guidance/warnings/trader_directory.h"
 #include "proto/base/error.h"
@@ -65,6 +66,8 @@ class EventCompletion {
   void set_repeat_finder(guidance::RepeatFinder finder) { repeats_ = std::move(finder); }
   /// Sets how advise() finds registered traders.
   void set_trader_directory(guidance::TraderDirectory traders) { traders_ = std::move(traders); }
+  /// Tells advise() which goods may be part of an opening stock.
+  void set_declared_lots(guidance::DeclaredLots lots) { lots_ = std::move(lots); }
 
   /// Returns the event with its defaults filled in for `signer`. `typed` is the JSON from which the event was parsed,
   /// and fields set there are kept. `written` is the date given in the import file, which replaces today's date in
@@ -141,6 +144,7 @@ class EventCompletion {
   guidance::Audience audience_;
   guidance::RepeatFinder repeats_;
   guidance::TraderDirectory traders_;
+  guidance::DeclaredLots lots_;
   UsualFiguresLookup usual_of_;
   std::map<std::string, guidance::Usual> usual_in_file_;
   /// cache of each exporter's typical weight and price

@@ -68,6 +68,7 @@ json::object ImportCheck::to_json() const {
                       {"other_times", time_mismatches}, {"faults", std::move(list)}, {"review", review.to_json()}};
   if (record_only > 0) result["record_only"] = record_only;
   advice.add_to(result);
+  history.add_to(result);
   if (confidential) confidential->add_to(result);
   return result;
 }
@@ -89,6 +90,7 @@ void ImportCheck::print(std::ostream& out) const {
   }
   if (time_mismatches > 0) out << time_mismatch_notice(time_mismatches);
   if (confidential) confidential->print_unchecked(out);
+  history.print(out, true);
   advice.print_checks(out);
   advice.print_rows(out);
   if (record_only > 0) {
@@ -96,7 +98,7 @@ void ImportCheck::print(std::ostream& out) const {
     print_check_faults(faults, true, out);
   }
   if (faults.size() == record_only) return;
-  if (!advice.lines.empty() || record_only > 0) out << "\nRows that cannot be sent:\n";
+  if (!advice.lines.empty() || !history.empty() || record_only > 0) out << "\nRows that cannot be sent:\n";
   print_check_faults(faults, false, out);
 }
 
@@ -107,6 +109,7 @@ ImportCheck summarize_dry_run(ImportReport report) {
                     .time_mismatches = report.time_mismatches,
                     .faults = std::move(report.differing),
                     .advice = std::move(report.advice),
+                    .history = std::move(report.history),
                     .confidential = std::move(report.confidential),
                     .review = std::move(report.review)};
   for (LineResult& fault : check.faults) {

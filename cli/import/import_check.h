@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "cli/home/signer_choice.h"
+#include "cli/import/connecting/history_report.h"
 #include "cli/import/import_file.h"
 #include "cli/import/import_report.h"
 #include "cli/import/importer.h"
@@ -24,6 +25,7 @@ struct ImportCheck {
   std::uint64_t record_only = 0;      ///< faulty rows whose printed certificate would still be recorded
   std::vector<LineResult> faults;
   ImportAdvice advice;
+  HistoryReport history = {};
   std::optional<ConfidentialCounts> confidential = {};
   SigningReview review = SigningReview();  ///< part of to_json(), but not of print()
 

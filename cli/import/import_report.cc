@@ -271,6 +271,7 @@ json::object ImportReport::to_json() const {
                       {"differing", std::move(list)},
                       {"seconds", seconds}};
   advice.add_to(report);
+  history.add_to(report);
   if (confidential) confidential->add_to(report);
   return report;
 }
@@ -308,6 +309,7 @@ void ImportReport::print(std::ostream& out) const {
   fields.print(out);
   if (time_mismatches > 0) out << '\n' << time_mismatch_notice(time_mismatches);
   if (confidential) confidential->print_unchecked(out);
+  history.print(out, false);
   advice.print_checks(out);
   print_failed_lines(differing, has_expectations, out);
   advice.print_rows(out);

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/import/connecting/history_report.h"
 #include "cli/import/review/signing_review.h"
 #include "cli/terminal/exit_code.h"
 #include "node/guidance/concerns/advice.h"
@@ -103,6 +104,7 @@ struct ImportReport {
   std::uint64_t left_out{};
   std::vector<LineResult> differing;
   ImportAdvice advice;
+  HistoryReport history = {};
   SigningReview review = SigningReview();  ///< the accepted events of the first ImportOptions::reviewed_rows rows
   std::optional<ConfidentialCounts> confidential;
   std::uint64_t lines{};

@@ -109,6 +109,7 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
   completion_.set_usual_in_file(usual_by_party(file, options_.default_actor));
   completion_.set_repeat_finder(guidance::RepeatFinder(options_.tables, file.lines.size()));
   completion_.set_trader_directory(guidance::TraderDirectory(options_.list_records));
+  completion_.set_declared_lots(guidance::DeclaredLots(options_.list_records));
   report_.has_expectations = file.has_expectations;
   report_.review = SigningReview(options_.reviewed_rows);
   progress_ = progress;
@@ -137,6 +138,7 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
   if (!stopped_by_) stop_at_error(report_corrections());
   report_refused_lines();
   if (!stopped_by_ && file.reading) stop_at_error(report_cancelled_rows(*file.reading));
+  if (!stopped_by_) report_.history.find_missing(options_.stock);
   set_upcoming({});
   report_.finished = !stopped_by_;
   std::ranges::sort(report_.differing, {}, &LineResult::line);
@@ -153,7 +155,9 @@ void Importer::set_upcoming(const UpcomingIds& upcoming) {
 void Importer::look_ahead(const ImportFile& file, LineOrder::Line& next) {
   for (; next < file.lines.size() && order_.size() < kLinesAheadMax; ++next) {
     const registers::ImportLine& line = file.lines[next];
-    if (line.number < options_.first_line || line.number > options_.last_line) continue;
+    const bool is_selected = line.number >= options_.first_line && line.number <= options_.last_line;
+    if (!is_selected || line.fault) report_.history.add_uncompared(result_of(line).subject);
+    if (!is_selected) continue;
     if (line.event && !line.fault && !is_genesis_line(line)) {
       order_.add(next, *line.event);
     } else {
@@ -250,8 +254,9 @@ Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& 
   // Two importers can record the same row, and a test network has one home folder for all parties.
   if (line.printed) journal_.evict_if_signed_by_other(line.number, result.party);
   forget_other_reading(line);
+  TRY_ASSIGN(const bool is_recorded, compare_with_history(active));
   const auto* known = journal_.find(line.number, ImportStep::kEvent);
-  const bool has_verdict = known != nullptr && known->verdict;
+  const bool has_verdict = !is_recorded && known != nullptr && known->verdict;
   if (has_verdict && !may_be_accepted_now(line, *known->verdict)) return resume_line(active, *known->verdict);
   const auto signer = signer_of(*line.event, result.party);
   TRY(check_no_pin_rejected());
@@ -441,6 +446,7 @@ Result<void> Importer::continue_line(ActiveLine active, const Verdict& verdict) 
     active.result.has_recorded = true;
     return start_row(std::move(active));
   }
+  if (active.current.step == ImportStep::kAttestation && !verdict.refusal) report_.history.add_attestation();
   if (!active.following) {
     if (!verdict.refusal) TRY(claim_accepted(active));
     finish_line(active, verdict);

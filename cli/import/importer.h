@@ -32,10 +32,12 @@
 #include "cli/nodes/submitter.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/rows/corrected_lines.h"
+#include "node/guidance/rows/paper_history.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rows/row_plan.h"
 #include "node/guidance/rows/write_off_lines.h"
 #include "node/guidance/stock/allocator.h"
+#include "node/guidance/warnings/connection_warnings.h"
 #include "node/guidance/warnings/price_warnings.h"
 #include "node/guidance/warnings/repeat_finder.h"
 #include "node/guidance/warnings/trader_directory.h"
@@ -44,8 +46,10 @@
 
 namespace kimberlite::cli {
 
-/// The warnings that leave a line out as a stop does, because it would publish a secret permanently.
-inline constexpr std::array kStoppingWarnings{guidance::kPossibleName, guidance::kPriceInText};
+/// The warnings that can leave a line out as a stop does, because it would publish a secret permanently, or count
+/// goods twice.
+inline constexpr std::array kStoppingWarnings{guidance::kPossibleName, guidance::kPriceInText, guidance::kOpeningStock,
+                                              guidance::kRepeatedGoods};
 
 /// Maximum number of unfinished lines that are considered for scheduling.
 inline constexpr std::size_t kLinesAheadMax = 4'096;
@@ -111,6 +115,7 @@ class Importer {
     bool refused_before = false;         ///< whether `current` was refused in an earlier run
     std::string reviewed_envelope = {};  ///< the envelope of `current`, if the review may have room for it
     std::string replaced = {};           ///< identifies an earlier run's envelope with other allocated sources
+    bool has_paper_history = false;      ///< whether a partner may have recorded the event before the signer connected
   };
 
   /// Adds lines to the schedule, starting at index `next` and advancing it. Lines with nothing to send are reported
@@ -133,6 +138,11 @@ class Importer {
   Result<void> report_corrections();
   /// Compares the row with the ledger, and notes the columns that could not be compared.
   Result<guidance::RowPlan> plan_for(ActiveLine& active);
+  /// Adds the line to the report's history. Returns true if a partner's entry decides what becomes of the line,
+  /// whatever an earlier run did with it.
+  Result<bool> compare_with_history(ActiveLine& active);
+  /// Signs the attestation that takes the place of the line's event.
+  Result<void> start_attestation(ActiveLine active, const v1::Event& attestation);
   /// Finishes a line with the verdict of an earlier run, unless the row differs from the ledger.
   Result<void> resume_line(ActiveLine& active, const Verdict& verdict);
   /// Takes the next step for a row, which the key `active.current.signer` signs.

@@ -13,11 +13,14 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/rows/cancelled_rows.h"
+#include "node/guidance/rows/paper_history.h"
 #include "node/guidance/rows/row_plan.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
+#include "proto/messages/event.h"
 #include "proto/text/event_json.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -50,13 +53,43 @@ void Importer::forget_other_reading(const registers::ImportLine& line) {
   if (!is_same) journal_.evict(line.number);
 }
 
+Result<bool> Importer::compare_with_history(ActiveLine& active) {
+  const registers::ImportLine& line = *active.line;
+  const std::string& party = active.result.party;
+  if (line.expect == "refused") return false;
+  TRY_ASSIGN(active.has_paper_history, completion_.read_stored(party, [&](const StateReader& state) {
+    return guidance::end_of_paper_history(state, party, *line.event).has_value();
+  }));
+  if (!active.has_paper_history) return false;
+  TRY_ASSIGN(const auto plan, completion_.read_state(party, [&](const StateReader& state) {
+    return guidance::plan_row(state, ledger_now(), party, *line.event, facts_of(line));
+  }));
+  report_.history.add(line, party, plan);
+  using History = guidance::RowPlan::History;
+  return plan.step != guidance::RowPlan::Step::kSend &&
+         (plan.history == History::kMatching || plan.history == History::kDiffering);
+}
+
+Result<void> Importer::start_attestation(ActiveLine active, const v1::Event& attestation) {
+  active.current.step = ImportStep::kAttestation;
+  active.current.event = attestation;
+  active.result.action = event_name(attestation);
+  // An amendment since the earlier run has dropped its attestation.
+  const auto* known = journal_.find(active.line->number, ImportStep::kAttestation);
+  const auto sent = known == nullptr ? std::nullopt : known->payload();
+  if (sent && sent->events(0).SerializeAsString() != attestation.SerializeAsString())
+    journal_.evict(active.line->number);
+  TRY(add_advice(active, attestation));
+  return sign(std::move(active));
+}
+
 Result<guidance::RowPlan> Importer::plan_for(ActiveLine& active) {
   const registers::ImportLine& line = *active.line;
   LineResult& result = active.result;
   // A line with an expected result tests the rules, so only they judge its event.
   const bool compares_event =
       line.expect.empty() && (guidance::states_unchecked_detail(*line.event) || guidance::lacks_sources(*line.event));
-  if (!line.printed && line.stated.empty() && !compares_event) return guidance::RowPlan();
+  if (!line.printed && line.stated.empty() && !compares_event && !active.has_paper_history) return guidance::RowPlan();
   guidance::RowFacts facts = facts_of(line);
   facts.has_made_record = result.has_recorded;
   TRY_ASSIGN(auto plan, completion_.read_state(result.party, [&](const StateReader& state) {
@@ -64,7 +97,7 @@ Result<guidance::RowPlan> Importer::plan_for(ActiveLine& active) {
   }));
   for (const std::string& column : plan.comparison.uncompared)
     if (confidential_ && column == "usd")
-      result.is_price_unchecked = true;
+      result.is_price_unchecked = plan.history != guidance::RowPlan::History::kMatching;  // HistoryReport has those.
     else
       ++report_.advice.uncompared[column];
   return plan;
@@ -105,6 +138,15 @@ Result<void> Importer::start_row(ActiveLine active) {
   TRY_ASSIGN(const auto plan, plan_for(active));
   if (plan.step == Step::kHold || plan.step == Step::kReject) {
     leave_out(active, plan);
+    return {};
+  }
+  // The office stores the row's consignee under this number, and the printed one may fit several records.
+  if (plan.history == guidance::RowPlan::History::kMatching && active.line->event->has_certificate_issue())
+    active.line->event->mutable_certificate_issue()->set_number(text_at(plan.values, "id"));
+  if (plan.step == Step::kAttest) return start_attestation(std::move(active), plan.attestation);
+  if (plan.step == Step::kSkip) {
+    result.on_ledger = true;
+    finish_line(active, Verdict());
     return {};
   }
   TRY_ASSIGN(const bool is_skipped, plan.step == Step::kSend ? skip_if_corrected(active) : Result<bool>(false));
@@ -162,9 +204,9 @@ void Importer::add_to_review(const ActiveLine& active) {
   if (!envelope) return report_.review.omit(line.number);
   const registers::ImportLine printed = line.printed ? line.printed->as_line() : registers::ImportLine();
   const registers::ImportLine* source = step == ImportStep::kRecord ? &printed : &line;
-  ReviewedEvent event =
-      review_signed(envelope->events(0), plaintext, step == ImportStep::kAcknowledgement ? nullptr : source,
-                    signer.party + (signer.holder.empty() ? "" : "/" + signer.holder));
+  const bool is_added = step == ImportStep::kAcknowledgement || step == ImportStep::kAttestation;
+  ReviewedEvent event = review_signed(envelope->events(0), plaintext, is_added ? nullptr : source,
+                                      signer.party + (signer.holder.empty() ? "" : "/" + signer.holder));
   event.today = format_date(day_of(ledger_now()));
   report_.review.add(line.number, std::move(event));
 }

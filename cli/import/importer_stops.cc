@@ -11,6 +11,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/dry_run.h"
 #include "node/guidance/next_block.h"
+#include "node/guidance/rows/paper_history.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/transaction.h"
 
@@ -65,9 +66,10 @@ Result<void> Importer::add_advice(ActiveLine& active, const v1::Event& event) {
   const bool names_consignee = active.line->foreign_party && !active.line->foreign_party->name.empty();
   TRY_ASSIGN(guidance::Advice advice, completion_.advise({signer.party, ledger_now(), names_consignee}, event,
                                                          weight == nullptr || weight->is_null()));
-  for (const std::string_view name : kStoppingWarnings)
+  for (const std::string_view name : {guidance::kPossibleName, guidance::kPriceInText})
     if (std::ranges::count(advice.warnings, name, &guidance::EventWarning::name) > 0)
       advice.stops.insert(advice.stops.end(), name);
+  if (active.line->expect.empty()) guidance::stop_if_counted_twice(advice);
   std::erase_if(advice.stops, [&](std::string_view code) { return std::ranges::count(options_.despite, code) > 0; });
   std::vector<guidance::EventWarning>& earlier = active.result.advice.warnings;
   advice.warnings.insert(advice.warnings.begin(), std::make_move_iterator(earlier.begin()),

@@ -28,6 +28,7 @@ constexpr std::size_t kFileDigestShown = 16;
 
 ImportStep step_named(std::string_view name) {
   if (name == step_name(ImportStep::kRecord)) return ImportStep::kRecord;
+  if (name == step_name(ImportStep::kAttestation)) return ImportStep::kAttestation;
   return name == step_name(ImportStep::kEvent) ? ImportStep::kEvent : ImportStep::kAcknowledgement;
 }
 
@@ -69,6 +70,7 @@ Verdict verdict_of(const json::object& record, const std::string& envelope) {
 
 std::string_view step_name(ImportStep step) {
   if (step == ImportStep::kRecord) return "record";
+  if (step == ImportStep::kAttestation) return "attestation";
   return step == ImportStep::kEvent ? "event" : "acknowledgement";
 }
 

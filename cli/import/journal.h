@@ -22,8 +22,8 @@
 namespace kimberlite::cli {
 
 /// The events that one line can submit, in order: the record of a printed certificate, the trader's acknowledgement,
-/// and the line's own event. Only a receipt confirmation can have the first two.
-enum class ImportStep { kRecord, kAcknowledgement, kEvent };
+/// and the line's own event. Only a receipt confirmation can have the first two. An attestation replaces a cert.issue.
+enum class ImportStep { kRecord, kAcknowledgement, kEvent, kAttestation };
 
 /// Returns the name under which journals store the step. Envelope nonces derive from it.
 std::string_view step_name(ImportStep step);

@@ -20,12 +20,15 @@
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/rows/cancelled_rows.h"
 #include "node/guidance/rows/corrected_lines.h"
+#include "node/guidance/rows/paper_history.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rows/usual_in_file.h"
 #include "node/guidance/rows/write_off_lines.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/state_view.h"
 #include "node/guidance/stock/allocator.h"
+#include "node/guidance/stock/declared_lots.h"
+#include "node/guidance/warnings/connection_warnings.h"
 #include "node/guidance/warnings/quorum_warning.h"
 #include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/lookups/participants.h"
@@ -201,6 +204,13 @@ class RequestCompleter {
     recorded_.bind_number(party_, *one.event);
     const auto next_step = [&] { return plan_row(revealed_, now_, party_, *one.event, row.facts); };
     RowPlan plan = next_step();
+    if (plan.step == Step::kAttest || plan.step == Step::kSkip) {
+      TRY_ASSIGN(json::object entry, plan.step == Step::kSkip ? unsent_entry(one, "on_ledger", true)
+                                                              : entry_for_event({event_to_json(plan.attestation),
+                                                                                 plan.attestation, RowDetails()}));
+      entry["plan"] = plan_to_json(plan);
+      return entry;
+    }
     std::optional<json::object> record;
     if (plan.step == Step::kRecord && row.facts.printed) {
       TRY_ASSIGN(record, entry_for_event({row.typed_record, row.facts.printed->record, RowDetails()}));
@@ -281,8 +291,10 @@ class RequestCompleter {
                 .whole_state = &pending_,
                 .is_weight_copied = completed.filled.contains("carats"),
                 .repeats = &repeats_,
-                .traders = &traders_},
+                .traders = &traders_,
+                .lots = &lots_},
                completed.event);
+    if (one.row) stop_if_counted_twice(advice);
     if (!one.row)
       if (auto similar = write_offs_.check_single(party_, completed.event))
         advice.warnings.push_back(*std::move(similar));
@@ -312,6 +324,7 @@ class RequestCompleter {
     const bool is_left_out = one.row && !advice.stops.empty();
     // The reader of a register has already turned its cells into codes, so they do not show what the user typed.
     Result<void> outcome = check_no_name_converted(advice.warnings, one.row ? json::object() : one.typed);
+    if (outcome) outcome = check_not_recorded(advice.warnings);
     if (allocation && allocation->refusal)
       outcome = std::unexpected(*allocation->refusal);
     else if (!to_sign)
@@ -498,6 +511,7 @@ class RequestCompleter {
   const bool is_confidential_;
   RepeatFinder repeats_;
   TraderDirectory traders_;
+  DeclaredLots lots_{context_.list_records};
   Allocator allocator_;
   StateChanges changes_;
   /// The seeds in the response so far, by commitment. A later event of the request may need their values.

@@ -381,6 +381,35 @@ test('an exporter that has connected contests a record, and later attests it', a
   await browser.see('The exporting country has confirmed this certificate.');
 });
 
+test('the register of an exporter that has connected attests records, and issues none of them again', async () => {
+  for (const one of ['AO-0000125', 'AO-0000126'])
+    office.send(
+        'IN', {action: 'cert.record', number: one, issue_date: '2007-03-01', origins: ['AO'], ...goods('6.00')});
+  await certificate('AO-0000126-IN');
+  const file = join(network.home, 'exports.csv');
+  writeFileSync(file, [
+    'KPC No.,Date of issue,Destination,Origin,Carats,Value (USD),Parcels,HS code',
+    'AO-0000125,2007-03-01,India,Angola,6.00,9000.00,1,7102.31',
+    'AO-0000126,2007-03-01,India,Angola,60.00,9000.00,1,7102.31'
+  ].join('\n'));
+  await open('import');
+  await browser.chooseFile('#register', file);
+  assert.match(await textOf('.paper-history'), /match\s+1 [^]*conflict\s+1 [^]*AO-0000124-BW/);
+  assert.match(await textOf('.difference'), /60\.00.*6\.00/);
+  assert.match(await textOf('.signed-rows [data-action="cert.attest"]'), /AO-0000125-IN[^]*6\.00/);
+  await browser.press('Sign 1 certificate');
+  await browser.find('a[href="/certificate/AO-0000125-IN"]');
+  assert.equal((await certificate('AO-0000125-IN')).vouched_by, 'exporter');
+  assert.deepEqual(await office.rowsAt(network.nodes.IN, 'certificates?exporter=AO&state=issued'), []);
+
+  await open('import');
+  await browser.chooseFile('#register', file);
+  await browser.find('.paper-history');
+  assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
+  await browser.press('Show all that partners recorded');
+  await browser.see('confirm as genuine, or contest');
+});
+
 test('carats that a correction adds after the exporter has connected cannot be re-exported', async () => {
   office.send('IN', {action: 'correct.certificate', number: ours, carats: '400.00', cause: 'misread'});
   await signIn('IN');

@@ -17,6 +17,7 @@ import {actionLabel, count, translate} from '../words/words';
 import {answersCard} from './register_answers';
 import {forgetAnswer, storeAnswer, storedLayouts, storeLayout} from './register_corrections';
 import {differenceTexts, faultLines} from './register_differences';
+import {findOnlyOnLedger} from './register_history';
 import {columnMapping, FieldsByName, questionForm, refusedFields} from './register_questions';
 import {Answer, emptyRegister, isStatistics, Reading, Register, Request, SavedFile} from './register_reading';
 import {CheckedRegister, fileSummary, reviewRegister} from './register_review';
@@ -175,6 +176,7 @@ class RegisterImport {
       rows,
       vocabulary,
       cancellations: await warningsAboutCancelled(this.ledger, [...cancelled]),
+      onlyOnLedger: await findOnlyOnLedger(this.ledger, rows),
       saveFaults: () =>
           fileButton(translate('register_correct'), () => this.register.problems(this.request, problems()))
     };

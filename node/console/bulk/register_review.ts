@@ -14,6 +14,7 @@ import {amount, count, TextKey, translate, translateCount, translateMessage} fro
 
 import {rememberedAnswers} from './register_answers';
 import {differenceTexts, faultLines, headingOf} from './register_differences';
+import {historyCard} from './register_history';
 import {lineRanges, shortened, shownMax} from './register_lists';
 import {namesCard, saveNames} from './register_names';
 import {rowsOverview} from './register_overview';
@@ -33,8 +34,9 @@ export interface CheckedRegister {
   reading: Reading;
   rows: Row[];
   vocabulary: Vocabulary;
-  cancellations: Warning[];  ///< about certificates that only the file has cancelled
-  saveFaults: () => Child;   ///< renders the button that downloads the faulty rows
+  cancellations: Warning[];          ///< about certificates that only the file has cancelled
+  onlyOnLedger: string[]|undefined;  ///< the result of findOnlyOnLedger()
+  saveFaults: () => Child;           ///< renders the button that downloads the faulty rows
 }
 
 const areReports = (rows: Row[]) => isStatistics(rows[0]?.event['action']);
@@ -85,7 +87,9 @@ function uncomparedColumns(reading: Reading, rows: Row[]): Child {
 }
 
 /// Returns a link that prints the certificates or receipts of rows that are on the ledger, if they have any.
-function printLink(rows: Row[]): Child {
+function printLink(all: Row[]): Child {
+  const rows = all.filter(({plan}) => plan?.step !== 'attest' && plan?.step !== 'skip');
+  if (rows.length === 0) return null;
   const action = rows[0]?.event['action'];
   const numbers = new Set(rows.flatMap(({event: {number}}) => number ? [String(number)] : []));
   return action === 'cert.record' ? null : papersLink([...numbers], action === 'receipt.confirm');
@@ -227,7 +231,8 @@ function showRows(
     warnings: [...cancellations, ...warningsOfRows(open)],
     content: [
       card(h('bdi', {}, fileName), padded(fileSummary(register), answersHint(register.reading))),
-      open.length > 0 ? rowsOverview(ledger, open, vocabulary) : null, namesCard(ledger, rows, vocabulary.office)
+      historyCard(ledger, rows, register.onlyOnLedger), open.length > 0 ? rowsOverview(ledger, open, vocabulary) : null,
+      namesCard(ledger, rows, vocabulary.office)
     ],
     signing: open.length > 0 ? {label, send, mayBeRecorded} : undefined
   });

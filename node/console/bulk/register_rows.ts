@@ -6,7 +6,7 @@ import {isOwnOfficer} from '../api/office';
 import {Assessment, Concern, concernText, notChecked} from '../concerns/concern';
 import {Fields} from '../proof/wire';
 import {refusalWith} from '../signing/allocation';
-import {complete, Completed, Difference, hasNewWarning, RowDetails, Warning} from '../signing/completion';
+import {complete, Completed, Difference, hasNewWarning, RowDetails, RowPlan, Warning} from '../signing/completion';
 import {EncryptionCheck} from '../signing/encryption';
 import {ListedNames} from '../signing/listed_names';
 import {optionalText, translate} from '../words/words';
@@ -30,6 +30,7 @@ export interface Row {
   fault: string;   ///< why the row cannot be signed; empty if it is valid
   field: string;   ///< the field that caused the error
   reason: string;  ///< the reason code of the ledger's refusal; empty if there is none
+  plan?: RowPlan|undefined;
   differences: Difference[];
   uncompared: string[];  ///< the keys of the columns that could not be compared with the ledger
   warnings: Warning[];
@@ -91,10 +92,20 @@ async function applyResult(check: EncryptionCheck, row: Row, completed: Complete
   }
 }
 
+/// Returns the warnings that goods would count twice.
+function stoppingWarnings({warnings, stops, plan, event}: Completed): Warning[] {
+  // A node of release 0.4.0 returns no plan, and only warns before a recorded number is issued again.
+  if (!plan) return warnings.filter(({code}) => code === 'presented' && event['action'] === 'cert.issue');
+  return warnings.filter(({code}) => stops.includes(code));
+}
+
 /// Returns why a register does not sign the event, or "" if it does.
 function obstacleTo(completed: Completed): string {
   const {plan, refusal, onLedger} = completed;
-  if (!refusal) return onLedger ? '' : stopsOf(completed).map((stop) => concernText(stop, new Map())).join(' ');
+  if (!refusal) {
+    const concerns = stopsOf(completed).map((stop) => concernText(stop, new Map()));
+    return onLedger ? '' : [...concerns, ...stoppingWarnings(completed).map(({text}) => text)].join(' ');
+  }
   if (completed.allocation) return refusalWith(refusal, completed.allocation).message;
   if (plan?.values?.['remedy']) return translate('register_correctable', plan.values);
   return (plan?.why && optionalText(`register_${plan.why}`, plan.values)) || refusalMessage(refusal);
@@ -104,6 +115,7 @@ function obstacleTo(completed: Completed): string {
 /// event, because its receipt can be completed for signing only afterwards.
 async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed): Promise<void> {
   const obstacle = obstacleTo(completed);
+  row.plan = completed.plan;
   row.differences = completed.plan?.differences ?? [];
   // A node of release 0.4.0 returns no plan, and compares nothing.
   row.uncompared = completed.plan ? completed.plan.uncompared ?? [] : Object.keys(row.source.stated ?? {});
@@ -139,8 +151,9 @@ function detailsOf(ledger: Ledger, {source}: Row): RowDetails {
 }
 
 /// Returns the names that the office's records get once the row is on the ledger.
-export function namesOf({event, source: {foreign_party: party, companies = []}}: Row): ListedNames {
-  return {foreign: party ? [{number: String(event['number']), ...party}] : [], companies};
+export function namesOf({event, plan, source: {foreign_party: party, companies = []}}: Row): ListedNames {
+  const number = String(plan?.step === 'skip' ? plan.values?.['id'] : event['number']);
+  return {foreign: party ? [{number, ...party}] : [], companies};
 }
 
 async function dryRun(

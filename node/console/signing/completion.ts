@@ -9,7 +9,7 @@ import {maySendPrices} from '../forms/price_warning';
 import {hasPrice, valueField} from '../proof/prices';
 import {Fields, Json} from '../proof/wire';
 import {changeLabel} from '../records/labels';
-import {amount, day, language, participantName, translate, translateMessage} from '../words/words';
+import {amount, day, language, optionalText, participantName, translate, translateMessage} from '../words/words';
 
 import {Allocation} from './allocation';
 
@@ -56,7 +56,8 @@ export interface Difference {
 
 /// The node's decision on a row of a register. `why` names the cause if a record stands in the row's way.
 export interface RowPlan {
-  step: 'send'|'record'|'hold'|'reject';
+  step: 'send'|'record'|'hold'|'reject'|'attest'|'skip';
+  before_connecting?: 'matching'|'differing'|'only_in_file';
   why?: string;
   values?: Record<string, string>;
   differences?: Difference[];
@@ -120,6 +121,8 @@ function localizeWarning({doubt: code, values, text}: WarningJson): string {
   }
   // In texts, {importer} is always a country. The node uses that name for the weight that the importing trader reports.
   const sentence = translateMessage('doubt', code, text, {reported: placeholders['importer'], ...placeholders});
+  const remedy = optionalText(`doubt_${code}_${values['remedy']}`, placeholders);
+  if (remedy) return `${sentence} ${remedy}`;
   return values['needs_reason'] ? `${sentence} ${translate('doubt_needs_reason')}` : sentence;
 }
 
@@ -140,7 +143,13 @@ function warningFrom(json: WarningJson): Warning {
   return {code: json.doubt, text: localizeWarning(json), number: String(number ?? ''), field: String(field ?? '')};
 }
 
-function completedFrom(typed: Fields, response: CompletedJson, row?: RowDetails): Completed {
+/// Returns the attestation that replaces a row's cert.issue. The node supplies only the record's id and revision.
+function attestationOf({carats = null}: Fields, {number = null, revision = null}: Fields = {}): Fields {
+  return {action: 'cert.attest', number, carats, revision};
+}
+
+function completedFrom(sent: Fields, response: CompletedJson, row?: RowDetails): Completed {
+  const typed = row && response.plan?.step === 'attest' ? attestationOf(sent, response.event) : sent;
   const {event = {}, plaintext = event, seed, dropped, filled = [], doubts = [], stops = [], refusal} = response;
   const value = event[valueField] as Fields | undefined;
   const warnings = doubts.filter(({level}) => !level).map(warningFrom);

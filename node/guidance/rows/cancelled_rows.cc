@@ -3,6 +3,7 @@
 #include <absl/strings/str_cat.h>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/rows/paper_history.h"
 #include "node/guidance/rules_view.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
@@ -14,6 +15,16 @@ std::optional<EventWarning> cancelled_row_warning(const StateReader& state, cons
                                                   const std::string& number) {
   if (!is_certificate_number(number)) return std::nullopt;
   const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(number);
+  if (!certificate)
+    for (const v1::CertificateRecord& record : recorded_exports(state, signer.party, number))
+      if (!record.has_contest())
+        return EventWarning{
+            "cancelled_shipped",
+            {{"number", record.number()}},
+            absl::StrCat(
+                number, " is cancelled in your file, but ", record.importer(),
+                " recorded goods that arrived with it. Check the number. If it is right, run `kimberlite cert contest ",
+                record.number(), " --cause REASON`.")};
   if (!certificate || certificate->exporter() != signer.party) return std::nullopt;
   switch (certificate->state()) {
     case v1::CERTIFICATE_STATE_PENDING_COAPPROVAL:

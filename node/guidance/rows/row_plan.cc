@@ -13,6 +13,7 @@
 #include "node/guidance/concerns/certificate_steps.h"
 #include "node/guidance/parameters.h"
 #include "node/guidance/rows/corrected_lines.h"
+#include "node/guidance/rows/paper_history.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/verdicts/certificate_ids.h"
@@ -205,10 +206,8 @@ RowPlan plan_without_sources(const StateReader& state) {
           can_allocate ? "no_sources" : "no_allocation"};
 }
 
-}  // namespace
-
-RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string& party, const v1::Event& event,
-                 const RowFacts& row) {
+RowPlan plan_usual_row(const StateReader& state, TimeMs ledger_time, const std::string& party, const v1::Event& event,
+                       const RowFacts& row) {
   const auto plan_for = [&](const std::optional<v1::CertificateRecord>& record) {
     return record ? plan_for_record(state, *record, party, event, row) : RowPlan();
   };
@@ -251,6 +250,25 @@ RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string
   }
   // The record may have been amended before it was voided.
   return CorrectedLines().match(state, party, *row.printed->record, {}).rejection.value_or(RowPlan{RowStep::kRecord});
+}
+
+}  // namespace
+
+RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string& party, const v1::Event& event,
+                 const RowFacts& row) {
+  const std::optional<TimeMs> connected = end_of_paper_history(state, party, event);
+  const bool receives = event.has_receipt_confirm();
+  if (connected && !receives)
+    if (auto recorded = plan_recorded_export(state, party, event, row)) return *std::move(recorded);
+  RowPlan plan = plan_usual_row(state, ledger_time, party, event, row);
+  if (!connected) return plan;
+  const auto certificate = receives ? certificate_of_row(state, party, event) : std::nullopt;
+  if (certificate && certificate->importer() == party &&
+      (certificate->issued_ms() < connected->value || certificate->receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY))
+    return plan_earlier_import(state, *certificate, event.receipt_confirm(), std::move(plan));
+  const std::int32_t day = receives ? event.receipt_confirm().receipt_day() : event.certificate_issue().issue_day();
+  if (day != 0 && day < day_of(*connected)) plan.history = RowPlan::History::kOnlyInFile;
+  return plan;
 }
 
 }  // namespace kimberlite::guidance

@@ -36,17 +36,23 @@ struct RowPlan {
     kRecord,  ///< record the printed certificate first
     kHold,    ///< send nothing, because the recorded goods are on hold
     kReject,  ///< send nothing, because the row is incomplete or contradicts the ledger
+    kAttest,  ///< send `attestation` in place of the row's event
+    kSkip,    ///< send nothing, because a partner has recorded the row's event
   };
+  /// How a row from before its signer connected compares with what partners recorded. Other rows have kNone.
+  enum class History { kNone, kMatching, kDiffering, kOnlyInFile };
   Step step{};
   Error cause = {};  ///< Set for kHold and kReject.
   /// The stable name of a cause that involves a record: "held", "voided", "contradicts" for the signer's own record
   /// from paper, "contradicts_certificate", "no_sources", "no_allocation", EarlierEvent::why, or a name from
-  /// corrected_lines.h. Otherwise it is empty.
+  /// corrected_lines.h or paper_history.cc. Otherwise it is empty.
   std::string_view why = {};
   /// The record's "id", the "cause" of a hold, the id of a "correction", and as "remedy" the event with which the
   /// signer can correct the ledger.
   boost::json::object values = {};
   Comparison comparison = {};
+  History history = History::kNone;
+  v1::Event attestation = {};  ///< Set for kAttest. It names the revision that was compared.
 };
 
 /// Returns true if the event itself states a detail of its certificate that the rules do not compare. Its row then

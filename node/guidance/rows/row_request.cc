@@ -72,11 +72,15 @@ Result<RowDetails> parse_row_details(const boost::json::value& row, const std::s
 }
 
 boost::json::object plan_to_json(const RowPlan& plan) {
-  constexpr std::array<std::string_view, 4> kStepNames{"send", "record", "hold", "reject"};
+  constexpr std::array<std::string_view, 6> kStepNames{"send", "record", "hold", "reject", "attest", "skip"};
+  constexpr std::array<std::string_view, 4> kHistoryNames{"", "matching", "differing", "only_in_file"};
   boost::json::object object{{"step", kStepNames.at(static_cast<std::size_t>(std::to_underlying(plan.step)))}};
   plan.comparison.add_to(object);
   if (!plan.why.empty()) object["why"] = plan.why;
-  if (!plan.why.empty() || plan.values.contains("remedy")) object["values"] = plan.values;
+  const bool is_history = plan.history != RowPlan::History::kNone;
+  if (is_history)
+    object["before_connecting"] = kHistoryNames.at(static_cast<std::size_t>(std::to_underlying(plan.history)));
+  if (!plan.why.empty() || is_history || plan.values.contains("remedy")) object["values"] = plan.values;
   return object;
 }
 

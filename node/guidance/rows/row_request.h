@@ -26,8 +26,8 @@ struct RowDetails {
 /// form. A cert.record event with a malformed field only makes its own row fail.
 Result<RowDetails> parse_row_details(const boost::json::value& row, const std::string& place);
 
-/// Returns {"step": "send", "record", "hold" or "reject"}, with "why" and "values" if the plan has them, and the
-/// keys of Comparison::add_to().
+/// Returns {"step": "send", "record", "hold", "reject", "attest" or "skip"}, with "why", "values" and
+/// "before_connecting" if the plan has them, and the keys of Comparison::add_to().
 boost::json::object plan_to_json(const RowPlan& plan);
 
 }  // namespace kimberlite::guidance

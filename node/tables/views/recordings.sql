@@ -49,6 +49,33 @@ CREATE INDEX certificates_presented_twice ON certificates (coalesce(printed_numb
 CREATE VIEW contested_certificates AS
 SELECT * FROM certificates INDEXED BY certificates_contested WHERE contest_at IS NOT NULL AND state <> 'voided';
 
+-- The trade that partners entered about a participant while it was not connected. `next` is NULL once it is settled.
+-- The web console translates `status` and `next` by their words.
+CREATE VIEW before_connecting AS
+SELECT *, CASE status
+            WHEN 'to_attest' THEN 'attest or contest'
+            WHEN 'contested' THEN 'attest once corrected'
+            WHEN 'issued_again' THEN 'cancel one of the two entries'
+            WHEN 'to_receive' THEN 'confirm unless in opening stock'
+            WHEN 'receipt_recorded' THEN 'compare with opening stock' END AS next
+FROM (
+  SELECT code AS participant, 'export' AS flow, c.key AS number, importer AS partner, issue_date, weight_centicarats, state,
+         CASE WHEN state = 'voided' THEN 'voided'
+              WHEN contest_at IS NOT NULL THEN 'contested'
+              WHEN EXISTS (SELECT 1 FROM certificates o WHERE o.key = c.printed_number AND +o.importer = c.importer
+                             AND +o.state NOT IN ('voided', 'expired')) THEN 'issued_again'
+              WHEN vouched_by = 'importer_only' THEN 'to_attest'
+              ELSE 'attested' END AS status
+  FROM partial_coverage CROSS JOIN certificates c ON exporter = code WHERE +printed_number IS NOT NULL
+  UNION ALL
+  SELECT code, 'import', c.key, exporter, issue_date, weight_centicarats, state,
+         CASE WHEN receipt_vouched_by = 'exporter_only' THEN 'receipt_recorded'
+              WHEN received IS NOT NULL THEN 'received'
+              WHEN state IN ('shipped', 'arrived', 'held') THEN 'to_receive'
+              ELSE 'not_received' END
+  FROM partial_coverage CROSS JOIN certificates c ON importer = code
+  WHERE unconnected OR julianday(issued) < julianday(connected) OR receipt_vouched_by = 'exporter_only');
+
 -- The column `unpadded` is the same for numbers that differ only in leading zeros.
 CREATE VIEW duplicate_certificates AS
 SELECT key, coalesce(printed_number, key) AS printed, printf('%.3s%d', key, substr(key, 4)) AS unpadded,

@@ -81,7 +81,7 @@ const std::map<std::string, Audience>& named_tables() {
         "papers parcels periods report_duties recovery_signatures reported root_key_uses scheme_duties stock summary "
         "stock_balances written_off stock_totals sums sums_counted "
         "certificates_values supplements supports today totals trace trade "
-        "vintages work_queue "
+        "before_connecting vintages work_queue "
         "yearbook");
     add(Audience::kMembers,
         "anomalies anomalies_without_values usual a01 a02 a03 a04 a05 a07 a08 a09 a10 a13 a14 a15 a16 a17 a18 "

@@ -170,6 +170,32 @@ export const registerTexts = {
   register_name_kept: 'Your office already has other details for {subject}, and keeps them: {kept}',
   register_contradicts:
       'This row differs from what was recorded for certificate {id}. Correct the row or the recorded certificate.',
+  register_history_matching: 'Rows that match',
+  register_history_differing: 'Rows that conflict',
+  register_history_in_file: 'Only in your file',
+  register_history_on_ledger: 'Missing from your file',
+  register_history_attests:
+      'A matching row confirms the importing country’s record as genuine. It issues no new certificate.',
+  register_history_receipts:
+      'Receipts that the exporting country recorded add nothing to your stock. If your opening stock lacks those ' +
+      'goods, open their certificate.',
+  register_history_missing: 'Check whether your file has these certificates under another number:',
+  register_history_all: 'Show all that partners recorded',
+  register_contradicts_recorded:
+      'This row differs from what the importing country recorded as {id}. Correct the row, or ask that country to ' +
+      'correct its record. If you did not issue that certificate, contest it.',
+  register_contradicts_receipt:
+      'This row differs from the receipt that the exporting country recorded for {id}. Correct the row. If the row ' +
+      'is right, contact that country.',
+  register_contested:
+      'You contest {id}. Once that record is right, open it and confirm it as genuine. If it is of other goods, ' +
+      'issue your own certificate with the form.',
+  register_issued_again:
+      'You issued this certificate, and the importing country also recorded it as {id}. If they are one export, ' +
+      'have one of them cancelled. Otherwise contest the record.',
+  register_recorded_twice:
+      'This row fits several records, such as {id}. Ask the importing country which is genuine. Confirm that one, ' +
+      'and contest the others.',
   register_contradicts_certificate:
       'This row differs from certificate {id}. Correct the row. If the row is right, contact the office that ' +
       'entered the certificate.',

@@ -7,6 +7,7 @@ export const tableTexts = {
   find_all: 'All',
   table_totals: 'Status of the totals in US dollars',
   table_of_anomalies: 'Anomalies',
+  table_of_before_connecting: 'Recorded by partners before connection',
   table_of_certificates: 'Certificates',
   table_of_corrections: 'Corrections',
   table_of_dollars: 'Trade in US dollars, by quarter',

@@ -1,0 +1,125 @@
+#include "cli/import/connecting/history_report.h"
+
+#include <absl/strings/str_cat.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <ranges>
+
+#include "cli/terminal/table.h"
+#include "proto/base/decimal.h"
+#include "proto/base/formats.h"
+#include "proto/base/json_object.h"
+#include "proto/messages/event.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::cli {
+namespace {
+
+constexpr int kHistoryPageRowsMax = 1'000;
+constexpr int kHistoryPagesMax = 200;
+constexpr std::size_t kHistoryRowsShownMax = 50;
+
+void print_history_table(const char* title, const Table& table, std::size_t rows, std::ostream& out) {
+  if (rows == 0) return;
+  out << '\n' << title << '\n';
+  table.print(out);
+  if (rows > kHistoryRowsShownMax)
+    out << "and " << format_count(rows - kHistoryRowsShownMax) << " more (use --json to list all)\n";
+}
+
+}  // namespace
+
+void HistoryReport::add(const registers::ImportLine& line, const std::string& party, const guidance::RowPlan& plan) {
+  using History = guidance::RowPlan::History;
+  // The row that issues a certificate already counts for its shipment.
+  if (plan.history == History::kNone || line.event->has_certificate_ship()) return;
+  flows_.emplace(party, line.event->has_certificate_issue() ? "export" : "import");
+  if (plan.history == History::kOnlyInFile) {
+    only_in_file_.emplace(line.number, event_certificate_number(*line.event));
+    return;
+  }
+  in_file_.insert(text_at(plan.values, "id"));
+  ++(plan.history == History::kMatching ? matching_ : differing_);
+  if (plan.why == "receipt_recorded") ++recorded_receipts_;
+  if (plan.history == History::kMatching && plan.comparison.uncompared.contains("usd")) ++unchecked_prices_;
+}
+
+void HistoryReport::find_missing(const guidance::TableLookup& tables) {
+  is_ledger_listed_ =
+      tables && std::ranges::all_of(flows_, [&](const auto& flow) {
+        return read_missing(tables, absl::StrCat("before_connecting?participant=", flow.first, "&flow=", flow.second,
+                                                 "&order=number&limit=", kHistoryPageRowsMax));
+      });
+}
+
+bool HistoryReport::read_missing(const guidance::TableLookup& tables, std::string query) {
+  for (int page = 0; page < kHistoryPagesMax; ++page) {
+    const auto response = tables(query);
+    if (!response || response->is_stale) return false;
+    const auto result = parse_object(response->json, "response");
+    const boost::json::value* rows = result ? result->if_contains("rows") : nullptr;
+    if (rows == nullptr || !rows->is_array()) return false;
+    for (const boost::json::value& row : rows->get_array()) {
+      if (!row.is_object()) return false;
+      const std::string id = text_at(row.get_object(), "number");
+      if (row.get_object().contains("next") && !in_file_.contains(id) &&
+          !in_file_.contains(std::string(printed_number_of(id))))
+        only_on_ledger_.push_back(row.get_object());
+    }
+    query = text_at(*result, "next");
+    if (query.empty()) return true;
+  }
+  return false;
+}
+
+void HistoryReport::add_to(boost::json::object& report) const {
+  if (empty()) return;
+  boost::json::array lines;
+  for (const auto& [line, number] : only_in_file_) lines.emplace_back(line);
+  boost::json::array ids;
+  for (const boost::json::object& row : only_on_ledger_) ids.emplace_back(text_at(row, "number"));
+  report["before_connecting"] = {{"matching", matching_},
+                                 {"attested", attested_},
+                                 {"differing", differing_},
+                                 {"prices_not_compared", unchecked_prices_},
+                                 {"only_in_file", std::move(lines)},
+                                 {"only_on_ledger", is_ledger_listed_ ? boost::json::value(ids) : nullptr}};
+}
+
+void HistoryReport::print(std::ostream& out, bool is_dry_run) const {
+  if (empty()) return;
+  out << "\nCompared with what partners recorded before you connected:\n";
+  FieldList fields;
+  fields.add("rows that match", format_count(matching_));
+  if (attested_ > 0)
+    fields.add(is_dry_run ? "of these, to be attested" : "of these, attested now", format_count(attested_));
+  fields.add("rows that conflict", format_count(differing_));
+  fields.add("only in the file", format_count(only_in_file_.size()));
+  fields.add("only on the ledger", is_ledger_listed_ ? format_count(only_on_ledger_.size())
+                                                     : "not checked; run `kimberlite query before_connecting`");
+  fields.print(out);
+  if (unchecked_prices_ > 0)
+    out << "The price was not compared in " << format_count(unchecked_prices_)
+        << " of the matching rows, because it was encrypted only for the partner. Ask the partner for it.\n";
+  if (recorded_receipts_ > 0)
+    out << "The exporter recorded the receipt of " << format_count(recorded_receipts_)
+        << " of the matching rows, so they add nothing to your stock.\nIf your opening stock lacks such goods, "
+           "run `kimberlite confirm NUMBER --cause REASON` (from rules version 5).\n";
+
+  Table in_file({">line", "number"});
+  for (const auto& [line, number] : only_in_file_ | std::views::take(kHistoryRowsShownMax))
+    in_file.add({std::to_string(line), number});
+  print_history_table("Only in the file. The import enters these rows as usual:", in_file, only_in_file_.size(), out);
+  Table on_ledger({"number", "partner", "issued", ">carats", "next"});
+  for (const boost::json::object& row : only_on_ledger_ | std::views::take(kHistoryRowsShownMax)) {
+    const boost::json::value* weight = row.if_contains("weight_centicarats");
+    on_ledger.add({text_at(row, "number"), text_at(row, "partner"), text_at(row, "issue_date"),
+                   weight != nullptr && weight->is_int64() ? format_hundredths(weight->get_int64()) : "",
+                   text_at(row, "next")});
+  }
+  print_history_table("Only on the ledger. Check whether your register has these under another number:", on_ledger,
+                      only_on_ledger_.size(), out);
+}
+
+}  // namespace kimberlite::cli

@@ -1,0 +1,66 @@
+// Sums up how a register compares with what partners recorded before the user's government connected.
+import {Ledger, Refusal} from '../api/ledger';
+import {printedNumberOf} from '../formats/codes';
+import {certificateLink} from '../records/certificate_link';
+import {Child, h, link} from '../ui/dom';
+import {card, facts, padded} from '../ui/layout';
+import {count, translate} from '../words/words';
+
+import {lineRanges, shortened} from './register_lists';
+import {openRows, Row} from './register_rows';
+
+/// The row that issues a certificate already counts for its shipment.
+const comparedRows = (rows: Row[]) =>
+    rows.filter(({plan, source}) => plan?.before_connecting && source.event['action'] !== 'cert.ship');
+
+/// Returns the ids of the unsettled entries that no row stands for, or undefined if the node cannot list them.
+export async function findOnlyOnLedger(ledger: Ledger, rows: Row[]): Promise<string[]|undefined> {
+  const flows = new Set<unknown>(
+      comparedRows(rows).map(({source}) => source.event['action'] === 'cert.issue' ? 'export' : 'import'));
+  if (flows.size === 0) return [];
+  const inFile = new Set(rows.map(({plan, source}) => plan ? plan.values?.['id'] : source.event['number']));
+  try {
+    const {rows: entries} =
+        await ledger.firstRows('before_connecting', {participant: ledger.key?.party ?? '', order: 'number'}, Infinity);
+    return entries.filter(({flow, next}) => next && flows.has(flow))
+        .map(({number}) => String(number))
+        .filter((id) => !inFile.has(id) && !inFile.has(printedNumberOf(id)));
+  } catch (error) {
+    if (error instanceof Refusal) return undefined;
+    throw error;
+  }
+}
+
+/// Renders nothing unless a row dates from before the connection.
+export function historyCard(ledger: Ledger, rows: Row[], onlyOnLedger: string[]|undefined): Child {
+  const compared = comparedRows(rows);
+  if (compared.length === 0) return null;
+  const linesThatAre = (result: string) => {
+    const lines = compared.filter(({plan}) => plan?.before_connecting === result).map(({line}) => line);
+    const ranges = lines.length > 0 ? ` (${translate('register_lines', {lines: lineRanges(lines)})})` : '';
+    return count(lines.length) + ranges;
+  };
+  const attests = openRows(compared).some(({plan}) => plan?.step === 'attest');
+  const hasReceipts = compared.some(({plan}) => plan?.why === 'receipt_recorded');
+  const missing = onlyOnLedger?.length ?
+      [
+        h('p', {}, translate('register_history_missing')),
+        shortened(onlyOnLedger, (some) => h('p', {class: 'row'}, some.map(certificateLink)))
+      ] :
+      null;
+  const element = card(translate('table_of_before_connecting'), [
+    facts([
+      [translate('register_history_matching'), linesThatAre('matching')],
+      [translate('register_history_differing'), linesThatAre('differing')],
+      [translate('register_history_in_file'), linesThatAre('only_in_file')],
+      [translate('register_history_on_ledger'), onlyOnLedger ? count(onlyOnLedger.length) : translate('not_reported')]
+    ]),
+    padded(
+        attests ? h('p', {}, h('b', {}, translate('register_history_attests'))) : null,
+        hasReceipts ? h('p', {}, translate('register_history_receipts')) : null, missing,
+        h('p', {class: 'noprint'},
+          link(`/table/before_connecting?participant=${ledger.key?.party ?? ''}`, translate('register_history_all'))))
+  ]);
+  element.classList.add('paper-history');
+  return element;
+}
