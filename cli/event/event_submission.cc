@@ -13,7 +13,6 @@
 #include "cli/event/confirmation.h"
 #include "cli/event/corrections/pending_record.h"
 #include "cli/event/event_fields.h"
-#include "cli/event/key_review.h"
 #include "cli/event/membership_fields.h"
 #include "cli/event/next_step.h"
 #include "cli/event/offline_completion.h"
@@ -32,6 +31,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "node/guidance/warnings/connection_warnings.h"
 #include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/lookups/recordings.h"
 #include "proto/base/formats.h"
@@ -59,7 +59,8 @@ bool has_certificate_signer(const EventKind& event) {
 /// These refusals have the same exit code and JSON, whether they come from the client or the ledger.
 Result<Verdict> outcome_without_signature(const Error& error) {
   using enum Reason;
-  if (error.reason != UNKNOWN_TRADER && error.reason != SOURCE_OVERDRAWN && error.reason != TOO_COSTLY)
+  if (error.reason != UNKNOWN_TRADER && error.reason != SOURCE_OVERDRAWN && error.reason != TOO_COSTLY &&
+      error.reason != DUPLICATE_NUMBER)
     return std::unexpected(error);
   Verdict verdict;
   verdict.refusal = RefusalText{std::string(reason_name(error.reason)), error.field, error.message};
@@ -86,6 +87,7 @@ EventSubmission::EventSubmission(const Context& context, ClientConfig config, Ge
       encryption_(context, config_, genesis_),
       attachments_(context, genesis_, config_) {
   completion_.set_repeat_finder(guidance::RepeatFinder(tables_));
+  completion_.set_declared_lots(guidance::DeclaredLots(record_lister(config_, context.timeout_ms())));
   completion_.set_trader_directory(guidance::TraderDirectory(record_lister(config_, context.timeout_ms())));
 }
 
@@ -289,7 +291,9 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   // This also fetches the seeds of a pending correction, which the advice needs.
   TRY(check_completed(event, typed));
   fetch_advice(event);
+  advise_on_attachments(events);
   TRY_ASSIGN(event_, values_ ? encrypt(event) : Result<v1::Event>(event));
+  TRY(guidance::check_not_recorded(advice_.warnings));
   TRY(guidance::check_no_name_converted(advice_.warnings, typed));
   events.insert(events.begin() + (replaced_record_.empty() ? 0 : 1), event_);
   return sign_events(genesis_.chain_id, *signer, events, TimeMs{ledger_time_.value + kNotAfterMs}, random_nonce());
@@ -449,27 +453,6 @@ std::string EventSubmission::created_id() {
   return current_state().read([&](const StateReader& state) { return created_id_of(state, event_); }).value_or("");
 }
 
-std::string EventSubmission::next_step_text() {
-  if (is_correction() && (!correction_ || correction_->state() != v1::CORRECTION_STATE_APPLIED)) return {};
-  const auto from_ledger = [&](const StateReader& state) { return next_step(state, event_, party_, signing_key_); };
-  std::string text = current_state().read(from_ledger).value_or(next_step(action_));
-  if (const std::string& admitted = event_.participant_admit().code(); values_ && !admitted.empty())
-    text += (text.empty() ? "Next: " : "\nNext: ") + admitted +
-            " registers its viewing key, without which it cannot issue or confirm certificates (kimberlite key "
-            "rotate-viewing --as " +
-            admitted + ").";
-  const std::string id = text.empty() ? certificate_id() : "";
-  if (id.empty()) return text;
-  return current_state()
-      .read([&](const StateReader& state) {
-        const std::vector<v1::CertificateRecord> records = certificates_named(state, id);
-        return records.empty() ? ""
-                               : next_step(records.front(), guidance::unconnected_sides(state, records.front()),
-                                           has_feature(rules_version_, RulesFeature::kCorrections));
-      })
-      .value_or("");
-}
-
 std::string EventSubmission::certificate_id() {
   if (correction_)
     return correction_->state() == v1::CORRECTION_STATE_APPLIED ? correction_->after().certificate().number() : number_;
@@ -544,7 +527,6 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
     return fail(Reason::MALFORMED_NUMBER, arguments.first, invalid_number_message(arguments.first));
   if (guidance::answers_correction(verb.event->name)) absl::AsciiStrToUpper(&arguments.first);
   TRY_ASSIGN(auto party, choose_party(verb, arguments));
-  if (!arguments.revoke_since.empty()) TRY(parse_revoke_since(arguments.revoke_since, rules_version_));
   if (status_ && !arguments.offer.empty()) TRY(check_offer_address_is_free(arguments, current_state()));
   std::error_code no_file;
   if (std::filesystem::is_regular_file(arguments.first, no_file)) key_file_ = arguments.first;

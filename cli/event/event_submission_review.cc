@@ -1,4 +1,5 @@
-// The part of EventSubmission that shows the signer the event, its allocated lots, its warnings and its concerns.
+// The part of EventSubmission that shows the signer the event, its allocated lots, its warnings, its concerns and the
+// next step.
 #include <absl/strings/ascii.h>
 
 #include <algorithm>
@@ -8,15 +9,18 @@
 #include <string>
 #include <utility>
 #include <vector>
+#include <vector>
 
 #include "cli/event/certificate_records.h"
 #include "cli/event/confirmation.h"
 #include "cli/event/event_submission.h"
+#include "cli/event/next_step.h"
 #include "cli/event/offline_completion.h"
 #include "cli/import/validator_change.h"
 #include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/terminal/table.h"
+#include "node/guidance/actions.h"
 #include "node/guidance/rows/write_off_lines.h"
 #include "node/guidance/seals.h"
 #include "node/guidance/stock/allocator.h"
@@ -165,6 +169,27 @@ void EventSubmission::warn_about_quorum(const std::string& party, const SignedBy
     warn("could not check whether this event stops the network: " + change.error().to_string());
   if (!change || !*change) return;
   if (auto warning = quorum_warning(**change, *status_)) warn(*std::move(warning));
+}
+
+std::string EventSubmission::next_step_text() {
+  if (is_correction() && (!correction_ || correction_->state() != v1::CORRECTION_STATE_APPLIED)) return {};
+  const auto from_ledger = [&](const StateReader& state) { return next_step(state, event_, party_, signing_key_); };
+  std::string text = current_state().read(from_ledger).value_or(next_step(action_));
+  if (const std::string& admitted = event_.participant_admit().code(); values_ && !admitted.empty())
+    text += (text.empty() ? "Next: " : "\nNext: ") + admitted +
+            " registers its viewing key, without which it cannot issue or confirm certificates (kimberlite key "
+            "rotate-viewing --as " +
+            admitted + ").";
+  const std::string id = text.empty() ? certificate_id() : "";
+  if (id.empty()) return text;
+  return current_state()
+      .read([&](const StateReader& state) {
+        const std::vector<v1::CertificateRecord> records = certificates_named(state, id);
+        return records.empty() ? ""
+                               : next_step(records.front(), guidance::unconnected_sides(state, records.front()),
+                                           has_feature(rules_version_, RulesFeature::kCorrections));
+      })
+      .value_or("");
 }
 
 }  // namespace kimberlite::cli

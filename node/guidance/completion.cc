@@ -20,6 +20,7 @@
 #include "node/ledger/lookups/registries.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
+#include "proto/base/json_object.h"
 #include "proto/base/release.h"
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
@@ -81,6 +82,11 @@ class Completion {
       declared_ = record ? message_to_json(**record) : json::object();
     }
     const json::value* found = declared_->if_contains(json_name(field));
+    // An adoption repeats the recorded figures, except a confidential value.
+    if (event_.kind->name == "receipt.confirm" && text_at(*declared_, "receipt_vouched_by") == "exporter_only") {
+      if (field_option(field).price() && declared_->contains("declared_value")) return nullptr;
+      if (const json::value* recorded = declared_->if_contains("received_" + json_name(field))) found = recorded;
+    }
     if (found == nullptr) return nullptr;
     json::value value = *found;
     // If the certificate has only one HS line (customs tariff line), copy the event's weight and value into that line,

@@ -232,6 +232,9 @@ Result<Encrypted> encrypt_prices(const EncryptionContext& context, const v1::Eve
   signer.set_party(context.party);
   RulesView rules(context.state, context.ledger_time, signer);
   TRY_ASSIGN(const v1::CertificateRecord certificate, certificate_for(rules.context(), event, content));
+  // An adoption keeps the recorded value, which the importer cannot open.
+  if (event.has_receipt_confirm() && certificate.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY)
+    return Encrypted{make_event(*message), "", plaintext};
   const ValueChooser chooser(context, rules.context(), content, certificate, event_certificate_number(event));
   TRY_ASSIGN(ChosenValue chosen, chooser.choose());
   if (chosen.value)

@@ -23,6 +23,8 @@ constexpr TablePolicy kViewPolicies[] = {
     // Views.
     {"activity", kMembersAndObservers,
      "log_index position height at party action number public_key envelope_id licence area mined_in"},
+    {"before_connecting", kDerivedView,
+     "participant flow number partner issue_date weight_centicarats state status next"},
     {"certificate_duties", kDerivedView, "participant duty about due partner remarks duty_id"},
     {"citations", kCitations,
      "digest action field record participant year party at public_key envelope_id log_index position"},
@@ -372,6 +374,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"review_team_members", kInternalView},
     {"rule_constants", kInternalView},
     {"rules_features", kInternalView},
+    {"shipments_in_declared_stock", kInternalView},
     {"stated_weights", kInternalView},
     {"stock_by_origin", kInternalView},
     {"stock_counted", kInternalView},

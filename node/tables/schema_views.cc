@@ -66,6 +66,7 @@ constexpr std::pair<std::string_view, std::string_view> kOtherDuties[] = {
     {"review_to_confirm", "review.confirm"},
     {"to_replace", "cert.replace"},
     {"discrepancy", "receipt.confirm"},
+    {"stock_to_compare", "receipt.confirm"},
     {"dispute", "receipt.close_dispute"},
     {"confirmation_to_request", "receipt.record"},
     {"contest_to_answer", "cert.answer_contest"},

@@ -30,7 +30,8 @@ function printLinks({number, printed_number: printed, received}: Row): Child[] {
 function issuingLinks(ledger: Ledger, certificate: Row): Child[] {
   const {party, exporting} = ledger.key ?? {};
   const {number, exporter, importer, state, printed_number: printed} = certificate;
-  const isInStock = importer === party && String(state).startsWith('confirmed') && remainingOf(certificate) > 0;
+  const isInStock = importer === party && String(state).startsWith('confirmed') && remainingOf(certificate) > 0 &&
+      certificate['receipt_vouched_by'] !== 'exporter_only';
   return [
     exporting && exporter === party && !printed ? link(`/new?copy=${number}`, translate('copy_certificate')) : null,
     exporting && isInStock ? link(`/new?source=${number}`, translate('reexport_goods')) : null,
@@ -49,10 +50,12 @@ function withCorrectionLabel({next, actions}: Actions, certificate: Row): Action
 /// Makes the receipt's form ask for the reason, if the goods are banned and all those bans allow an exception.
 function withBanException({next, actions}: Actions, {assessment}: Contents): Actions {
   const isPossible = assessment.concerns.some(({values, source}) => values['exceptions'] && !source);
-  const asked = {required: ['ban_exception'], notice: translate('ban_exception_needed')};
+  const asked = (required: string[] = []) =>
+      ({required: [...required, 'ban_exception'], notice: translate('ban_exception_needed')});
   return {
     next,
-    actions: actions.map((one) => isPossible && one.event === 'receipt.confirm' ? {...one, ...asked} : one)
+    actions:
+        actions.map((one) => isPossible && one.event === 'receipt.confirm' ? {...one, ...asked(one.required)} : one)
   };
 }
 

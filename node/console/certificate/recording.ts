@@ -39,6 +39,13 @@ export function withRecording(
     }
     if (event === 'receipt.hold' && certificate['state'] === 'held')
       return {...action, label: translate('do_state_measurement')};
+    if (event === 'receipt.confirm' && certificate['receipt_vouched_by'] === 'exporter_only')
+      return {
+        ...action,
+        required: ['cause'],
+        hidden: ['usd', 'receipt_date', 'late_cause'],
+        notice: translate('adoption_notice')
+      };
     if (event === 'receipt.confirm' && certificate['presented_twice'])
       return {...action, required: ['cause'], notice: translate('twice_cause')};
     if (event === 'cert.amend_record')

@@ -65,6 +65,7 @@ const advice: Partial<Record<string, TextKey>> = {
   report_to_restate: 'advice_report_to_restate',
   revision_to_print: 'advice_revision_to_print',
   shipment_corrected: 'advice_shipment_corrected',
+  stock_to_compare: 'advice_stock_to_compare',
   to_attest: 'advice_to_attest',
   value_does_not_open: 'advice_value_does_not_open',
   viewing_key_to_register: 'advice_viewing_key_to_register',

@@ -44,7 +44,7 @@ function valueOf({participants, companies}: Names, field: string, text: string):
   const format = amountFormat(field);
   if (format) return isAmount(text) ? format(Number(hundredths(text))) : translate('correct_confidential');
   if (field === 'state') return stateTag(text);
-  if (['kind', 'vouched_by'].includes(field)) return choiceLabel(text);
+  if (['kind', 'vouched_by', 'receipt_vouched_by'].includes(field)) return choiceLabel(text);
   if (/(_date|^revoked|^signed)$/.test(field)) return text === 'true' ? choiceLabel('yes') : day(text);
   const country = (code: string) =>
       code === 'unknown' ? translate('origin_unknown') : territoryName(code, participants);

@@ -36,6 +36,10 @@ export class EncryptionCheck {
     if (!carriesValue(schema, kindOf(schema, event))) return bare;
     // A correction without a value keeps the one that is on the ledger, and its review shows no change of the price.
     if (!encrypted && String(event['action']).startsWith('correct.')) return bare;
+    // So does the confirmation of a receipt that the exporter recorded.
+    if (!encrypted && event['action'] === 'receipt.confirm' &&
+        (await this.certificateOf(event))?.['receipt_vouched_by'] === 'exporter_only')
+      return bare;
     const opened = encrypted && openValue(encrypted.value, this.ledger.status.chain_id, encrypted.seed);
     if (!opened || !hasAmounts(event, opened, false) || !hasAmounts(typed, opened, true))
       throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('encryption_differs'));

@@ -100,6 +100,9 @@ async function prepare(
   const check = new EncryptionCheck(ledger);
   return Promise.all(all.map(async(completed, at): Promise<Prepared> => {
     const {correction, allocation, onLedger, refusal} = completed;
+    // The usual advice for this refusal, to take the next number, would count the shipment twice.
+    const recorded = completed.warnings.find(({code}) => code === 'recorded_export');
+    if (refusal && recorded) throw new Refusal('DUPLICATE_NUMBER', `events[${at}].event.number`, recorded.text);
     // The refusal of a completed event names the field, but not the event.
     if (refusal)
       throw refusalWith(

@@ -12,6 +12,7 @@
 #include "node/guidance/corrections/review.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/source_origins.h"
+#include "node/guidance/warnings/connection_warnings.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -147,6 +148,9 @@ Advice advise(const AdviceContext& context, const v1::Event& event) {
   Advice advice{.warnings = warnings_about(context.state, event, context.usual, context.signer, context.traders),
                 .concerns = concerns_before(context, event),
                 .releases_goods = releases_goods(event)};
+  DeclaredLots unlisted;
+  add_connection_warnings(context.state, event, context.signer, context.lots != nullptr ? *context.lots : unlisted,
+                          advice.warnings);
   if (context.repeats != nullptr)
     if (auto repeat = context.repeats->check(context.state, context.signer, event))
       advice.warnings.insert(advice.warnings.begin(), *std::move(repeat));

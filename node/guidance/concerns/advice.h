@@ -9,6 +9,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/concerns/assessor.h"
+#include "node/guidance/stock/declared_lots.h"
 #include "node/guidance/warnings/repeat_finder.h"
 #include "node/guidance/warnings/warnings.h"
 #include "proto/state/state_reader.h"
@@ -28,6 +29,8 @@ struct AdviceContext {
   RepeatFinder* repeats = nullptr;
   /// Tells which traders are registered, if it is set. It also remembers the events.
   TraderDirectory* traders = nullptr;
+  /// Knows the declared stock. Without it, every receipt of goods from before the importer joined causes a warning.
+  DeclaredLots* lots = nullptr;
 };
 
 struct Advice {

@@ -153,6 +153,7 @@ std::vector<FieldChange> changes_of_certificate(const v1::CorrectedRecord& old_c
   list.add_amount("acknowledged_carats", before.acknowledgement().weight_centicarats(),
                   after.acknowledgement().weight_centicarats());
   list.add_fields({"tech", "vouched_by"});
+  if (before.received_ms() != 0 && after.received_ms() != 0) list.add_fields({"receipt_vouched_by"});
   list.add_amount("frozen_carats", ledger::frozen_centicarats(before), ledger::frozen_centicarats(after));
   return std::move(list).take();
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "node/ledger/certificate/adoption.h"
 #include "node/ledger/certificate/receipt.h"
 #include "proto/base/civil_time.h"
 #include "proto/crypto/digest.h"
@@ -43,7 +44,8 @@ std::string_view dispute_status(const v1::CertificateRecord& certificate) {
 }
 
 bool is_receipt_revised(const v1::CertificateRecord& certificate) {
-  return count_confirmations(certificate) > 1 || certificate.receipt_corrections() > 0;
+  return count_confirmations(certificate) > (ledger::is_adopted(certificate) ? 2 : 1) ||
+         certificate.receipt_corrections() > 0;
 }
 
 std::string receipt_date(const v1::CertificateRecord& certificate) {

@@ -229,6 +229,8 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
     if (const auto certificate = certificate_of(event.receipt_confirm())) {
       warn_of_withdrawal(*certificate, warnings);
       compare_exporter(*certificate, event.receipt_confirm(), warnings);
+      // An adoption states no figures of its own.
+      if (certificate->receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY) return;
       compare_with_report(state, *certificate, event.receipt_confirm(), warnings);
       compare_with_measurement(*certificate, event.receipt_confirm(), warnings);
       compare_confirmation(state, now, *certificate, event.receipt_confirm(), warnings);

@@ -1,8 +1,10 @@
 // The importing office's confirmation of receipt. Under the policy importer_suffices, the same event verifies a receipt
-// that the trader has already confirmed.
+// that the trader has already confirmed. It also adopts a receipt that the exporter recorded (adoption.h).
 #include <cstdint>
+#include <string>
 
 #include "kimberlite/v1/event.pb.h"
+#include "node/ledger/certificate/adoption.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"
@@ -87,6 +89,13 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
                 concat({"the importer, ", certificate.importer(),
                         ", does not use this ledger. Record its import confirmation instead (event receipt.record)."}));
   TRY(require_named_office(context.signer, event.body()));
+  const bool has_both_causes = !event.cause().empty() && !event.late_cause().empty();
+  const std::string causes = concat({event.cause(), has_both_causes ? "; " : "", event.late_cause()});
+  if (context.has(RulesFeature::kCorrections) && certificate.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY) {
+    TRY(adopt_receipt(context, certificate, event));
+    store_certificate(context, certificate, causes);
+    return {};
+  }
   TRY(require_unconfirmed(context, certificate));
   // The importer's date can be behind the exporter's.
   const std::int32_t earliest_day = certificate.issue_day() - context.network.parameters().issue_date_slack_days();
@@ -108,8 +117,7 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
     TRY(check_importers_receipt(context, certificate, figures, event.body()));
   else
     confirm_with(context, certificate, figures, event.body());
-  const bool has_both_causes = !event.cause().empty() && !event.late_cause().empty();
-  store_certificate(context, certificate, concat({event.cause(), has_both_causes ? "; " : "", event.late_cause()}));
+  store_certificate(context, certificate, causes);
   return {};
 }
 

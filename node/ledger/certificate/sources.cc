@@ -9,6 +9,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/certificate/adoption.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
@@ -64,7 +65,9 @@ Result<OriginSet> draw_import(Context& context, v1::CertificateRecord import, co
     return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
                 concat({"the exporter recorded the receipt of ", source.number(), " before ", import.importer(),
                         " connected, so it cannot be a source. Draw these goods from your opening stock.",
-                        context.has(RulesFeature::kCorrections)
+                        is_adoptable(context, import)
+                            ? " If they are not part of it, confirm the receipt with a reason (event receipt.confirm)."
+                        : context.has(RulesFeature::kCorrections)
                             ? " If they are not part of it, a motion can add them (event stock.add)."
                             : ""}));
   if (use == StockUse::kReexport && import.has_contest())

@@ -42,6 +42,8 @@ std::string advice_on_certificate(const v1::CertificateRecord& certificate, cons
     case Reason::WRONG_STATE:
       return advice_on_state(certificate, event);
     case Reason::ALREADY_CONFIRMED:
+      // The refusal of an adoption has its own advice.
+      if (certificate.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY) return {};
       return "If its figures are wrong, change them (event correct.receipt). If it belongs to other goods, undo it "
              "(event correct.undo). If it is right, and goods are presented again, hold and report them.";
     case Reason::NOT_IMPORTING_AUTHORITY:

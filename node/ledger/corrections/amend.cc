@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string>
 
+#include "node/ledger/certificate/adoption.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/issue.h"
@@ -261,6 +262,8 @@ Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
   TRY(require_state(context_, after_));
   const bool is_from_paper = after_.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY;
   TRY(correct_as(is_from_paper ? Side::kExporter : Side::kImporter, after_.received_ms(), "the receipt"));
+  // Undoing the adoption would leave the new figures as the exporter's word.
+  if (is_adopted(after_)) change_.needed.push_back({v1::SIGNER_ROLE_EXPORTER, {actor(Side::kExporter)}});
   TRY(require_valid_figures(context_, {event.weight_centicarats(), event.value_cents(), event.parcels()}));
   after_.set_received_centicarats(event.weight_centicarats());
   after_.set_received_value_cents(event.value_cents());

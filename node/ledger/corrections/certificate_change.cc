@@ -33,6 +33,7 @@ namespace {
 bool has_same_receipt(const v1::CertificateRecord& a, const v1::CertificateRecord& b) {
   return a.received_centicarats() == b.received_centicarats() && a.received_value_cents() == b.received_value_cents() &&
          a.received_parcels() == b.received_parcels() && a.receipt_day() == b.receipt_day() &&
+         a.receipt_vouched_by() == b.receipt_vouched_by() &&
          std::ranges::equal(a.received_values(), b.received_values(), is_same_value);
 }
 
@@ -212,7 +213,7 @@ Result<void> CertificateChange::check_todays_measures() const {
 
 void CertificateChange::update_noted_measures() {
   if (origins_of(after_) == origins_of(before_) && after_.arrived_ms() == before_.arrived_ms() &&
-      after_.received_ms() == before_.received_ms())
+      after_.received_ms() == before_.received_ms() && after_.receipt_vouched_by() == before_.receipt_vouched_by())
     return;
   after_.clear_measures();
   Context then = context_;

@@ -66,6 +66,8 @@ class CertificateChange {
 
   Result<void> require_latest(v1::StepKind kind, const std::vector<CertificateStep>& steps) const;
   Result<void> remove_receipt();
+  /// Leaves the receipt, with any supplements, as the exporter's record. Fails if its carats are in use.
+  Result<void> remove_adoption(const CertificateStep& step);
   void remove_acknowledgement();
   Result<void> invert(const CertificateStep& step);
   void restore_state();

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "node/ledger/certificate/adoption.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
@@ -82,6 +83,14 @@ std::vector<int> standing_supplements(const v1::CertificateRecord& certificate) 
   return positions;
 }
 
+Result<void> require_unused_receipt(const v1::CertificateRecord& certificate) {
+  if (used_centicarats(certificate) == 0) return {};
+  return fail(Reason::WRONG_STATE, "number",
+              concat({"the receipt cannot be removed, because ", describe_use(certificate),
+                      " from it. If only its figures are wrong, change them (event correct.receipt). Otherwise first ",
+                      advice_on_use(certificate)}));
+}
+
 }  // namespace
 
 Result<void> CertificateChange::require_latest(v1::StepKind kind, const std::vector<CertificateStep>& steps) const {
@@ -105,12 +114,7 @@ Result<void> CertificateChange::require_latest(v1::StepKind kind, const std::vec
 }
 
 Result<void> CertificateChange::remove_receipt() {
-  if (used_centicarats(after_) != 0)
-    return fail(
-        Reason::WRONG_STATE, "number",
-        concat({"the receipt cannot be removed, because ", describe_use(after_),
-                " from it. If only its figures are wrong, change them (event correct.receipt). Otherwise first ",
-                advice_on_use(after_)}));
+  TRY(require_unused_receipt(after_));
   // A trader's receipt and its supplements can be older than the office's step that they are removed with.
   const std::vector<int> supplements = standing_supplements(after_);
   const std::int64_t first_ms =
@@ -118,6 +122,19 @@ Result<void> CertificateChange::remove_receipt() {
   change_.record.set_entered_ms(std::min({change_.record.entered_ms(), after_.received_ms(), first_ms}));
   undo_receipt(after_);
   remove_lines(supplements);
+  return {};
+}
+
+Result<void> CertificateChange::remove_adoption(const CertificateStep& step) {
+  TRY(require_unused_receipt(after_));
+  remove_lines({step.lines.front()});
+  after_.set_receipt_vouched_by(v1::VOUCHER_EXPORTER_ONLY);
+  after_.set_receiving_body(steps_of(after_).back().entry.holder());
+  // A supplement may rely on the same exception.
+  if (after_.supplements().empty()) {
+    after_.clear_ban_exception();
+    after_.clear_excepted_bans();
+  }
   return {};
 }
 
@@ -185,6 +202,7 @@ Result<void> CertificateChange::undo(v1::StepKind kind) {
   // Reviving makes the certificate's own statement again, so its age counts.
   if (!is_in_use(after_)) TRY(correct_as_author());
   change_.record.set_step(kind);
+  if (is_adopted(after_)) return remove_adoption(step);
   TRY(invert(step));
   restore_state();
   return {};

@@ -39,6 +39,19 @@ LEFT JOIN statistics s ON s.key = p.code || '-' || r.period
 WHERE p.key IN connected_participants AND (r.kind <> 'production' OR p.role IS NOT 'trader') AND coalesce(s.version, 0) = 0
   AND NOT EXISTS (SELECT 1 FROM annual_reports a WHERE a.key = p.code || '-' || r.period);
 
+-- The shipments under way whose goods may already be part of the importer's declared stock. It is the only copy of
+-- guidance::DeclaredLots, and a test compares the two.
+CREATE VIEW shipments_in_declared_stock AS
+SELECT c.key FROM certificates c CROSS JOIN participants p ON p.key = c.importer CROSS JOIN network n
+WHERE +c.state = 'shipped'
+  AND ship_date < substr(max(coalesce(n.began, ''), coalesce(p.admitted, ''), coalesce(p.connected, '')), 1, 10)
+  AND EXISTS (
+    SELECT 1 FROM lots l WHERE holder = c.importer AND (
+      c.unknown_origin OR l.unknown_origin OR
+      (l.origin IS NULL AND l.key NOT IN (SELECT key FROM lots_origins)) OR
+      EXISTS (SELECT 1 FROM certificates_origins o WHERE o.key = c.key
+                AND (o.value = l.origin OR o.value IN (SELECT value FROM lots_origins d WHERE d.key = l.key)))));
+
 -- The duties of participants and experts about certificates. The view `duties` maps each certificate state to a duty,
 -- and to who must act: the exporter, the importer or an expert.
 --
@@ -49,7 +62,9 @@ WITH now AS (
   SELECT substr(clock, 1, 10) AS day, confirmation_clock_days || ' days' AS time FROM tables, parameters_now
 ), steps AS (
   SELECT iif(side = 'exporter', exporter, importer) AS party, iif(side = 'exporter', importer, exporter) AS partner,
-         duty_id, event IN ('cert.arrive', 'receipt.confirm') AS is_receipt, c.key,
+         iif(duty_id = 'to_arrive' AND EXISTS (SELECT 1 FROM shipments_in_declared_stock s WHERE s.key = c.key),
+             'stock_to_compare', duty_id) AS duty_id,
+         event IN ('cert.arrive', 'receipt.confirm') AS is_receipt, c.key,
          CASE WHEN shipped IS NULL THEN expiry_date WHEN c.state IN ('shipped', 'arrived', 'held')
               THEN (SELECT date(awaited_since, time) FROM described_certificates o WHERE o.key = c.key) END AS due
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
@@ -69,6 +84,9 @@ WITH now AS (
   SELECT iif(unconnected, partner, party), iif(unconnected AND is_receipt, 'confirmation_to_request', duty_id), steps.key,
          due, iif(unconnected, party, partner), iif(unconnected AND NOT is_receipt, 'on behalf of ' || party, NULL)
   FROM steps LEFT JOIN participants p ON p.key = party
+  -- Without write-offs, no event closes such a shipment without adding carats, so the importer's note ends the duty.
+  WHERE CASE WHEN EXISTS (SELECT 1 FROM notes_notes n WHERE n.key = steps.key AND n."by" = party)
+             THEN duty_id <> 'stock_to_compare' OR (SELECT has_write_offs FROM rules_features) ELSE 1 END
   UNION ALL
   SELECT a.value, duty_id, c.key, expiry_date, exporter, NULL
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
@@ -177,6 +195,7 @@ SELECT participant, duty, about, due, partner, record, event, days_late,
               THEN 'Stop expecting these goods, and do not release them if they arrive'
             WHEN duty_id = 'shipment_corrected' AND remarks = 'redirected to you'
               THEN 'Expect these goods, and check the ledger before you release them'
+            WHEN duty_id = 'stock_to_compare' THEN 'Check whether these goods are in your opening stock before you confirm them'
             WHEN NOT is_report OR days_late = 0 THEN next WHEN days_late > 90 THEN 'participation committee'
             WHEN days_late > 30 THEN 'second reminder' ELSE 'reminder' END AS next,
        remarks, duty_id,

@@ -148,7 +148,8 @@ TEST_F(RecordedTrade, AnAmbiguousNumberStaysAndItsIdsAreListed) {
 TEST_F(RecordedTrade, AnIssuedCertificateTakesPrecedenceOverARecord) {
   record("IN");
   ledger::connect(world_, "AO");
-  EXPECT_THAT(warned("AO", production(world_, kPrinted, "IN")), ElementsAre(warning("presented", kId)));
+  EXPECT_THAT(warned("AO", production(world_, kPrinted, "IN")),
+              ElementsAre(warning("presented", kId), warning("recorded_export", kId)));
   accept(world_, office_key("AO"), production(world_, kPrinted, "IN"));
   EXPECT_EQ(number_meant("IN", "receipt.confirm"), kPrinted);
   EXPECT_EQ(number_meant("AO", "cert.ship"), kPrinted);

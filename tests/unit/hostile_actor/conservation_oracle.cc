@@ -242,7 +242,9 @@ class TransitionCheck {
     if (old.state() != record.state()) trail_of(old, record);
     if (receipt_in(old) != receipt_in(record)) {
       require_consent(is_connected(old.importer()) ? old.importer() : old.exporter(), "receipt");
-      if (old.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY) require_consent(old.exporter(), "recorded receipt");
+      if (old.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY ||
+          (old.received_ms() != 0 && std::ranges::count(old.history(), "receipt.record", &v1::HistoryLine::event) > 0))
+        require_consent(old.exporter(), "recorded receipt");
       require_second_key_if_old(old.received_ms(), "receipt");
     }
     const bool concerns_importer = is_amended || moves_shipment || old.state() != record.state() ||
@@ -288,7 +290,13 @@ class TransitionCheck {
     };
     if (!old.printed_number().empty() && is_connected(old.exporter()) && usable(record) > usable(old))
       require_consent(old.exporter(), "usable weight");
-    const std::int64_t added = record.received_centicarats() - old.received_centicarats();
+    const bool is_adoption =
+        old.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY && record.receipt_vouched_by() == v1::VOUCHER_IMPORTER;
+    if (is_adoption) {
+      require_consent(old.importer(), "adoption");
+      require(receipt_in(old) == receipt_in(record), "consent", "changed the recorded receipt");
+    }
+    const std::int64_t added = record.received_centicarats() - (is_adoption ? 0 : old.received_centicarats());
     if (added <= 0) return;
     require(record.received_centicarats() == stated_weight() || added == stated_weight(), "statement",
             "has an unsigned receipt");

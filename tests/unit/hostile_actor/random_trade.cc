@@ -194,6 +194,9 @@ Move RandomTrade::importer_step(const v1::CertificateRecord& record) {
       return {office,
               with(supplement(id, weight / 4), {{"id", absl::StrCat("S-", ++serial_)}, {"ban_exception", exception}})};
     case v1::CERTIFICATE_STATE_CONFIRMED:
+      if (record.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY && office.party == record.importer())
+        return {office, with(ledger::confirm_alone(id, office.party, record.received_centicarats()),
+                             {{"ban_exception", exception}})};
       if (!record.unchecked()) return random_.one_in(2) ? report(record) : new_certificate();
       break;
     case v1::CERTIFICATE_STATE_SHIPPED:

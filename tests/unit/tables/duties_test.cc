@@ -295,6 +295,15 @@ void play_newest_rules(DutyScenarios& all) {
   const ScenarioStep exported{bw, [](World& world) { return production(world, kNumber, "AO"); }};
   const ScenarioStep paper{bw, [](World& world) { return ledger::record_receipt(world, kNumber); }};
   add("confirmation to request", {"BW", kNumber, "cert.ship", {exported, {bw, ship(kNumber)}, paper}});
+  const ScenarioStep under_way{
+      bw, [](World& world) {
+        const std::string shipped_on = format_date(world.today());
+        const boost::json::object lot{{"lot", "OPEN-AO"}, {"origin", "BW"}, {"carats", "500.00"}};
+        ledger::connect(world, "AO", {{"stock", boost::json::array(1, lot)}});
+        return with(ship(kNumber), {{"ship_date", shipped_on}, {"late_cause", "from our register"}});
+      }};
+  add("stock to compare",
+      {"AO", kNumber, "cert.ship", {exported, under_way, {office_key("AO"), ledger::confirm_alone(kNumber, "AO")}}});
   const std::string id = "AO-0000001-EC";
   const ScenarioStep recorded{office, [](World& world) {
                                 ledger::connect(world, "AO");

@@ -1,0 +1,87 @@
+// Tests that a government that connects neither loses nor doubles carats, on a network with confidential values.
+import assert from 'node:assert/strict';
+import {join} from 'node:path';
+import {after, before, test} from 'node:test';
+
+import {Browser} from '../support/browser.mjs';
+import {fillCertificate} from '../support/certificate_form.mjs';
+import {startNetwork} from '../support/network.mjs';
+import * as office from '../support/office.mjs';
+
+const network = await startNetwork({
+  validators: ['IN'],
+  change: (template) =>
+      template.replace(
+          'clock = "wall"',
+          'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z\nparameters.confidential_values = true') +
+      '\n[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n'
+});
+const [recorded, underWay] = ['BW-0000001', 'BW-0000002'];
+const goods = '--carats 40 --usd 900 --parcels 1 --hs 710231:40:900';
+const run = (command) => office.kimberlite(...command.split(' '));
+const rows = (query) => office.rowsAt(network.nodes.IN, query);
+let browser;
+
+before(async () => {
+  for (const number of [recorded, underWay]) {
+    run(`issue ${number} --importer AO --basis production --origin BW --exporter-trader BW-TRADER-01 ${goods}`);
+    run(`ship ${number} --seal S-1`);
+  }
+  run(`receipt record ${recorded} --receipt-date 2007-03-05`);
+  run(`record AO-0000104 --as IN --origin AO --issue-date 2007-03-02 ${goods}`);
+  const offer = join(network.home, 'AO.offer');
+  run(`offer AO --name Angola --role both --trader AO-TRADER-01 --lot OPEN-AO:BW:40.00 --out ${offer}`);
+  run(`participant admit AO --offer ${offer} --decision D-1 --propose MO-1 --as BW`);
+  for (const code of ['BW', 'EC', 'IN']) run(`motion support MO-1 --as ${code}`);
+  run('clock advance 2007-03-20T08:00:00Z');
+  run('motion close MO-1 --result adopted --as EC');
+  run('motion carry-out MO-1 --as EC');
+  run('key rotate-viewing --as AO');
+  browser = await Browser.open();
+  await browser.signIn(network.nodes.IN, office.keyFile('AO', 'body-AO-AUTHORITY'));
+});
+after(() => browser?.close());
+
+test('goods that may be in the opening stock are a task of their own, and cause a warning', async () => {
+  await browser.visit(`http://${network.nodes.IN}/today?list=other`);
+  await browser.see('Shipments to compare with your opening stock');
+  assert.match(
+      run(`confirm ${underWay} --carats 40 --usd 900 --cause paper --dry-run --json`), /opening stock \(OPEN-AO\)/);
+});
+
+test('confirming a recorded receipt makes it a source, and changes no total', async () => {
+  const totals = () => Promise.all([rows('flows?order=participant'), rows('encrypted_totals?order=key')]);
+  const earlier = await totals();
+  await browser.visit(`http://${network.nodes.IN}/certificate/${recorded}`);
+  await browser.act('receipt.confirm');
+  await browser.press('Use this server and let it see the prices');
+  await browser.see('Confirming it adds the goods to your stock.');
+  for (const [name, value] of Object.entries({weight_centicarats: '40', parcels: '1', cause: 'after our offer'}))
+    await browser.type(`main [name="${name}"]`, value);
+  await browser.press('Continue');
+  await browser.see('count them twice. If they are part of it, do not confirm.');
+  await browser.click('.review button.primary');
+  await browser.find('#notice');
+  assert.deepEqual(await totals(), earlier);
+  run(`issue AO-0000200 --importer IN --basis reexport --source ${recorded}:40 --exporter-trader AO-TRADER-01 ${
+      goods}`);
+});
+
+test('issuing an export that the importer has recorded is refused', async () => {
+  await browser.visit(`http://${network.nodes.IN}/new`);
+  await fillCertificate(browser, {
+    number: 'AO-0000104',
+    importer: 'IN',
+    carats: '40',
+    usd: '900',
+    parcels: '1',
+    exporter_trader: 'AO-TRADER-01',
+    importer_trader: 'IN-TRADER-01'
+  });
+  await browser.press('Continue');
+  await browser.see('Do not issue it again.');
+  assert.throws(
+      () =>
+          run(`issue AO-0000104 --importer IN --basis production --origin AO --exporter-trader AO-TRADER-01 ${goods}`),
+      ({stdout, stderr}) => `${stdout}${stderr}`.includes('kimberlite cert attest AO-0000104-IN'));
+});
