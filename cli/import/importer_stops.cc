@@ -69,7 +69,7 @@ Result<void> Importer::add_advice(ActiveLine& active, const v1::Event& event) {
   for (const std::string_view name : {guidance::kPossibleName, guidance::kPriceInText})
     if (std::ranges::count(advice.warnings, name, &guidance::EventWarning::name) > 0)
       advice.stops.insert(advice.stops.end(), name);
-  if (active.line->expect.empty()) guidance::stop_if_counted_twice(advice);
+  if (active.has_paper_history && active.line->expect.empty()) guidance::stop_if_counted_twice(advice);
   std::erase_if(advice.stops, [&](std::string_view code) { return std::ranges::count(options_.despite, code) > 0; });
   std::vector<guidance::EventWarning>& earlier = active.result.advice.warnings;
   advice.warnings.insert(advice.warnings.begin(), std::make_move_iterator(earlier.begin()),

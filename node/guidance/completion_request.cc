@@ -294,7 +294,7 @@ class RequestCompleter {
                 .traders = &traders_,
                 .lots = &lots_},
                completed.event);
-    if (one.row) stop_if_counted_twice(advice);
+    if (one.row && end_of_paper_history(visible_, party_, completed.event)) stop_if_counted_twice(advice);
     if (!one.row)
       if (auto similar = write_offs_.check_single(party_, completed.event))
         advice.warnings.push_back(*std::move(similar));
