@@ -220,9 +220,13 @@ class RecoveryProposer {
       if (statement.final_height() > state_->tip().height.value && statement.validator() < voting_.validators.size())
         return refuse("", "the log of " + voting_.validators[statement.validator()].participant +
                               " is longer than this node's log. Run this command on that participant's node.");
-    return refuse("", "block " + parent_block_.hex() +
-                          " was certified by a quorum, but none of the recovery statements contains it. Add a "
-                          "statement from a node that has the block.");
+    return refuse(
+        "", "block " + parent_block_.hex() +
+                " was certified by a quorum, but none of the recovery statements contains it with all earlier blocks. "
+                "A surviving node knows of the block, but has not stored it, usually because its store was rebuilt. "
+                "Add a statement from a node that has the block. Otherwise put back this node's earlier store, or "
+                "create one with `kimberlited seed` from the newest backup or mirror of any participant, and "
+                "make this node's statement again. Keep the vote journal. See manual/operations/disaster-recovery.md.");
   }
 
   /// Returns the block that closes the epoch. If the newest certified block already closes it, that block is reused: it

@@ -53,6 +53,19 @@ class RecoveryProcedure : public RecoveryFixture {
   }
 };
 
+TEST_F(RecoveryProcedure, SurvivorsWithRebuiltStoresAreToldHowToGoOn) {
+  for (const char* code : {"BW", "EC"}) std::filesystem::rename(data(code) / "store", data(code) / "store.damaged");
+  start({"BW"});
+  const Words new_node = register_new_node();
+  stop({"BW", "EC"});
+  EXPECT_THAT(propose("BW", "no", {statements({"BW", "EC"}), new_node}, kDaemonRefuses),
+              AllOf(HasSubstr("its store was rebuilt"), HasSubstr("kimberlited seed")));
+  std::filesystem::remove_all(data("BW") / "store");
+  std::filesystem::rename(data("BW") / "store.damaged", data("BW") / "store");
+  for (const char* name : {"BW.statement", "EC.statement"}) std::filesystem::remove(file(name));
+  EXPECT_THAT(propose("BW", "proposal", {statements({"BW", "EC"}), new_node}), HasSubstr("up to block 3"));
+}
+
 TEST_F(RecoveryProcedure, TheNetworkKeepsItsFinalBlocksAndANodeThatReturns) {
   const Words both = statements({"BW", "EC"});
   const Words new_node = register_new_node();
