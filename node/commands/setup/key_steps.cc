@@ -34,17 +34,20 @@ Result<void> destroy_file(const fs::path& file) {
   std::error_code error;
   const auto size = fs::file_size(file, error);
   if (error) return io_failure(file, "cannot destroy the file", error.value());
-  const int descriptor = ::open(file.c_str(), O_WRONLY | O_CLOEXEC);
+  const int descriptor = ::open(file.c_str(), O_WRONLY | O_SYNC | O_NOFOLLOW | O_CLOEXEC);
   if (descriptor < 0) return io_failure(file, "cannot destroy the file", errno);
   const absl::Cleanup close_file = [descriptor] { ::close(descriptor); };
   if (::unlink(file.c_str()) != 0) return io_failure(file, "cannot delete the file", errno);
   TRY(sync_parent_folder(file));
-  TRY(write_to_descriptor(descriptor, file, std::string(size, '\0')));
-  if (::fsync(descriptor) != 0) return io_failure(file, "cannot overwrite the file", errno);
-  return {};
+  return write_to_descriptor(descriptor, file, std::string(size, '\0'));
 }
 
 Result<void> plan_destruction(const fs::path& copy, Plan& plan) {
+  // The target of a link may be the key of a running node.
+  if (std::error_code ignored; fs::is_symlink(copy, ignored))
+    return fail(Reason::BAD_REQUEST, copy.string(),
+                "the node must have the only copy of its key, but this is a link. If no other node has used the key, "
+                "move the file itself here.");
   if (::access(copy.c_str(), W_OK) != 0 || ::access(copy.parent_path().c_str(), W_OK) != 0)
     return fail(Reason::BAD_REQUEST, copy.string(),
                 "the node must have the only copy of its key, but this one cannot be deleted. Make the file and its "
