@@ -9,6 +9,7 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
+import {LocalConsole, selectKey} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
 import * as office from './support/office.mjs';
 import {signedBy} from './support/qr_code.mjs';
@@ -381,7 +382,7 @@ test('an exporter that has connected contests a record, and later attests it', a
   await browser.see('The exporting country has confirmed this certificate.');
 });
 
-test('the register of an exporter that has connected attests records, and issues none of them again', async () => {
+test('the register of an exporter that has connected attests records, and issues none of them again', async (t) => {
   for (const one of ['AO-0000125', 'AO-0000126'])
     office.send(
         'IN', {action: 'cert.record', number: one, issue_date: '2007-03-01', origins: ['AO'], ...goods('6.00')});
@@ -392,7 +393,13 @@ test('the register of an exporter that has connected attests records, and issues
     'AO-0000125,2007-03-01,India,Angola,6.00,9000.00,1,7102.31',
     'AO-0000126,2007-03-01,India,Angola,60.00,9000.00,1,7102.31'
   ].join('\n'));
-  await open('import');
+  // Angola has no node, and another government's node does not read its register.
+  const local = await LocalConsole.start();
+  t.after(() => local.end());
+  await local.enter(browser);
+  await selectKey(browser, 'AO · AO-AUTHORITY');
+  await browser.see('Import spreadsheet');
+  await browser.visit(`${local.origin}/import`);
   await browser.chooseFile('#register', file);
   assert.match(await textOf('.paper-history'), /match\s+1 [^]*conflict\s+1 [^]*AO-0000124-BW/);
   assert.match(await textOf('.difference'), /60\.00.*6\.00/);
@@ -402,7 +409,7 @@ test('the register of an exporter that has connected attests records, and issues
   assert.equal((await certificate('AO-0000125-IN')).vouched_by, 'exporter');
   assert.deepEqual(await office.rowsAt(network.nodes.IN, 'certificates?exporter=AO&state=issued'), []);
 
-  await open('import');
+  await browser.visit(`${local.origin}/import`);
   await browser.chooseFile('#register', file);
   await browser.find('.paper-history');
   assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);

@@ -37,8 +37,9 @@ export function historyCard(ledger: Ledger, rows: Row[], onlyOnLedger: string[]|
   if (compared.length === 0) return null;
   const linesThatAre = (result: string) => {
     const lines = compared.filter(({plan}) => plan?.before_connecting === result).map(({line}) => line);
-    const ranges = lines.length > 0 ? ` (${translate('register_lines', {lines: lineRanges(lines)})})` : '';
-    return count(lines.length) + ranges;
+    const ranges = lineRanges(lines);
+    const where = translate(lines.length === 1 ? 'register_line' : 'register_lines', {line: ranges, lines: ranges});
+    return count(lines.length) + (ranges ? ` (${where})` : '');
   };
   const attests = openRows(compared).some(({plan}) => plan?.step === 'attest');
   const hasReceipts = compared.some(({plan}) => plan?.why === 'receipt_recorded');
