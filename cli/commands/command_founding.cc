@@ -25,7 +25,9 @@
 #include "cli/home/viewing_keys.h"
 #include "cli/home/wallet.h"
 #include "cli/network/founding.h"
+#include "cli/network/founding_warnings.h"
 #include "cli/network/genesis_review.h"
+#include "cli/network/permanent_choices.h"
 #include "cli/terminal/context.h"
 #include "node/guidance/warnings/territory_warnings.h"
 #include "proto/base/decimal.h"
@@ -287,8 +289,7 @@ Result<std::vector<v1::Genesis>> load_offers(const std::vector<std::string>& fil
   return offers;
 }
 
-Result<GenesisDocument> genesis_from_offer_files(const GatherArguments& arguments) {
-  TRY_ASSIGN(const auto wanted, load_founding_template(arguments.template_file));
+Result<GenesisDocument> genesis_from_offer_files(const GatherArguments& arguments, const NetworkTemplate& wanted) {
   TRY_ASSIGN(const auto parts, load_offers(arguments.offers));
   std::vector<OfferFile> offers;
   offers.reserve(parts.size());
@@ -296,35 +297,50 @@ Result<GenesisDocument> genesis_from_offer_files(const GatherArguments& argument
   return genesis_from_offers(wanted, offers);
 }
 
-void warn_about_old_rules(const Context& context, const GenesisDocument& document) {
-  for (const std::string& warning : {old_rules_warning(*document.genesis), embargo_warning(*document.genesis)})
-    if (!warning.empty()) context.err << "warning: " << warning << '\n';
+std::vector<std::string> warnings_for_founders(const GenesisDocument& document, const NetworkTemplate* source) {
+  std::vector<std::string> warnings = founding_warnings(document, source);
+  for (const guidance::EventWarning& warning : guidance::territory_warnings(document)) warnings.push_back(warning.text);
+  return warnings;
 }
 
-void warn_about_participants(const Context& context, const GenesisDocument& document) {
-  for (const std::string& warning : viewing_key_warnings(*document.genesis))
-    context.err << "warning: " << warning << '\n';
-  for (const guidance::EventWarning& warning : guidance::territory_warnings(document))
-    context.err << "warning: " << warning.text << '\n';
-  for (const std::string& warning : unconnected_warnings(*document.genesis))
-    context.err << "warning: " << warning << '\n';
+void print_founding_warnings(const Context& context, const std::vector<std::string>& warnings) {
+  for (const std::string& warning : warnings) context.err << "warning: " << warning << '\n';
+}
+
+/// Adds the keys that both commands print with --json. Without the template, `left_to_default` is null.
+json::object with_founding_review(json::object result, const v1::Genesis& genesis, const NetworkTemplate* source,
+                                  const std::vector<std::string>& warnings) {
+  json::array permanent;
+  for (const PermanentChoice& choice : permanent_choices(genesis))
+    permanent.push_back(json::object{
+        {"field", choice.field},
+        {"statement", choice.statement},
+        {"left_to_default", source == nullptr ? json::value() : json::value(is_left_to_default(choice, *source))}});
+  result["permanent"] = std::move(permanent);
+  result["warnings"] = json::value_from(warnings);
+  result["cautions"] = json::value_from(unconnected_warnings(genesis));
+  return result;
 }
 
 ExitCode gather_offers(const Context& context, const GatherArguments& arguments) {
-  const auto document = genesis_from_offer_files(arguments);
+  const auto wanted = load_founding_template(arguments.template_file);
+  if (!wanted) return context.report(wanted.error(), ExitCode::kUsage);
+  const auto document = genesis_from_offer_files(arguments, *wanted);
   if (!document) return context.report(document.error(), ExitCode::kUsage);
   if (const auto written = write_new_file(arguments.out, document->bytes); !written)
     return context.report(written.error());
-  warn_about_old_rules(context, *document);
-  warn_about_participants(context, *document);
+  const std::vector<std::string> warnings = warnings_for_founders(*document, &*wanted);
   if (context.options.json) {
-    context.out << json::object{{"file", arguments.out}, {"chain_id", document->chain_id.hex()}} << '\n';
-    return ExitCode::kOk;
+    context.out << with_founding_review({{"file", arguments.out}, {"chain_id", document->chain_id.hex()}},
+                                        *document->genesis, &*wanted, warnings)
+                << '\n';
+  } else {
+    print_genesis(*document, context.out);
+    context.out << "Next: send " << arguments.out
+                << " to all participants. Each participant must check it against its own offer and\nthe agreed "
+                   "template with `kimberlite network check`.\n";
   }
-  print_genesis(*document, context.out);
-  context.out << "Next: send " << arguments.out
-              << " to all participants. Each participant must check it against its own offer and\nthe agreed template "
-                 "with `kimberlite network check`.\n";
+  print_founding_warnings(context, warnings);
   return ExitCode::kOk;
 }
 
@@ -340,18 +356,19 @@ struct GenesisComparison {
   std::vector<std::string> fields;    ///< paths of the differing fields, for --json
   std::vector<std::string> problems;  ///< one sentence each
   std::vector<FieldDifference> from_template;
+  std::optional<NetworkTemplate> agreed;  ///< the content of --template
   /// false if there is no problem, or the document only lacks a participant that may join later
   bool contradicts = false;
 };
 
-void compare_with_offer(const GenesisCheckArguments& arguments, const v1::Genesis& document,
-                        const v1::Genesis& network_template, const std::string& file, const v1::Genesis& offer,
-                        GenesisComparison& comparison) {
+void compare_with_offer(const GenesisCheckArguments& arguments, const v1::Genesis& document, const std::string& file,
+                        const v1::Genesis& offer, GenesisComparison& comparison) {
   const std::string& code = offer.participants(0).code();
   const bool is_founder = std::ranges::any_of(
       document.participants(), [&](const auto& one) { return one.code() == code && !one.unconnected(); });
   if (!is_founder && arguments.joining) return;
-  const std::vector<std::string> fields = differences_from_offer(document, offer, network_template);
+  const std::vector<std::string> fields =
+      differences_from_offer(document, offer, comparison.agreed ? &*comparison.agreed : nullptr);
   if (fields.empty()) return;
   comparison.fields.insert(comparison.fields.end(), fields.begin(), fields.end());
   if (!is_founder) {
@@ -370,10 +387,9 @@ void compare_with_offer(const GenesisCheckArguments& arguments, const v1::Genesi
 Result<GenesisComparison> compare_genesis(const GenesisCheckArguments& arguments, const v1::Genesis& document) {
   TRY_ASSIGN(const auto offers, load_offers(arguments.offers));
   GenesisComparison comparison;
-  v1::Genesis network_template;
   if (!arguments.template_file.empty()) {
     TRY_ASSIGN(const auto wanted, load_founding_template(arguments.template_file));
-    network_template = *wanted.genesis;
+    comparison.agreed = wanted;
     auto found = differences_from_template(document, wanted, offers);
     if (!found)
       return fail(found.error().reason, arguments.template_file,
@@ -390,7 +406,7 @@ Result<GenesisComparison> compare_genesis(const GenesisCheckArguments& arguments
       comparison.problems.emplace_back("If another participant offered its own prefix, add its offer with --offer");
   }
   for (std::size_t index = 0; index < offers.size(); ++index)
-    compare_with_offer(arguments, document, network_template, arguments.offers[index], offers[index], comparison);
+    compare_with_offer(arguments, document, arguments.offers[index], offers[index], comparison);
   return comparison;
 }
 
@@ -400,6 +416,8 @@ void print_comparison(const GenesisCheckArguments& arguments, const GenesisCompa
     print_differences(comparison.from_template, "template", out);
   } else if (!arguments.template_file.empty()) {
     out << "The document matches the template.\n";
+  } else if (!arguments.joining) {
+    out << "To see which permanent choices were left to a default, add --template.\n";
   }
   if (arguments.offers.empty() || !comparison.problems.empty()) return;
   out << (arguments.joining
@@ -426,15 +444,20 @@ ExitCode check_document(const Context& context, const GenesisCheckArguments& arg
   if (!document) return context.report(document.error(), ExitCode::kUsage);
   const auto comparison = compare_genesis(arguments, *document->genesis);
   if (!comparison) return context.report(comparison.error(), ExitCode::kUsage);
+  const NetworkTemplate* source =
+      comparison->agreed && comparison->from_template.empty() ? &*comparison->agreed : nullptr;
+  // A running network may have changed its rules version and measures since its genesis.
+  auto warnings = arguments.joining ? std::vector<std::string>() : warnings_for_founders(*document, source);
+  if (const std::string warning = changed_genesis_warning(*document); !warning.empty()) warnings.push_back(warning);
   if (context.options.json) {
     json::array non_default;
     for (const FieldDifference& one : differences_from_defaults(*document->genesis))
       non_default.push_back(json::object{{"field", one.path}, {"value", one.actual}, {"default", one.expected}});
-    context.out << json::object{{"chain_id", document->chain_id.hex()},
-                                {"differs", json::array(comparison->fields.begin(), comparison->fields.end())},
-                                {"non_default", std::move(non_default)},
-                                {"document", all_fields(*document->genesis)}}
-                << '\n';
+    json::object result{{"chain_id", document->chain_id.hex()},
+                        {"differs", json::array(comparison->fields.begin(), comparison->fields.end())},
+                        {"non_default", std::move(non_default)},
+                        {"document", all_fields(*document->genesis)}};
+    context.out << with_founding_review(std::move(result), *document->genesis, source, warnings) << '\n';
   } else {
     print_genesis(*document, context.out);
     print_comparison(arguments, *comparison, context.out);
@@ -443,13 +466,7 @@ ExitCode check_document(const Context& context, const GenesisCheckArguments& arg
           << "This network has confidential values. After your admission, register your viewing key with\n`kimberlite "
              "key rotate-viewing --as CODE`. Until then, you cannot issue certificates or read their values.\n";
   }
-  if (const std::string warning = changed_genesis_warning(*document); !warning.empty())
-    context.err << "warning: " << warning << '\n';
-  // A running network may have changed its rules version and measures since its genesis.
-  if (!arguments.joining) {
-    warn_about_old_rules(context, *document);
-    warn_about_participants(context, *document);
-  }
+  print_founding_warnings(context, warnings);
   if (comparison->problems.empty()) return ExitCode::kOk;
   const std::string problems = "the check failed. " + absl::StrJoin(comparison->problems, ". ") + ".";
   if (!comparison->contradicts)

@@ -10,10 +10,12 @@
 #include "cli/commands/commands.h"
 #include "cli/home/files.h"
 #include "cli/home/viewing_keys.h"
+#include "cli/network/founding_warnings.h"
 #include "cli/network/genesis_review.h"
 #include "cli/network/network_ports.h"
 #include "cli/network/network_template.h"
 #include "cli/network/network_writer.h"
+#include "cli/network/participant_list.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/genesis.pb.h"
@@ -103,6 +105,7 @@ void print_network(const Context& context, const NewNetwork& network, const NewO
   table.print(context.out);
   context.out
       << "\nThis folder contains the secret keys of all parties. Use this network only for tests and demonstrations.\n"
+      << "It has a sanctions key for embargoes. A real network has one only if its template names one.\n"
       << "Next: start the nodes, then run `kimberlite --home " << options.out << " status`.\n";
 }
 
@@ -117,7 +120,8 @@ ExitCode make_network(const Context& context, const NewOptions& options, Unstate
       return context.report(required.error(), ExitCode::kUsage);
   apply_confidential_default(*wanted->genesis);
   if (!options.name.empty()) wanted->genesis->set_network_name(options.name);
-  if (options.unconnected) wanted->lists_unconnected = true;
+  const ParticipantList* const stated_list = wanted->list;
+  if (options.unconnected && stated_list == nullptr) wanted->list = &newest_participant_list();
   const auto port = options.base_port ? *options.base_port : free_base_port(wanted->validators.size());
   if (!port) return context.report(port.error(), ExitCode::kUsage);
   const auto network = write_network(*wanted, options.out, *port);
@@ -126,6 +130,10 @@ ExitCode make_network(const Context& context, const NewOptions& options, Unstate
     context.err << "warning: " << default_rules_warning("`network new`", "use `kimberlite network create`") << '\n';
   for (const std::string& warning : unconnected_warnings(*network->genesis.genesis))
     context.err << "warning: " << warning << '\n';
+  // A template that names a list describes the real scheme.
+  if (stated_list != nullptr)
+    for (const std::string& warning : real_trade_warnings(*network->genesis.genesis, stated_list))
+      context.err << "warning: " << warning << '\n';
   for (const std::string& warning : viewing_key_warnings(*network->genesis.genesis))
     context.err << "warning: " << warning << '\n';
   constexpr std::uint32_t kPorts = 300;  // width of the port range that a network uses

@@ -16,6 +16,7 @@
 #include "cli/network/network_template.h"
 #include "cli/network/network_writer.h"
 #include "cli/network/node_processes.h"
+#include "cli/network/participant_list.h"
 #include "cli/nodes/http_get.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
@@ -96,7 +97,7 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const San
     return load_client_config(options, false);
   }
   NetworkTemplate wanted = simple_network(kSandboxNodes, "wall");
-  wanted.lists_unconnected = sandbox.unconnected;
+  if (sandbox.unconnected) wanted.list = &newest_participant_list();
   if (!sandbox.released_default) TRY(choose_rules_version(wanted, sandbox.rules));
   if (sandbox.confidential) TRY(require_confidential_values(wanted));
   TRY_ASSIGN(const auto port, free_base_port(kSandboxNodes));

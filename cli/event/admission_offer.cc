@@ -28,7 +28,7 @@ Result<ProofsByKey> fill_from_offer(const std::string& file, EventArguments& arg
   TRY_ASSIGN(const auto offer_text, read_file(file, kOfferFileBytesMax));
   TRY_ASSIGN(const auto offer, read_offer(offer_text, file));
   const v1::GenesisParticipant& own = offer.participants(0);
-  if (const ShippedParticipant* shipped = find_shipped_participant(own.code());
+  if (const ShippedParticipant* shipped = newest_participant_list().find(own.code());
       shipped != nullptr && shipped->code == arguments.first && own.code() != arguments.first)
     return fail(Reason::BAD_REQUEST, file,
                 absl::StrCat("this offer uses the code ", own.code(), ", but a motion admits the ", shipped->name,

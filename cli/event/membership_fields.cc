@@ -33,12 +33,14 @@ constexpr std::array<std::string_view, 7> kListingEntryKeys{"code",          "na
                                                             "admitted_date", "prefix", "digits"};
 
 json::object shipped_entry(const ShippedParticipant& shipped) {
-  return {{"code", shipped.code},
-          {"name", shipped.name},
-          {"member_states", shipped.member_states},
-          {"role", shipped.role},
-          {"admitted_date", format_date(shipped.admitted_day)},
-          {"prefix", shipped.prefix}};
+  json::object entry{{"code", shipped.code},
+                     {"name", shipped.name},
+                     {"member_states", std::max(shipped.member_states, 1U)},  // The event does not accept 0.
+                     {"role", shipped.role},
+                     {"admitted_date", format_date(shipped.admitted_day)},
+                     {"prefix", shipped.prefix}};
+  if (shipped.digits != 0) entry["digits"] = shipped.digits;
+  return entry;
 }
 
 /// Parses one typed entry, and fills its omitted parts from the shipped list.
@@ -51,7 +53,7 @@ Result<json::object> typed_listing_entry(const std::string& typed, TimeMs ledger
                              ". Begin with the code, and omit the parts that you do not need."));
   parts.front() = normalize_code(field_option(*v1::UnconnectedParticipant::descriptor()->field(0)), parts.front());
   json::object entry{{"member_states", 1}, {"role", "both"}};
-  if (const ShippedParticipant* shipped = find_shipped_participant(parts.front())) {
+  if (const ShippedParticipant* shipped = newest_participant_list().find(parts.front())) {
     entry = shipped_entry(*shipped);
     if (shipped->admitted_day > day_of(ledger_time)) entry.erase("admitted_date");
   }
@@ -66,7 +68,7 @@ Result<json::object> typed_listing_entry(const std::string& typed, TimeMs ledger
 
 /// Fails if the ledger knows the participant under its other code, as it may know the European Union as EU.
 Result<void> check_no_other_code(const std::string& code, const std::set<std::string>& taken) {
-  const ShippedParticipant* shipped = find_shipped_participant(code);
+  const ShippedParticipant* shipped = newest_participant_list().find(code);
   if (shipped == nullptr || shipped->other_code.empty() || !taken.contains(shipped->other_code)) return {};
   return fail(
       Reason::BAD_REQUEST, kListingArgument,
@@ -177,7 +179,7 @@ Result<void> fill_listing(const ListingRequest& request, json::object& fields) {
   }
   taken.insert(typed_codes.begin(), typed_codes.end());
   if (request.all)
-    for (const ShippedParticipant& shipped : shipped_participants_except(taken, request.ledger_time))
+    for (const ShippedParticipant& shipped : newest_participant_list().except(taken, request.ledger_time))
       participants.push_back(shipped_entry(shipped));
   if (participants.empty())
     return fail(Reason::BAD_REQUEST, kListingArgument,
@@ -186,7 +188,7 @@ Result<void> fill_listing(const ListingRequest& request, json::object& fields) {
                             : "no participant was given. Name each one, such as AO, or add --all.");
   for (const json::value& entry : participants) {
     const std::string code = text_at(entry.get_object(), "code");
-    const ShippedParticipant* shipped = find_shipped_participant(code);
+    const ShippedParticipant* shipped = newest_participant_list().find(code);
     if (shipped == nullptr) continue;
     for (const std::string& territory : shipped->territories)
       if (!taken.contains(territory))

@@ -10,6 +10,7 @@
 #include <ranges>
 #include <set>
 
+#include "cli/network/participant_list.h"
 #include "proto/base/text_file.h"
 #include "proto/base/utf8.h"
 #include "proto/confidential/viewing_key.h"
@@ -223,7 +224,7 @@ Result<v1::Genesis> read_offer(std::string_view text, const std::string& file) {
   return offer;
 }
 
-void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer) {
+void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer, const ParticipantList* list) {
   genesis.mutable_participants()->MergeFrom(offer.participants());
   if (!has_confidential_values(genesis)) genesis.mutable_participants()->rbegin()->clear_viewing_key();
   genesis.mutable_prefixes()->MergeFrom(offer.prefixes());
@@ -231,7 +232,8 @@ void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer) {
   const std::string& code = offer.participants(0).code();
   if (std::ranges::any_of(genesis.prefixes(), [&](const auto& entry) { return entry.participant() == code; })) return;
   v1::GenesisPrefix& prefix = *genesis.add_prefixes();
-  prefix.set_prefix(code);
+  const ShippedParticipant* shipped = list != nullptr && list->completes_named ? list->find(code) : nullptr;
+  prefix.set_prefix(shipped == nullptr ? code : shipped->prefix);
   prefix.set_participant(code);
 }
 
@@ -259,19 +261,19 @@ Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const
     };
     const int prefixes = genesis.prefixes_size();
     const int lots = genesis.lots_size();
-    add_offer_to(genesis, offer->part);
+    add_offer_to(genesis, offer->part, wanted.list);
     record("participants", genesis.participants_size() - 1, genesis.participants_size());
     record("prefixes", prefixes, genesis.prefixes_size());
     record("lots", lots, genesis.lots_size());
   }
-  if (wanted.lists_unconnected) add_shipped_participants(genesis);
+  if (wanted.list != nullptr) add_shipped_participants(genesis, *wanted.list);
   auto document = parse_genesis(format_genesis(genesis));
   if (!document) return std::unexpected(with_offer_sources(document.error(), sources));
   return document;
 }
 
 std::vector<std::string> differences_from_offer(const v1::Genesis& document, const v1::Genesis& offer,
-                                                const v1::Genesis& network_template) {
+                                                const NetworkTemplate* network_template) {
   v1::GenesisParticipant own = offer.participants(0);
   if (!has_confidential_values(document)) own.clear_viewing_key();
   const auto found = std::ranges::find(document.participants(), own.code(), &v1::GenesisParticipant::code);
@@ -285,8 +287,10 @@ std::vector<std::string> differences_from_offer(const v1::Genesis& document, con
       if (other != index) differencer.IgnoreField(type.field(other));
     if (!differencer.Compare(own, *found)) fields.push_back(type.field(index)->name());
   }
-  v1::Genesis expected = network_template;
-  add_offer_to(expected, offer);
+  v1::Genesis expected = network_template == nullptr ? v1::Genesis() : *network_template->genesis;
+  const ParticipantList* list = network_template == nullptr ? nullptr : network_template->list;
+  add_offer_to(expected, offer, list);
+  if (list != nullptr) add_shipped_participants(expected, *list);
   const auto holds = [&](const v1::GenesisLot& lot) { return lot.holder() == own.code(); };
   if (!are_equal(of_party(document.lots(), holds), of_party(expected.lots(), holds))) fields.emplace_back("lots");
   const auto numbers = [&](const v1::GenesisPrefix& prefix) { return prefix.participant() == own.code(); };

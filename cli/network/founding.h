@@ -50,8 +50,9 @@ ProofsByKey proofs_in_offer(std::string_view text, const v1::Genesis& part);
 Result<v1::Genesis> read_offer(std::string_view text, const std::string& file);
 
 /// Appends an offer's participant, certificate number prefixes and stock lots to `genesis`. A participant without a
-/// prefix gets its code as prefix. The viewing key is omitted unless `genesis` has confidential values.
-void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer);
+/// prefix gets the one in `list` if that has `completes_named`, and otherwise its code. The viewing key is omitted
+/// unless `genesis` has confidential values.
+void add_offer_to(v1::Genesis& genesis, const v1::Genesis& offer, const ParticipantList* list = nullptr);
 
 /// A verified offer, and the file that it came from.
 struct OfferFile {
@@ -66,9 +67,9 @@ struct OfferFile {
 Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const std::vector<OfferFile>& offers);
 
 /// Compares a participant's data in the genesis document with its offer, and returns the names of the differing fields.
-/// The expected lots and prefixes are those that add_offer_to() produces from `network_template` and the offer. The
-/// template may be empty. The viewing key counts only if the document has confidential values.
+/// The expected lots and prefixes are those that `network_template` and the offer produce. The
+/// template may be null. The viewing key counts only if the document has confidential values.
 std::vector<std::string> differences_from_offer(const v1::Genesis& document, const v1::Genesis& offer,
-                                                const v1::Genesis& network_template);
+                                                const NetworkTemplate* network_template);
 
 }  // namespace kimberlite::cli

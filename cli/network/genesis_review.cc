@@ -12,6 +12,7 @@
 #include "cli/network/founding.h"
 #include "cli/network/network_template.h"
 #include "cli/network/participant_list.h"
+#include "cli/network/permanent_choices.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/membership/write_quota.h"
@@ -57,8 +58,15 @@ boost::json::object effective_fields(v1::Genesis genesis) {
   return all_fields(genesis);
 }
 
-/// Returns the document without what the table of unconnected participants shows in full. A prefix or territory with
-/// its own period or number of digits stays in the result.
+/// Returns true if the newest list assigns the territory in the same way.
+bool is_shipped_territory(const v1::GenesisTerritory& held) {
+  const ShippedParticipant* shipped = newest_participant_list().find(held.participant());
+  return shipped != nullptr && held.from_ms() == 0 && held.to_ms() == 0 &&
+         std::ranges::count(shipped->territories, held.territory()) > 0;
+}
+
+/// Returns the document without what the table of unconnected participants and the lines of territories show in full. A
+/// prefix or territory with its own period or number of digits stays in the result.
 v1::Genesis without_unconnected(const v1::Genesis& document) {
   v1::Genesis rest = document;
   rest.clear_participants();
@@ -77,7 +85,7 @@ v1::Genesis without_unconnected(const v1::Genesis& document) {
   for (const v1::GenesisPrefix& prefix : document.prefixes())
     if (!is_in_table(prefix) || prefix.digits() != 0) *rest.add_prefixes() = prefix;
   for (const v1::GenesisTerritory& territory : document.territories())
-    if (!is_in_table(territory)) *rest.add_territories() = territory;
+    if (!is_in_table(territory) && !is_shipped_territory(territory)) *rest.add_territories() = territory;
   return rest;
 }
 
@@ -185,7 +193,6 @@ void print_genesis_summary(const v1::Genesis& genesis, std::ostream& out) {
 
 void print_unconnected(const v1::Genesis& genesis, std::ostream& out) {
   Table table({"code", "name", "role", ">member states", "admitted", "prefix", "measures"});
-  FieldList territories;
   std::size_t count = 0;
   for (const auto& participant : genesis.participants()) {
     if (!participant.unconnected()) continue;
@@ -193,18 +200,14 @@ void print_unconnected(const v1::Genesis& genesis, std::ostream& out) {
     const std::string& code = participant.code();
     std::vector<std::string> prefixes;
     std::vector<std::string> measures;
-    std::vector<std::string> held;
     for (const auto& prefix : genesis.prefixes())
       if (prefix.participant() == code) prefixes.push_back(prefix.prefix());
     for (const auto& measure : genesis.measures())
       if (measure.target() == code)
         measures.push_back(value_name(*v1::MeasureKind_descriptor()->FindValueByNumber(measure.kind())));
-    for (const auto& territory : genesis.territories())
-      if (territory.participant() == code) held.push_back(territory.territory());
     table.add({code, participant.name(), participant.role(), std::to_string(participant.member_states()),
                participant.admitted_ms() == 0 ? "" : format_date(day_of(TimeMs{participant.admitted_ms()})),
                absl::StrJoin(prefixes, " "), measures.empty() ? "none" : absl::StrJoin(measures, " ")});
-    if (!held.empty()) territories.add("territories of " + code, absl::StrJoin(held, " "));
   }
   if (count == 0) return;
   out << '\n'
@@ -212,7 +215,23 @@ void print_unconnected(const v1::Genesis& genesis, std::ostream& out) {
       << " not connected, with no keys, votes or duties. The founders can record trade with them, unless a\nmeasure "
          "forbids it. Compare this table with the Chair's current list of participants and measures:\n\n";
   table.print(out);
-  territories.print(out);
+  for (const std::string& caution : unconnected_warnings(genesis)) out << "Note: " << caution << '\n';
+}
+
+void print_territories(const v1::Genesis& genesis, std::ostream& out) {
+  std::map<std::string, std::vector<std::string>> held;
+  for (const auto& territory : genesis.territories()) held[territory.participant()].push_back(territory.territory());
+  FieldList lines;
+  for (const auto& [code, territories] : held) lines.add("territories of " + code, absl::StrJoin(territories, " "));
+  if (!held.empty()) out << '\n';
+  lines.print(out);
+}
+
+void print_permanent_choices(const v1::Genesis& genesis, std::ostream& out) {
+  FieldList lines;
+  for (const PermanentChoice& choice : permanent_choices(genesis)) lines.add(choice.field, choice.statement);
+  out << "\nThese choices can never be changed:\n\n";
+  lines.print(out);
 }
 
 }  // namespace
@@ -236,9 +255,10 @@ Result<std::vector<FieldDifference>> differences_from_template(const v1::Genesis
     const auto offer = std::ranges::find_if(
         offers, [&](const v1::Genesis& one) { return one.participants(0).code() == participant.code(); });
     add_offer_to(expected,
-                 offer != offers.end() ? *offer : presumed_offer(participant, document, *network_template.genesis));
+                 offer != offers.end() ? *offer : presumed_offer(participant, document, *network_template.genesis),
+                 network_template.list);
   }
-  if (network_template.lists_unconnected) add_shipped_participants(expected);
+  if (network_template.list != nullptr) add_shipped_participants(expected, *network_template.list);
   TRY_ASSIGN(const auto parsed, parse_genesis(format_genesis(expected)));
   return field_differences(effective_fields(document), effective_fields(*parsed.genesis));
 }
@@ -303,6 +323,8 @@ void print_genesis(const GenesisDocument& document, std::ostream& out) {
   out << "\nSummary:\n\n";
   print_genesis_summary(connected, out);
   print_unconnected(*document.genesis, out);
+  print_territories(*document.genesis, out);
+  print_permanent_choices(*document.genesis, out);
   out << (differences.empty() ? "\nNo field differs from its default.\n"
                               : "\nThese fields differ from the defaults:\n\n");
   print_differences(differences, "default", out);

@@ -17,7 +17,8 @@ namespace kimberlite::cli {
 
 /// Returns the fields in which the document differs from the defaults, which are the values that a minimal template
 /// produces. The participants and their lots have no default. A participant's default certificate number prefix is its
-/// code. The comparison omits the unconnected participants, which print_genesis() lists separately.
+/// code. The comparison omits the unconnected participants and the shipped list's territories, which print_genesis()
+/// lists separately.
 std::vector<FieldDifference> differences_from_defaults(const v1::Genesis& document);
 
 /// Rebuilds the genesis document from the template and the offers, and returns the fields in which `document` differs
@@ -33,15 +34,15 @@ std::string old_rules_warning(const v1::Genesis& genesis);
 /// Returns a warning if nobody can impose an embargo under the network's first rules version, and otherwise "".
 std::string embargo_warning(const v1::Genesis& genesis);
 
-/// Returns a warning for each unconnected participant whose trade may be restricted although no measure names it.
+/// Returns a warning for each unconnected participant that has a caution in the shipped list, and no measure.
 /// Returns none for a replay network, which carries no real trade and may be set in another year.
 std::vector<std::string> unconnected_warnings(const v1::Genesis& genesis);
 
 /// Returns a warning for each connected participant without a viewing key, if the network has confidential values.
 std::vector<std::string> viewing_key_warnings(const v1::Genesis& genesis);
 
-/// Prints every field of the document, a summary, the differences from the defaults and the fingerprint. Each
-/// unconnected participant takes one row of a table.
+/// Prints every field of the document, a summary, the permanent choices, the differences from the defaults and the
+/// fingerprint. Each unconnected participant takes one row of a table.
 void print_genesis(const GenesisDocument& document, std::ostream& out);
 
 /// Prints one line for each difference. `reference` names the source of the expected values, such as "template".

@@ -1,6 +1,7 @@
 #include "cli/network/network_template.h"
 
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
 #include <toml++/toml.h>
 
 #include <algorithm>
@@ -9,6 +10,7 @@
 #include <optional>
 #include <sstream>
 #include <utility>
+#include <vector>
 
 #include "cli/network/participant_list.h"
 #include "kimberlite/v1/genesis.pb.h"
@@ -31,6 +33,8 @@ constexpr std::uint32_t kGenesisFormat = 1;
 constexpr std::size_t kSimpleTraders = 3;
 constexpr std::int64_t kSimpleLotCenticarats = 100'000'000;
 constexpr std::string_view kMidnight = "T00:00:00Z";
+/// The value that deploy/package/scheme.toml has wherever the founders must enter their own.
+constexpr std::string_view kTemplatePlaceholder = "EDIT ME";
 
 /// Converts a TOML value to JSON. A date becomes a timestamp at midnight UTC.
 json::value to_json(const toml::node& node) {
@@ -288,17 +292,43 @@ std::uint32_t first_confidential_version() {
   return parameter_since("confidential_values");
 }
 
+/// Calls `visit` with the path and value of each key in the template and in its plain tables.
+void visit_template_keys(const json::object& document, const auto& visit) {
+  for (const auto& entry : document) {
+    const std::string key(entry.key());
+    visit(key, entry.value());
+    if (const auto* table = entry.value().if_object())
+      for (const auto& inner : *table) visit(absl::StrCat(key, ".", std::string(inner.key())), inner.value());
+  }
+}
+
+Result<void> check_no_placeholders(const json::object& document, const std::string& file) {
+  std::vector<std::string> paths;
+  visit_template_keys(document, [&](const std::string& path, const json::value& value) {
+    if (value.is_string() && json_text(value).contains(kTemplatePlaceholder)) paths.push_back(path);
+  });
+  if (paths.empty()) return {};
+  return fail(Reason::MISSING_FIELD, file,
+              absl::StrCat("the template still has the placeholder \"", std::string(kTemplatePlaceholder), "\" in ",
+                           absl::StrJoin(paths, ", "), ". Enter the values that the founders agreed on."));
+}
+
 /// Parses the network-wide fields of a template, which is everything except the participants.
 Result<NetworkTemplate> read_network(json::object document) {
   NetworkTemplate result{.genesis = std::make_shared<v1::Genesis>(), .validators = {}};
-  if (const auto year = extract_key(document, "unconnected_participants")) {
-    if (json_text(*year) != kParticipantListYear)
+  visit_template_keys(document, [&](const std::string& path, const json::value&) { result.stated.insert(path); });
+  if (const auto name = extract_key(document, "unconnected_participants")) {
+    result.list = find_participant_list(json_text(*name));
+    if (result.list == nullptr)
       return fail(Reason::BAD_CONFIGURATION, "unconnected_participants",
-                  absl::StrCat("must be the year of a list of participants that this release contains. Write "
+                  absl::StrCat("must be the name of a list of participants that this release contains. Write "
                                "unconnected_participants = \"",
-                               std::string(kParticipantListYear), "\", or upgrade kimberlite for a later list."));
-    result.lists_unconnected = true;
+                               newest_participant_list().name, "\", or upgrade kimberlite for a later list."));
   }
+  // A founder may type the date between the placeholder's quotes.
+  if (auto* start = document.if_contains("genesis_time");
+      start != nullptr && start->is_string() && parse_date(json_text(*start)))
+    start->get_string().append(kMidnight);
   TRY(message_from_json(document, *result.genesis));
   result.genesis->set_format(kGenesisFormat);
   result.states_rules = document.contains("rules");
@@ -332,9 +362,39 @@ Result<void> read_participants(const json::value& participants, bool own_prefixe
   return {};
 }
 
+void add_territory(v1::Genesis& genesis, const std::string& code, const std::string& participant) {
+  auto& territory = *genesis.add_territories();
+  territory.set_territory(code);
+  territory.set_participant(participant);
+}
+
+/// Gives a participant the form of numbers that the list states, unless the document decides otherwise for that prefix.
+void add_shipped_digits(v1::Genesis& genesis, const v1::GenesisParticipant& participant,
+                        const ShippedParticipant& shipped) {
+  if (shipped.digits == 0) return;
+  if (std::ranges::count(genesis.prefixes(), shipped.prefix, &v1::GenesisPrefix::prefix) == 0)
+    add_prefix(genesis, shipped.prefix, participant);
+  for (v1::GenesisPrefix& entry : *genesis.mutable_prefixes())
+    if (entry.prefix() == shipped.prefix && entry.participant() == participant.code() && entry.digits() == 0)
+      entry.set_digits(shipped.digits);
+}
+
+void complete_named_participants(v1::Genesis& genesis, const ParticipantList& list,
+                                 const std::set<std::string>& taken) {
+  for (const v1::GenesisParticipant& participant : genesis.participants()) {
+    const ShippedParticipant* shipped = list.find(participant.code());
+    if (shipped == nullptr) continue;
+    add_shipped_digits(genesis, participant, *shipped);
+    for (const std::string& code : shipped->territories)
+      if (!taken.contains(code) &&
+          std::ranges::count(genesis.territories(), code, &v1::GenesisTerritory::territory) == 0)
+        add_territory(genesis, code, participant.code());
+  }
+}
+
 }  // namespace
 
-void add_shipped_participants(v1::Genesis& genesis) {
+void add_shipped_participants(v1::Genesis& genesis, const ParticipantList& list) {
   std::set<std::string> taken;
   for (const auto& participant : genesis.participants()) taken.insert(participant.code());
   for (const auto& observer : genesis.observers()) taken.insert(observer.code());
@@ -344,7 +404,8 @@ void add_shipped_participants(v1::Genesis& genesis) {
       taken.insert(territory.territory());
   for (const auto& measure : genesis.measures())
     if (measure.kind() == v1::MEASURE_KIND_REMOVAL) taken.insert(measure.target());
-  for (const ShippedParticipant& shipped : shipped_participants_except(taken, TimeMs{genesis.genesis_time_ms()})) {
+  if (list.completes_named) complete_named_participants(genesis, list, taken);
+  for (const ShippedParticipant& shipped : list.except(taken, TimeMs{genesis.genesis_time_ms()})) {
     auto& participant = *genesis.add_participants();
     participant.set_code(shipped.code);
     participant.set_name(shipped.name);
@@ -353,19 +414,15 @@ void add_shipped_participants(v1::Genesis& genesis) {
     participant.set_admitted_ms(shipped.admitted_day * kDayMs);
     participant.set_unconnected(true);
     if (!has_prefix(genesis, shipped.code)) add_prefix(genesis, shipped.prefix, participant);
-    for (const std::string& code : shipped.territories) {
-      auto& territory = *genesis.add_territories();
-      territory.set_territory(code);
-      territory.set_participant(shipped.code);
-    }
+    add_shipped_digits(genesis, participant, shipped);
+    for (const std::string& code : shipped.territories) add_territory(genesis, code, shipped.code);
   }
 }
 
 Result<void> check_rules_allow_unconnected(const NetworkTemplate& network) {
   const v1::Genesis& genesis = *network.genesis;
   if (has_feature(genesis.rules(), RulesFeature::kUnconnectedParticipants) ||
-      (!network.lists_unconnected &&
-       std::ranges::none_of(genesis.participants(), &v1::GenesisParticipant::unconnected)))
+      (network.list == nullptr && std::ranges::none_of(genesis.participants(), &v1::GenesisParticipant::unconnected)))
     return {};
   const std::uint32_t needed = first_version_with(RulesFeature::kUnconnectedParticipants);
   return fail(
@@ -442,6 +499,7 @@ Result<NetworkTemplate> parse_network_template(std::string_view toml_text, const
 Result<NetworkTemplate> parse_founding_template(std::string_view toml_text, const std::string& file) {
   TRY_ASSIGN(auto document, read_tables(toml_text, file));
   const auto participants = extract_key(document, "participants");
+  TRY(check_no_placeholders(document, file));
   if (!document.contains("genesis_time"))
     return fail(Reason::MISSING_FIELD, "genesis_time",
                 "a founding template needs a start date, so that the same offers always produce the same genesis "

@@ -1,8 +1,8 @@
 // The template of a new network: a genesis document without keys, and the set of validators. It is parsed from TOML or
 // generated for a number of nodes. TOML keys are the JSON names of the genesis document's fields (message_json.h).
 // Participants also have these shortcuts: bodies = [{code, exporting, importing}], traders = N or [names], validator,
-// receipt_policy, prefix and connected. The line `unconnected_participants = "2026"` lists the other participants of
-// that year as not connected. Thread-safe: plain values.
+// receipt_policy, prefix and connected. The line `unconnected_participants = "2026b"` adds the other participants of
+// that list as not connected. Thread-safe: plain values.
 #pragma once
 
 #include <cstddef>
@@ -28,16 +28,20 @@ inline constexpr std::size_t kSimpleNodesMax = 46;
 /// Maximum N in a template's `traders = N`.
 inline constexpr std::int64_t kTradersMax = 99;
 
+struct ParticipantList;
+
 struct NetworkTemplate {
-  std::shared_ptr<v1::Genesis> genesis;  ///< without generated keys and node addresses
-  std::set<std::string> validators;      ///< codes of participants that run a voting node
-  bool states_rules = false;             ///< If false, `genesis` has kDefaultRulesVersion.
-  bool lists_unconnected = false;        ///< whether the shipped list supplies the other participants
+  std::shared_ptr<v1::Genesis> genesis;   ///< without generated keys and node addresses
+  std::set<std::string> validators;       ///< codes of participants that run a voting node
+  bool states_rules = false;              ///< If false, `genesis` has kDefaultRulesVersion.
+  const ParticipantList* list = nullptr;  ///< the shipped list that supplies the other participants, or null
+  std::set<std::string> stated = {};      ///< the template's keys, such as "clock" and "parameters.validity_days"
 };
 
-/// Adds each participant of the shipped list (participant_list.h) that `genesis` does not name, as not connected. Skips
-/// those that a measure has removed, and those that are another participant's territory.
-void add_shipped_participants(v1::Genesis& genesis);
+/// Adds each participant of a shipped list (participant_list.h) that `genesis` does not name, as not connected. Skips
+/// those that a measure has removed, and those that are another participant's territory. A list with
+/// `completes_named` also gives the named participants the digits and territories that `genesis` leaves open.
+void add_shipped_participants(v1::Genesis& genesis, const ParticipantList& list);
 
 /// Fails with NOT_YET_IN_FORCE if the network has unconnected participants, but its rules version has none.
 Result<void> check_rules_allow_unconnected(const NetworkTemplate& network);
@@ -70,7 +74,7 @@ Result<NetworkTemplate> parse_network_template(std::string_view toml, const std:
 
 /// Parses a template without connected participants, which come from signed offers (founding.h). It must set the
 /// genesis time, so that the same offers produce the same document. Fails as parse_network_template does, or with
-/// MISSING_FIELD.
+/// MISSING_FIELD, also for a placeholder of the shipped template.
 Result<NetworkTemplate> parse_founding_template(std::string_view toml, const std::string& file);
 
 /// Returns the fields that parse_founding_template() sets when a template does not mention them.

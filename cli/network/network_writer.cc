@@ -183,7 +183,7 @@ Result<NewNetwork> write_network(const NetworkTemplate& wanted, const std::files
   TRY(check_ports(wanted.validators.size(), base_port));
   TRY(check_rules_allow_unconnected(wanted));
   v1::Genesis genesis = *wanted.genesis;
-  if (wanted.lists_unconnected) add_shipped_participants(genesis);
+  if (wanted.list != nullptr) add_shipped_participants(genesis, *wanted.list);
   const NewKeys keys = fill_keys(genesis, wanted.validators, base_port);
   const NewViewingKeys viewing_keys = fill_viewing_keys(genesis, keys);
   TRY_ASSIGN(auto document, parse_genesis(format_genesis(genesis)));

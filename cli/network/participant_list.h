@@ -1,5 +1,5 @@
-// The list of the Kimberley Process's participants that ships with the program (participants-2026.toml). Templates and
-// motions use it to list the participants that are not connected. Thread-safe: constant data.
+// The lists of the Kimberley Process's participants that ship with the program (participants-*.toml). Templates and
+// motions use them to list the participants that are not connected. Thread-safe: constant data.
 #pragma once
 
 #include <cstdint>
@@ -12,33 +12,45 @@
 
 namespace kimberlite::cli {
 
-/// The year that the list describes. A template names it, so that it gives the same document with every release.
+/// The year that the newest list describes.
 inline constexpr std::string_view kParticipantListYear = "2026";
 
-/// The content of participants-2026.toml, embedded by the build.
-extern const std::string_view kParticipantListFile;
+/// The contents of the files, embedded by the build.
+extern const std::string_view kParticipants2026File;
+extern const std::string_view kParticipants2026bFile;
 
 struct ShippedParticipant {
   std::string code;
   std::string other_code;  ///< another code under which a network may know it; usually empty
   std::string prefix;
+  std::uint32_t digits = 0;  ///< in its certificate numbers; 0 for the ledger's default
   std::string name;
   std::string role;
   std::uint32_t member_states = 1;
   std::int32_t admitted_day = 0;         ///< days since 1970-01-01
   std::vector<std::string> territories;  ///< without its own code
-  std::string caution;                   ///< whole sentences about a restriction on its trade; usually empty
+  std::string caution;                   ///< whole sentences about its status; usually empty
 };
 
-/// Returns the list, ordered by code.
-const std::vector<ShippedParticipant>& shipped_participants();
+struct ParticipantList {
+  std::string name;    ///< A template states it, so that it gives the same document with every release.
+  std::string faults;  ///< what a later list corrects, as the predicate of a sentence; empty for the newest list
+  bool completes_named = false;  ///< whether founders also get their prefix, digits and territories from the list
+  std::vector<ShippedParticipant> participants = {};  ///< ordered by code
 
-/// Returns the list's entry with this code or other code, or null.
-const ShippedParticipant* find_shipped_participant(std::string_view code);
+  /// Returns the entry with this code or other code, or null.
+  [[nodiscard]] const ShippedParticipant* find(std::string_view code) const;
 
-/// Returns the participants that had been admitted by `time` and whose codes are not `taken`. Their territories omit
-/// the codes that are taken.
-std::vector<ShippedParticipant> shipped_participants_except(const std::set<std::string>& taken, TimeMs time);
+  /// Returns the participants that had been admitted by `time` and whose codes are not `taken`. Their territories omit
+  /// the codes that are taken.
+  [[nodiscard]] std::vector<ShippedParticipant> except(const std::set<std::string>& taken, TimeMs time) const;
+};
+
+/// Returns the list that applies unless a template names one.
+const ParticipantList& newest_participant_list();
+
+/// Returns the list with this name, or null.
+const ParticipantList* find_participant_list(std::string_view name);
 
 /// Returns the warning to print when a participant with this code is listed, or "" if there is none.
 std::string listing_caution(std::string_view code);

@@ -17,7 +17,7 @@ clock = "replay"
 genesis_time = 2007-01-01T00:00:00Z
 log_readers = "public"
 development = true
-unconnected_participants = "2026"
+unconnected_participants = "2026b"
 
 [parameters]
 validity_days = 60
@@ -59,7 +59,7 @@ void check(const std::string& text) {
     return;
   }
   KIMBERLITE_ASSERT(made->genesis != nullptr, "an accepted template yields a genesis document");
-  if (made->lists_unconnected) cli::add_shipped_participants(*made->genesis);
+  if (made->list != nullptr) cli::add_shipped_participants(*made->genesis, *made->list);
   for (const std::string& code : made->validators) {
     KIMBERLITE_ASSERT(std::ranges::any_of(made->genesis->participants(),
                                           [&](const auto& participant) { return participant.code() == code; }),

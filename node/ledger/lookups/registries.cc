@@ -45,11 +45,13 @@ Result<std::size_t> digits_of_own_prefix(const Context& context, const std::stri
                       holder.participant().empty() ? "" : ", but to ", holder.participant()}));
 }
 
-Result<void> require_digits(const Context& context, std::string_view number, std::size_t digits) {
+/// `remedy` tells the officer how the network can come to accept a number that really has other digits.
+Result<void> require_digits(const Context& context, std::string_view number, std::size_t digits,
+                            std::string_view remedy) {
   if (!context.has(RulesFeature::kPrefixDigits) || number.size() == prefix_in(number).size() + 1 + digits) return {};
   return fail(Reason::MALFORMED_NUMBER, "number",
               concat({"numbers with the prefix ", prefix_in(number), " must have ", std::to_string(digits),
-                      " digits. Check the number, including its leading zeros."}));
+                      " digits. Check the number, including its leading zeros. If it is printed that way, ", remedy}));
 }
 
 }  // namespace
@@ -60,12 +62,17 @@ std::string prefix_holder(const Context& context, std::string_view number) {
 
 Result<void> require_own_number(const Context& context, std::string_view number) {
   TRY_ASSIGN(const std::size_t digits, digits_of_own_prefix(context, context.signer.party(), number));
-  return require_digits(context, number, digits);
+  return require_digits(context, number, digits,
+                        "your government and the Chair can change the digits with `kimberlite prefix register`.");
 }
 
 Result<void> require_printed_number(const Context& context, const std::string& exporter, std::string_view number) {
   TRY_ASSIGN(const std::size_t digits, digits_of_own_prefix(context, exporter, number));
-  if (!context.has(RulesFeature::kDigitsAsPrinted)) return require_digits(context, number, digits);
+  if (!context.has(RulesFeature::kDigitsAsPrinted))
+    return require_digits(
+        context, number, digits,
+        concat({"a motion can begin rules version ", std::to_string(first_version_with(RulesFeature::kDigitsAsPrinted)),
+                ", which accepts it, or correct the digits with `kimberlite participant add-unconnected`."}));
   const std::string spelling = padded_to(number, digits);
   if (spelling == number) return {};
   return fail(Reason::MALFORMED_NUMBER, "number",

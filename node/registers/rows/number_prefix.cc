@@ -46,10 +46,15 @@ void add_number_prefixes(Table& table, const RegisterMap& answers, const Partici
     if ((has_complete && digits.size() < kDigitsAmongComplete) || is_total_row(row)) continue;
     digits.insert(0, kNumberDigits - std::min(kNumberDigits, digits.size()), '0');
     const auto country = country_of(exporter < labels.size() ? cell_text(row, exporter) : answer, participants);
-    if (country) {
-      row.cells[column] = country->code + "-" + digits;
-      table.completed[{row.line, column}] = exporter < labels.size() ? ValueMark::kDerived : ValueMark::kAnswer;
-    } else if (exporter == labels.size()) {
+    // The participant EC has printed both EC and EU before its eight digits, so its code does not give the prefix.
+    const bool needs_answer =
+        exporter == labels.size() || (country && country->code == "EC" && digits.size() == kNumberDigitsMax);
+    std::string prefix = country && (!needs_answer || exporter == labels.size()) ? country->code : "";
+    if (needs_answer && is_participant_code(answer)) prefix = answer;
+    if (!prefix.empty()) {
+      row.cells[column] = absl::StrCat(prefix, "-", digits);
+      table.completed[{row.line, column}] = needs_answer ? ValueMark::kAnswer : ValueMark::kDerived;
+    } else if (needs_answer) {
       reading.ask({"prefix",
                    labels[column],
                    "no_prefix",
@@ -65,7 +70,7 @@ void add_number_prefixes(Table& table, const RegisterMap& answers, const Partici
 
 void pad_short_numbers(Table& table, const RegisterMap& answers, const ReadingOptions& options) {
   const std::size_t column = column_with_key(column_labels(table.names), answers, kNumberKey);
-  if (column == table.names.size() || !has_feature(options.rules_version, RulesFeature::kDigitsAsPrinted)) return;
+  if (column == table.names.size()) return;
   std::set<std::string> with_complete;
   std::map<std::string, std::vector<Row*>> short_rows;
   for (Row& row : table.rows) {
@@ -77,7 +82,8 @@ void pad_short_numbers(Table& table, const RegisterMap& answers, const ReadingOp
   }
   for (const auto& [prefix, rows] : short_rows) {
     const auto country = known_country_of(prefix, options.participants);
-    const bool is_habit = rows.size() > 1 && !with_complete.contains(prefix);
+    const bool is_habit = has_feature(options.rules_version, RulesFeature::kDigitsAsPrinted) && rows.size() > 1 &&
+                          !with_complete.contains(prefix);
     if (!country || (!is_habit && !(options.is_unconnected && options.is_unconnected(country->code)))) continue;
     for (Row* row : rows) {
       row->cells[column] = parse_typed_id(cell_text(*row, column)).suggestion;

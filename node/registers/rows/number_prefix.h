@@ -16,9 +16,8 @@ namespace kimberlite::registers {
 void add_number_prefixes(Table& table, const RegisterMap& answers, const ParticipantNames& participants,
                          SheetReading& reading);
 
-/// Rewrites numbers such as "AO 38001" to "AO-0038001", if the rules ignore leading zeros. The number of a connected
-/// participant is padded only if the table has several with its prefix and all are short. It is otherwise a typing
-/// error.
+/// Rewrites numbers such as "AO 38001" to "AO-0038001". The number of a connected participant is padded only if the
+/// rules ignore leading zeros, and the table has several with its prefix, all short. It is otherwise a typing error.
 void pad_short_numbers(Table& table, const RegisterMap& answers, const ReadingOptions& options);
 
 }  // namespace kimberlite::registers

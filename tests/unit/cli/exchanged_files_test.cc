@@ -118,11 +118,16 @@ TEST_F(ExchangedFiles, GatherAndCheckWarnOnceAboutOldRules) {
     EXPECT_EQ(run(arguments, out, err), ExitCode::kOk) << err.str();
     return std::ranges::count(err.str(), '\n');
   };
-  const std::string newest = "rules = " + std::to_string(kNewestRulesVersion) + "\n";
+  const std::string newest =
+      "rules = " + std::to_string(kNewestRulesVersion) + "\nparameters.confidential_values = false\n";
+  const std::string scheme = std::string(
+                                 "sanctions_key = ''\nclock = 'wall'\nheartbeat_ms = 600000\nview_timeout_ms = "
+                                 "1000\nparameters.validity_days = 62\n") +
+                             kScheme;
   // The second warning says that nobody can impose an embargo.
   for (const auto& [line, warnings] : std::map<std::string, int>{{"", 2}, {newest, 0}}) {
     const std::string genesis = path(line.empty() ? "default.json" : "newest.json");
-    EXPECT_EQ(warnings_of({"network", "gather", "--template", save("scheme.toml", line + kScheme), "--out", genesis,
+    EXPECT_EQ(warnings_of({"network", "gather", "--template", save("scheme.toml", line + scheme), "--out", genesis,
                            path("AE.offer"), path("BW.offer")}),
               warnings);
     EXPECT_EQ(warnings_of({"network", "check", genesis}), warnings);

@@ -66,16 +66,17 @@ std::set<std::string> unconnected_codes(const GenesisDocument& document) {
 }
 
 TEST(ParticipantList, HasSixtyParticipantsThatRepresent86States) {
+  const ParticipantList& list = *find_participant_list("2026");
   std::uint32_t states = 0;
-  for (const ShippedParticipant& one : shipped_participants()) {
+  for (const ShippedParticipant& one : list.participants) {
     states += one.member_states;
     EXPECT_TRUE(is_known_country(one.code)) << one.code;
     EXPECT_THAT(one.role, testing::AnyOf("producer", "trader", "both")) << one.code;
   }
-  EXPECT_EQ(shipped_participants().size(), 60U);
+  EXPECT_EQ(list.participants.size(), 60U);
   EXPECT_EQ(states, 86U);
-  EXPECT_EQ(format_date(find_shipped_participant("UZ")->admitted_day), "2024-11-15");
-  const ShippedParticipant& europe = *find_shipped_participant("EU");
+  EXPECT_EQ(format_date(list.find("UZ")->admitted_day), "2024-11-15");
+  const ShippedParticipant& europe = *list.find("EU");
   EXPECT_EQ(europe.code, "EC");
   EXPECT_EQ(europe.territories.size(), 27U);
   for (const std::string& code : europe.territories) EXPECT_EQ(country_of(code, {{"EU", "Europe"}})->code, "EU");
@@ -83,7 +84,8 @@ TEST(ParticipantList, HasSixtyParticipantsThatRepresent86States) {
 
 TEST(ParticipantList, OmitsTakenCodesAndLaterAdmissions) {
   std::map<std::string, std::size_t> territories;
-  for (const auto& one : shipped_participants_except({"AO", "HR"}, parse_time("2021-01-01T00:00:00Z").value()))
+  for (const auto& one :
+       find_participant_list("2026")->except({"AO", "HR"}, parse_time("2021-01-01T00:00:00Z").value()))
     territories.emplace(one.code, one.territories.size());
   EXPECT_EQ(territories.size(), 55U);  // KG, MZ, QA and UZ joined later.
   EXPECT_TRUE(territories.contains("GB"));
@@ -109,7 +111,7 @@ TEST(UnconnectedFounding, ErrorsNameTheFieldAndTheFix) {
   const std::string angola = std::string("rules = 4\n") + kUnconnectedAngola;
   EXPECT_THAT(founding_error(kUnconnectedAngola), HasSubstr("rules: participants that are not connected need rules"));
   EXPECT_THAT(founding_error("rules = 3\nunconnected_participants = 2026"), HasSubstr("Put `rules = 4`"));
-  EXPECT_THAT(founding_error("unconnected_participants = true"), HasSubstr("unconnected_participants = \"2026\""));
+  EXPECT_THAT(founding_error("unconnected_participants = true"), HasSubstr("unconnected_participants = \"2026b\""));
   EXPECT_THAT(founding_error(angola + "traders = 2"), HasSubstr("participants[0].traders: AO is not connected"));
   EXPECT_THAT(founding_error(angola + "validator = true"), HasSubstr("Remove `validator`"));
   EXPECT_EQ(founding_error(angola + "validator = false"), "accepted");
@@ -162,7 +164,7 @@ TEST(UnconnectedFounding, ALocalNetworkHasNoKeysForThem) {
       "network", "create", "--unconnected", "--out", out, "--base-port", std::to_string(ports.first())};
   std::ostringstream printed;
   ASSERT_EQ(run(words, printed, printed), ExitCode::kOk) << printed.str();
-  EXPECT_THAT(printed.str(), HasSubstr("60 participants (56 not connected)"));
+  EXPECT_THAT(printed.str(), HasSubstr("61 participants (57 not connected)"));
   EXPECT_FALSE(std::filesystem::exists(out + "/keys/AO"));
   std::filesystem::remove_all(out);
   words.insert(words.end(), {"--rules", "3"});
@@ -208,10 +210,10 @@ TEST(ListingMotion, TrailingPartsOfAnEntryAreOptional) {
 
 TEST(ListingMotion, AllAddsThoseThatTheLedgerLacks) {
   const auto lines = listing_lines({"AO:Republic of Angola"}, true, {"BW", "IN", "AT"});
-  EXPECT_EQ(lines.size(), 58U + 1);
+  EXPECT_EQ(lines.size(), 59U + 1);
   EXPECT_THAT(lines.front(), HasSubstr("Republic of Angola"));
-  EXPECT_THAT(lines,
-              testing::Contains(HasSubstr("EC European Union; trader; 27 states; admitted 2003-08-31; prefix EU ")));
+  EXPECT_THAT(lines, testing::Contains(HasSubstr(
+                         "EC European Union; trader; 27 states; admitted 2003-08-31; prefix EU with 8 digits")));
   EXPECT_THAT(lines.back(), testing::StartsWith("territories: EC BE BG CY"));
 }
 

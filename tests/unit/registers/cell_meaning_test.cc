@@ -112,6 +112,14 @@ TEST(Numbers, AMissingPrefixIsAskedForOrTakenFromTheExporter) {
   EXPECT_EQ(Office().read("Certificate No,Carats\n=\"BW-8000001\",1\n"), "BW-8000001  1.00ct $0.00 0\n");
 }
 
+TEST(Numbers, TheEuropeanPrefixIsAskedForAndKeptAsAnswered) {
+  Office office;
+  const std::string text = "Certificate No,Exporting country,Carats\n10812345,EC,1\n2601,India,2\n";
+  EXPECT_THAT(office.read(text), HasSubstr("? prefix Certificate No: no_prefix"));
+  office.answer("prefix", "Certificate No", "EU");
+  EXPECT_THAT(office.read(text), AllOf(HasSubstr("EU-10812345"), HasSubstr("IN-0002601")));
+}
+
 TEST(Numbers, NationalHsCodesAreAddedUpUnderTheirSubheading) {
   EXPECT_EQ(Office().read("Certificate,Carats,Value,HS code\nBW-0000001,1,5,7102310010\n,2,6,7102.31.00.90\n"),
             "BW-0000001  3.00ct $11.00 0 710231:3.00\n+ 2 3\n");

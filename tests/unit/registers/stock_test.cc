@@ -159,6 +159,9 @@ TEST_F(StockSheets, ShortNumbersArePaddedUnlessTheyAreTypingErrors) {
   office_.options.is_unconnected = [](const std::string& code) { return code == "AO"; };
   EXPECT_THAT(column("Certificate number,Carats\nAO 038001,1\nEU-10812345,1\nIN-0000001,1\nIN-000002,1\n", "number"),
               ElementsAre("AO-0038001", "EU-10812345", "IN-0000001", "!"));
+  office_.options.rules_version = 4;
+  EXPECT_THAT(column("Certificate number,Carats\nAO 038001,1\nIN-000001,1\nIN-000002,1\n", "number"),
+              ElementsAre("AO-0038001", "!", "!"));
 }
 
 }  // namespace
