@@ -20,6 +20,7 @@
 #include "node/commands/setup/tls_steps.h"
 #include "node/runtime/backup/file_pieces.h"
 #include "node/runtime/backup/restore.h"
+#include "node/runtime/daemon/restored_key.h"
 #include "node/runtime/daemon/startup.h"
 #include "proto/base/files.h"
 #include "proto/base/host_port.h"
@@ -60,18 +61,26 @@ Result<GenesisDocument> read_genesis_in(const fs::path& file) {
 Result<GenesisDocument> choose_genesis(const Request& request, const runtime::Configuration& configuration) {
   const fs::path given = request.home / backup::kGenesisFile;
   const bool is_installed = is_taken(configuration.genesis_file);
-  if (!is_installed && !request.backup) return read_genesis_in(given);
+  if (!is_installed && !request.backup) {
+    TRY_ASSIGN(auto first, read_genesis_in(given));
+    const std::string warning = genesis_layout_warning(first);
+    if (warning.empty()) return first;
+    return fail(Reason::BAD_REQUEST, given.string(),
+                warning + " If the network really has this copy's fingerprint, copy it to " +
+                    configuration.genesis_file.string() + " yourself, and run the command again.");
+  }
   TRY_ASSIGN(auto genesis, is_installed ? read_genesis_in(configuration.genesis_file) : request.backup->genesis());
   if (!is_taken(given)) return genesis;
   TRY_ASSIGN(const auto copy, read_genesis_in(given));
   if (copy.chain_id == genesis.chain_id) return genesis;
-  const std::string layout = explain_layout_mismatch(copy, genesis.chain_id.hex());
+  const bool differs_in_layout = genesis_in_layout_of(copy, genesis.chain_id.hex()).has_value();
   return fail(Reason::STORE_OTHER_NETWORK, given.string(),
-              "this genesis document differs from " +
-                  (is_installed ? configuration.genesis_file.string() : "that of the backup") +
-                  (layout.empty() ? ". A node cannot change its network. Check --home, or see \"Check the node\" in "
-                                    "manual/operations/setup.md."
-                                  : ": " + layout));
+              absl::StrCat(
+                  "this genesis document differs from ",
+                  is_installed ? configuration.genesis_file.string() : "that of the backup",
+                  differs_in_layout ? " in its line ends" : "",
+                  ", and a node cannot change its network. Compare their fingerprints with `kimberlite network check`. "
+                  "Delete this one if it is wrong, or else see \"Start again\" in manual/operations/setup.md."));
 }
 
 /// Listens where the genesis document tells the peers to connect.
@@ -135,9 +144,12 @@ void plan_folders(const Request& request, Plan& plan) {
   const runtime::Configuration& node = plan.configuration;
   for (const fs::path& folder : {node.data_dir, node.viewing_keys_dir}) {
     plan_access(request, folder, Readers::kNode, plan);
-    if (!is_taken(folder))
-      plan.steps.push_back(
-          {"create " + folder.string(), [folder, node] { return files_of_node(node).make_private_folder(folder); }});
+    if (is_taken(folder)) continue;
+    // The package's account may be unable to reach a folder of the operator's choice.
+    const bool is_callers = folder == node.data_dir && request.file != kPackagedConfiguration;
+    plan.steps.push_back({"create " + folder.string(), [folder, node, is_callers] {
+                            return (is_callers ? backup::NodeFiles() : files_of_node(node)).make_private_folder(folder);
+                          }});
   }
   for (const fs::path& key : {node.key_file, node.tls_key_file})
     if (key.parent_path() == request.file.parent_path()) plan_access(request, key, Readers::kNode, plan);
@@ -148,8 +160,6 @@ void plan_genesis(const Request& request, Plan& plan) {
   if (!is_taken(plan.configuration.genesis_file) && !plan.awaits_restore) {
     plan.write_public(plan.configuration.genesis_file, plan.genesis.bytes,
                       ", for the network " + plan.genesis.genesis->network_name());
-    if (const std::string warning = genesis_layout_warning(plan.genesis); !warning.empty())
-      plan.notes.push_back("WARNING: " + warning);
   }
   if (const fs::path copy = request.home / backup::kGenesisFile; !is_taken(copy))
     plan.write_public(copy, plan.genesis.bytes);
@@ -171,6 +181,7 @@ void plan_configuration(const Request& request, Plan& plan) {
 Result<Plan> plan_files(const Request& request, bool awaits_restore) {
   TRY_ASSIGN(auto plan, begin_plan(request));
   plan.awaits_restore = awaits_restore;
+  if (!awaits_restore) TRY(runtime::check_restore_finished(plan.configuration.data_dir));
   const std::string stored = is_taken(request.file) || awaits_restore ? plan.text : "";
   if (!awaits_restore) plan_folders(request, plan);
   plan_genesis(request, plan);

@@ -5,12 +5,14 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <filesystem>
 #include <string>
 #include <system_error>
 #include <utility>
 
+#include "kimberlite/v1/genesis.pb.h"
 #include "node/commands/service_user.h"
 #include "node/runtime/backup/age.h"
 #include "node/runtime/backup/file_pieces.h"
@@ -27,6 +29,7 @@ namespace backup = runtime::backup;
 namespace fs = std::filesystem;
 
 constexpr const char* kRecipientsName = "backup-recipients.txt";
+constexpr const char* kStartAgain = "see \"Start again\" in manual/operations/setup.md.";
 constexpr const char* kIdentityName = "backup-identity.txt";
 
 /// Removes the name first, so that an interruption leaves no damaged key file.
@@ -82,6 +85,36 @@ Result<void> plan_leftover_key(const fs::path& offered, Plan& plan) {
   return {};
 }
 
+Result<void> check_offered_key(const fs::path& offered, bool is_founder, const Plan& plan) {
+  const std::string& code = plan.configuration.participant;
+  if (is_founder) return {};
+  if (std::ranges::any_of(plan.genesis.validators.all(),
+                          [&code](const Validator& one) { return one.participant == code; }))
+    return fail(Reason::UNKNOWN_KEY, offered.string(),
+                "the genesis document has another node key for " + code +
+                    ". Use the key of the offer from which it was made. If that key is lost, add --new-key.");
+  TRY_ASSIGN(const auto names, backup::files_below(offered.parent_path()));
+  for (const fs::path& name : names)
+    if (name != offered.filename() && have_same_content(offered, offered.parent_path() / name))
+      return fail(Reason::BAD_REQUEST, offered.string(),
+                  "this is the same key as " + name.string() +
+                      ", but a node key must have no other use and no copy. Use only the node key of your offer, or "
+                      "add --new-key.");
+  return {};
+}
+
+void plan_new_key(Plan& plan) {
+  const runtime::Configuration& node = plan.configuration;
+  plan.steps.push_back({"create a new node key in " + node.key_file.string(), [node] {
+                          return files_of_node(node).write(node.key_file, format_key(SecretKey::generate()).view());
+                        }});
+  plan.creates_key = plan.needs_restart = true;
+  const auto is_own = [&node](const auto& one) { return one.code() == node.participant; };
+  if (std::ranges::none_of(plan.genesis.genesis->participants(), is_own))
+    plan.notes.push_back("The genesis document does not list " + node.participant +
+                         ". Unless you were admitted later, correct node.participant in the configuration.");
+}
+
 Result<void> plan_offered_key(const fs::path& offered, bool has_store, Plan& plan) {
   if (has_store)
     return fail(
@@ -94,6 +127,13 @@ Result<void> plan_offered_key(const fs::path& offered, bool has_store, Plan& pla
                     "BACKUP, or --new-key if there is no backup.");
   plan.copy_secret(offered, plan.configuration.key_file);
   return plan_destruction(offered, plan);
+}
+
+/// Reads only the comment that `age-keygen` writes, because opening the identity may need its passphrase.
+bool is_other_identity(const fs::path& file, const backup::Recipients& recipients) {
+  const SecretText text(read_text_file(file).value_or(""));
+  return text.view().contains("# public key:") &&
+         std::ranges::none_of(recipients, [&text](const std::string& key) { return text.view().contains(key); });
 }
 
 /// The backup's manifest also names public keys, but anyone who can reach the backup can change that list.
@@ -120,16 +160,17 @@ Result<void> plan_node_key(const Request& request, Plan& plan) {
     TRY_ASSIGN(is_founder, is_founding_key(installed, plan));
     TRY(plan_leftover_key(offered, plan));
     if (request.wants_new_key)
-      plan.notes.push_back("No new key was created, because " + installed.string() + " exists.");
+      plan.notes.push_back("No new key was created, because " + installed.string() +
+                           " exists. If the node must not use that key, " + kStartAgain);
   } else if (request.wants_new_key) {
-    plan.steps.push_back({"create a new node key in " + installed.string(), [node = plan.configuration] {
-                            return files_of_node(node).write(node.key_file, format_key(SecretKey::generate()).view());
-                          }});
+    plan_new_key(plan);
     TRY(plan_leftover_key(offered, plan));
-    plan.creates_key = plan.needs_restart = true;
   } else {
     TRY(plan_offered_key(offered, has_store, plan));
     TRY_ASSIGN(is_founder, is_founding_key(offered, plan));
+    TRY(check_offered_key(offered, is_founder, plan));
+    plan.notes.push_back(std::string("The key of your offer is only for your first node. If it has run before, ") +
+                         kStartAgain);
   }
   // A node responds only after its wait for a snapshot, and the first founder would wait for all others.
   if (is_founder || has_store || plan.configuration.written.contains("sync.from")) return {};
@@ -153,9 +194,12 @@ Result<void> plan_viewing_keys(const Request& request, Plan& plan) {
                is_taken(to / name) ? name_by_content(to / name, from / name) : Result<fs::path>(to / name));
     if (!is_taken(target)) plan.copy_secret(from / name, target);
   }
-  if (keyring.add_folder(to) && keyring.empty() && !plan.awaits_restore)
-    plan.notes.push_back("WARNING: without a viewing key, the node cannot show your prices. Put your keys in " +
-                         from.string() + ", and run this command again.");
+  if (plan.awaits_restore || !keyring.add_folder(to)) return {};
+  const auto current = runtime::stored_viewing_key(plan.configuration, plan.genesis).value_or(v1::ViewingKeyRecord());
+  if (keyring.empty() || (current.serial() != 0 && !keyring.has_key(current.public_key())))
+    plan.notes.push_back("WARNING: the node lacks a viewing key of " + request.participant +
+                         ", so it cannot show all your prices. Put your keys in " + from.string() +
+                         ", and run this command again.");
   return {};
 }
 
@@ -168,8 +212,12 @@ Result<void> plan_backup_keys(const Request& request, Plan& plan) {
     recipients.error().message += " Put the public keys for new backups in " + given.string() + ".";
   TRY(recipients);
   if (const fs::path identity = request.home / kIdentityName; plan.steps.size() > steps_before || is_taken(identity))
-    plan.notes.push_back("Move " + identity.string() +
-                         " off this machine, and keep two copies. You need it to restore a backup.");
+    plan.notes.push_back(
+        is_other_identity(identity, *recipients)
+            ? "WARNING: " + identity.string() +
+                  " cannot decrypt this node's new backups. Check that you have the identity for a key in " +
+                  installed.string() + "."
+            : "Move " + identity.string() + " off this machine, and keep two copies. You need it to restore a backup.");
   if (!is_taken(installed)) plan.write_public(installed, absl::StrJoin(*recipients, "\n") + "\n");
   if (is_taken(given) && backup::read_recipients(given).value_or(backup::Recipients()) != *recipients)
     plan.notes.push_back("WARNING: backups stay encrypted to the keys in " + installed.string() +

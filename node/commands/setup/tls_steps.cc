@@ -55,6 +55,11 @@ bool covers_host(const api::TlsPair& pair, const std::string& host) {
          X509_check_ip_asc(leaf_of(pair), host.c_str(), 0) == 1;
 }
 
+bool is_renewal(const api::TlsPair& pair, const api::TlsPair& earlier) {
+  return pair.expiry >= earlier.expiry &&
+         ASN1_TIME_compare(X509_get0_notBefore(leaf_of(pair)), X509_get0_notBefore(leaf_of(earlier))) >= 0;
+}
+
 /// An empty path stands for this machine's authorities.
 bool is_trusted_by(const api::TlsPair& pair, const fs::path& authorities) {
   const std::unique_ptr<X509_STORE, decltype(&X509_STORE_free)> store(X509_STORE_new(), X509_STORE_free);
@@ -159,9 +164,9 @@ Result<std::optional<api::TlsPair>> plan_given_pair(const Request& request,
   if (!loaded) return std::unexpected(with_home_advice(loaded.error()));
   const api::TlsPair& given = *loaded;
   // The home folder may still have a certificate that was renewed in another way.
-  if (installed && check_certificate(*installed, {}, node) &&
-      ASN1_TIME_compare(X509_get0_notBefore(leaf_of(given)), X509_get0_notBefore(leaf_of(*installed))) < 0)
-    return pass_over("it has a newer certificate");
+  if (installed && check_certificate(*installed, {}, node) && !is_renewal(given, *installed))
+    return pass_over("its own certificate is newer or lasts longer. To replace that anyway, delete " +
+                     node.tls_certificate_file.string() + " first");
   TRY(check_certificate(given, files.certificate, node));
   if (!has_tls) TRY(turn_on_tls(request, host_for_clients(given, node), plan));
   TRY(plan_tls_file(files.key, node.tls_key_file, plan));

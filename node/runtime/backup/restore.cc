@@ -107,7 +107,8 @@ std::unexpected<Error> machine_has_node(const std::filesystem::path& file, std::
               "this machine already has " + std::string(what) +
                   ", so nothing was restored. A whole backup can be restored only on a machine without a node. To "
                   "restore the notes or the office records, use `kimberlited restore --only`. To replace a damaged "
-                  "store, use `kimberlited seed`.");
+                  "store, use `kimberlited seed`. If the node was set up by mistake, see \"Start again\" in "
+                  "manual/operations/setup.md.");
 }
 
 Result<void> check_no_node(const Configuration& configuration) {
@@ -298,10 +299,17 @@ Result<Restored> restore_node(const Backup& backup, const std::filesystem::path&
   TRY(files.make_private_folder(configuration.data_dir));
   TRY(files.write(restored_key_path(configuration.data_dir),
                   restored_key_text(restored.node_key.public_key(), backup)));
+  const std::filesystem::path unfinished = unfinished_restore_path(configuration.data_dir);
+  TRY(files.write(unfinished, ""));
   TRY(files.write(configuration.key_file, format_key(restored.node_key).view()));
   TRY(files.at(configuration.data_dir / private_data::kInventoryFolder,
                [&] { return record_lost_databases(backup, restored.damaged, configuration.data_dir); }));
   TRY_ASSIGN(restored.skipped, restore_files(backup, plan.placements, configuration.data_dir, files, now));
+  TRY(files.at(unfinished, [&]() -> Result<void> {
+    if (std::error_code error; !std::filesystem::remove(unfinished, error))
+      return io_failure(unfinished, "cannot delete the file", error.value());
+    return sync_parent_folder(unfinished);
+  }));
   const auto log = verify_log_of(backup);
   if (!log) restored.skipped.push_back(log.error());
   if (!log || !*log) return restored;

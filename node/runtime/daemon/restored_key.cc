@@ -16,6 +16,17 @@ std::optional<PublicKey> read_restored_key(const std::filesystem::path& data_dir
   return PublicKey::from_bytes(from_hex(text.substr(0, text.find('\n'))).value_or(""));
 }
 
+std::filesystem::path unfinished_restore_path(const std::filesystem::path& data_dir) {
+  return data_dir / "unfinished-restore";
+}
+
+Result<void> check_restore_finished(const std::filesystem::path& data_dir) {
+  const std::filesystem::path marker = unfinished_restore_path(data_dir);
+  if (std::error_code ignored; !std::filesystem::exists(marker, ignored)) return {};
+  return fail(Reason::BAD_REQUEST, marker.string(),
+              "a restore was interrupted, so private data may be missing. Run the same restore command again.");
+}
+
 std::set<PublicKey> validator_keys_of(const GenesisDocument& genesis, const storage::Snapshot& state,
                                       const std::string& participant) {
   std::set<PublicKey> keys;

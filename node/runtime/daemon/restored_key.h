@@ -21,6 +21,11 @@ std::filesystem::path restored_key_path(const std::filesystem::path& data_dir);
 /// Returns the key that the file names, or nullopt if the file is missing or damaged.
 std::optional<PublicKey> read_restored_key(const std::filesystem::path& data_dir);
 
+/// Returns the path of the file that exists while a restore has not yet written all private data.
+std::filesystem::path unfinished_restore_path(const std::filesystem::path& data_dir);
+/// Fails with BAD_REQUEST if that file exists, because the node would take the missing data for new and empty.
+Result<void> check_restore_finished(const std::filesystem::path& data_dir);
+
 /// Returns every key with which `participant` has been a validator, according to this log.
 std::set<PublicKey> validator_keys_of(const GenesisDocument& genesis, const storage::Snapshot& state,
                                       const std::string& participant);

@@ -205,6 +205,7 @@ Result<GenesisDocument> read_genesis(const Configuration& configuration) {
 }
 
 Result<Identity> read_identity(const Configuration& configuration) {
+  TRY(check_restore_finished(configuration.data_dir));
   TRY(set_up_signature_checks(configuration));
   TRY_ASSIGN(auto genesis, read_genesis(configuration));
   const bool replay = genesis.genesis->clock() == v1::CLOCK_REPLAY;
