@@ -48,35 +48,47 @@ in_chroot() {
     chroot . env -i HOME=/root LANG=C.UTF-8 PATH=/usr/local/bin:/usr/sbin:/usr/bin bash -euc "cd /root; $2"' - "$@"
 }
 
+# new_tls_certificate HOST PATH [OPENSSL_OPTION...]: writes PATH.pem and PATH.key. By default, it is self-signed.
+new_tls_certificate() {
+  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365 -subj "/CN=$1" \
+    -addext "subjectAltName=DNS:$1" -keyout "$2.key" -out "$2.pem" "${@:3}" 2>/dev/null
+}
+
 readonly RUNBOOKS="$KIMBERLITE_ROOT/deploy/manual/operations" RETRY_SECONDS_MAX=60
 manual() { "$KIMBERLITE_ROOT/tests/manual/manual.py" "$@"; }
 
-# directive_of PAGE HEADING N: prints the step's test directive, such as "retry" or "exit 4".
-directive_of() {
+# read_step PAGE HEADING N: prints a line with the step's test directive, such as "retry" or "exit 4", and its commands.
+read_step() {
   PYTHONPATH="$KIMBERLITE_ROOT/tests/manual" python3 -B -c '
 import sys, manual
-print(manual.numbered_steps(sys.argv[1])[sys.argv[2], int(sys.argv[3])].directive)' "$@"
+step = manual.numbered_steps(sys.argv[1]).get((sys.argv[2], int(sys.argv[3])))
+if step is None:
+    sys.exit(f"{sys.argv[1]} has no step {sys.argv[3]} under: {sys.argv[2]}")
+print(step.directive, step.commands, sep="\n")' "$@"
 }
 
 # run_step CODE PAGE HEADING [N [SED_SCRIPT]]: runs the Nth step (default: the first) under HEADING of a runbook on the
 # machine of participant CODE, and checks its exit status and output. A step marked `retry` is repeated until both match.
 #
 # The runbooks use BW as their example, so BW is replaced with CODE in the commands and the expected output. SED_SCRIPT
-# is applied after that. The step's output is left in $folder/output. The caller defines `at` and $folder.
+# is applied after that. The step's output is left in $folder/output. The caller defines `at` and $folder. It may set
+# $page_edits (a sed script that is applied first), $step_umask, and $step_prologue (commands to run before the step).
 # shellcheck disable=SC2154
 run_step() {
   local code=$1 name=$2 title=$3 number=${4:-1} commands directive status wanted=0 deadline=0
   local scratch="$folder/step-$code"
   local step=("$scratch/${name##*/}" "$title" "$number")
   mkdir -p "$scratch"
-  sed -e "s/\\bBW\\b/$code/g; s/bw\\.example/${code,,}.example/g" -e "${5:-}" "$RUNBOOKS/$name" >"${step[0]}"
-  commands=$(manual commands "${step[@]}")
-  directive=$(directive_of "${step[@]}")
+  sed -e "${page_edits:-}" -e "s/\\bBW\\b/$code/g; s/bw\\.example/${code,,}.example/g" -e "${5:-}" \
+    "$RUNBOOKS/$name" >"${step[0]}"
+  commands=$(read_step "${step[@]}")
+  directive=${commands%%$'\n'*} commands=${commands#*$'\n'}
   [[ $directive != exit* ]] || wanted=${directive#exit }
   [ "$directive" != retry ] || deadline=$(($(now_s) + RETRY_SECONDS_MAX))
   while true; do
     status=0
-    at "$code" <<<"umask ${step_umask:-022}; set -o pipefail; $commands" >"$scratch/output" 2>&1 || status=$?
+    at "$code" <<<"umask ${step_umask:-022}; set -o pipefail; ${step_prologue:-} $commands" \
+      >"$scratch/output" 2>&1 || status=$?
     if [ "$status" -ne "$wanted" ]; then
       printf 'the exit status is %s instead of %s. The output was:\n%s\n' "$status" "$wanted" "$(cat "$scratch/output")"
     elif manual check "${step[@]}" <"$scratch/output" 2>&1; then
@@ -101,7 +113,7 @@ readonly BARE_MACHINE_SECTIONS=$'^install.md\t
 ^log-monitor.md\t
 ^keys.md\tEncrypt the node key\t
 ^backup.md\t(Encrypt a backup|Open a backup with age alone|Back up every day|Mirror the log every hour)\t
-^monitor.md\t(Check your node|Set up health checks and alerts|Email overdue tasks|Read the log)\t'
+^monitor.md\t(Check your node|Set up health checks and alerts|Prepare a home folder for services|Email overdue tasks|Read the log)\t'
 readonly ARTIFACTS_SECTIONS=$'^tarball-and-image.md\t'
 
 # require_all_steps_run bare-machine|artifacts|ministries: fails if that test has not run every step that it is responsible for.
