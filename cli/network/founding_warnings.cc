@@ -11,6 +11,7 @@
 #include "cli/network/participant_list.h"
 #include "cli/network/permanent_choices.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "proto/base/civil_time.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::cli {
@@ -36,6 +37,25 @@ std::string number_form_warning(const v1::Genesis& genesis, const v1::GenesisPar
   return absl::StrCat("the network refuses the certificate numbers of the ", shipped->name, ", which have the prefix ",
                       shipped->prefix, " and ", shipped->digits, " digits. Put ", newest_list_line(),
                       " in the template, or a [[prefixes]] table with that `prefix`, `participant` and `digits`.");
+}
+
+/// Compares values that were typed independently, to find typing errors.
+void add_mismatch_warnings(const v1::Genesis& genesis, const ParticipantList* list,
+                           std::vector<std::string>& warnings) {
+  const std::int32_t first_day = day_of(TimeMs{genesis.genesis_time_ms()});
+  const auto term = static_cast<std::int32_t>(genesis.chair().term());
+  if (term != 0 && year_of(TimeMs{genesis.genesis_time_ms()}) > term + 1)
+    warnings.push_back(absl::StrCat("the network refuses every event until ", format_date(first_day),
+                                    ", but the Chair's term is ", term,
+                                    ". Correct `genesis_time` or `term` in the template."));
+  if (list == nullptr) return;
+  for (const v1::GenesisParticipant& participant : genesis.participants()) {
+    const ShippedParticipant* shipped = list->find(participant.code());
+    if (!participant.unconnected() && participant.member_states() == 1 && shipped != nullptr &&
+        shipped->member_states > 1)
+      warnings.push_back(absl::StrCat("the offer of ", participant.code(), " is for one state, but the list has ",
+                                      shipped->member_states, ". Write the offer again with --member-states."));
+  }
 }
 
 std::string default_choice_warning(const PermanentChoice& choice) {
@@ -73,6 +93,7 @@ std::vector<std::string> founding_warnings(const GenesisDocument& document, cons
     std::ranges::move(real_trade_warnings(genesis, network_template == nullptr ? nullptr : network_template->list),
                       std::back_inserter(warnings));
   if (network_template == nullptr) return warnings;
+  add_mismatch_warnings(genesis, network_template->list, warnings);
   // The default rules version is an old one, which already has its warning.
   for (const PermanentChoice& choice : permanent_choices(genesis))
     if (choice.field != "rules" && is_left_to_default(choice, *network_template))

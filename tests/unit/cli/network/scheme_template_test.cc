@@ -40,7 +40,9 @@ chair = {chair = "IN", term = 2027}
   static std::string shipped(const std::string& name) {
     return read_file(KIMBERLITE_SOURCE_DIR "/deploy/package/" + name).value();
   }
-  static std::string offer(const std::string& code) {
+  /// Returns the offer that the test has written, or else the stored one.
+  std::string offer(const std::string& code) const {
+    if (const auto own = folder_.path() / (code + ".offer"); std::filesystem::exists(own)) return own.string();
     return KIMBERLITE_SOURCE_DIR "/tests/data/founding/" + code + ".offer";
   }
   /// Returns scheme.toml with a value typed between the quotes of each placeholder.
@@ -101,7 +103,16 @@ TEST_F(SchemeTemplate, APlaceholderFoundsNoNetwork) {
   EXPECT_EQ(gather(absl::StrReplaceAll(edited(), {{"kp.example/2027", "EDIT ME"}})), "");
 }
 
+TEST_F(SchemeTemplate, WarnsOfAMistypedYearAndOfOmittedMemberStates) {
+  gather(absl::StrReplaceAll(edited(), {{"2027-01-01", "2072-01-01"}}), "EC");
+  EXPECT_THAT(warnings(), ElementsAre(HasSubstr("until 2072-01-01"), HasSubstr("the list has 27")));
+}
+
 TEST_F(SchemeTemplate, GivesNoWarningWhetherOrNotTheEuropeanUnionIsAFounder) {
+  ASSERT_EQ(command({"--home", folder_.path().string(), "offer", "EC", "--name", "European Union", "--role", "trader",
+                     "--member-states", "27", "--address", "ec.example:7100", "--out",
+                     (folder_.path() / "EC.offer").string()}),
+            ExitCode::kOk);
   for (const char* fourth : {"NA", "EC"}) {
     const auto document = parse_genesis(gather(edited(), fourth));
     ASSERT_EQ(err_.str(), "");
