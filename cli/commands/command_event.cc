@@ -39,7 +39,6 @@ constexpr std::string_view kConfidentialOnly = "; only on a network with confide
 using Submit = std::function<Result<Verdict>(EventSubmission& submission, const EventArguments& arguments)>;
 
 ExitCode submit_one(const Context& context, const Submit& submit, const EventArguments& arguments) {
-  if (const auto valid = check_review_arguments(arguments.key_review); !valid) return context.report(valid.error());
   auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
   auto genesis = load_home_genesis(context.options);
@@ -214,6 +213,11 @@ bool accepts_several_certificates(const EventVerb& verb) {
 /// failure. Continues after a failure, unless a hardware token has rejected its PIN.
 ExitCode submit_all(const Context& context, const EventVerb& verb, EventArguments arguments,
                     const std::vector<std::string>& others) {
+  if (verb.event->name == kReplaceEvent) {
+    if (const auto valid = check_review_arguments(context, arguments.key_review); !valid)
+      return context.report(valid.error());
+    if (const auto resumed = resume_key_replacement(context, arguments)) return *resumed;
+  }
   const Submit submit = [&verb](EventSubmission& submission, const EventArguments& typed) {
     return submission.submit(verb, typed);
   };

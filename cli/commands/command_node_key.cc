@@ -225,18 +225,21 @@ void print_rotated_key(const Context& context, const std::string& party, const R
 }  // namespace
 
 std::vector<CLI::Option*> add_key_review_options(CLI::App& command, KeyReviewArguments& arguments) {
-  return {
-      command
-          .add_option("--since", arguments.since,
-                      "Earliest possible date or time of the theft. Only the log since then is downloaded and listed")
-          ->type_name("TIME"),
-      command
-          .add_option("--revoke-since", arguments.revoke_since,
-                      "Like --since, and also end the listed keys that were added since then")
-          ->type_name("TIME"),
-      command.add_option("--keep", arguments.keep, "Never end this key, which you recognize; repeat for each key")
-          ->type_name("KEY")
-          ->allow_extra_args(false)};
+  return {command
+              .add_option(
+                  "--since", arguments.since,
+                  "Earliest possible date or time (UTC) of the theft. Only the log since then is downloaded and listed")
+              ->type_name("TIME"),
+          command
+              .add_option("--revoke-since", arguments.revoke_since,
+                          "Like --since, and also end the listed keys that were added since then, and the listed "
+                          "viewing keys of any age")
+              ->type_name("TIME"),
+          command
+              .add_option("--keep", arguments.keep,
+                          "Do not end this key of yours, or the keys that it registered; repeat for each key")
+              ->type_name("KEY")
+              ->allow_extra_args(false)};
 }
 
 void add_key_review_command(CLI::App& app, Context& context) {
@@ -262,11 +265,11 @@ void add_key_review_command(CLI::App& app, Context& context) {
                    "Take back this log entry, such as a ban, an objection or contact details; repeat for each entry")
       ->type_name("ENTRY")
       ->allow_extra_args(false);
-  command->add_flag("--yes,-y", arguments->yes, "Do not ask what to end");
+  command->add_flag("--yes,-y", arguments->yes, "Do not ask what to end, or for confirmation");
   command->footer(
-      "Ending a viewing key registers up to two new ones. --revoke-since skips the keys from the genesis document or "
-      "an "
-      "admission. Without the root key, the command prints what to sign offline. If it is interrupted, run it again. A "
+      "Ending a viewing key registers up to two new ones. --revoke-since skips the signing keys from the genesis "
+      "document or an admission. Without the root key, the command prints what to sign offline. If it is interrupted, "
+      "run it again. A "
       "script must check \"complete\" in the output of --json.");
   command->callback([&context, arguments] {
     context.action = [&context, arguments] {

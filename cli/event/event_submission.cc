@@ -37,6 +37,7 @@
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
 #include "proto/confidential/prices.h"
+#include "proto/crypto/digest.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/messages/event.h"
 #include "proto/rules_features.h"
@@ -65,6 +66,16 @@ Result<Verdict> outcome_without_signature(const Error& error) {
   Verdict verdict;
   verdict.refusal = RefusalText{std::string(reason_name(error.reason)), error.field, error.message};
   return verdict;
+}
+
+/// The ledger accepts a key as its own recovery key, but whoever stole that key could then keep control.
+Result<void> check_recovery_key_differs(const v1::Event& event, const std::string& signing_key) {
+  if (event_name(event) != "key.replace" && event_name(event) != "key.seal") return {};
+  if (text_at(event_to_json(event), "next_digest") != sha256(signing_key).hex()) return {};
+  return fail(
+      Reason::BAD_REQUEST, "next_digest",
+      "a root key cannot be its own recovery key, so nothing was sent. Create another with `kimberlite keys new`. "
+      "If you have already replaced the root key, continue with `kimberlite key review`.");
 }
 
 TimeMs wall_clock_now() {
@@ -285,6 +296,7 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   if (event_kind_named(event_name(event))->option->signed_by() != v1::EventOption::TRADER)
     completion_.set_audience(signers_audience(config_, context_.timeout_ms(), *signer, genesis_.chain_id));
   signing_key_ = signer->key->public_key().view();
+  TRY(check_recovery_key_differs(event, signing_key_));
   action_ = event_name(event);
   number_ = event_certificate_number(event);
   TRY(allocate_sources(event));

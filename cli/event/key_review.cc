@@ -4,6 +4,7 @@
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_split.h>
+#include <absl/time/clock.h>
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -22,13 +23,16 @@
 #include "cli/event/keys/key_rotation.h"
 #include "cli/event/keys/theft_findings.h"
 #include "cli/event/keys/theft_report.h"
+#include "cli/home/file_values.h"
 #include "cli/home/signing.h"
 #include "cli/home/viewing_keys.h"
 #include "cli/home/wallet.h"
 #include "cli/nodes/any_node.h"
+#include "cli/nodes/proven_records.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
@@ -43,6 +47,12 @@ namespace {
 constexpr int kRevocationRoundsMax = 3;
 /// The ledger accepts values for the last two viewing keys. One more run may only finish an interrupted rotation.
 constexpr int kViewingRotationsMax = 3;
+/// A trader's key comes from an office, and the office's from an administrator.
+constexpr int kRegistrantsMax = 2;
+/// By how much the user's watch may be ahead.
+constexpr std::int64_t kTheftTimeToleranceMs = 60'000;
+/// Later, the same command more likely means a new replacement for which the user has mixed up the files.
+constexpr std::int64_t kReplacementRepeatMsMax = kDayMs;
 
 /// What the user wants to end.
 struct ReviewChoice {
@@ -57,6 +67,37 @@ Result<std::optional<TimeMs>> parse_review_time(const std::string& option, const
   if (const auto time = parse_time(text.contains('T') ? text : text + "T00:00:00Z")) return std::optional(*time);
   return fail(Reason::BAD_REQUEST, option,
               "this is neither a date nor a time. Write it as 2007-01-31 or 2007-01-31T12:00:00Z.");
+}
+
+Result<TimeMs> ledger_time_for_review(const Context& context, const ClientConfig& config) {
+  TRY_ASSIGN(const auto status,
+             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  return TimeMs{status.ledger_time_ms()};
+}
+
+Result<void> check_theft_time(const Context& context, const std::string& option, const std::string& text) {
+  TRY_ASSIGN(const auto time, parse_review_time(option, text));
+  if (!time) return {};
+  TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
+  const TimeMs earliest{time->value - kTheftTimeToleranceMs};
+  const TimeMs wall{genesis.genesis->clock() == v1::CLOCK_REPLAY ? 0 : absl::ToUnixMillis(absl::Now())};
+  if (earliest <= wall) return {};
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  TRY_ASSIGN(const auto ledger_time, ledger_time_for_review(context, config));
+  if (earliest <= ledger_time) return {};
+  return fail(Reason::BAD_REQUEST, option,
+              "this time is in the future, so nothing was changed. It is now " +
+                  format_time(std::max(wall, ledger_time)) +
+                  ". Give the earliest possible time of the theft in UTC, not in local time.");
+}
+
+/// The thief or the review may revoke the office key that normally gives read access.
+GlobalOptions reading_with_root_key(GlobalOptions options, const GenesisDocument& genesis, const std::string& party) {
+  const auto root_file = std::filesystem::path(options.home) / "keys" / party / "root.key";
+  if (std::error_code status; options.read_as.empty() && genesis.genesis->log_readers() == v1::LOG_READERS_MEMBERS &&
+                              std::filesystem::exists(root_file, status))
+    options.read_as = party;
+  return options;
 }
 
 Result<std::set<std::string>> parse_review_keys(const std::string& option, const std::vector<std::string>& texts) {
@@ -103,6 +144,10 @@ Result<void> check_review_choice(const ReviewChoice& choice, const TheftFindings
   for (const std::string& key : choice.scope.recognized)
     if (!found.records.contains(key) && !is_viewing_key(key))
       return fail(Reason::BAD_REQUEST, "--keep", to_hex(key) + " is not one of your keys. Copy the key from the list.");
+  for (const v1::ValidatorEntry& node : found.nodes)
+    if (choice.keys.contains(node.node_key()))
+      return fail(Reason::BAD_REQUEST, "--revoke",
+                  "only a new node key ends a node key. " + node_key_remedy(choice.scope.party));
   for (const std::string& key : choice.keys)
     if (found.listed(key) == nullptr && !found.ended.contains(key))
       return fail(Reason::BAD_REQUEST, "--revoke",
@@ -118,6 +163,17 @@ Result<void> check_review_choice(const ReviewChoice& choice, const TheftFindings
   return {};
 }
 
+/// Returns true if --keep names the key, or a key that has led to it without being stolen or chosen.
+bool is_covered_by_keep(std::string key, const ReviewChoice& choice, const TheftFindings& found) {
+  for (int step = 0; step <= kRegistrantsMax; ++step) {
+    if (choice.scope.recognized.contains(key)) return step == 0 || !found.stolen.contains(key);
+    const auto record = found.records.find(key);
+    if (choice.keys.contains(key) || record == found.records.end()) break;
+    key = record->second.registered_by();
+  }
+  return false;
+}
+
 /// Returns the listed keys that the user has chosen, and those that the chosen keys have added.
 std::vector<KeyToReview> chosen_keys(const ReviewChoice& choice, const TheftFindings& found) {
   std::set<std::string> chosen = choice.keys;
@@ -128,7 +184,10 @@ std::vector<KeyToReview> chosen_keys(const ReviewChoice& choice, const TheftFind
   std::vector<KeyToReview> keys;
   std::ranges::copy_if(found.keys, std::back_inserter(keys), [&](const KeyToReview& key) {
     const bool is_recent = choice.revoke_since && key.added_ms != 0 && key.added_ms >= choice.revoke_since->value;
-    return (is_recent || chosen.contains(key.public_key)) && !choice.scope.recognized.contains(key.public_key);
+    // Viewing keys are stored with the root key, so its thief may have those of any age.
+    const bool is_copied = choice.revoke_since && key.viewing_serial != 0;
+    return (is_recent || is_copied || chosen.contains(key.public_key)) &&
+           !is_covered_by_keep(key.public_key, choice, found);
   });
   return keys;
 }
@@ -168,7 +227,7 @@ std::set<std::uint64_t> ask_for_numbers(const Context& context, const std::strin
   return {};
 }
 
-/// Lets the user add to the choice, and empties it unless the user confirms all that it would end.
+/// Lets the user add to the choice.
 void ask_what_to_end(const Context& context, const TheftFindings& found, ReviewChoice& choice) {
   context.out.flush();
   std::set<std::uint64_t> rows;
@@ -182,13 +241,28 @@ void ask_what_to_end(const Context& context, const TheftFindings& found, ReviewC
   choice.entries = ask_for_numbers(
       context, "This command can take back the entries " + absl::StrJoin(entries, " ") + ". Which are not yours?",
       entries);
+  if (choice.keys.empty() && choice.entries.empty() && !choice.scope.since) return;
+  for (const KeyToReview& key : found.keys) {
+    if (key.viewing_serial == 0 || choice.scope.recognized.contains(key.public_key)) continue;
+    if (choice.keys.contains(key.public_key) ||
+        prompt_yes_no(context, "The thief of a root key may also have the " + describe_listed_key(key, found) +
+                                   ", which reads new prices. End it too?")) {
+      // The older viewing key ends with this one.
+      choice.keys.insert(key.public_key);
+      return;
+    }
+  }
+}
+
+/// Returns one line for each key and event that the choice ends.
+std::string describe_review_choice(const ReviewChoice& choice, const TheftFindings& found) {
   std::string plan;
   for (const KeyToReview& key : chosen_keys(choice, found))
-    plan += "  end the " + describe_listed_key(key, found) + "\n";
+    plan += "  end the " + describe_listed_key(key, found) + " (" + to_hex(key.public_key) + ")" +
+            (key.viewing_serial == 0 ? "\n" : " by creating new ones, which your node will need\n");
   for (const v1::Event& event : chosen_undo_events(choice, found))
-    plan += "  " + printable(command_that_sends(event, choice.scope.party)) + "\n";
-  if (!plan.empty() && !prompt_yes_no(context, plan + "A key ends permanently. Go ahead?"))
-    choice = {.scope = choice.scope};
+    plan += "  run " + printable(command_that_sends(event, choice.scope.party)) + "\n";
+  return plan;
 }
 
 v1::Event revocation_of(const KeyToReview& key) {
@@ -211,19 +285,21 @@ class GuidedReview {
         wallet_(std::filesystem::path(context.options.home) / "keys", context.err),
         height_(height) {}
 
-  Result<boost::json::object> run(bool may_ask, bool follows_replacement) {
+  Result<boost::json::object> run(bool may_ask) {
     TRY(refresh());
     const bool prints = !context_.options.json;
     if (prints) print_theft_findings(found_, context_.out);
     const std::uint64_t shown = found_.acts.empty() ? 0 : found_.acts.back().sequence;
     TRY(check_review_choice(choice_, found_));
-    const bool asks =
-        may_ask && prints && on_terminal() && !choice_.revoke_since && choice_.keys.empty() && choice_.entries.empty();
-    // A needless rotation loses nothing, whereas a price that a thief's key receives stays exposed.
-    for (const KeyToReview& key : found_.keys)
-      if (key.is_foreign && (asks || follows_replacement)) choice_.keys.insert(key.public_key);
+    const bool prompts = may_ask && prints && on_terminal();
+    const bool asks = prompts && !choice_.revoke_since && choice_.keys.empty() && choice_.entries.empty();
     if (asks) ask_what_to_end(context_, found_, choice_);
-    const Result<void> ended = end_chosen();
+    Result<void> ended;
+    if (announce_choice(prompts))
+      ended = end_chosen();
+    else if (!asks)
+      ended = fail(Reason::BAD_REQUEST, "key review",
+                   "you did not confirm, so nothing was ended. Add --keep KEY for each key of your own.");
     print_new_viewing_keys();
     if (prints) {
       print_signed_acts(found_, shown, "These events were signed in the meantime:", context_.out);
@@ -244,6 +320,20 @@ class GuidedReview {
     return {};
   }
 
+  /// Names all that is about to end. Returns false if the user declines.
+  bool announce_choice(bool prompts) {
+    const std::string plan = describe_review_choice(choice_, found_);
+    if (plan.empty() || context_.options.json) return true;
+    context_.out.flush();
+    (prompts ? context_.err : context_.out) << "This command will:\n" << plan << std::flush;
+    return !prompts || prompt_yes_no(context_, "A key ends permanently. Go ahead?");
+  }
+
+  void print_advice_after(const v1::Event& undo) {
+    if (const std::string advice = advice_after_undo(undo, party()); !advice.empty())
+      notes_ << printable(advice) << '\n';
+  }
+
   Result<void> end_chosen() {
     const std::vector<KeyToReview> keys = chosen_keys(choice_, found_);
     if (keys.empty() && chosen_undo_events(choice_, found_).empty()) return {};
@@ -262,6 +352,8 @@ class GuidedReview {
       if (const auto sent = submit({&event, 1}, "accepted " + std::string(event_name(event))); !sent) {
         context_.err << "warning: this failed: " << printable(command_that_sends(event, party())) << '\n';
         outcome = sent;
+      } else {
+        print_advice_after(event);
       }
     if (!events.empty()) TRY(refresh());
     return outcome;
@@ -374,28 +466,48 @@ class GuidedReview {
 
 }  // namespace
 
-Result<void> check_review_arguments(const KeyReviewArguments& arguments) {
+Result<void> check_review_arguments(const Context& context, const KeyReviewArguments& arguments) {
   TRY(parse_review_choice(arguments));
-  return {};
+  TRY(check_theft_time(context, "--revoke-since", arguments.revoke_since));
+  return check_theft_time(context, "--since", arguments.since);
+}
+
+Result<std::optional<TimeMs>> find_recent_replacement(const Context& context, const std::string& party,
+                                                      const std::string& recovery_key) {
+  const auto keys = std::filesystem::path(context.options.home) / "keys";
+  const auto root_file = keys / party / Wallet(keys, context.err).top_level_key_file(party);
+  if (std::error_code status;
+      std::filesystem::exists(keys / party / "next.key", status) || !std::filesystem::exists(root_file, status))
+    return std::nullopt;
+  TRY_ASSIGN(const auto root, public_key_for_display(root_file, context.err));
+  TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
+  TRY_ASSIGN(const auto config, load_client_config(reading_with_root_key(context.options, genesis, party)));
+  TRY_ASSIGN(const auto now, ledger_time_for_review(context, config));
+  TRY_ASSIGN(const auto proven,
+             fetch_proven_record(config, genesis, context.timeout_ms(), ledger::signing_key_key(root.view())));
+  v1::KeyRecord key;
+  if (!key.ParseFromString(proven.value.value_or("")) || key.party() != party || key.replaces().empty() ||
+      key.revoked_ms() != 0 || now.value > key.from_ms() + kReplacementRepeatMsMax)
+    return std::nullopt;
+  TRY_ASSIGN(const auto digest,
+             resolve_file_value(*event_kind_named("key.replace")->type->FindFieldByName("next_digest"), recovery_key));
+  if (from_hex(digest) != key.next_digest()) return std::nullopt;
+  return TimeMs{key.from_ms()};
 }
 
 Result<boost::json::object> review_keys(const Context& context, const KeyReviewArguments& arguments,
                                         const Verdict* replacement) {
+  TRY(check_review_arguments(context, arguments));
   TRY_ASSIGN(auto choice, parse_review_choice(arguments));
   TRY_ASSIGN(auto genesis, load_home_genesis(context.options));
   Context reader{context.options, context.out, context.err, {}};
-  // The thief or this review may revoke the office key that normally gives read access.
   const bool signs = replacement != nullptr || choice.revoke_since || !choice.keys.empty() || on_terminal();
-  const auto root_file = std::filesystem::path(context.options.home) / "keys" / arguments.party / "root.key";
-  if (std::error_code status; signs && reader.options.read_as.empty() &&
-                              genesis.genesis->log_readers() == v1::LOG_READERS_MEMBERS &&
-                              std::filesystem::exists(root_file, status))
-    reader.options.read_as = arguments.party;
+  if (signs) reader.options = reading_with_root_key(context.options, genesis, arguments.party);
   TRY_ASSIGN(auto config, load_client_config(reader.options));
   if (replacement != nullptr && config.find(replacement->node) != nullptr) config.default_node = replacement->node;
   return GuidedReview(reader, std::move(config), std::move(genesis), std::move(choice),
                       replacement != nullptr ? replacement->height : 0)
-      .run(!arguments.yes, replacement != nullptr);
+      .run(!arguments.yes);
 }
 
 Result<bool> apply_end_with_root_key(NodeClient& node, v1::KeyRecord& key) {

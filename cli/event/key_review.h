@@ -3,6 +3,7 @@
 #pragma once
 
 #include <boost/json/object.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,16 +14,23 @@
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/error.h"
+#include "proto/base/types.h"
 
 namespace kimberlite::cli {
 
-/// Fails with BAD_REQUEST if a time or a key is malformed. A time may be a date, which means midnight UTC.
-Result<void> check_review_arguments(const KeyReviewArguments& arguments);
+/// Fails with BAD_REQUEST if a time or a key is malformed or a time is in the future, or with the errors of the home
+/// folder and nodes. A time may be a date, which means midnight UTC.
+Result<void> check_review_arguments(const Context& context, const KeyReviewArguments& arguments);
+
+/// Returns when the root key was replaced, if the home folder and the ledger show that `key replace` has recently done
+/// that with this new recovery key (a file or a digest). Fails with the errors of files, nodes and proofs.
+Result<std::optional<TimeMs>> find_recent_replacement(const Context& context, const std::string& party,
+                                                      const std::string& recovery_key);
 
 /// Runs the review, and returns its findings for --json. Without --json, it prints them and may prompt on a terminal.
-/// `replacement` is the key.replace that this command has just sent, if any. The review then also ends the viewing keys
-/// that the old root key registered and the home folder lacks. Fails as TheftSearch::find() does, with BAD_REQUEST if
-/// an option is wrong or the root key is needed and missing, or with the ledger's refusal. It can then be run again.
+/// `replacement` is the key.replace that this command has just sent, if any. Fails as TheftSearch::find() does, with
+/// BAD_REQUEST if an option is wrong, the user declines or the root key is needed and missing, or with the ledger's
+/// refusal. It can then be run again.
 Result<boost::json::object> review_keys(const Context& context, const KeyReviewArguments& arguments,
                                         const Verdict* replacement = nullptr);
 

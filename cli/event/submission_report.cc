@@ -1,12 +1,14 @@
 #include "cli/event/submission_report.h"
 
 #include <boost/json.hpp>
+#include <functional>
 #include <string>
 
 #include "cli/event/corrections/correction_text.h"
 #include "cli/event/key_review.h"
 #include "cli/terminal/colour.h"
 #include "node/guidance/corrections/review.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
 #include "proto/text/event_json.h"
@@ -111,23 +113,23 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
   return ExitCode::kOk;
 }
 
-/// Prints the result of an accepted `key.replace`, and reviews the keys that the old root key has left behind.
-ExitCode report_key_replacement(const Context& context, EventSubmission& submission, const Verdict& verdict,
-                                const EventArguments& arguments) {
-  if (!context.options.json) print_submission_result(context, submission, verdict, false);
+/// Prints the result of `key replace`, and reviews the keys that the old root key has left behind. `print_result` takes
+/// further members for the JSON output.
+ExitCode report_key_replacement(const Context& context, const std::string& party, const Verdict& verdict,
+                                const EventArguments& arguments,
+                                const std::function<void(json::object)>& print_result) {
+  if (!context.options.json) print_result({});
   KeyReviewArguments choices = arguments.key_review;
-  choices.party = submission.party();
+  choices.party = party;
   choices.yes = arguments.yes;
   context.out.flush();
   const auto review = review_keys(context, choices, &verdict);
-  if (context.options.json)
-    print_submission_result(context, submission, verdict, false,
-                            review ? json::object{{"key_review", *review}} : json::object());
+  if (context.options.json) print_result(review ? json::object{{"key_review", *review}} : json::object());
   // Only participants have keys below their top-level key.
   if (review || review.error().reason == Reason::NOT_FOUND) return ExitCode::kOk;
   context.err << "warning: the root key was replaced, but the review of the other keys failed. Do not replace the key "
                  "again. Run `kimberlite key review --as "
-              << submission.party() << "` instead.\n";
+              << party << "` instead.\n";
   if (!choices.revoke_since.empty()) return context.report(review.error());
   context.err << "warning: " << printable(review.error().to_string()) << '\n';
   return ExitCode::kOk;
@@ -155,8 +157,26 @@ ExitCode report_submission(const Context& context, EventSubmission& submission, 
   if (submission.repeats_correction()) return print_repeated_correction(context, submission);
   if (submission.was_unnecessary()) return print_unchanged_document(context, submission, arguments.dry_run);
   if (submission.action() == kReplaceEvent && !verdict.refusal && !arguments.dry_run)
-    return report_key_replacement(context, submission, verdict, arguments);
+    return report_key_replacement(context, submission.party(), verdict, arguments, [&](const json::object& more) {
+      print_submission_result(context, submission, verdict, false, more);
+    });
   return print_submission_result(context, submission, verdict, arguments.dry_run);
+}
+
+std::optional<ExitCode> resume_key_replacement(const Context& context, const EventArguments& arguments) {
+  if (arguments.dry_run || !arguments.save.empty()) return std::nullopt;
+  // After a failure, the ordinary submission reports what is missing.
+  const auto time = find_recent_replacement(context, arguments.party, arguments.first).value_or(std::nullopt);
+  if (!time) return std::nullopt;
+  return report_key_replacement(context, arguments.party, Verdict{}, arguments, [&](json::object result) {
+    result["outcome"] = "unchanged";
+    result["action"] = kReplaceEvent;
+    if (context.options.json)
+      context.out << result << '\n';
+    else
+      context.out << "The root key was already replaced at " << format_time(*time)
+                  << ", with this new recovery key, so it is NOT replaced again.\n";
+  });
 }
 
 }  // namespace kimberlite::cli

@@ -1,6 +1,7 @@
 // Prints the result of an event command, as text or JSON. Not thread-safe.
 #pragma once
 
+#include <optional>
 #include <string_view>
 
 #include "cli/event/event_submission.h"
@@ -14,5 +15,8 @@ inline constexpr std::string_view kReplaceEvent = "key.replace";
 /// Prints the verdict and the next steps, and returns the exit code.
 ExitCode report_submission(const Context& context, EventSubmission& submission, const Verdict& verdict,
                            const EventArguments& arguments);
+
+/// If an earlier run of this `key replace` has replaced the key, runs the review and returns the exit code.
+std::optional<ExitCode> resume_key_replacement(const Context& context, const EventArguments& arguments);
 
 }  // namespace kimberlite::cli

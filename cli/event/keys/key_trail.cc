@@ -39,7 +39,11 @@ std::vector<std::string> keys_chosen_in(const v1::Event& event, bool motions_fix
 }  // namespace
 
 void KeyTrail::add(const LoggedEnvelope& logged) {
-  if (logged.time.value < scope_.since.value) return;
+  if (logged.time.value < scope_.since.value) {
+    if (logged.time.value >= scope_.since.value - kLookBackMs && scope_.stolen.contains(logged.signer))
+      for (const v1::Event& event : logged.envelope.events()) ++signed_before_[std::string(event_name(event))];
+    return;
+  }
   const std::string& party = logged.envelope.participant();
   const bool is_owners = logged.signer == scope_.owner;
   const bool is_followed = !is_owners && (followed_.contains(logged.signer) ||

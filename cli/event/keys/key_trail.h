@@ -14,12 +14,16 @@
 
 #include "cli/event/keys/log_events.h"
 #include "kimberlite/v1/event.pb.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/types.h"
 
 namespace kimberlite::cli {
 
 /// The most keys that a trail follows, and the most events of one kind that it keeps if they name keys.
 inline constexpr std::size_t kFollowedKeysMax = 100'000;
+
+/// How far a trail looks back from the time of the theft. This covers a mistake about any time zone.
+inline constexpr std::int64_t kLookBackMs = kDayMs;
 
 /// An event that a followed key has signed.
 struct SignedAct {
@@ -54,6 +58,8 @@ class KeyTrail {
 
   /// Returns the events, oldest first.
   [[nodiscard]] std::vector<SignedAct> acts() const;
+  /// Counts, by name, the events that the stolen keys signed within kLookBackMs before the time of the theft.
+  [[nodiscard]] const std::map<std::string, std::uint64_t>& signed_before() const { return signed_before_; }
   /// Returns true if an event of the current root key has named the key.
   [[nodiscard]] bool is_named_by_owner(const std::string& key) const { return named_by_owner_.contains(key); }
   /// Returns one sentence for each reason why acts() is not complete.
@@ -69,6 +75,7 @@ class KeyTrail {
   /// By subject, the name and sequence number of the kept event that nothing has superseded.
   std::map<std::string, std::pair<std::string_view, std::uint64_t>> standing_;
   std::map<std::string_view, std::uint64_t> omitted_;
+  std::map<std::string, std::uint64_t> signed_before_;
   std::uint64_t count_{};
 };
 

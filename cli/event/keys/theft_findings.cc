@@ -132,6 +132,15 @@ void list_signing_keys(const KeyTrail& trail, const v1::ParticipantRecord& parti
   }
 }
 
+void list_node_keys(TheftFindings& found) {
+  for (const v1::ValidatorEntry& node : found.nodes) {
+    const auto act = std::ranges::find_if(
+        found.acts, [&](const SignedAct& one) { return std::ranges::count(one.keys, node.node_key()) != 0; });
+    if (act != found.acts.end())
+      found.node_keys.push_back({node.node_key(), found.name_of(act->signer), act->time.value});
+  }
+}
+
 /// Describes what the replacements of the participant's root key have undone.
 std::vector<std::string> acts_undone(const TheftFindings& found, const v1::ParticipantRecord& participant,
                                      const v1::NetworkRecord& network) {
@@ -176,7 +185,7 @@ TheftSearch::TheftSearch(const Context& context, const ClientConfig& config, con
       config_(config),
       genesis_(genesis),
       scope_(std::move(scope)),
-      cursor_(genesis, scope_.since.value_or(TimeMs{})) {}
+      cursor_(genesis, scope_.since ? TimeMs{scope_.since->value - kLookBackMs} : TimeMs{}) {}
 
 Result<ProvenState> TheftSearch::prove(NodeClient& node, const std::string& key, std::uint64_t height) const {
   const auto fetch = [&]() -> Result<ProvenState> {
@@ -258,6 +267,7 @@ Result<void> TheftSearch::read_trail(TheftFindings& found) {
   }
   for (std::string& gap : trail_->gaps()) found.gaps.push_back(std::move(gap));
   found.acts = trail_->acts();
+  found.signed_before = trail_->signed_before();
   found.log_size = cursor_.size();
   found.log_time = cursor_.time();
   std::set<std::string> named;
@@ -364,6 +374,7 @@ Result<TheftFindings> TheftSearch::find_at(NodeClient& node, std::uint64_t heigh
   }
   if (scope_.stolen_key.empty()) {
     TRY(read_root_powers(node, participant, found));
+    list_node_keys(found);
     list_viewing_keys(now, found);
   }
   std::ranges::sort(found.keys, {}, [&](const KeyToReview& key) {

@@ -52,8 +52,10 @@ struct TheftFindings {
   bool is_leaving{};
   std::vector<std::string> undone = {};  ///< what the replacement has undone, one sentence each
   std::vector<SignedAct> acts = {};
-  std::vector<KeyToReview> keys = {};  ///< newest first; keys without a time come last
-  LogSize log_size{};                  ///< how far the log was read, with the ledger's time there
+  std::map<std::string, std::uint64_t> signed_before = {};  ///< see KeyTrail::signed_before()
+  std::vector<KeyToReview> node_keys = {};  ///< those of `nodes` that `acts` name; only a new node key ends them
+  std::vector<KeyToReview> keys = {};       ///< newest first; keys without a time come last
+  LogSize log_size{};                       ///< how far the log was read, with the ledger's time there
   TimeMs log_time{};
   std::optional<Error> log_error = {};
   std::vector<std::string> gaps = {};  ///< why the list may be incomplete, one entry each

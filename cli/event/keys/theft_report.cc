@@ -1,6 +1,7 @@
 #include "cli/event/keys/theft_report.h"
 
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
 #include <absl/strings/str_replace.h>
 
 #include <algorithm>
@@ -34,16 +35,21 @@ struct RemedyText {
 };
 
 constexpr std::string_view kNewNodeRemedy =
-    "Give your node a new key (manual/operations/keys.md), and run `kimberlite node register KEY_FILE --node-address "
-    "HOST:PORT --as {as}`. By default, a node can change only once in 24 hours.";
+    "Run `kimberlite keys new new-node.key`, `kimberlite node register new-node.key --node-address HOST:PORT --as "
+    "{as}` "
+    "and `kimberlite node ready new-node.key --as {as}`. Only the last command ends the key that votes now. Then "
+    "install "
+    "the new key on your node (manual/operations/keys.md). If the node has changed too often, the refusal says when to "
+    "try again.";
 
 constexpr std::array kRemedyTexts{
     RemedyText{"ban.amend",
                "Restore its scope with `kimberlite ban amend {origin} --as {as}` and that command's options."},
     RemedyText{"ban.lift", "Run `kimberlite ban impose {origin} --instrument LAW --as {as}`, with the ban's scope."},
-    RemedyText{"contact.withdraw",
-               "Publish them again with `kimberlite contact publish {participant} --name NAME --phone NUMBER --as "
-               "{as}`, and --holder for an office."},
+    RemedyText{
+        "contact.withdraw",
+        "Publish your own details again with `kimberlite contact publish {participant} --name NAME --phone NUMBER --as "
+        "{as}`, and --holder for an office."},
     RemedyText{"correct.sign",
                "If it is still pending, run `kimberlite correct reject {id} --cause theft --as {as}`. Otherwise "
                "correct the record again."},
@@ -89,6 +95,15 @@ bool has_no_effect_now(const SignedAct& act, const TheftFindings& found) {
          std::ranges::all_of(act.keys, [&](const std::string& key) { return found.ended.contains(key); });
 }
 
+std::optional<std::string> written_remedy(const v1::Event& event, const std::string& party) {
+  const auto known = std::ranges::find(kRemedyTexts, event_name(event), &RemedyText::event);
+  if (known == kRemedyTexts.end()) return std::nullopt;
+  std::vector<std::pair<std::string, std::string>> values{{"{as}", party}};
+  for (const FlatField& field : flatten_fields(event_to_json(event)))
+    values.emplace_back("{" + field.path + "}", field.value);
+  return absl::StrReplaceAll(std::string(known->text), values);
+}
+
 /// Returns a remedy that only the schema is needed for.
 std::string general_remedy(const SignedAct& act, const TheftFindings& found) {
   const auto content = open_event(act.event);
@@ -123,7 +138,10 @@ std::vector<std::string> exposed_prices(const TheftFindings& found) {
     std::string sentence = absl::StrCat("Anyone who has viewing key ", keys[at].serial(),
                                         " can read the prices entered from ", format_time(TimeMs{keys[at].from_ms()}));
     if (listed != nullptr || at + 1 == keys.size()) {
-      absl::StrAppend(&sentence, " on, including new ones. If the thief may have it, run `",
+      absl::StrAppend(&sentence, " on, including new ones. ",
+                      listed != nullptr && listed->is_foreign
+                          ? "This home folder LACKS it. If it is not yours, or was stored with a stolen key, run `"
+                          : "If it was stored with a stolen key, run `",
                       review_command(found.scope), " --revoke ", to_hex(keys[at].public_key()), "`.");
     } else {
       std::int64_t until_ms = keys[at + 1].from_ms() + ledger::kPreviousViewingKeyDays * kDayMs;
@@ -172,16 +190,21 @@ ActRemedy remedy_for(const SignedAct& act, const TheftFindings& found) {
   if (auto inverse = inverse_of(act.event)) {
     std::string text = "Run `" + command_that_sends(*inverse, party) + "`.";
     if (inverse->has_certificate_void()) text += " If the goods were shipped, ask the importer to hold them.";
+    if (const std::string advice = advice_after_undo(*inverse, party); !advice.empty()) text += " " + advice;
     const std::vector<int> signers = signers_of(*event_kind_named(event_name(*inverse)), found.rules_version);
     if (std::ranges::count(signers, int{v1::EventOption::OWN_KEY}) == 0) inverse.reset();
     return {std::move(text), false, std::move(inverse)};
   }
-  const auto known = std::ranges::find(kRemedyTexts, event_name(act.event), &RemedyText::event);
-  if (known == kRemedyTexts.end()) return {general_remedy(act, found)};
-  std::vector<std::pair<std::string, std::string>> values{{"{as}", party}};
-  for (const FlatField& field : flatten_fields(event_to_json(act.event)))
-    values.emplace_back("{" + field.path + "}", field.value);
-  return {absl::StrReplaceAll(std::string(known->text), values)};
+  return {written_remedy(act.event, party).value_or(general_remedy(act, found))};
+}
+
+std::string advice_after_undo(const v1::Event& undo, const std::string& party) {
+  if (event_name(undo) != "contact.withdraw") return "";
+  return "This does not restore earlier contact details. " + written_remedy(undo, party).value_or("");
+}
+
+std::string node_key_remedy(const std::string& party) {
+  return absl::StrReplaceAll(std::string(kNewNodeRemedy), {{"{as}", party}});
 }
 
 void print_signed_acts(const TheftFindings& found, std::uint64_t after, const std::string& heading, std::ostream& out) {
@@ -214,6 +237,8 @@ void print_theft_findings(const TheftFindings& found, std::ostream& out) {
     table.add({std::to_string(++number), key.added_ms == 0 ? "" : format_time(TimeMs{key.added_ms}), key.source,
                std::move(kind), holder + (key.is_foreign ? " (NOT in this home folder)" : ""), to_hex(key.public_key)});
   }
+  for (const KeyToReview& key : found.node_keys)
+    table.add({"", format_time(TimeMs{key.added_ms}), key.source, "node", found.scope.party, to_hex(key.public_key)});
   if (table.empty()) return;
   out << "\nThese keys are still valid, and a thief may hold some of them:\n\n";
   table.print(out);
@@ -222,6 +247,17 @@ void print_theft_findings(const TheftFindings& found, std::ostream& out) {
 
 void print_theft_summary(const TheftFindings& found, std::ostream& out) {
   for (const std::string& sentence : exposed_prices(found)) out << sentence << '\n';
+  for (const KeyToReview& key : found.node_keys)
+    if (!found.scope.recognized.contains(key.public_key))
+      out << "The node key " << to_hex(key.public_key)
+          << " is STILL VALID, and this command cannot end it. Compare it with "
+             "`kimberlite keys show` of your node's key file. Not yours? "
+          << node_key_remedy(found.scope.party) << '\n';
+  if (const auto& since = found.scope.since; since && !found.signed_before.empty())
+    out << "In the day before " << format_time(*since)
+        << " (UTC), the stolen key also signed events that are NOT LISTED ("
+        << absl::StrJoin(found.signed_before, ", ", absl::PairFormatter(": ")) << "). To check them, run `"
+        << review_command({found.scope.party, found.scope.stolen_key, TimeMs{since->value - kLookBackMs}}) << "`.\n";
   if (found.gaps.empty())
     out << "The list is complete up to log entry " << found.log_size.value - 1 << " (" << format_time(found.log_time)
         << ").\n";
@@ -230,7 +266,7 @@ void print_theft_summary(const TheftFindings& found, std::ostream& out) {
          "console.\n";
   if (!found.keys.empty() && !found.scope.since)
     out << "Next: to end the keys that were added since a theft, run `" << review_command(found.scope)
-        << " --revoke-since TIME`.\n";
+        << " --revoke-since TIME`, with --keep KEY for each newer key of your own.\n";
 }
 
 boost::json::object theft_findings_to_json(const TheftFindings& found, const std::vector<v1::KeyRecord>& revoked) {
@@ -243,6 +279,10 @@ boost::json::object theft_findings_to_json(const TheftFindings& found, const std
     else
       viewing.push_back(json::object{
           {"serial", key.viewing_serial}, {"public_key", to_hex(key.public_key)}, {"foreign", key.is_foreign}});
+  json::array node_keys;
+  for (const KeyToReview& key : found.node_keys) node_keys.emplace_back(to_hex(key.public_key));
+  json::object before;
+  for (const auto& [name, count] : found.signed_before) before[name] = count;
   json::array events;
   for (const SignedAct& act : found.acts) {
     const ActRemedy remedy = remedy_for(act, found);
@@ -265,6 +305,8 @@ boost::json::object theft_findings_to_json(const TheftFindings& found, const std
           {"kept", std::move(kept)},
           {"nodes", messages(found.nodes)},
           {"kept_viewing_keys", std::move(viewing)},
+          {"kept_node_keys", std::move(node_keys)},
+          {"signed_before", std::move(before)},
           {"events", std::move(events)},
           {"exposed", texts(exposed_prices(found))},
           {"log_size", found.log_size.value},

@@ -21,6 +21,10 @@ struct ActRemedy {
 };
 
 ActRemedy remedy_for(const SignedAct& act, const TheftFindings& found);
+/// Returns what is left to do after the party has sent an ActRemedy::undo, or "".
+std::string advice_after_undo(const v1::Event& undo, const std::string& party);
+/// Returns the steps that end the party's current node key.
+std::string node_key_remedy(const std::string& party);
 
 /// Returns the command that repeats the review, without any choices.
 std::string review_command(const TheftScope& scope);
@@ -31,7 +35,7 @@ std::string describe_listed_key(const KeyToReview& key, const TheftFindings& fou
 void print_signed_acts(const TheftFindings& found, std::uint64_t after, const std::string& heading, std::ostream& out);
 /// Prints the events, what the replacement has undone, the nodes and the numbered keys.
 void print_theft_findings(const TheftFindings& found, std::ostream& out);
-/// Prints which prices stay exposed, whether the list is complete, and the next step.
+/// Prints which prices and node keys stay exposed, whether the list is complete, and the next step.
 void print_theft_summary(const TheftFindings& found, std::ostream& out);
 
 /// Returns the findings for --json. `revoked` has the records of the keys that this run has revoked.
