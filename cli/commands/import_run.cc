@@ -36,7 +36,6 @@
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/registers/assigned_ids.h"
 #include "node/registers/failed_rows.h"
-#include "node/registers/stock/allocated_rows.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
@@ -248,9 +247,14 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
     print_dropped_prices(context, file, options);
   }
   print_documents_notice(context, file);
-  if (const auto rows = std::ranges::count_if(file.lines, registers::awaits_sources); rows > 0)
-    context.err << "Rows without sources: " << format_count(static_cast<std::uint64_t>(rows))
-                << ". They take the oldest lots of their origins, and are marked as allocated, not tracked.\n";
+  std::uint64_t allocated = 0;
+  options.on_allocated = [&allocated] { ++allocated; };
+  if (!arguments.check_only)
+    options.confirm_stock_warning = [&](const LineResult& row, const guidance::EventWarning& warning) {
+      context.err << "warning: before sending line " << row.line << " (" << printable(row.subject)
+                  << "): " << printable(warning.text) << '\n';
+      return !on_terminal() || context.options.json || arguments.file == kStandardInput || confirm_sending(context);
+    };
   const guidance::TableLookup lookup = make_table_lookup(config);
   options.tables = lookup;
   options.stock = make_table_lookup(config, context.timeout_ms());
@@ -261,6 +265,9 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
     ImportProgress progress(context, selected_lines(file, arguments.options), arguments.check_only);
     return importer.run(file, [&](std::uint64_t done) { progress.update(done); });
   }();
+  if (allocated > 0)
+    context.err << "Rows without sources: " << format_count(allocated)
+                << ". They take the oldest lots of their origins, and are marked as allocated, not tracked.\n";
   if (report.confidential && report.confidential->hidden_texts > 0 && !arguments.check_only)
     context.err << "The texts of reviews stay off the ledger until their report is published. They are saved in "
                 << imported_reviews_folder(context.options.home).string()

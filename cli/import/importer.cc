@@ -434,6 +434,9 @@ Result<void> Importer::handle_result(SubmitResult submitted) {
     return sign_new_envelope(std::move(active), replaced);
   if (!verdict.refusal) {
     add_to_review(active);
+    if (options_.on_allocated && active.current.step == ImportStep::kEvent &&
+        guidance::asks_for_allocation(*active.line->event))
+      options_.on_allocated();
     allocator_.require_height(verdict.height);
   }
   TRY(journal_.record_verdict(active.line->number, active.current.step, verdict));

@@ -35,6 +35,7 @@
 #include "node/guidance/rows/paper_history.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rows/row_plan.h"
+#include "node/guidance/rows/undrawn_exports.h"
 #include "node/guidance/rows/write_off_lines.h"
 #include "node/guidance/stock/allocator.h"
 #include "node/guidance/warnings/connection_warnings.h"
@@ -49,7 +50,7 @@ namespace kimberlite::cli {
 /// The warnings that can leave a line out as a stop does, because it would publish a secret permanently, or count
 /// goods twice.
 inline constexpr std::array kStoppingWarnings{guidance::kPossibleName, guidance::kPriceInText, guidance::kOpeningStock,
-                                              guidance::kRepeatedGoods};
+                                              guidance::kOpeningLot, guidance::kRepeatedGoods};
 
 /// Maximum number of unfinished lines that are considered for scheduling.
 inline constexpr std::size_t kLinesAheadMax = 4'096;
@@ -82,6 +83,11 @@ struct ImportOptions {
   SteadyClock now = std::chrono::steady_clock::now;      ///< measures the age of cached records and of unsent envelopes
   guidance::TableLookup stock = {};                      ///< finds lots and write-offs; optional
   std::uint64_t height = 0;  ///< the last final block before the import, which an allocation must see
+  /// Optional. Called before signing a line that has a warning about the opening stock, but no stop. The line is left
+  /// out if it returns false.
+  std::function<bool(const LineResult&, const guidance::EventWarning&)> confirm_stock_warning = {};
+  /// Optional. Called for each accepted line whose sources this run has allocated.
+  std::function<void()> on_allocated = {};
 };
 
 class Importer {
@@ -225,6 +231,7 @@ class Importer {
   LineOrder order_;
   guidance::RecordedLines recorded_;
   guidance::CorrectedLines corrected_;
+  guidance::UndrawnExports undrawn_{options_.list_records};
   guidance::WriteOffLines write_offs_{options_.list_records, options_.stock, options_.height};
   guidance::Allocator allocator_{options_.stock};
   std::vector<std::pair<const registers::ImportLine*, LineResult>> corrections_;  ///< lines for report_corrections()

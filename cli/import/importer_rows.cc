@@ -62,7 +62,9 @@ Result<bool> Importer::compare_with_history(ActiveLine& active) {
   }));
   if (!active.has_paper_history) return false;
   TRY_ASSIGN(const auto plan, completion_.read_state(party, [&](const StateReader& state) {
-    return guidance::plan_row(state, ledger_now(), party, *line.event, facts_of(line));
+    guidance::RowPlan planned = guidance::plan_row(state, ledger_now(), party, *line.event, facts_of(line));
+    undrawn_.mark(state, party, *line.event, planned);
+    return planned;
   }));
   report_.history.add(line, party, plan);
   using History = guidance::RowPlan::History;

@@ -31,7 +31,11 @@ std::string stop_message(const LineResult& result) {
     if (std::ranges::count(kStoppingWarnings, warning.name) > 0 && std::ranges::count(advice.stops, warning.name) > 0)
       absl::StrAppend(&message, "STOP: ", warning.text, warning.text.ends_with('.') ? " " : ". ");
   const std::vector<std::string> codes(advice.stops.begin(), advice.stops.end());
-  return absl::StrCat(message, "To send the row anyway, add --despite ", absl::StrJoin(codes, ","), ".");
+  absl::StrAppend(&message, "To send the row anyway, add --despite ", absl::StrJoin(codes, ","));
+  // The answer depends on each row's date, so it must not cover the whole file.
+  if (std::ranges::count(advice.stops, guidance::kOpeningLot) > 0)
+    absl::StrAppend(&message, " --lines ", result.line, "..", result.line);
+  return message + ".";
 }
 
 RefusalText refusal_text_of(const Error& error) {
@@ -80,6 +84,13 @@ Result<void> Importer::add_advice(ActiveLine& active, const v1::Event& event) {
 
 Result<void> Importer::sign_unless_stopped(ActiveLine active) {
   LineResult& result = active.result;
+  for (const guidance::EventWarning& warning : result.advice.warnings) {
+    const bool is_undecided = (warning.name == guidance::kOpeningStock || warning.name == guidance::kOpeningLot) &&
+                              result.advice.stops.empty() && active.line->expect.empty() &&
+                              std::ranges::count(options_.despite, warning.name) == 0;
+    if (is_undecided && options_.confirm_stock_warning && !options_.confirm_stock_warning(result, warning))
+      result.advice.stops.push_back(warning.name);
+  }
   if (result.advice.stops.empty()) return sign(std::move(active));
   Verdict verdict;
   TRY_ASSIGN(verdict.refusal, predict_refusal(active));

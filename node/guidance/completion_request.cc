@@ -22,6 +22,7 @@
 #include "node/guidance/rows/corrected_lines.h"
 #include "node/guidance/rows/paper_history.h"
 #include "node/guidance/rows/recorded_lines.h"
+#include "node/guidance/rows/undrawn_exports.h"
 #include "node/guidance/rows/usual_in_file.h"
 #include "node/guidance/rows/write_off_lines.h"
 #include "node/guidance/rules_view.h"
@@ -204,6 +205,7 @@ class RequestCompleter {
     recorded_.bind_number(party_, *one.event);
     const auto next_step = [&] { return plan_row(revealed_, now_, party_, *one.event, row.facts); };
     RowPlan plan = next_step();
+    undrawn_.mark(visible_, party_, *one.event, plan);
     if (plan.step == Step::kAttest || plan.step == Step::kSkip) {
       TRY_ASSIGN(json::object entry, plan.step == Step::kSkip ? unsent_entry(one, "on_ledger", true)
                                                               : entry_for_event({event_to_json(plan.attestation),
@@ -512,6 +514,7 @@ class RequestCompleter {
   RepeatFinder repeats_;
   TraderDirectory traders_;
   DeclaredLots lots_{context_.list_records};
+  UndrawnExports undrawn_{context_.list_records};
   Allocator allocator_;
   StateChanges changes_;
   /// The seeds in the response so far, by commitment. A later event of the request may need their values.

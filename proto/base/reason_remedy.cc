@@ -134,7 +134,8 @@ std::string_view reason_remedy(Reason reason) {
     case Reason::CO_APPROVAL_MISSING:
       return "Wait until an expert named in the measure has co-approved the export.";
     case Reason::CERT_EXPIRED:
-      return "Record the certificate as expired, and issue a new one.";
+      return "If the goods left in time, give ship_date and late_cause. Otherwise record the expiry, and issue a new "
+             "certificate.";
     case Reason::NOT_EXPIRED:
       return "Wait until the day after the expiry date.";
     case Reason::CORRECTION_NOT_ALLOWED:

@@ -343,7 +343,8 @@ test('a participant proposes to list one that is not connected', async () => {
 test('an exporter that has connected contests a record, and later attests it', async () => {
   office.send('BW', {action: 'cert.record', number: 'AO-0000124', issue_date: '2007-03-01', ...goods('5.00')});
   const offer = join(network.home, 'AO.offer');
-  office.kimberlite('offer', 'AO', '--name', 'Angola', '--role', 'producer', '--out', offer);
+  office.kimberlite(
+      'offer', 'AO', '--name', 'Angola', '--role', 'producer', '--lot', 'OPEN-AO:AO:50.00', '--out', offer);
   office.kimberlite(
       'participant', 'admit', 'AO', '--offer', offer, '--decision', 'D-1', '--propose', 'MO-1', '--as', 'BW');
   for (const code of ['BW', 'EC', 'IN']) office.kimberlite('motion', 'support', 'MO-1', '--as', code);
@@ -402,6 +403,7 @@ test('the register of an exporter that has connected attests records, and issues
   await browser.visit(`${local.origin}/import`);
   await browser.chooseFile('#register', file);
   assert.match(await textOf('.paper-history'), /match\s+1 [^]*conflict\s+1 [^]*AO-0000124-BW/);
+  assert.match(await browser.text(), /nothing out of your opening stock[^]*AO-0000125\s+1 Mar 2007\s+6\.00\s+OPEN-AO/);
   assert.match(await textOf('.difference'), /60\.00.*6\.00/);
   assert.match(await textOf('.signed-rows [data-action="cert.attest"]'), /AO-0000125-IN[^]*6\.00/);
   await browser.press('Sign 1 certificate');

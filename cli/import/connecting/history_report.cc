@@ -10,6 +10,7 @@
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
+#include "proto/base/printable.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
@@ -28,14 +29,27 @@ void print_history_table(const char* title, const Table& table, std::size_t rows
     out << "and " << format_count(rows - kHistoryRowsShownMax) << " more (use --json to list all)\n";
 }
 
+/// The date is fixed, so that the ledger refuses the same command on a later day.
+std::string write_off_command(const boost::json::object& row) {
+  const std::string lots = text_at(row, "opening_lots");
+  const std::string carats = text_at(row, "carats");
+  return absl::StrCat("kimberlite stock write-off never_there --as ", text_at(row, "party"), " --carats ", carats,
+                      " --source ", lots.empty() || lots.contains(',') ? "LOT" : lots, ":", carats,
+                      " --write-off-date ", text_at(row, "write_off_date"), " --cause 'exported under ",
+                      text_at(row, "number"), " before connecting'");
+}
+
 }  // namespace
 
 void HistoryReport::add(const registers::ImportLine& line, const std::string& party, const guidance::RowPlan& plan) {
   using History = guidance::RowPlan::History;
+  if (plan.values.contains("opening_lots"))
+    undrawn_.emplace(text_at(plan.values, "issue_date"), plan.values)->second["party"] = party;
   // The row that issues a certificate already counts for its shipment.
   if (plan.history == History::kNone || line.event->has_certificate_ship()) return;
   flows_.emplace(party, line.event->has_certificate_issue() ? "export" : "import");
   if (plan.history == History::kOnlyInFile) {
+    issues_ = issues_ || line.event->has_certificate_issue();
     only_in_file_.emplace(line.number, event_certificate_number(*line.event));
     return;
   }
@@ -79,16 +93,40 @@ void HistoryReport::add_to(boost::json::object& report) const {
   for (const auto& [line, number] : only_in_file_) lines.emplace_back(line);
   boost::json::array ids;
   for (const boost::json::object& row : only_on_ledger_) ids.emplace_back(text_at(row, "number"));
+  boost::json::array undrawn;
+  for (auto [date, row] : undrawn_) {
+    if (row.contains("write_off_date")) row["command"] = write_off_command(row);
+    undrawn.emplace_back(std::move(row));
+  }
   report["before_connecting"] = {{"matching", matching_},
                                  {"attested", attested_},
                                  {"differing", differing_},
                                  {"prices_not_compared", unchecked_prices_},
                                  {"only_in_file", std::move(lines)},
-                                 {"only_on_ledger", is_ledger_listed_ ? boost::json::value(ids) : nullptr}};
+                                 {"only_on_ledger", is_ledger_listed_ ? boost::json::value(ids) : nullptr},
+                                 {"not_taken_from_stock", std::move(undrawn)}};
+}
+
+void HistoryReport::print_undrawn(std::ostream& out) const {
+  if (undrawn_.empty()) return;
+  Table table({"number", "issued", ">carats", "fitting lots"});
+  std::string commands;
+  for (const auto& [date, row] : undrawn_ | std::views::take(kHistoryRowsShownMax)) {
+    const std::string lots = text_at(row, "opening_lots");
+    table.add({text_at(row, "number"), date, text_at(row, "carats"), lots.empty() ? "not checked" : lots});
+    if (row.contains("write_off_date"))
+      absl::StrAppend(&commands, "  ", date, ": ", printable(write_off_command(row)), "\n");
+  }
+  print_history_table("These exports take nothing out of your opening stock, although their origin fits it:", table,
+                      undrawn_.size(), out);
+  out << "The ledger does not know when that stock was counted. Goods that left before the count need nothing.\n"
+         "Goods that were counted and then left were not there when you connected, so your stock is too high.\n"
+      << (commands.empty() ? "Removing them needs rules version 5. Until then, do not re-export those carats.\n"
+                           : "Remove only those, each from the lot in which it was counted:\n" + commands);
 }
 
 void HistoryReport::print(std::ostream& out, bool is_dry_run) const {
-  if (empty()) return;
+  if (flows_.empty()) return print_undrawn(out);
   out << "\nCompared with what partners recorded before you connected:\n";
   FieldList fields;
   fields.add("rows that match", format_count(matching_));
@@ -102,6 +140,8 @@ void HistoryReport::print(std::ostream& out, bool is_dry_run) const {
   if (unchecked_prices_ > 0)
     out << "The price was not compared in " << format_count(unchecked_prices_)
         << " of the matching rows, because it was encrypted only for the partner. Ask the partner for it.\n";
+  if (unchecked_prices_ > 0 && attested_ > 0)
+    out << "An attestation covers that price too. If it is wrong, run `kimberlite cert contest`.\n";
   if (recorded_receipts_ > 0)
     out << "The exporter recorded the receipt of " << format_count(recorded_receipts_)
         << " of the matching rows, so they add nothing to your stock.\nIf your opening stock lacks such goods, "
@@ -110,7 +150,10 @@ void HistoryReport::print(std::ostream& out, bool is_dry_run) const {
   Table in_file({">line", "number"});
   for (const auto& [line, number] : only_in_file_ | std::views::take(kHistoryRowsShownMax))
     in_file.add({std::to_string(line), number});
-  print_history_table("Only in the file. The import enters these rows as usual:", in_file, only_in_file_.size(), out);
+  print_history_table("Only in the file. The import treats these rows as usual:", in_file, only_in_file_.size(), out);
+  if (issues_)
+    out << "Issuing does not ship. For goods that have left, import their shipments, or run\n`kimberlite ship NUMBER "
+           "--seal SEAL --ship-date DATE --late-cause REASON`.\n";
   Table on_ledger({"number", "partner", "issued", ">carats", "next"});
   for (const boost::json::object& row : only_on_ledger_ | std::views::take(kHistoryRowsShownMax)) {
     const boost::json::value* weight = row.if_contains("weight_centicarats");
@@ -120,6 +163,7 @@ void HistoryReport::print(std::ostream& out, bool is_dry_run) const {
   }
   print_history_table("Only on the ledger. Check whether your register has these under another number:", on_ledger,
                       only_on_ledger_.size(), out);
+  print_undrawn(out);
 }
 
 }  // namespace kimberlite::cli

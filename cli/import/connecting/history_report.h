@@ -3,6 +3,7 @@
 
 #include <boost/json.hpp>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <ostream>
 #include <set>
@@ -27,7 +28,7 @@ class HistoryReport {
   void find_missing(const guidance::TableLookup& tables);
 
   /// Returns true if no line dates from before the connection. The next two methods then do nothing.
-  [[nodiscard]] bool empty() const { return flows_.empty(); }
+  [[nodiscard]] bool empty() const { return flows_.empty() && undrawn_.empty(); }
   /// Sets "before_connecting".
   void add_to(boost::json::object& report) const;
   void print(std::ostream& out, bool is_dry_run) const;
@@ -35,6 +36,7 @@ class HistoryReport {
  private:
   /// Returns false if entries may be missing.
   bool read_missing(const guidance::TableLookup& tables, std::string query);
+  void print_undrawn(std::ostream& out) const;
 
   std::uint64_t matching_ = 0;
   std::uint64_t attested_ = 0;
@@ -46,6 +48,9 @@ class HistoryReport {
   std::set<std::string> in_file_;                        ///< ids, and the printed numbers of uncompared lines
   std::set<std::pair<std::string, std::string>> flows_;  ///< each party, with "export" or "import"
   std::vector<boost::json::object> only_on_ledger_;      ///< rows of the view `before_connecting`
+  /// The values from guidance::UndrawnExports with the "party", by issue date, newest first. At most one for each line.
+  std::multimap<std::string, boost::json::object, std::greater<>> undrawn_;
+  bool issues_ = false;  ///< true if an export is only in the file
   bool is_ledger_listed_ = false;
 };
 

@@ -1,10 +1,12 @@
 // Sums up how a register compares with what partners recorded before the user's government connected.
 import {Ledger, Refusal} from '../api/ledger';
 import {printedNumberOf} from '../formats/codes';
+import {hundredths} from '../proof/wire';
 import {certificateLink} from '../records/certificate_link';
 import {Child, h, link} from '../ui/dom';
 import {card, facts, padded} from '../ui/layout';
-import {count, translate} from '../words/words';
+import {dataTable} from '../ui/table';
+import {amount, count, day, translate} from '../words/words';
 
 import {lineRanges, shortened} from './register_lists';
 import {openRows, Row} from './register_rows';
@@ -31,6 +33,30 @@ export async function findOnlyOnLedger(ledger: Ledger, rows: Row[]): Promise<str
   }
 }
 
+/// Lists the exports whose goods may still count as opening stock, newest first. Renders nothing if there are none.
+export function undrawnCard(rows: Row[]): Child {
+  const marked = rows.map(({plan}) => plan?.values ?? {}).filter((values) => 'opening_lots' in values);
+  if (marked.length === 0) return null;
+  marked.sort((a, b) => String(b['issue_date']).localeCompare(String(a['issue_date'])));
+  const remedy = marked[0]?.['write_off_date'] ?
+      translate('register_undrawn_write_off', {kind: translate('name_never_there')}) :
+      translate('register_undrawn_wait');
+  const table = (some: Record<string, string>[]) => dataTable(
+      [
+        {label: translate('field_number'), cell: (one) => one['number']},
+        {label: translate('field_issue_date'), cell: (one) => day(one['issue_date'])}, {
+          label: translate('shares_carats'),
+          isNumber: true,
+          cell: (one) => amount(Number(hundredths(String(one['carats']))))
+        },
+        {label: translate('stock_lots'), cell: (one) => one['opening_lots'] || translate('not_reported')}
+      ],
+      some);
+  return card(
+      translate('chain_lot'),
+      [padded(h('p', {}, h('b', {}, translate('register_undrawn'))), h('p', {}, remedy)), shortened(marked, table)]);
+}
+
 /// Renders nothing unless a row dates from before the connection.
 export function historyCard(ledger: Ledger, rows: Row[], onlyOnLedger: string[]|undefined): Child {
   const compared = comparedRows(rows);
@@ -43,6 +69,8 @@ export function historyCard(ledger: Ledger, rows: Row[], onlyOnLedger: string[]|
   };
   const attests = openRows(compared).some(({plan}) => plan?.step === 'attest');
   const hasReceipts = compared.some(({plan}) => plan?.why === 'receipt_recorded');
+  const issues =
+      compared.some(({plan, event}) => plan?.before_connecting === 'only_in_file' && event['action'] === 'cert.issue');
   const missing = onlyOnLedger?.length ?
       [
         h('p', {}, translate('register_history_missing')),
@@ -58,7 +86,8 @@ export function historyCard(ledger: Ledger, rows: Row[], onlyOnLedger: string[]|
     ]),
     padded(
         attests ? h('p', {}, h('b', {}, translate('register_history_attests'))) : null,
-        hasReceipts ? h('p', {}, translate('register_history_receipts')) : null, missing,
+        hasReceipts ? h('p', {}, translate('register_history_receipts')) : null,
+        issues ? h('p', {}, translate('register_history_ship')) : null, missing,
         h('p', {class: 'noprint'},
           link(`/table/before_connecting?participant=${ledger.key?.party ?? ''}`, translate('register_history_all'))))
   ]);

@@ -14,7 +14,7 @@ import {amount, count, TextKey, translate, translateCount, translateMessage} fro
 
 import {rememberedAnswers} from './register_answers';
 import {differenceTexts, faultLines, headingOf} from './register_differences';
-import {historyCard} from './register_history';
+import {historyCard, undrawnCard} from './register_history';
 import {lineRanges, shortened, shownMax} from './register_lists';
 import {namesCard, saveNames} from './register_names';
 import {rowsOverview} from './register_overview';
@@ -107,7 +107,7 @@ export function fileSummary({reading, rows}: CheckedRegister): HTMLElement {
   const recordsFirst = openRows(rows).some(({record, isOnlyRecorded}) => record && !isOnlyRecorded);
   const known = rows.filter(({onLedger}) => onLedger);
   const assumed = known.filter(({warnings}) => warnings.some(({code}) => code === 'write_off_assumed'));
-  const allocated = openRows(rows).filter(({source}) => awaitsSources(source)).length;
+  const allocated = openRows(rows).filter(({source, plan}) => awaitsSources(source) && plan?.step !== 'attest').length;
   const waiting = rows.filter(({waits}) => waits).length;
   const isAllSkipped = rows.length === 0 && Boolean(table?.left_out.length);
   return h(
@@ -231,8 +231,8 @@ function showRows(
     warnings: [...cancellations, ...warningsOfRows(open)],
     content: [
       card(h('bdi', {}, fileName), padded(fileSummary(register), answersHint(register.reading))),
-      historyCard(ledger, rows, register.onlyOnLedger), open.length > 0 ? rowsOverview(ledger, open, vocabulary) : null,
-      namesCard(ledger, rows, vocabulary.office)
+      historyCard(ledger, rows, register.onlyOnLedger), undrawnCard(rows),
+      open.length > 0 ? rowsOverview(ledger, open, vocabulary) : null, namesCard(ledger, rows, vocabulary.office)
     ],
     signing: open.length > 0 ? {label, send, mayBeRecorded} : undefined
   });

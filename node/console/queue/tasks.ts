@@ -67,6 +67,7 @@ const advice: Partial<Record<string, TextKey>> = {
   shipment_corrected: 'advice_shipment_corrected',
   stock_to_compare: 'advice_stock_to_compare',
   to_attest: 'advice_to_attest',
+  to_expire: 'advice_to_expire',
   value_does_not_open: 'advice_value_does_not_open',
   viewing_key_to_register: 'advice_viewing_key_to_register',
   viewing_key_to_renew: 'advice_viewing_key_to_renew',

@@ -14,6 +14,7 @@
 #include "node/guidance/rules_view.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/guidance/warnings/connection_warnings.h"
+#include "node/ledger/certificate/adoption.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/transaction.h"
@@ -151,6 +152,7 @@ void stop_if_counted_twice(Advice& advice) {
   if (!advice.releases_goods) return;
   for (const EventWarning& warning : advice.warnings)
     if (warning.name == kOpeningStock ||
+        (warning.name == kOpeningLot && text_at(warning.values, "remedy") == "name_lot") ||
         (warning.name == kRepeatedGoods && is_recorded_id(text_at(warning.values, "number"))))
       advice.stops.push_back(warning.name);
 }
@@ -230,7 +232,9 @@ RowPlan plan_earlier_import(const StateReader& state, const v1::CertificateRecor
   plan.values["id"] = id;
   plan.history = RowPlan::History::kDiffering;
   if (plan.step != RowPlan::Step::kSend) return plan;
-  if (certificate.receipt_vouched_by() != v1::VOUCHER_EXPORTER_ONLY) {
+  // The cause of an adoption is about the stock, so the register's row does not repeat it.
+  const bool is_adopted = ledger::is_adopted(certificate);
+  if (certificate.receipt_vouched_by() != v1::VOUCHER_EXPORTER_ONLY && !is_adopted) {
     // The rules decide on a receipt of another weight.
     const std::int64_t expected =
         certificate.received_ms() != 0 ? certificate.received_centicarats() : certificate.weight_centicarats();
@@ -241,8 +245,12 @@ RowPlan plan_earlier_import(const StateReader& state, const v1::CertificateRecor
   compare_received_figures(receipt, certificate, plan.comparison);
   if (plan.comparison.differences.empty()) {
     plan.step = RowPlan::Step::kSkip;
-    plan.why = "receipt_recorded";
+    if (!is_adopted) plan.why = "receipt_recorded";
     plan.history = RowPlan::History::kMatching;
+    return plan;
+  }
+  if (is_adopted) {
+    plan.comparison = {};  // The refusal of the signer's own receipt will name the differences.
     return plan;
   }
   RowPlan rejection = history_rejection(

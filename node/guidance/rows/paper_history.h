@@ -22,8 +22,8 @@ namespace kimberlite::guidance {
 /// number.
 inline constexpr std::string_view kRepeatedGoods = "repeat";
 
-/// Adds a stop for kOpeningStock, and for kRepeatedGoods about a record. Only an officer can tell whether the row's
-/// goods would count twice.
+/// Adds a stop for kOpeningStock, for kOpeningLot about an allocation, and for kRepeatedGoods about a record. Only an
+/// officer can tell whether the row's goods would count twice.
 void stop_if_counted_twice(Advice& advice);
 
 /// Returns when `party` connected, if it used paper before and a partner could have recorded such an event for it.

@@ -267,7 +267,13 @@ RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string
       (certificate->issued_ms() < connected->value || certificate->receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY))
     return plan_earlier_import(state, *certificate, event.receipt_confirm(), std::move(plan));
   const std::int32_t day = receives ? event.receipt_confirm().receipt_day() : event.certificate_issue().issue_day();
-  if (day != 0 && day < day_of(*connected)) plan.history = RowPlan::History::kOnlyInFile;
+  if (day == 0 || day >= day_of(*connected)) return plan;
+  const std::string& number = event.certificate_issue().number();
+  const bool is_entered = receives ? certificate && certificate->received_ms() != 0
+                                   : is_certificate_number(number) &&
+                                         ledger::Transaction(state).contains(
+                                             ledger::key_of<v1::CertificateRecord>(stored_spelling(state, number)));
+  if (!is_entered) plan.history = RowPlan::History::kOnlyInFile;
   return plan;
 }
 

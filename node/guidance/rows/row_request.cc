@@ -80,7 +80,8 @@ boost::json::object plan_to_json(const RowPlan& plan) {
   const bool is_history = plan.history != RowPlan::History::kNone;
   if (is_history)
     object["before_connecting"] = kHistoryNames.at(static_cast<std::size_t>(std::to_underlying(plan.history)));
-  if (!plan.why.empty() || is_history || plan.values.contains("remedy")) object["values"] = plan.values;
+  if (!plan.why.empty() || is_history || plan.values.contains("remedy") || plan.values.contains("opening_lots"))
+    object["values"] = plan.values;
   return object;
 }
 

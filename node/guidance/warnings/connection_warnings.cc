@@ -16,6 +16,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
 #include "proto/messages/event.h"
 
 namespace kimberlite::guidance {
@@ -90,6 +91,38 @@ void warn_of_opening_stock(const ledger::Context& context, const v1::Event& even
                ". A receipt would then count them twice. ", remedy.text})});
 }
 
+bool may_be_opening_stock(const ledger::Context& context, const std::string& source, bool is_allocated,
+                          DeclaredLots& lots) {
+  if (!is_holder_code(source)) return false;
+  if (const auto lot = context.transaction.find<v1::LotRecord>(source)) return lot->added_ms() == 0;
+  // A confirmed import can have taken the place of its carats in an opening lot.
+  const auto received = is_allocated ? context.transaction.find<v1::CertificateRecord>(source) : std::nullopt;
+  if (!received) return false;
+  const auto names = lots.that_may_hold(context, *received, received->receipt_day());
+  return !names || !names->empty();
+}
+
+void warn_of_opening_lot(const ledger::Context& context, const v1::CertificateIssue& issue, const std::string& party,
+                         DeclaredLots& lots, std::vector<EventWarning>& warnings) {
+  if (issue.sources().empty() || issue.issue_day() == 0) return;
+  const std::int32_t joined = opening_day(context, party);
+  if (issue.issue_day() >= joined) return;
+  std::vector<std::string> names;
+  for (const v1::Source& source : issue.sources())
+    if (names.size() < kWarnedLotsMax && may_be_opening_stock(context, source.number(), issue.allocated(), lots))
+      names.push_back(source.number());
+  if (names.empty()) return;
+  const std::string listed = absl::StrJoin(names, ", ");
+  const std::string date = format_date(issue.issue_day());
+  warnings.push_back(
+      {kOpeningLot,
+       {{"date", date}, {"lots", listed}, {"remedy", issue.allocated() ? "name_lot" : ""}},
+       concat({"This re-export of ", date, " is from before you joined the ledger, and takes carats from ", listed,
+               ". If the goods left before your opening stock was counted, that deducts them twice. Then leave the "
+               "certificate out, and ask its importer, if connected, to record it from paper.",
+               issue.allocated() ? " If they left after the count, name the lot as their source." : ""})});
+}
+
 void warn_of_recorded_number(const ledger::Context& context, const v1::CertificateIssue& issue,
                              const std::string& party, std::vector<EventWarning>& warnings) {
   // Only an exporter that connected later can find one of its numbers recorded.
@@ -145,6 +178,8 @@ void add_connection_warnings(const StateReader& state, const v1::Event& event, c
   if (!receives && !event.has_certificate_issue() && !event.other().Is<v1::CertificateAttest>()) return;
   RulesView rules(state, signer.ledger_time);
   if (!rules.context().has(RulesFeature::kUnconnectedParticipants)) return;
+  if (event.has_certificate_issue())
+    warn_of_opening_lot(rules.context(), event.certificate_issue(), signer.party, lots, warnings);
   if (receives)
     warn_of_opening_stock(rules.context(), event, signer.party, lots, warnings);
   else if (event.has_certificate_issue())

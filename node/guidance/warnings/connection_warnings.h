@@ -16,8 +16,11 @@ namespace kimberlite::guidance {
 
 /// The warning that received goods may already be in stock. Its value "remedy" names the advice that ends its text.
 inline constexpr std::string_view kOpeningStock = "opening_stock";
+/// The warning that a re-export takes goods from an opening stock that may have been counted after they left. Its
+/// "remedy" is "name_lot" if the sources are allocated.
+inline constexpr std::string_view kOpeningLot = "opening_lot";
 
-/// Appends kOpeningStock, "recorded_export", "recorded_number" and "issued_again", as far as they apply.
+/// Appends kOpeningStock, kOpeningLot, "recorded_export", "recorded_number" and "issued_again", as far as they apply.
 /// REQUIRES: the genesis state is applied.
 void add_connection_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
                              DeclaredLots& lots, std::vector<EventWarning>& warnings);

@@ -54,9 +54,9 @@ SELECT * FROM certificates INDEXED BY certificates_contested WHERE contest_at IS
 CREATE VIEW before_connecting AS
 SELECT *, CASE status
             WHEN 'to_attest' THEN 'attest or contest'
-            WHEN 'contested' THEN 'attest once corrected'
+            WHEN 'contested' THEN 'nothing unless genuine and corrected'
             WHEN 'issued_again' THEN 'cancel one of the two entries'
-            WHEN 'to_receive' THEN 'confirm unless in opening stock'
+            WHEN 'to_receive' THEN 'compare with opening stock'
             WHEN 'receipt_recorded' THEN 'compare with opening stock' END AS next
 FROM (
   SELECT code AS participant, 'export' AS flow, c.key AS number, importer AS partner, issue_date, weight_centicarats, state,

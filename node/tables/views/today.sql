@@ -196,6 +196,9 @@ SELECT participant, duty, about, due, partner, record, event, days_late,
             WHEN duty_id = 'shipment_corrected' AND remarks = 'redirected to you'
               THEN 'Expect these goods, and check the ledger before you release them'
             WHEN duty_id = 'stock_to_compare' THEN 'Check whether these goods are in your opening stock before you confirm them'
+            WHEN duty_id = 'to_expire'
+                 AND EXISTS (SELECT 1 FROM certificates c WHERE c.key = about AND +c.state = 'issued' AND c.late_cause IS NOT NULL)
+              THEN 'If the goods left in time, ship with --ship-date and --late-cause; otherwise record the expiry'
             WHEN NOT is_report OR days_late = 0 THEN next WHEN days_late > 90 THEN 'participation committee'
             WHEN days_late > 30 THEN 'second reminder' ELSE 'reminder' END AS next,
        remarks, duty_id,

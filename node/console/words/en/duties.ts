@@ -80,6 +80,7 @@ export const dutyTexts = {
   duty_to_approve: 'exports to approve',
   duty_to_correct: 'certificates to correct',
   duty_rest_to_come: 'partly received shipments',
+  advice_to_expire: 'If the goods left in time, record the shipment with its true date instead.',
   duty_to_expire: 'certificates to mark as expired',
   duty_to_close: 'requests to close undelivered certificates',
   duty_indication_to_answer: 'indications of non-compliance to respond to',

@@ -180,6 +180,13 @@ export const registerTexts = {
       'Receipts that the exporting country recorded add nothing to your stock. If your opening stock lacks those ' +
       'goods, open their certificate.',
   register_history_missing: 'Check whether your file has these certificates under another number:',
+  register_undrawn:
+      'These exports take nothing out of your opening stock, although their origin fits it. If the goods left before that stock was counted, do nothing. If they were counted and then left, your stock is too high.',
+  register_undrawn_write_off:
+      'Write off only the counted goods, each from its lot, as “{kind}”. Give the certificate’s number as the remark.',
+  register_undrawn_wait: 'Removing the counted goods needs rules version 5. Until then, do not re-export those carats.',
+  register_history_ship:
+      'Issuing a certificate does not record its shipment. If the goods have left, record that with the true date.',
   register_history_all: 'Show all that partners recorded',
   register_contradicts_recorded:
       'This row differs from what the importing country recorded as {id}. Correct the row, or ask that country to ' +

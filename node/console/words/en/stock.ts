@@ -97,7 +97,7 @@ export const stockTexts = {
   name_used_in_industry: 'used in industry',
   name_lost_in_processing: 'lost in processing',
   name_lost_or_stolen: 'lost or stolen',
-  name_never_there: 'declared stock that never existed',
+  name_never_there: 'stock declared in error',
   field_stock_write_off_carats: 'Rough weight in carats',
   hint_stock_write_off_carats: 'Enter the weight before polishing.',
   field_write_off_date: 'When did it happen?',
@@ -142,10 +142,13 @@ export const stockTexts = {
       'opening stock. A receipt would then count them twice.',
   doubt_opening_stock_ask_office:
       'If you had the goods before that day, do not confirm them, and tell your importing office.',
+  doubt_opening_lot:
+      'This re-export of {date} is from before you joined the ledger, and takes carats from {lots}. If the goods left before your opening stock was counted, that deducts them twice. Then leave the certificate out, and ask the importing country, if it is connected, to record it from paper.',
+  doubt_opening_lot_name_lot: 'If they left after the count, name the lot as their source.',
   doubt_opening_stock_leave: 'If they are part of it, do not confirm. The shipment is already closed.',
   doubt_opening_stock_write_off:
       'If they are part of it, confirm them with their true date of receipt. Then write the same carats off the ' +
-      'opening lot as “declared stock that never existed”, with this certificate’s number as the reason.',
+      'opening lot as “stock declared in error”, with this certificate’s number as the reason.',
   doubt_opening_stock_hold: 'If they are part of it, put them on hold, which removes the trader’s receipt.',
   doubt_opening_stock_note:
       'If they are part of it, do not confirm, but say so with “Record evidence on the ledger”. Closing the ' +

@@ -1,0 +1,84 @@
+#include "node/guidance/rows/undrawn_exports.h"
+
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_join.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+
+#include "kimberlite/v1/stock.pb.h"
+#include "node/guidance/rows/paper_history.h"
+#include "node/guidance/rules_view.h"
+#include "node/guidance/stock/declared_lots.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "node/ledger/state_key.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::guidance {
+namespace {
+
+/// Further write-offs are not read, so an export that one of them names stays marked.
+constexpr std::size_t kSearchedWriteOffsMax = 100'000;
+
+bool cause_names_number(const std::string& cause, const std::string& number) {
+  const std::size_t at = cause.find(number);
+  return at != std::string::npos && !absl::ascii_isdigit(static_cast<unsigned char>(cause[at + number.size()]));
+}
+
+}  // namespace
+
+void UndrawnExports::list_once() {
+  const RecordLister list = std::exchange(list_, nullptr);
+  if (!list) return;
+  const auto add_lot = [this](const std::string& value) {
+    if (v1::LotRecord lot; lot.ParseFromString(value)) lots_.push_back(std::move(lot));
+    return lots_.size() <= kDeclaredLotsMax;
+  };
+  std::size_t searched = 0;
+  const auto add_cause = [&](const std::string& value) {
+    v1::WriteOffRecord record;
+    if (record.ParseFromString(value) && record.kind() == v1::WRITE_OFF_KIND_NEVER_THERE && !record.cancelled())
+      causes_.emplace_back(record.participant(), record.cause());
+    return ++searched < kSearchedWriteOffsMax;
+  };
+  is_complete_ = list(ledger::key_of<v1::LotRecord>(), add_lot) && lots_.size() <= kDeclaredLotsMax;
+  // A node of release 0.4.0 cannot list write-offs, and its lots have none.
+  if (std::ranges::any_of(lots_, [](const v1::LotRecord& lot) { return lot.written_off_centicarats() > 0; }))
+    is_complete_ = list(ledger::key_of<v1::WriteOffRecord>(), add_cause) && is_complete_;
+}
+
+void UndrawnExports::mark(const StateReader& state, const std::string& party, const v1::Event& event, RowPlan& plan) {
+  if (!event.has_certificate_issue() || plan.step == RowPlan::Step::kReject) return;
+  const std::optional<TimeMs> connected = end_of_paper_history(state, party, event);
+  if (!connected) return;
+  const v1::CertificateIssue& issue = event.certificate_issue();
+  const auto record = plan.history == RowPlan::History::kMatching
+                          ? ledger::Transaction(state).find<v1::CertificateRecord>(text_at(plan.values, "id"))
+                          : std::nullopt;
+  const std::int32_t day = record ? record->issue_day() : issue.issue_day();
+  if (!record && (issue.basis() == v1::BASIS_REEXPORT || day == 0 || day >= day_of(*connected))) return;
+
+  list_once();
+  for (const auto& [participant, cause] : causes_)
+    if (participant == party && cause_names_number(cause, issue.number())) return;
+  const ledger::OriginSet goods = record ? ledger::origins_of(*record) : ledger::origins_of(issue);
+  std::vector<std::string> names;
+  for (const v1::LotRecord& lot : lots_) {
+    if (lot.holder() != party || lot.added_ms() != 0) continue;
+    const ledger::OriginSet declared = ledger::origins_of(lot);
+    if (goods.has_unknown || declared.has_unknown || goods.without(declared) != goods) names.push_back(lot.lot());
+  }
+  if (is_complete_ && names.empty()) return;
+  plan.values["opening_lots"] = is_complete_ ? absl::StrJoin(names, ", ") : "";
+  plan.values["number"] = issue.number();
+  plan.values["issue_date"] = format_date(day);
+  plan.values["carats"] = format_hundredths(issue.weight_centicarats());
+  if (is_in_force(state, RulesFeature::kCorrections)) plan.values["write_off_date"] = format_date(day_of(*connected));
+}
+
+}  // namespace kimberlite::guidance

@@ -1,0 +1,38 @@
+// Finds the exports from before connecting whose goods may still count as opening stock. An attested record and a
+// certificate for production take nothing from a lot. The ledger does not know when the stock was counted, so only an
+// officer can tell which of them left afterwards. Not thread-safe.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/guidance/rows/row_plan.h"
+#include "node/guidance/warnings/trader_directory.h"
+#include "proto/state/state_reader.h"
+
+namespace kimberlite::guidance {
+
+class UndrawnExports {
+ public:
+  /// Lists the lots and write-offs once, when they are first needed. `list` may be empty.
+  explicit UndrawnExports(RecordLister list) : list_(std::move(list)) {}
+
+  /// If the row is such an export, and no write-off of declared stock names it in its cause, sets these values:
+  /// - "opening_lots": the lots that fit its origin, separated by ", ", or "" if they could not be listed;
+  /// - "number", "issue_date" and "carats";
+  /// - "write_off_date": the day of connecting, if the rules version has write-offs.
+  void mark(const StateReader& state, const std::string& party, const v1::Event& event, RowPlan& plan);
+
+ private:
+  void list_once();
+
+  RecordLister list_;  ///< empty once it has been used
+  std::vector<v1::LotRecord> lots_;
+  std::vector<std::pair<std::string, std::string>> causes_;  ///< of the write-offs, each after its participant
+  bool is_complete_ = false;
+};
+
+}  // namespace kimberlite::guidance
