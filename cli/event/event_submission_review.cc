@@ -9,7 +9,6 @@
 #include <string>
 #include <utility>
 #include <vector>
-#include <vector>
 
 #include "cli/event/certificate_records.h"
 #include "cli/event/confirmation.h"

@@ -339,7 +339,7 @@ export const fieldTexts = {
   hint_receipt_hold_cause: 'Include any finding for which this form has no field.',
   field_receipt_parcels: 'Number of parcels received',
   field_receipt_close_dispute_cause: 'Your decision and its reason',
-  field_receipt_confirm_cause: 'Reason for an exceptional confirmation',
+  field_receipt_confirm_cause: 'Reason for confirming in a special case',
   hint_receipt_confirm_cause:
       'Enter a reason only if the certificate number was presented twice, if the exporting country has recorded ' +
       'the receipt, or if the importing trader must confirm delivery and has not done so yet.',
