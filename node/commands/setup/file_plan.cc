@@ -41,7 +41,7 @@ std::string first_configuration(const Request& request) {
 }
 
 Result<std::string> current_text(const Request& request) {
-  if (is_taken(request.file)) return read_file(request.file);
+  if (is_taken(request.file)) return read_text_file(request.file);
   if (request.backup) return backup::content_of(request.backup->source(backup::kConfigurationFile));
   return first_configuration(request);
 }
