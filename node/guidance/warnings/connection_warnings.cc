@@ -118,7 +118,7 @@ void warn_of_opening_lot(const ledger::Context& context, const v1::CertificateIs
       {kOpeningLot,
        {{"date", date}, {"lots", listed}, {"remedy", issue.allocated() ? "name_lot" : ""}},
        concat({"This re-export of ", date, " is from before you joined the ledger, and takes carats from ", listed,
-               ". If the goods left before your opening stock was counted, that deducts them twice. Then leave the "
+               ". If the goods left before your opening stock was counted, that deducts them twice. Then leave the ",
                "certificate out, and ask its importer, if connected, to record it from paper.",
                issue.allocated() ? " If they left after the count, name the lot as their source." : ""})});
 }

@@ -45,12 +45,12 @@ std::optional<EventWarning> document_quota_warning(const StateReader& state, std
   if (!balance || balance->bytes() * 100 >= full * kDocumentReservePercent) return std::nullopt;
   const std::string left = quota_megabytes(balance->bytes());
   const std::string yearly = quota_megabytes(full);
-  return EventWarning{"document_quota",
-                      {{"left", left}, {"yearly", yearly}},
-                      ledger::concat({"This leaves only ", left, " MB of the document quota of ", signer.party,
-                                      ", which refills by ", yearly,
-                                      " MB a year. Keep the rest for reports, such as the annual report, and cite only "
-                                      "the digests of scans."})};
+  return EventWarning{
+      "document_quota",
+      {{"left", left}, {"yearly", yearly}},
+      ledger::concat({"This leaves only ", left, " MB of the document quota of ", signer.party, ", which refills by ",
+                      yearly, " MB a year. Keep the rest for reports, such as the annual report, and cite only ",
+                      "the digests of scans."})};
 }
 
 }  // namespace kimberlite::guidance

@@ -59,7 +59,7 @@ Result<void> adopt_receipt(const Context& context, v1::CertificateRecord& certif
         Reason::ALREADY_CONFIRMED, "number",
         concat({"the exporter has already recorded this receipt, and its date is not within the ",
                 std::to_string(context.network.parameters().validity_days()), " days before ", certificate.importer(),
-                " connected. If you still have the goods and your opening stock lacks them, a motion can add them "
+                " connected. If you still have the goods and your opening stock lacks them, a motion can add them ",
                 "(event stock.add)."}));
   if (event.cause().empty())
     return fail(Reason::ALREADY_CONFIRMED, "cause",

@@ -128,12 +128,13 @@ Result<void> record_node_change(Context& context, const std::string& participant
   const std::int64_t rested_ms = last ? last->at_ms() + rest_ms : context.now.value;
   const TimeMs earliest{rested_ms - (allows_early ? kEarlyNodeChangesMax * rest_ms : 0)};
   if (!context.is_recovery && context.now < earliest)
-    return fail(Reason::TOO_MANY_CHANGES, "",
-                concat({participant, " changed its node ", allows_early ? "several times " : "",
-                        "recently, and must wait (network parameter node_change_rest_hours). Try again after ",
-                        format_time(earliest),
-                        ". If the node is lost, your offices can use another participant's node until then. A disaster "
-                        "recovery, for a network without a quorum, need not wait."}));
+    return fail(
+        Reason::TOO_MANY_CHANGES, "",
+        concat({participant, " changed its node ", allows_early ? "several times " : "",
+                "recently, and must wait (network parameter node_change_rest_hours). Try again after ",
+                format_time(earliest),
+                ". If the node is lost, your offices can use another participant's node until then. A disaster ",
+                "recovery, for a network without a quorum, need not wait."}));
   v1::NodeChangeRecord record;
   // An early change counts as made when its waiting period ends, so the rate of changes stays the same in the long run.
   record.set_at_ms(allows_early && !context.is_recovery ? std::max(context.now.value, rested_ms) : context.now.value);
