@@ -258,6 +258,7 @@ enum class RulesFeature : std::uint8_t {
 
   // Version 5: corrections.
   /// A party can undo and amend its entries. The earlier events for corrections wait for the same signatures.
+  /// It can also change its node several times in a row, and adopt a receipt that an exporter recorded for it.
   kCorrections,
   /// With a reason, these can state their date however early it is: a receipt, a re-export, and the shipment of a
   /// corrected certificate or of such a re-export.
