@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "proto/base/civil_time.h"
-#include "proto/base/json_object.h"
+#include "proto/text/message_json.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/rules_5/stock_events.h"
 #include "tests/unit/tables/ledger_with_tables.h"
