@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/context.h"
 #include "proto/base/error.h"
 
