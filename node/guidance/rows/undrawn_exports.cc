@@ -70,8 +70,7 @@ void UndrawnExports::mark(const StateReader& state, const std::string& party, co
   std::vector<std::string> names;
   for (const v1::LotRecord& lot : lots_) {
     if (lot.holder() != party || lot.added_ms() != 0) continue;
-    const ledger::OriginSet declared = ledger::origins_of(lot);
-    if (goods.has_unknown || declared.has_unknown || goods.without(declared) != goods) names.push_back(lot.lot());
+    if (may_share_origin(lot, goods)) names.push_back(lot.lot());
   }
   if (is_complete_ && names.empty()) return;
   plan.values["opening_lots"] = is_complete_ ? absl::StrJoin(names, ", ") : "";

@@ -8,6 +8,11 @@
 
 namespace kimberlite::guidance {
 
+bool may_share_origin(const v1::LotRecord& lot, const ledger::OriginSet& goods) {
+  const ledger::OriginSet declared = ledger::origins_of(lot);
+  return goods.has_unknown || declared.has_unknown || goods.without(declared) != goods;
+}
+
 std::int32_t opening_day(const ledger::Context& context, const std::string& participant) {
   // ledger::joined_ledger_at() would take an old network's latest upgrade for its start.
   const auto record = context.transaction.find<v1::ParticipantRecord>(participant).value_or(v1::ParticipantRecord());
@@ -35,8 +40,7 @@ std::optional<std::vector<std::string>> DeclaredLots::that_may_hold(const ledger
   // A lot that is used up counts too, because the same carats could then be re-exported a second time.
   for (const v1::LotRecord& lot : lots_) {
     if (lot.holder() != certificate.importer()) continue;
-    const ledger::OriginSet declared = ledger::origins_of(lot);
-    if (goods.has_unknown || declared.has_unknown || goods.without(declared) != goods) names.push_back(lot.lot());
+    if (may_share_origin(lot, goods)) names.push_back(lot.lot());
   }
   return names;
 }

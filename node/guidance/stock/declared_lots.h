@@ -13,6 +13,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/warnings/trader_directory.h"
 #include "node/ledger/context.h"
+#include "node/ledger/lookups/origin_set.h"
 
 namespace kimberlite::guidance {
 
@@ -40,5 +41,8 @@ class DeclaredLots {
   std::vector<v1::LotRecord> lots_;
   bool is_complete_ = false;
 };
+
+/// Returns true if the lot and the goods have an origin in common, or if either has an unknown part.
+bool may_share_origin(const v1::LotRecord& lot, const ledger::OriginSet& goods);
 
 }  // namespace kimberlite::guidance
