@@ -68,7 +68,7 @@ Result<Verdict> outcome_without_signature(const Error& error) {
   return verdict;
 }
 
-/// The ledger accepts a key as its own recovery key, but whoever stole that key could then keep control.
+/// The ledger accepts a key as its own recovery key, but a thief of that key could then keep control.
 Result<void> check_recovery_key_differs(const v1::Event& event, const std::string& signing_key) {
   if (event_name(event) != "key.replace" && event_name(event) != "key.seal") return {};
   if (text_at(event_to_json(event), "next_digest") != sha256(signing_key).hex()) return {};

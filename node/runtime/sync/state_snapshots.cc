@@ -99,7 +99,7 @@ std::string StateSnapshots::chunk(Height height, std::uint32_t chunk) const {
   std::string response = message.SerializeAsString();
   if (response.size() <= net::kFrameBytesMax) return response;
   log_event(Level::kWarn, "snapshot_damaged",
-            {{"why", "a snapshot chunk is too large to send. Joining nodes must use sync.from = \"genesis\"."}});
+            {{"why", "a snapshot chunk is too large to send. Joining nodes will execute the whole log instead."}});
   return {};
 }
 
