@@ -15,7 +15,6 @@ import {workbook} from './support/workbook.mjs';
 const network = await startNetwork({validators: ['AE', 'IN']});
 const {nodes} = network;
 const day = new Date().toISOString().slice(0, 10);
-const [year, month, date] = day.split('-');
 const ask = async (path) => (await fetch(`http://${nodes.IN}/v1/${path}`)).json();
 const certificate = async (number) => (await ask(`record/certificate/${number}`)).record;
 const path = (name) => join(network.home, name);
@@ -63,12 +62,14 @@ test('a misplaced decimal point is detected in an office’s first register', as
 });
 
 test('a register in French is read, shown with its sums, and signed', async () => {
+  // Points imply that the day comes first. With slashes, the page would ask about a date such as 02/01/2027.
+  const date = day.split('-').reverse().join('.');
   const french = [
     'Registre des exportations;;;;;;;;',
     'Réf. KP;Date d’émission;Pays de destination;Pays d’origine;Poids (ct);Valeur USD;Nombre de lots;Code SH;Visa',
-    `IN-0000301;${date}/${month}/${year};European Community;India;1 250,50;88 000,00;2;7102.31;A. D.`,
+    `IN-0000301;${date};European Community;India;1 250,50;88 000,00;2;7102.31;A. D.`,
     ';;;;;;;;',
-    `IN-0000302;${date}/${month}/${year};EC;IN;10.000,25;1.088.000,00;3;710210:10000,25:1088000;B. C.`,
+    `IN-0000302;${date};EC;IN;10.000,25;1.088.000,00;3;710210:10000,25:1088000;B. C.`,
     ';;;;11 250,75;1 176 000,00;5;;',
   ].join('\r\n');
   await drop('registre.csv', Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from(french, 'utf16le')]));
