@@ -14,7 +14,7 @@ namespace kimberlite::net {
 namespace {
 
 /// Returns the number of unanswered keepalives on the connection from `local_port` to `remote_port`, or nullopt if it
-/// is no longer established.
+/// is no longer established. A reading can also miss a connection while other sockets open or close.
 std::optional<int> unanswered_keepalives(std::uint16_t local_port, std::uint16_t remote_port) {
   std::ifstream table("/proc/net/tcp");
   std::string line;
@@ -41,14 +41,13 @@ TEST(LostKeepalive, IdleConnectionSurvivesOneLoss) {
   ASSERT_TRUE(peer.read_frame());
   ASSERT_TRUE(node.wait_connects(1));
   const auto unanswered = [&] { return unanswered_keepalives(node.port(), peer.local_port()); };
-  ASSERT_EQ(unanswered(), 0);
+  ASSERT_TRUE(node.wait_until([&] { return unanswered() == 0; }));
 
   peer.start_dropping_packets();
-  ASSERT_TRUE(node.wait_until([&] { return unanswered() != 0; }));
+  ASSERT_TRUE(node.wait_until([&] { return unanswered() == 1; })) << "one keepalive was lost";
   peer.stop_dropping_packets();
-  ASSERT_EQ(unanswered(), 1) << "the connection is open, and one keepalive was lost";
-  ASSERT_TRUE(node.wait_until([&] { return unanswered() != 1; }));
-  ASSERT_EQ(unanswered(), 0) << "the next keepalive was answered";
+  // The count is 2 while the next keepalive is under way.
+  ASSERT_TRUE(node.wait_until([&] { return unanswered() == 0; })) << "a later keepalive was answered";
   EXPECT_TRUE(node.disconnects().empty());
   EXPECT_TRUE(peer.write_frame("still here"));
   EXPECT_TRUE(node.wait_frames(1));
