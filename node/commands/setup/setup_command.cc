@@ -12,6 +12,7 @@
 #include "node/commands/setup/file_plan.h"
 #include "node/commands/setup/plan.h"
 #include "node/commands/setup/service_steps.h"
+#include "node/commands/setup/setup_lock.h"
 #include "node/runtime/daemon/snapshot_start.h"
 #include "node/runtime/daemon/startup.h"
 #include "proto/base/formats.h"
@@ -118,6 +119,9 @@ void print_next_steps(const Request& request, const Plan& plan) {
 Result<void> run_setup(const SetupArguments& arguments) {
   disable_core_dumps();
   TRY_ASSIGN(const auto request, request_of(arguments));
+  SetupLock lock;
+  TRY(lock.add(request.home));
+  TRY(lock.add(request.file.parent_path()));
   StepRunner runner(arguments.is_dry_run);
   bool restores = false;
   if (request.backup) {
