@@ -12,13 +12,11 @@
 #include "cli/network/permanent_choices.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/civil_time.h"
+#include "proto/genesis/two_months.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::cli {
 namespace {
-
-/// The longest two calendar months, such as 1 December to 1 February.
-constexpr std::int32_t kTwoMonthsDaysMax = 62;
 
 std::string newest_list_line() {
   return absl::StrCat("`unconnected_participants = \"", newest_participant_list().name, "\"`");

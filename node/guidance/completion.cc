@@ -23,6 +23,7 @@
 #include "proto/base/json_object.h"
 #include "proto/base/release.h"
 #include "proto/confidential/prices.h"
+#include "proto/genesis/two_months.h"
 #include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
@@ -114,8 +115,11 @@ class Completion {
   json::value last_day(const Message& event) {
     const FieldDescriptor& issued = *event.GetDescriptor()->FindFieldByName("issue_day");
     if (is_empty(event, issued)) return nullptr;
-    const std::int64_t day =
-        std::int64_t{event.GetReflection()->GetInt32(event, &issued)} + parameters().validity_days();
+    const std::int32_t first = event.GetReflection()->GetInt32(event, &issued);
+    std::int32_t days = parameters().validity_days();
+    // This limit stands for two calendar months, which are usually shorter. Older networks keep their released default.
+    if (days == kTwoMonthsDaysMax && is_in_force(state_, RulesFeature::kCorrections)) days = days_of_two_months(first);
+    const std::int64_t day = std::int64_t{first} + days;
     if (day > std::numeric_limits<std::int32_t>::max()) return nullptr;
     return json::value(format_date(static_cast<std::int32_t>(day)));
   }

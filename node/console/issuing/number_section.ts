@@ -44,15 +44,23 @@ export function numberSection(context: FormContext, defaults: Fields, given: Fie
   const expires = textInput('expiry_day', values['expiry_date'], {type: 'date'});
   const lateCause = textInput('late_cause', values['late_cause']);
   // The expiry date moves with the issue date, until the officer changes it.
-  const validityMs = Date.parse(textOf(defaults['expiry_date'])) - Date.parse(textOf(defaults['issue_date']));
   let isExpirySet = expires.value !== defaults['expiry_date'];
   expires.addEventListener('input', () => isExpirySet = true);
-  issued.addEventListener('input', () => {
-    if (!isExpirySet && issued.value) expires.valueAsNumber = issued.valueAsNumber + validityMs;
+  issued.addEventListener('input', async () => {
+    const date = issued.value;
+    if (isExpirySet || !date) return;
+    // If the request is slow or fails, the review fills in the empty field.
+    expires.value = '';
+    const event = {action: 'cert.issue', number: textOf(defaults['number']), issue_date: date};
+    const [dated] = await complete(context.ledger, [event]).catch(() => []);
+    if (!isExpirySet && issued.value === date) expires.value = textOf(dated?.event['expiry_date']);
   });
   const late =
       h('details', {class: 'stack', open: lateCause.value !== ''}, h('summary', {}, translate('late_entry')),
         field(translate('late_entry_reason'), lateCause, {hint: translate('late_entry_hint'), isOptional: true}));
+  issued.addEventListener('input', () => {
+    if (issued.value && issued.value < textOf(defaults['issue_date'])) late.open = true;
+  });
   const element = sectionOf(
       'section_number',
       h('div', {class: 'field-row dates'}, field(translate('certificate_number'), number),

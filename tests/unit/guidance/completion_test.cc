@@ -73,6 +73,22 @@ TEST_F(Completion, ComputesExpiryFromTheGivenIssueDate) {
   EXPECT_EQ(completed.filled, (json::object{{"expiry_date", date(-3 + test::kValidityDays)}}));
 }
 
+TEST(DefaultExpiry, ALimitOf62DaysGivesTwoCalendarMonthsFromVersion5) {
+  const auto expiry = [](std::uint32_t rules, std::int32_t limit, const char* issued) {
+    v1::Genesis genesis = test::small_genesis(rules);
+    genesis.mutable_parameters()->set_validity_days(limit);
+    test::World world(genesis);
+    const json::object issue{{"action", "cert.issue"}, {"number", kNumber}, {"issue_date", issued}};
+    return complete(world.state(), world.now(), {}, event_from_json(issue).value(), issue).filled.at("expiry_date");
+  };
+  EXPECT_EQ(expiry(5, 62, "2007-01-15"), "2007-03-15");
+  EXPECT_EQ(expiry(5, 62, "2007-12-01"), "2008-02-01");
+  EXPECT_EQ(expiry(5, 62, "2006-12-31"), "2007-02-28");
+  EXPECT_EQ(expiry(5, 62, "2007-12-31"), "2008-02-29");
+  EXPECT_EQ(expiry(5, 60, "2007-01-15"), "2007-03-16");
+  EXPECT_EQ(expiry(4, 62, "2007-01-15"), "2007-03-18");
+}
+
 TEST_F(Completion, CorrectionUpdatesASingleHsLine) {
   test::certificate_in(world_, v1::CERTIFICATE_STATE_HELD);
   const json::object typed =
