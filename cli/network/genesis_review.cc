@@ -65,6 +65,13 @@ bool is_shipped_territory(const v1::GenesisTerritory& held) {
          std::ranges::count(shipped->territories, held.territory()) > 0;
 }
 
+/// Returns true if the newest list gives the participant exactly this form of numbers.
+bool is_shipped_prefix(const v1::GenesisPrefix& prefix) {
+  const ShippedParticipant* shipped = newest_participant_list().find(prefix.participant());
+  return shipped != nullptr && prefix.from_ms() == 0 && prefix.to_ms() == 0 && prefix.prefix() == shipped->prefix &&
+         prefix.digits() == shipped->digits;
+}
+
 /// Returns the document without what the table of unconnected participants and the lines of territories show in full. A
 /// prefix or territory with its own period or number of digits stays in the result.
 v1::Genesis without_unconnected(const v1::Genesis& document) {
@@ -114,6 +121,8 @@ v1::Genesis genesis_with_defaults(const v1::Genesis& document) {
     if (participant.unconnected()) continue;
     v1::Genesis offer;
     *offer.add_participants() = participant;
+    for (const v1::GenesisPrefix& prefix : document.prefixes())
+      if (prefix.participant() == participant.code() && is_shipped_prefix(prefix)) *offer.add_prefixes() = prefix;
     add_offer_to(defaults, offer);
     defaults.mutable_participants()->rbegin()->set_viewing_key(participant.viewing_key());
   }

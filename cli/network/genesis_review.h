@@ -17,8 +17,8 @@ namespace kimberlite::cli {
 
 /// Returns the fields in which the document differs from the defaults, which are the values that a minimal template
 /// produces. The participants and their lots have no default. A participant's default certificate number prefix is its
-/// code. The comparison omits the unconnected participants and the shipped list's territories, which print_genesis()
-/// lists separately.
+/// code, or the one in the newest list. The comparison omits the unconnected participants and the shipped list's
+/// territories, which print_genesis() lists separately.
 std::vector<FieldDifference> differences_from_defaults(const v1::Genesis& document);
 
 /// Rebuilds the genesis document from the template and the offers, and returns the fields in which `document` differs

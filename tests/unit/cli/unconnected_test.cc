@@ -146,6 +146,14 @@ measures = [{id = "M-1", target = "VE", kind = "suspension", imposed_by = "PLENA
   EXPECT_TRUE(unconnected_warnings(replay).empty());
 }
 
+TEST(UnconnectedFounding, AFoundersListedPrefixIsADefault) {
+  v1::Genesis genesis = *found_with("rules = 5\nunconnected_participants = \"2026b\"\n").value().genesis;
+  const auto has_prefix = testing::Contains(testing::Field(&FieldDifference::path, HasSubstr("prefixes")));
+  EXPECT_THAT(differences_from_defaults(genesis), testing::Not(has_prefix));
+  for (v1::GenesisPrefix& prefix : *genesis.mutable_prefixes()) prefix.clear_digits();
+  EXPECT_THAT(differences_from_defaults(genesis), has_prefix);
+}
+
 TEST(UnconnectedFounding, TheCheckFindsAChangeToTheList) {
   const auto wanted = parse_founding_template(kFoundingLines + std::string(kWithList), "t.toml").value();
   v1::Genesis document = *found_with(kWithList)->genesis;
