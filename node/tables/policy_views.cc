@@ -70,7 +70,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "issuing_body issued expiry_date shipped receiving_body received received_centicarats received_parcels "
      "origins vouched_by receipt_vouched_by printed_number arrived acknowledgement_weight_centicarats "
      "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed "
-     "last_correction acknowledgement_seals_unreported",
+     "last_correction acknowledgement_seals_unreported issue_date",
      "value_cents received_value_cents"},
     {"periods", kDerivedView, "kind period ended due"},
     {"presidency", kPublic, "chair vice_chair presides"},
@@ -119,7 +119,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "shipped receiving_body received received_centicarats received_parcels origins vouched_by receipt_vouched_by "
      "printed_number arrived acknowledgement_weight_centicarats duty_id page "
      "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed "
-     "last_correction acknowledgement_seals_unreported",
+     "last_correction acknowledgement_seals_unreported issue_date",
      "value_cents received_value_cents"},
     {"written_off", kDerivedView,
      "id participant trader write_off_date kind weight_centicarats origins sources allocated cancelled cause body "
@@ -354,6 +354,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"office_work_queue", kOfficeView},
     {"one_sided_corrections", kInternalView},
     {"open_incident_reports", kInternalView},
+    {"opening_days", kInternalView},
     {"opening_stock", kInternalView},
     {"outdated_reports", kInternalView},
     {"packed_certificates", kInternalTable, "issued number facts origins goods zone exporter"},
@@ -364,6 +365,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"public_citations", kInternalView},
     {"public_dollars", kInternalView},
     {"public_reports", kInternalView},
+    {"receipts_in_declared_stock", kInternalView},
     {"received_stock", kInternalView},
     {"recent_proposals", kLookupView},
     {"record_ids", kRecordIds},

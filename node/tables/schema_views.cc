@@ -97,6 +97,9 @@ constexpr std::pair<std::string_view, std::string_view> kDutiesWithoutEvent[] = 
     {"correction_lapsed", "Propose the correction again if the entry is still wrong"},
     {"revision_to_print", "Print the new revision, and send it to the importer"},
     {"shipment_corrected", "Read what the exporter changed, and check the ledger before you release these goods"},
+    {"stock_to_settle",
+     "If the lot includes these goods, write them off it as never_there, with this number as the cause. If not, say so "
+     "in a cert note that names the lot"},
     {"write_quota", "Check which keys are writing, or propose a higher daily_kilobytes"},
 };
 

@@ -117,7 +117,7 @@ test('with the key of an office every link works, and lists are saved in carats 
     assert.ok(kind in seen, `a link leads to ${kind}`);
   assert.match(seen['table/yearbook'], /Exports by destination[^]*India\s+1\s+1,500\.00\s+88,000\.00/);
   await browser.visit(`http://${nodes.BW}/today`);
-  await browser.press('Certificates issued since yesterday: 1');
+  await browser.press('Certificates entered since yesterday: 1');
   await browser.see('88,000.00');
   assert.match(await saved(), /\r\nBW-0000001,shipped,BW,IN,BW-TRADER-01,IN-TRADER-01,1500\.00,88000\.00,2,/);
   await browser.press('BW-0000001');
@@ -126,7 +126,7 @@ test('with the key of an office every link works, and lists are saved in carats 
 
 test('the front page reports a stopped validator, and an open page resumes after its node restarts', async () => {
   await browser.visit(`http://${nodes.BW}/today`);
-  await browser.see('Certificates issued since yesterday: 1');
+  await browser.see('Certificates entered since yesterday: 1');
   await network.stop('SIGTERM', ['BW']);
   // Meanwhile, another node's front page tells the truth about the network.
   const queue = await browser.openWindow();

@@ -36,7 +36,7 @@ test('the work queue shows complete counts of duties and issued certificates', a
   assert.ok(rows >= issued - 1, `${rows} rows`);
   await browser.see(`To ship ${shown(rows)}`);
   const all = await sums('certificates', 'exporter=BW');
-  await browser.see(`Certificates issued since yesterday: ${shown(all.rows)} (${shown(all.weight_centicarats / 100)}`);
+  await browser.see(`Certificates entered since yesterday: ${shown(all.rows)} (${shown(all.weight_centicarats / 100)}`);
   await browser.press('To ship');
   await browser.see(`Showing 100 of ${shown(rows)}`);
   await browser.press('Show more');

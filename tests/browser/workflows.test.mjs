@@ -163,7 +163,7 @@ test('an officer in Mumbai finds it among today’s work, weighs it and confirms
   await sign('250.15 carats less than declared');
   await browser.see('Received, weight less than declared');
   await browser.press('Work queue');
-  await browser.see('Shipments received since yesterday: 1 (1,000.35 carats)');
+  await browser.see('Imports confirmed since yesterday: 1 (1,000.35 carats)');
   await browser.go(`http://${nodes.IN}/paper/${number}?receipt`);
   await browser.see('Import receipt');
   await browser.find('svg.code');

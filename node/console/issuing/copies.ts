@@ -79,7 +79,7 @@ export function copyLastCard({recent, countries, names}: FormContext): HTMLEleme
         h('a', {href: `/new?copy=${row['number']}`},
           [destination, names.of(row, 'importer')].filter(Boolean).join(' · ')),
         h('small', {}, [names.of(row, 'exporter'), basis].filter(Boolean).join(' · ')),
-        h('small', {}, `${row['number']} · ${day(row['issued'])}`));
+        h('small', {}, `${row['number']} · ${day(row['issue_date'] ?? row['issued'])}`));
   };
   if (recent.length === 0) return null;
   return card(translate('copy_last'), h('ul', {id: 'copy-last', class: 'list'}, latestOfEachKind(recent).map(item)));

@@ -18,11 +18,14 @@ export interface Selection {
 }
 
 /// Returns the conditions for the first and last day of a month such as "2026-12", or none for any other text.
-function issuedIn(month: string): Query {
+async function issuedIn(ledger: Ledger, month: string): Promise<Query> {
   const last = new Date(`${month}-01T00:00:00Z`);
   if (Number.isNaN(last.getTime())) return {};
   last.setUTCMonth(last.getUTCMonth() + 1, 0);
-  return {'issued.from': `${month}-01`, 'issued.to': last.toISOString().slice(0, 10)};
+  // The local console may relay to a node of release 0.4.0, which lists only the time of entry.
+  const [sample] = await ledger.query('parcels', {limit: 1});
+  const column = sample?.['issue_date'] ? 'issue_date' : 'issued';
+  return {[`${column}.from`]: `${month}-01`, [`${column}.to`]: last.toISOString().slice(0, 10)};
 }
 
 /// Returns the query for the list's conditions, and its totals. Besides the columns of `parcels`, the conditions may be
@@ -32,7 +35,7 @@ export async function selectCertificates(
     ledger: Ledger, conditions: Record<string, string>, order: Query, names: NamedCodes): Promise<Selection> {
   const {text: typed = '', month = '', ...others} = conditions;
   const [text, key] = [typed.trim(), searchKey(typed)];
-  const filters = {...others, ...issuedIn(month)};
+  const filters = {...others, ...await issuedIn(ledger, month)};
   const select = async(more: Query): Promise<Selection> => ({
     query: {...filters, ...more, order: '-issued', ...order},
     totals: await ledger.sums('parcels', {...filters, ...more})

@@ -14,6 +14,7 @@ const pageDuties = 500;
 /// The duties that have a list of their own.
 const listOfDuty: Partial<Record<string, ListName>> = {
   to_arrive: 'arrivals',
+  stock_to_compare: 'arrivals',
   to_confirm: 'arrivals',
   held: 'arrivals',
   to_ship: 'to_ship',

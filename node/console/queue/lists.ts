@@ -69,6 +69,7 @@ function dueColumn(today: string, label: TextKey = 'list_due'): Column<Task> {
 
 function arrivalCell({duty, date}: Task): Child {
   if (duty === 'held') return tag('attention', translateName('held'));
+  if (duty === 'stock_to_compare') return tag('attention', translate('queue_check_opening_stock'));
   return duty === 'to_arrive' ? h('span', {class: 'soft whole'}, translate('queue_in_transit')) : whole(day(date));
 }
 

@@ -66,6 +66,7 @@ const advice: Partial<Record<string, TextKey>> = {
   revision_to_print: 'advice_revision_to_print',
   shipment_corrected: 'advice_shipment_corrected',
   stock_to_compare: 'advice_stock_to_compare',
+  stock_to_settle: 'advice_stock_to_settle',
   to_attest: 'advice_to_attest',
   to_expire: 'advice_to_expire',
   value_does_not_open: 'advice_value_does_not_open',
@@ -99,16 +100,16 @@ function subjectOf(duty: Row, names: Names): string {
 const reportCodes = ['seals', 'importer_parcels', 'importer_declared', 'importer_confirmed'];
 const isFromReport = ({code, source}: Concern) => !source && reportCodes.includes(code);
 
-function receiptOf(duty: Row, {discrepancies}: Work, {concerns, failed}: Assessment): Receipt {
+function receiptOf(duty: Row, {discrepancies}: Work, {concerns, failed}: Assessment): Receipt|undefined {
   if (discrepancies.some(({number}) => number === duty['about']) || concerns.some(isFromReport)) return 'discrepancy';
-  if (!duty['acknowledgement_at']) return 'waiting';
+  if (!duty['acknowledgement_at']) return duty['importer_trader'] ? 'waiting' : undefined;
   return failed ? 'unchecked' : 'confirmed';
 }
 
 function remarksOf({duty_id: id, remarks}: Row, names: Names): string {
   if (id === 'origin_to_add')
     return originNames(originsIn({origins: textOf(remarks)}), (code) => countryOf(code, names)).join(', ');
-  return quotingDuties.includes(textOf(id)) ? textOf(remarks) : '';
+  return id === 'stock_to_settle' || quotingDuties.includes(textOf(id)) ? textOf(remarks) : '';
 }
 
 function dutyTask(duty: Row, work: Work, names: Names): Task {
@@ -130,14 +131,15 @@ function dutyTask(duty: Row, work: Work, names: Names): Task {
   };
   if (!duty['state']) return task;
   const isImport = duty['exporter'] === duty['partner'];
+  const receipt = isImport && receiptOf(duty, work, assessment);
   return {
     ...task,
-    ...isImport ? {receipt: receiptOf(duty, work, assessment)} : {},
+    ...receipt ? {receipt} : {},
     company: names.companies.ofTrader(duty[isImport ? 'importer_trader' : 'exporter_trader']),
     centicarats: numberOf(duty['weight_centicarats']),
     parcels: numberOf(duty['parcels']),
     seals: textOf(duty['seals']),
-    date: textOf(duty[isImport ? 'arrived' : 'issued'])
+    date: textOf(isImport ? duty['arrived'] : duty['issue_date'] ?? duty['issued'])
   };
 }
 

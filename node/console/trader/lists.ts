@@ -154,7 +154,8 @@ export function receivedList(context: ListContext, {rows, total}: Excerpt): Chil
 function plainColumns(context: ListContext, partner?: Side): Column<Row>[] {
   return [
     shipmentColumn(context, partner), weightColumn('my_declared', 'weight_centicarats'),
-    {label: translate('my_issued_on'), cell: (row) => day(row['issued'])}, statusColumn(context), actionColumn(() => '')
+    {label: translate('my_issued_on'), cell: (row) => day(row['issue_date'] ?? row['issued'])}, statusColumn(context),
+    actionColumn(() => '')
   ];
 }
 

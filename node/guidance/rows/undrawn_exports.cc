@@ -26,7 +26,7 @@ namespace {
 constexpr std::size_t kSearchedWriteOffsMax = 100'000;
 
 bool cause_names_number(const std::string& cause, const std::string& number) {
-  const std::size_t at = cause.find(number);
+  const std::size_t at = absl::AsciiStrToUpper(cause).find(number);
   return at != std::string::npos && !absl::ascii_isdigit(static_cast<unsigned char>(cause[at + number.size()]));
 }
 
@@ -40,16 +40,16 @@ void UndrawnExports::list_once() {
     return lots_.size() <= kDeclaredLotsMax;
   };
   std::size_t searched = 0;
-  const auto add_cause = [&](const std::string& value) {
+  const auto add_write_off = [&](const std::string& value) {
     v1::WriteOffRecord record;
     if (record.ParseFromString(value) && record.kind() == v1::WRITE_OFF_KIND_NEVER_THERE && !record.cancelled())
-      causes_.emplace_back(record.participant(), record.cause());
+      write_offs_.push_back(std::move(record));
     return ++searched < kSearchedWriteOffsMax;
   };
   is_complete_ = list(ledger::key_of<v1::LotRecord>(), add_lot) && lots_.size() <= kDeclaredLotsMax;
   // A node of release 0.4.0 cannot list write-offs, and its lots have none.
   if (std::ranges::any_of(lots_, [](const v1::LotRecord& lot) { return lot.written_off_centicarats() > 0; }))
-    is_complete_ = list(ledger::key_of<v1::WriteOffRecord>(), add_cause) && is_complete_;
+    is_complete_ = list(ledger::key_of<v1::WriteOffRecord>(), add_write_off) && is_complete_;
 }
 
 void UndrawnExports::mark(const StateReader& state, const std::string& party, const v1::Event& event, RowPlan& plan) {
@@ -64,8 +64,12 @@ void UndrawnExports::mark(const StateReader& state, const std::string& party, co
   if (!record && (issue.basis() == v1::BASIS_REEXPORT || day == 0 || day >= day_of(*connected))) return;
 
   list_once();
-  for (const auto& [participant, cause] : causes_)
-    if (participant == party && cause_names_number(cause, issue.number())) return;
+  std::int64_t open = issue.weight_centicarats();
+  for (const v1::WriteOffRecord& write_off : write_offs_) {
+    if (write_off.participant() != party || !cause_names_number(write_off.cause(), issue.number())) continue;
+    if (write_off.weight_centicarats() >= open) return;
+    open -= write_off.weight_centicarats();
+  }
   const ledger::OriginSet goods = record ? ledger::origins_of(*record) : ledger::origins_of(issue);
   std::vector<std::string> names;
   for (const v1::LotRecord& lot : lots_) {
@@ -76,7 +80,7 @@ void UndrawnExports::mark(const StateReader& state, const std::string& party, co
   plan.values["opening_lots"] = is_complete_ ? absl::StrJoin(names, ", ") : "";
   plan.values["number"] = issue.number();
   plan.values["issue_date"] = format_date(day);
-  plan.values["carats"] = format_hundredths(issue.weight_centicarats());
+  plan.values["carats"] = format_hundredths(open);
   if (is_in_force(state, RulesFeature::kCorrections)) plan.values["write_off_date"] = format_date(day_of(*connected));
 }
 

@@ -9,6 +9,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/rows/row_plan.h"
 #include "node/guidance/warnings/trader_directory.h"
 #include "proto/state/state_reader.h"
@@ -20,9 +21,10 @@ class UndrawnExports {
   /// Lists the lots and write-offs once, when they are first needed. `list` may be empty.
   explicit UndrawnExports(RecordLister list) : list_(std::move(list)) {}
 
-  /// If the row is such an export, and no write-off of declared stock names it in its cause, sets these values:
+  /// If the row is such an export, and the write-offs of declared stock that name it in their cause do not cover its
+  /// weight, sets these values:
   /// - "opening_lots": the lots that fit its origin, separated by ", ", or "" if they could not be listed;
-  /// - "number", "issue_date" and "carats";
+  /// - "number", "issue_date", and the "carats" that are not written off;
   /// - "write_off_date": the day of connecting, if the rules version has write-offs.
   void mark(const StateReader& state, const std::string& party, const v1::Event& event, RowPlan& plan);
 
@@ -31,7 +33,7 @@ class UndrawnExports {
 
   RecordLister list_;  ///< empty once it has been used
   std::vector<v1::LotRecord> lots_;
-  std::vector<std::pair<std::string, std::string>> causes_;  ///< of the write-offs, each after its participant
+  std::vector<v1::WriteOffRecord> write_offs_;  ///< only those of declared stock
   bool is_complete_ = false;
 };
 

@@ -2,6 +2,7 @@
 
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 
 #include <algorithm>
 #include <array>
@@ -10,8 +11,10 @@
 #include <cstdint>
 #include <cstdlib>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "node/guidance/rules_view.h"
@@ -22,6 +25,7 @@
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
+#include "proto/base/formats.h"
 #include "proto/messages/row_id.h"
 #include "proto/text/message_json.h"
 
@@ -120,6 +124,24 @@ bool resembles_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord&
   if (differences <= 1 || shares_reference(row, record) || refers_to_write_off(row, record)) return true;
   return is_later_version && differences == 2 && is_row_id(record.id()) && !has_other_reference(row, record) &&
          (row.trader() == record.trader() || row.weight_centicarats() == record.weight_centicarats());
+}
+
+std::set<std::string> numbers_in_cause(const std::string& cause) {
+  std::set<std::string> numbers;
+  const std::vector<std::string> words = absl::StrSplit(cause, absl::ByAnyChar(" ,.:;()"));
+  for (const std::string& word : words)
+    if (is_certificate_id(word)) numbers.emplace(printed_number_of(word));
+  return numbers;
+}
+
+/// A newcomer corrects its opening stock once for each shipment, all on one day. With equal weights, the other number
+/// could be a typing error.
+bool settles_other_shipment(const v1::StockWriteOff& entry, const v1::WriteOffRecord& record) {
+  if (entry.kind() != v1::WRITE_OFF_KIND_NEVER_THERE || entry.weight_centicarats() == record.weight_centicarats())
+    return false;
+  const std::set<std::string> own = numbers_in_cause(entry.cause());
+  const std::set<std::string> other = numbers_in_cause(record.cause());
+  return !own.empty() && !other.empty() && std::ranges::find_first_of(own, other) == own.end();
 }
 
 /// Returns true if the evidence suffices to reject the row. A new reference always makes it false.
@@ -244,7 +266,8 @@ std::optional<EventWarning> WriteOffLines::check_single(const std::string& party
     for (const v1::WriteOffRecord& record : (*known)->others) {
       // The rules refuse the entry, so it cannot count twice.
       if (record.id() == entry.id()) return std::nullopt;
-      if (!record.cancelled() && !undone_in_file_.contains(record.id()) && resembles_write_off(entry, record, false))
+      if (!record.cancelled() && !undone_in_file_.contains(record.id()) && resembles_write_off(entry, record, false) &&
+          !settles_other_shipment(entry, record))
         keep_closer_write_off(entry, record, similar);
     }
   }

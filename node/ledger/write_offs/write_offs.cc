@@ -45,7 +45,8 @@ Result<void> check_write_off_kind(const Context& context, const v1::StockWriteOf
     if (!context.transaction.contains(key_of<v1::LotRecord>(source.number())))
       return fail(Reason::FIELD_OUT_OF_RANGE, "kind",
                   concat({"only declared stock can be written off as never there, but ", source.number(),
-                          " is an import. If its weight is wrong, change the receipt (event correct.receipt)."}));
+                          " is an import. If its weight is wrong, change the receipt (event correct.receipt). ",
+                          "If your opening stock also includes the goods, name that lot as the source."}));
   return {};
 }
 

@@ -187,6 +187,7 @@ END;
 
 CREATE INDEX write_offs_by_date ON write_offs (participant, write_off_date);
 CREATE INDEX write_offs_by_trader ON write_offs (participant, trader, write_off_date);
+CREATE INDEX write_offs_of_declared_stock ON write_offs (participant) WHERE kind = 'never_there';
 CREATE INDEX write_offs_by_source ON write_offs_sources (number);
 
 -- One row for each write-off, with its lists as text. An undone one has its weight in the last column, so that a sum

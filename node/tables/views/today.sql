@@ -3,11 +3,14 @@
 CREATE INDEX certificates_by_number ON certificates (number);
 CREATE INDEX certificates_by_state ON certificates (state, exporter, importer, shipped, expiry_date);
 CREATE INDEX certificates_by_day ON certificates (issued);
+CREATE INDEX certificates_by_issue_date ON certificates (issue_date);
 CREATE INDEX certificates_by_exporter ON certificates (exporter, issued);
 CREATE INDEX certificates_by_importer ON certificates (importer, issued);
 CREATE INDEX certificates_by_receipt ON certificates (importer, received);
 CREATE INDEX certificates_by_office ON certificates (exporter, number);
 CREATE INDEX certificates_by_digest ON certificates (private_digest, exporter) WHERE private_digest IS NOT NULL;
+CREATE INDEX certificates_received_by_importer ON certificates (importer, ship_date)
+  WHERE received IS NOT NULL AND receipt_vouched_by IS NOT 'exporter_only';
 
 -- The reporting periods that have ended, each with the last day for its report. Periods that ended before the ledger
 -- began are omitted, because they were reported elsewhere.
@@ -39,18 +42,40 @@ LEFT JOIN statistics s ON s.key = p.code || '-' || r.period
 WHERE p.key IN connected_participants AND (r.kind <> 'production' OR p.role IS NOT 'trader') AND coalesce(s.version, 0) = 0
   AND NOT EXISTS (SELECT 1 FROM annual_reports a WHERE a.key = p.code || '-' || r.period);
 
--- The shipments under way whose goods may already be part of the importer's declared stock. It is the only copy of
--- guidance::DeclaredLots, and a test compares the two.
+-- The day on which each participant joined the ledger.
+CREATE VIEW opening_days AS
+SELECT p.key AS participant,
+       substr(max(coalesce(n.began, ''), coalesce(p.admitted, ''), coalesce(p.connected, '')), 1, 10) AS opened
+FROM participants p CROSS JOIN network n;
+
+-- The shipments whose goods may already be part of the importer's declared stock, with each lot that fits. It is the
+-- only copy of guidance::DeclaredLots, and a test compares the two.
 CREATE VIEW shipments_in_declared_stock AS
-SELECT c.key FROM certificates c CROSS JOIN participants p ON p.key = c.importer CROSS JOIN network n
-WHERE +c.state = 'shipped'
-  AND ship_date < substr(max(coalesce(n.began, ''), coalesce(p.admitted, ''), coalesce(p.connected, '')), 1, 10)
-  AND EXISTS (
-    SELECT 1 FROM lots l WHERE holder = c.importer AND (
-      c.unknown_origin OR l.unknown_origin OR
-      (l.origin IS NULL AND l.key NOT IN (SELECT key FROM lots_origins)) OR
-      EXISTS (SELECT 1 FROM certificates_origins o WHERE o.key = c.key
-                AND (o.value = l.origin OR o.value IN (SELECT value FROM lots_origins d WHERE d.key = l.key)))));
+SELECT c.key, l.key AS lot FROM certificates c CROSS JOIN opening_days ON participant = c.importer CROSS JOIN lots l
+WHERE ship_date < opened AND holder = c.importer AND (
+  c.unknown_origin OR l.unknown_origin OR
+  (l.origin IS NULL AND l.key NOT IN (SELECT key FROM lots_origins)) OR
+  EXISTS (SELECT 1 FROM certificates_origins o WHERE o.key = c.key
+            AND (o.value = l.origin OR o.value IN (SELECT value FROM lots_origins d WHERE d.key = l.key))));
+
+-- The receipts from before the importer joined, with the lots that may also hold their goods, and the weight that is
+-- not yet written off those lots. A receipt that bears the date of its entry does not show when the goods arrived. An
+-- office denies the overlap by adopting the exporter's record of the receipt, or with a note that names a lot.
+CREATE VIEW receipts_in_declared_stock AS
+SELECT c.key, importer, exporter,
+       (SELECT group_concat(lot, ', ') FROM shipments_in_declared_stock s WHERE s.key = c.key) AS lots,
+       received_centicarats - (
+         SELECT total(w.weight_centicarats) FROM write_offs w INDEXED BY write_offs_of_declared_stock
+         WHERE w.participant = importer AND w.kind = 'never_there' AND w.cancelled IS NOT 1
+           AND upper(w.cause) || ' ' GLOB '*' || coalesce(printed_number, c.key) || '[^0-9]*') AS open_centicarats
+FROM opening_days CROSS JOIN certificates c INDEXED BY certificates_received_by_importer
+WHERE importer = participant AND ship_date < opened AND participant IN (SELECT holder FROM lots)
+  AND received IS NOT NULL AND receipt_vouched_by IS NOT 'exporter_only' AND state IN ('confirmed', 'confirmed_short')
+  AND (receipt_date IS NULL OR receipt_date < opened OR receipt_date >= substr(received, 1, 10))
+  AND NOT EXISTS (SELECT 1 FROM certificates_history h WHERE h.key = c.key AND h.event = 'receipt.record')
+  AND NOT EXISTS (SELECT 1 FROM notes_notes n CROSS JOIN lots l
+                  WHERE n.key = c.key AND n."by" = importer AND n.at >= received AND l.holder = importer
+                    AND instr(upper(n.text), upper(l.key)));
 
 -- The duties of participants and experts about certificates. The view `duties` maps each certificate state to a duty,
 -- and to who must act: the exporter, the importer or an expert.
@@ -62,7 +87,8 @@ WITH now AS (
   SELECT substr(clock, 1, 10) AS day, confirmation_clock_days || ' days' AS time FROM tables, parameters_now
 ), steps AS (
   SELECT iif(side = 'exporter', exporter, importer) AS party, iif(side = 'exporter', importer, exporter) AS partner,
-         iif(duty_id = 'to_arrive' AND EXISTS (SELECT 1 FROM shipments_in_declared_stock s WHERE s.key = c.key),
+         iif(duty_id IN ('to_arrive', 'to_confirm')
+               AND EXISTS (SELECT 1 FROM shipments_in_declared_stock s WHERE s.key = c.key),
              'stock_to_compare', duty_id) AS duty_id,
          event IN ('cert.arrive', 'receipt.confirm') AS is_receipt, c.key,
          CASE WHEN shipped IS NULL THEN expiry_date WHEN c.state IN ('shipped', 'arrived', 'held')
@@ -112,6 +138,10 @@ WITH now AS (
   FROM importer_reports
   WHERE (state IN ('shipped', 'arrived', 'held') OR (unchecked AND state IN ('confirmed', 'confirmed_short')))
     AND (seals_unconfirmed OR off_declared OR off_parcels)
+  UNION ALL
+  SELECT importer, 'stock_to_settle', key, NULL, exporter, printf('%.2f ct, %s', open_centicarats / 100.0, lots)
+  FROM rules_features CROSS JOIN receipts_in_declared_stock
+  WHERE has_write_offs AND lots IS NOT NULL AND open_centicarats > 0
   UNION ALL  -- The exporter's duty is `incident_to_answer`.
   SELECT importer, 'duplicate_reported', c.key, NULL, exporter, NULL
   FROM incidents i CROSS JOIN certificates c ON c.key = i.key
@@ -207,6 +237,8 @@ SELECT participant, duty, about, due, partner, record, event, days_late,
             WHEN record IN ('encrypted-total', 'statistics-report') THEN '/events/stats.trade/' || substr(about, -6)
             -- The key of a merger's record depends on the rules version under which the merger was proposed.
             WHEN is_report OR event = 'participant.merge' THEN '/events/' || event || '/' || about
+            -- An arrival, which the certificate's page offers first, cannot be dated back.
+            WHEN duty_id = 'stock_to_compare' THEN '/events/receipt.confirm/' || about
             WHEN record = 'correction' THEN '/correct?id=' || about
             WHEN event = 'correct.certificate' THEN '/correct?record=certificate/' || about || '&kind=details'
             WHEN record IS NULL THEN '/certificate/' || about

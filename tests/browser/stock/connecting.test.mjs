@@ -13,7 +13,8 @@ const network = await startNetwork({
   change: (template) =>
       template.replace(
           'clock = "wall"',
-          'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z\nparameters.confidential_values = true') +
+          'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z\nparameters.confidential_values = true\n' +
+              'parameters.validity_days = 62') +
       '\n[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n'
 });
 const [recorded, underWay] = ['BW-0000001', 'BW-0000002'];
@@ -42,9 +43,11 @@ before(async () => {
 });
 after(() => browser?.close());
 
-test('goods that may be in the opening stock are a task of their own, and cause a warning', async () => {
-  await browser.visit(`http://${network.nodes.IN}/today?list=other`);
-  await browser.see('Shipments to compare with your opening stock');
+test('goods that may be in the opening stock are marked among the arrivals, and cause a warning', async () => {
+  await browser.visit(`http://${network.nodes.IN}/today?list=arrivals`);
+  await browser.see('Check opening stock');
+  assert.doesNotMatch(await browser.text(), /Waiting/, 'the shipment names no trader');
+  await browser.find(`a[href="/events/receipt.confirm/${underWay}"]`);
   assert.match(
       run(`confirm ${underWay} --carats 40 --usd 900 --cause paper --dry-run --json`), /opening stock \(OPEN-AO\)/);
 });
@@ -84,4 +87,33 @@ test('issuing an export that the importer has recorded is refused', async () => 
       () =>
           run(`issue AO-0000104 --importer IN --basis production --origin AO --exporter-trader AO-TRADER-01 ${goods}`),
       ({stdout, stderr}) => `${stdout}${stderr}`.includes('kimberlite cert attest AO-0000104-IN'));
+});
+
+test('the expiry date stays two calendar months after the date of issue', async () => {
+  await browser.visit(`http://${network.nodes.IN}/new`);
+  await browser.press('Start again');
+  const expiresOn = (date) =>
+      browser.waitFor(date, `return document.querySelector('[name=expiry_day]')?.value === '${date}'`);
+  await expiresOn('2007-05-20');
+  await browser.run(`const issued = document.querySelector('[name=issue_day]');
+    issued.value = '2007-02-25';
+    issued.dispatchEvent(new Event('input', {bubbles: true}));`);
+  await expiresOn('2007-04-25');
+});
+
+test('a certificate that was entered late is listed under its date of issue', async () => {
+  run(`issue AO-0000201 --importer IN --basis production --origin AO --exporter-trader AO-TRADER-01 ${goods} ` +
+      '--issue-date 2007-02-25 --late-cause paper');
+  for (const page of ['today?list=to_ship', 'table/parcels?month=2007-02']) {
+    await browser.visit(`http://${network.nodes.IN}/${page}`);
+    await browser.see('25 Feb 2007');
+  }
+  assert.doesNotMatch(await browser.text(), /AO-0000200/);
+});
+
+test('goods that arrived before connecting remain a task after their confirmation', async () => {
+  run(`confirm ${underWay} --carats 40 --usd 900 --cause paper --receipt-date 2007-03-06 --late-cause paper`);
+  await browser.visit(`http://${network.nodes.IN}/today?list=other`);
+  await browser.see('Imports that may count twice in your stock');
+  await browser.see('40.00 ct, OPEN-AO');
 });

@@ -99,14 +99,53 @@ TEST_P(JoiningWithHistory, TheAdviceEndsTheTaskAndAddsNoCarats) {
   connect_with_stock();
   EXPECT_EQ(warned("AO", ledger::confirm_alone("BW-0000002", "AO")), can_correct_ ? "opening_stock:leave" : "");
   EXPECT_EQ(warned("AO", confirm(kNumber, "AO")), can_correct_ ? "opening_stock:write_off" : "opening_stock:note");
+  sign("AO", arrive(kNumber));
+  EXPECT_EQ(duties(kNumber), Lines{"stock_to_compare"});
   if (can_correct_) {
     sign("AO", ledger::confirm_alone(kNumber, "AO"));
-    sign("AO", with(polishing(world_, "AO-W-1", {{"OPEN-AO", kWeight}}), {{"kind", "never_there"}}));
+    EXPECT_EQ(duties(kNumber), Lines{"stock_to_settle"});
+    sign("AO",
+         with(polishing(world_, "AO-W-1", {{"OPEN-AO", kWeight}}), {{"kind", "never_there"}, {"cause", kNumber}}));
   } else {
     sign("AO", with(R"({"action":"cert.note","text":"in our opening stock"})", {{"number", kNumber}}));
   }
   EXPECT_EQ(duties(kNumber), Lines{});
   EXPECT_EQ(played_.rows("SELECT sum(left_centicarats) FROM stock WHERE participant = 'AO'"), Lines{"1000000"});
+}
+
+TEST_P(JoiningWithHistory, AnEarlierArrivalStaysATaskUntilItIsWrittenOffOrExplained) {
+  const Lines numbers{kNumber, "BW-0000002", "ZA-0000001"};
+  const std::int32_t arrived = world_.today();
+  const auto note = [&](const char* text) {
+    sign("AO", with(R"({"action":"cert.note"})", {{"number", "BW-0000002"}, {"text", text}}));
+  };
+  const auto unsettled = [&] {
+    return played_.rows("SELECT about FROM today WHERE duty_id = 'stock_to_settle' AND participant = 'AO' ORDER BY 1");
+  };
+  for (const std::string& number : numbers) send(number, "AO");
+  connect_with_stock();
+  note("may be in OPEN-AO");
+  world_.advance_days(1);
+  for (const std::string& number : numbers)
+    sign("AO", with(ledger::confirm_alone(number, "AO"), {{"receipt_day", arrived}, {"late_cause", "history"}}));
+  ASSERT_EQ(unsettled(), (can_correct_ ? Lines{kNumber, "BW-0000002"} : Lines{}));
+  if (!can_correct_) return;
+
+  note("invoice filed");
+  EXPECT_EQ(unsettled().size(), 2U);
+  note("not in OPEN-AO");
+  const auto write_off = [&](const std::string& id, const std::string& cause, std::int64_t weight) {
+    sign("AO", with(polishing(world_, id, {{"OPEN-AO", weight}}), {{"kind", "never_there"}, {"cause", cause}}));
+  };
+  write_off("AO-W-1", "BW-00000017", kWeight);
+  EXPECT_EQ(unsettled(), Lines{kNumber});
+  sign("AO", R"({"action":"correct.write_off","id":"AO-W-1","cause":"wrong number"})");
+  write_off("AO-W-3", kNumber, kWeight - 1);
+  EXPECT_EQ(unsettled(), Lines{kNumber});
+  write_off("AO-W-2", "counted as bw-0000001", 1);
+  EXPECT_EQ(unsettled(), Lines{});
+  sign("AO", R"({"action":"correct.write_off","id":"AO-W-2","cause":"wrong lot"})");
+  EXPECT_EQ(unsettled(), Lines{kNumber});
 }
 
 TEST_P(JoiningWithHistory, ARecordedExportIsAttestedAndASecondIssueCanBeRepaired) {

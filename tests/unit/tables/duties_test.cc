@@ -352,7 +352,8 @@ std::string expected_page(const std::string& duty, const std::string& event, con
   if (duty == "handover" || duty.starts_with("viewing key")) return "/events/" + event;
   if (duty.ends_with(" to prove") || duty == "report to restate")
     return "/events/stats.trade/" + about.substr(about.rfind('-') + 1);
-  if (duty.starts_with("report of ") || duty == "merger to agree") return absl::StrCat("/events/", event, "/", about);
+  if (duty.starts_with("report of ") || duty == "merger to agree" || duty == "stock to compare")
+    return absl::StrCat("/events/", event, "/", about);
   if (record == "correction") return "/correct?id=" + about;
   if (duty == "origin to add") return absl::StrCat("/correct?record=certificate/", about, "&kind=details");
   return record.empty() ? "/certificate/" + about : absl::StrCat("/record/", record, "/", about);

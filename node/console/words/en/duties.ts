@@ -59,8 +59,8 @@ export const dutyTexts = {
       'Each participant may add only a limited amount of data to the ledger. You have used much of your allowance. ' +
       'If you did not expect this, check which of your keys is signing so many records.',
   root_key_uses: 'Records signed with the root key (the authority’s main key) in the last 30 days: {count}',
-  yesterday_issued: 'Certificates issued since yesterday: {count} ({carats} carats)',
-  yesterday_received: 'Shipments received since yesterday: {count} ({carats} carats)',
+  yesterday_issued: 'Certificates entered since yesterday: {count} ({carats} carats)',
+  yesterday_received: 'Imports confirmed since yesterday: {count} ({carats} carats)',
   overdue: 'overdue since {day}',
   next_to_ship: 'ship the goods',
   next_to_arrive: 'record the arrival',

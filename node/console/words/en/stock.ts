@@ -129,6 +129,9 @@ export const stockTexts = {
       'This row is not entered, because the write-off {id} has the same details, apart from the reference. If these are two write-offs, list both in one file.',
   doubt_write_off_undone:
       'The same write-off was entered as {id}, and then undone. Check that you want to enter it again.',
+  duty_stock_to_settle: 'imports that may count twice in your stock',
+  advice_stock_to_settle:
+      'If this lot includes the goods, open “Record polishing or a loss” under Stock. Remove them from the lot as “stock declared in error”, with the certificate’s number as the remark. If it does not, say so with “Record evidence on the ledger”, and name the lot.',
   duty_stock_to_compare: 'shipments to compare with your opening stock',
   advice_stock_to_compare:
       'These goods were shipped before you joined the ledger. Before you confirm them, check whether your opening' +
