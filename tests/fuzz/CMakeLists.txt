@@ -39,9 +39,10 @@ foreach(source IN LISTS fuzz_sources)
             "-artifact_prefix=${CMAKE_CURRENT_BINARY_DIR}/${name}-" "${found}" "${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name}")
   set_tests_properties(fuzz.${name} PROPERTIES LABELS fuzz)
 endforeach()
-# The daemon's commands are not a library.
-target_sources(setting_edit_fuzz PRIVATE "${CMAKE_SOURCE_DIR}/node/commands/setup/setting_edit.cc")
-if(KIMBERLITE_SANITIZE)
-  target_compile_options(setting_edit_fuzz PRIVATE -fsanitize=fuzzer-no-link)
-endif()
 kimberlite_share_headers()
+
+# The daemon's commands are not a library. An instrumented source cannot use the shared header, so this target comes last.
+add_library(kimberlite_fuzzed_commands STATIC "${CMAKE_SOURCE_DIR}/node/commands/setup/setting_edit.cc")
+target_link_libraries(kimberlite_fuzzed_commands PRIVATE kimberlite_proto tomlplusplus::tomlplusplus)
+target_compile_options(kimberlite_fuzzed_commands PRIVATE -fsanitize=fuzzer-no-link)
+target_link_libraries(setting_edit_fuzz PRIVATE kimberlite_fuzzed_commands)
