@@ -36,7 +36,7 @@ target_link_libraries(kimberlite_tables
   PUBLIC kimberlite_proto kimberlite_access kimberlite_custody
   PRIVATE kimberlite_warnings Boost::headers SQLite::SQLite3)
 
-file(GLOB office_sources CONFIGURE_DEPENDS office/*.cc)
+file(GLOB office_sources CONFIGURE_DEPENDS office/*.cc office/*/*.cc)
 add_library(kimberlite_office STATIC ${office_sources})
 target_link_libraries(kimberlite_office
   PUBLIC kimberlite_proto kimberlite_tables Boost::headers PRIVATE kimberlite_guidance kimberlite_ledger kimberlite_warnings)

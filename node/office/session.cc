@@ -2,6 +2,8 @@
 
 #include <sys/random.h>
 
+#include <absl/cleanup/cleanup.h>
+#include <utility>
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/transaction.h"
@@ -15,6 +17,8 @@
 namespace kimberlite::office {
 
 Result<void> follow_ledger(Session& session) {
+  // The activity log must not name the user whose request happens to come first.
+  const absl::Cleanup restore_user = [&session, user = std::exchange(session.user, {})] { session.user = user; };
   TRY(update_invitations(session));
   TRY(update_applications(session));
   return update_corrected_parties(session);
@@ -24,6 +28,13 @@ Result<void> require_officer(const Session& session, std::string_view action) {
   if (session.user.is_officer()) return {};
   return fail(Reason::NOT_A_PARTICIPANT, "key",
               ledger::concat({"only an officer can ", action, ". Ask your office to do it."}));
+}
+
+Result<void> require_administrator(const Session& session, std::string_view action) {
+  if (session.user.administers()) return {};
+  return fail(
+      Reason::NOT_A_PARTICIPANT, "key",
+      ledger::concat({"only an administrator or the root key can ", action, ". Ask an administrator to do it."}));
 }
 
 Result<void> require_trader(const Session& session, std::string_view action) {

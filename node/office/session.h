@@ -29,12 +29,16 @@ inline constexpr std::int64_t kLateSignatureMs = 90 * kDayMs;
 
 /// The caller, whose key the node has already authenticated as a valid key of its own participant.
 struct User {
-  enum class Role { kAnonymous, kTrader, kOfficer };
+  enum class Role { kAnonymous, kTrader, kOfficer, kAdministrator };
   Role role = Role::kAnonymous;
-  std::string code = {};  ///< the trader's pseudonym, the office's code, or the participant's code for a root key
+  /// The trader's pseudonym, the office's or administrator's code, or the participant's code for a root key.
+  std::string code = {};
+  std::string public_key = {};  ///< in hex; empty for an anonymous user
+  bool is_root = false;         ///< The root key counts as an officer, and may also do what administrators do.
 
   [[nodiscard]] bool is_officer() const { return role == Role::kOfficer; }
   [[nodiscard]] bool is_trader() const { return role == Role::kTrader; }
+  [[nodiscard]] bool administers() const { return role == Role::kAdministrator || is_root; }
 };
 
 /// Calls `visit` with the value of each ledger record whose key starts with `prefix`, and that may have changed since
@@ -54,6 +58,8 @@ struct Session {
   std::vector<Notice> notices = {};  ///< to be sent once the transaction has been committed
   /// Returns true if e-mail to this trader is waiting after a failure. It may be null.
   std::function<bool(std::string_view trader)> is_mail_failing = {};
+  /// Runs `work` on the notes file, which has its own transactions. Fails like Keeper::use_store().
+  std::function<Result<void>(bool is_write, const std::function<Result<void>(Store&)>& work)> use_notes = {};
 };
 
 /// Brings the states of invitations and applications up to date with the ledger and the time, and stores the consignees
@@ -64,6 +70,7 @@ Result<void> follow_ledger(Session& session);
 
 /// Fail with NOT_A_PARTICIPANT unless the user has that role. `action` completes the sentence "only an officer can".
 Result<void> require_officer(const Session& session, std::string_view action);
+Result<void> require_administrator(const Session& session, std::string_view action);
 Result<void> require_trader(const Session& session, std::string_view action);
 
 /// Counts one of the user's `things`, such as "invitations". Fails with RECORD_FULL if the user has already created

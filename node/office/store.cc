@@ -2,50 +2,11 @@
 
 #include <algorithm>
 
+#include "node/office/schema.h"
 #include "proto/base/files.h"
 
 namespace kimberlite::office {
 namespace {
-
-constexpr const char* kOfficeTables = R"(
-CREATE TABLE companies (
-  trader TEXT PRIMARY KEY, name TEXT NOT NULL, address TEXT NOT NULL, email TEXT NOT NULL, phone TEXT NOT NULL,
-  wants_mail INTEGER NOT NULL);
-CREATE TABLE foreign_parties (number TEXT PRIMARY KEY, name TEXT NOT NULL, address TEXT NOT NULL);
-CREATE TABLE invitations (
-  id INTEGER PRIMARY KEY AUTOINCREMENT, state TEXT NOT NULL, office TEXT NOT NULL, trader TEXT NOT NULL,
-  name TEXT NOT NULL, salt TEXT NOT NULL, replaces TEXT NOT NULL, created_ms INTEGER NOT NULL,
-  expires_ms INTEGER NOT NULL, public_key TEXT NOT NULL DEFAULT '', proof TEXT NOT NULL DEFAULT '',
-  token_digest TEXT NOT NULL UNIQUE,
-  is_name_registered INTEGER NOT NULL DEFAULT 0);  -- 1 once the key on the ledger has the digest of salt and name
-CREATE INDEX invitations_by_state ON invitations (state);
-CREATE INDEX invitations_by_trader ON invitations (trader);
-CREATE INDEX invitations_by_key ON invitations (public_key);
-CREATE TABLE applications (
-  id INTEGER PRIMARY KEY AUTOINCREMENT, revision INTEGER NOT NULL, state TEXT NOT NULL, trader TEXT NOT NULL,
-  submitted_ms INTEGER NOT NULL, reason TEXT NOT NULL, number TEXT NOT NULL, private_digest TEXT NOT NULL,
-  salt TEXT NOT NULL, event TEXT NOT NULL, consignee_name TEXT NOT NULL, consignee_address TEXT NOT NULL,
-  remark TEXT NOT NULL, request_id TEXT NOT NULL);
-CREATE INDEX applications_by_state ON applications (state);
-CREATE INDEX applications_by_trader ON applications (trader);
--- The numbers that officers may have signed, each with the revision of the application that the officer saw.
-CREATE TABLE reservations (
-  application INTEGER NOT NULL, number TEXT NOT NULL, reserved_ms INTEGER NOT NULL, private_digest TEXT NOT NULL,
-  salt TEXT NOT NULL, event TEXT NOT NULL, consignee_name TEXT NOT NULL, consignee_address TEXT NOT NULL,
-  remark TEXT NOT NULL, PRIMARY KEY (application, number, private_digest));
-CREATE TABLE remarks (
-  id INTEGER PRIMARY KEY AUTOINCREMENT, number TEXT NOT NULL, trader TEXT NOT NULL, kind TEXT NOT NULL,
-  text TEXT NOT NULL, at_ms INTEGER NOT NULL, response TEXT NOT NULL DEFAULT '');
-CREATE INDEX remarks_by_number ON remarks (number);
-CREATE INDEX open_discrepancies ON remarks (trader) WHERE kind = 'discrepancy' AND response = '';
-CREATE TABLE daily_uses (things TEXT NOT NULL, user TEXT NOT NULL, at_ms INTEGER NOT NULL);
-CREATE INDEX daily_uses_by_user ON daily_uses (things, user);
-)";
-
-constexpr const char* kNotesTables = R"(
-CREATE TABLE notes (id INTEGER PRIMARY KEY AUTOINCREMENT, about TEXT, at TEXT, public_key TEXT, text TEXT, picture TEXT);
-CREATE INDEX notes_by_about ON notes (about);
-)";
 
 /// A restored file cannot know which ids were assigned after its backup, but the clock bounds them: no office creates
 /// a record in each interval, on average, from this time on.
@@ -93,8 +54,15 @@ Result<Store> Store::create(const std::filesystem::path& file, StoreKind kind) {
     TRY(write_new_file(file, "", kSecretMode));
   TRY_ASSIGN(auto store, connect(file, kind, tables::Database::Mode::kWriteAllowEmpty));
   TRY(store.read([&] { return store.create_tables(); }));
+  TRY(store.add_missing_tables());
   TRY(store.set_journal_mode());
   return store;
+}
+
+Result<void> Store::add_missing_tables() {
+  return read([&] {
+    return with_store_error(database_.run(kind_ == StoreKind::kOffice ? kAddedOfficeTables : kAddedNotesTables));
+  });
 }
 
 // The notes have photographs, so a backup reads them for a long time. With a write-ahead log, that blocks no writer.

@@ -46,6 +46,9 @@ class Store {
   /// Like open(), but first creates a missing or empty file, with mode 0600.
   static Result<Store> create(const std::filesystem::path& file, StoreKind kind = StoreKind::kOffice);
 
+  /// Adds the tables that a file of an earlier release lacks. It writes only if one is missing.
+  Result<void> add_missing_tables();
+
   /// Runs `work` with the write lock. Its changes are on disk if this call succeeds, and are undone otherwise.
   /// Transactions cannot be nested.
   Result<void> transact(const Work& work);

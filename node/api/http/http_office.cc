@@ -44,12 +44,16 @@ Result<boost::json::object> apply_office_request(const HttpBackend& backend, con
 
 office::User office_user(const HttpBackend& backend, const access::Reader& reader) {
   using Role = office::User::Role;
-  if (reader.is_local_trader) return {Role::kTrader, reader.trader};
-  if (!reader.is_local || !reader.key) return {};
+  if (!reader.key) return {};
+  const std::string public_key = reader.key->hex();
+  if (reader.is_local_trader) return {Role::kTrader, reader.trader, public_key};
   const auto snapshot = backend.snapshot();
-  const auto key = ledger::Transaction(*snapshot).find<v1::KeyRecord>(reader.key->hex());
-  if (key && key->kind() == v1::KEY_KIND_BODY) return {Role::kOfficer, key->holder()};
-  if (key && key->kind() == v1::KEY_KIND_ROOT) return {Role::kOfficer, key->party()};
+  const auto key = ledger::Transaction(*snapshot).find<v1::KeyRecord>(public_key);
+  if (!key) return {};
+  if (key->kind() == v1::KEY_KIND_ADMINISTRATOR && key->party() == backend.participant)
+    return {Role::kAdministrator, key->holder(), public_key};
+  if (reader.is_local && key->kind() == v1::KEY_KIND_BODY) return {Role::kOfficer, key->holder(), public_key};
+  if (reader.is_local && key->kind() == v1::KEY_KIND_ROOT) return {Role::kOfficer, key->party(), public_key, true};
   return {};
 }
 

@@ -108,7 +108,9 @@ Result<office::Store> Keeper::open_store(office::StoreKind kind) {
     const std::optional<Error>& error = state_of(kind).error;
     if (error && error->reason == Reason::STORE_CORRUPT) return std::unexpected(*error);
   }
-  return open_recorded(places(), kind);
+  TRY_ASSIGN(auto store, open_recorded(places(), kind));
+  TRY(store.add_missing_tables());
+  return store;
 }
 
 // A validator in an empty data folder votes only after it has found that its key is new. It does so within moments of
@@ -156,7 +158,8 @@ Result<void> Keeper::use_office(bool is_write, const std::function<Result<void>(
                             .now = wall_now_ms(),
                             .chain_id = std::string(places().chain_id.view()),
                             .visit_new_records = records_changed_since(*state, since),
-                            .is_ledger_current = is_current};
+                            .is_ledger_current = is_current,
+                            .use_notes = std::bind_front(&Keeper::use_store, this, office::StoreKind::kNotes)};
     TRY(work(session));
     lock.lock();
     if (followed_ == since) followed_ = state->tip().height;

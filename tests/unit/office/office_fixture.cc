@@ -25,11 +25,13 @@ json::object accepted(const Result<json::object>& response) {
 OfficeFixture::OfficeFixture() {
   // The tests of limits commit hundreds of times, and need not survive a power cut.
   store_.execute("PRAGMA synchronous = OFF").value();
+  notes_.execute("PRAGMA synchronous = OFF").value();
 }
 
 Result<json::object> OfficeFixture::request(Store& store, const User& user, const Request& sent) {
   Session session{store, world_.state(), "BW", now_, user, std::string(test::world_chain_id().view())};
   session.is_ledger_current = is_ledger_current_;
+  session.use_notes = [this](bool /*is_write*/, const auto& work) { return work(notes_); };
   session.visit_new_records = [this](std::string_view prefix, const auto& visit) -> Result<void> {
     for (const auto& [key, value] : world_.state().records())
       if (key.starts_with(prefix)) TRY(visit(value));

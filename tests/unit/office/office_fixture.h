@@ -29,6 +29,7 @@ inline const User kSecondOfficer{User::Role::kOfficer, "BW-AIRPORT"};
 /// The trader that the certificates of the test world name.
 inline const User kTrader{User::Role::kTrader, "BW-TRADER-01"};
 inline const User kOtherTrader{User::Role::kTrader, "BW-TRADER-02"};
+inline const User kAdministrator{User::Role::kAdministrator, "BW-ADMIN-1"};
 inline const User kAnonymous{};
 
 /// Returns `object` with the fields of `changes`.
@@ -61,6 +62,7 @@ class OfficeFixture : public testing::Test {
 
   test::TemporaryFolder folder_;
   Store store_ = Store::create(file()).value();
+  Store notes_ = Store::create(folder_.path() / kNotesFileName, StoreKind::kNotes).value();
   test::World world_ = test::new_world();
   TimeMs now_ = parse_time("2027-01-04T09:00:00Z").value();
   bool is_ledger_current_ = true;
