@@ -1,7 +1,9 @@
 // Determines who is signed in, and renders the account controls in the header. The sign-in form is in enrolment/.
 import {loadCompanyNames} from '../api/company_names';
-import {awaitedApproval, endedWithRootKey} from '../api/key_status';
-import {Ledger, setKey} from '../api/ledger';
+import {awaitedApproval, endedWithRootKey, isRevoked} from '../api/key_status';
+import {Ledger, Refusal, setKey} from '../api/ledger';
+import {optional} from '../api/optional_data';
+import {ownName} from '../api/person_names';
 import {expiryCheckIntervalMs} from '../keys/key_session';
 import {callKeySession, onKeyClosed} from '../keys/key_session_client';
 import {dropOldSessions, KeyStore} from '../keys/key_store';
@@ -22,6 +24,9 @@ export const keyPage = '/signin/key';
 export function holderName({party, holder, kind}: Holder): string {
   return holder || (kind === 'root' ? translate('root_key_holder', {code: party}) : party);
 }
+
+/// Puts a person's name, if it is known, before the name of the office or company.
+export const withPerson = (person: string|undefined, holder: string) => person ? `${person}, ${holder}` : holder;
 
 /// Returns the key's owner according to the ledger. Throws if the key is revoked or not yet approved, and throws
 /// `unknownMessage` if the ledger does not have the key.
@@ -91,20 +96,46 @@ export async function localConsoleAccount(ledger: Ledger):
   }
 }
 
-/// The company of the last trader that was signed in, so that the header does not flicker between pages.
-let lastCompany: {publicKey: string, name: string}|undefined;
+/// The name in the header. It is kept, so that the header does not flicker between pages.
+let headerName: {publicKey: string, name: string}|undefined;
 
-/// Renders the name of the key's holder. A company's name replaces its pseudonym once the node has responded.
+/// Makes the next page load the signed-in user's name again.
+export function forgetHeaderName(): void {
+  headerName = undefined;
+}
+
+/// Renders the key's holder. The names of the person and the company appear once the node has responded.
 function holderLink(ledger: Ledger, key: Key): HTMLElement {
-  const known = lastCompany?.publicKey === key.publicKey ? lastCompany.name : undefined;
+  const known = headerName?.publicKey === key.publicKey ? headerName.name : undefined;
   const element = h('a', {href: keyPage, class: 'holder', dir: 'auto'}, known ?? holderName(key));
-  const showCompany = async () => {
-    const name = (await loadCompanyNames(ledger)).ofTrader(key.holder);
-    if (name !== key.holder) lastCompany = {publicKey: key.publicKey, name};
+  const showName = async () => {
+    const [person, companies] =
+        await Promise.all([ownName(ledger), key.kind === 'trader' ? loadCompanyNames(ledger) : undefined]);
+    const company = companies?.ofTrader(key.holder);
+    const name = withPerson(person, company ?? holderName(key));
+    if (company !== key.holder) headerName = {publicKey: key.publicKey, name};
     replace(element, name);
   };
-  if (key.kind === 'trader' && !known) void showCompany().catch(() => undefined);
+  if (!known) void optional(showName(), undefined);
   return element;
+}
+
+let wasRevoked = false;
+/// Returns true if this tab has signed its last user out, because the key was revoked.
+export const hasLostAccess = () => wasRevoked;
+
+/// Throws if the key is revoked, and signs out if the browser holds it. The node's own refusal does not tell a revoked
+/// key from a wrong clock.
+async function leaveIfRevoked(ledger: Ledger): Promise<void> {
+  const {key, status} = ledger;
+  if (!key || !await isRevoked(ledger, key.publicKey).catch(() => false)) return;
+  if (displayedKey?.publicKey === key.publicKey) {
+    wasRevoked = true;
+    // The user may be enrolling the key that has replaced this one.
+    if (location.pathname !== '/enrol') history.replaceState(null, '', '/signin');
+    await new KeyStore(status.chain_id).signOut();
+  }
+  throw new Refusal('KEY_REVOKED', '', translate('key_revoked'), true);
 }
 
 /// Adds or removes the warning above the page that an earlier release stored the signed-in key without a passphrase.
@@ -132,6 +163,7 @@ async function browserKey(store: KeyStore): Promise<Key|undefined> {
 /// Gives `ledger` the signed-in key, if there is one, and returns the account controls for the header.
 export async function openAccount(ledger: Ledger): Promise<Child> {
   const signInLink = link('/signin', translate('sign_in'));
+  ledger.onRefused = () => leaveIfRevoked(ledger);
   if (isLocalConsole()) {
     const {keys, key} = await localConsoleAccount(ledger);
     setKey(ledger, key);
@@ -144,6 +176,7 @@ export async function openAccount(ledger: Ledger): Promise<Child> {
   displayedKey = key && {chainId, publicKey: key.publicKey};
   warnOfUnprotectedKey(key !== undefined && await store.unprotected() !== undefined);
   if (!key) return signInLink;
+  wasRevoked = false;
   const signOut = () => void store.signOut();
   return [
     holderLink(ledger, key), h('button', {type: 'button', class: 'sign-out', click: signOut}, translate('sign_out'))

@@ -1,4 +1,4 @@
-// Tells why a key that its record does not show as revoked still cannot sign.
+// Tells why a key cannot sign.
 import {Fields} from '../proof/wire';
 
 import {Ledger} from './ledger';
@@ -10,6 +10,14 @@ export async function endedWithRootKey(ledger: Ledger, key: Fields): Promise<boo
   if (kind !== 'delegate' && kind !== 'administrator' && !(kind === 'body' && isPending)) return false;
   const [participant] = await ledger.query('participants', {code: String(key['party'])});
   return Number(participant?.['root_replacements'] ?? 0) > Number(key['root_replacements'] ?? 0);
+}
+
+/// Returns true if the ledger has the key, and it was revoked. It asks anonymously, because a node refuses every
+/// request of a revoked key. Throws Refusal.
+export async function isRevoked({status}: Ledger, publicKey: string): Promise<boolean> {
+  const anonymous = new Ledger(status);
+  const record = await anonymous.record(`key/${publicKey}`);
+  return !!record && (!!record['revoked'] || await endedWithRootKey(anonymous, record));
 }
 
 /// Returns the name of the text that says who can approve a pending key.

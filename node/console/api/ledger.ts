@@ -94,6 +94,8 @@ export class Ledger {
   /// The signed-in key, and the function that creates its access tokens. Change them with setKey().
   key: Key|undefined;
   createToken: (() => Promise<string>)|undefined;
+  /// Runs when the node refuses the key's access token. It can throw an error that explains why.
+  declare onRefused?: () => Promise<void>;
   private accessToken: Promise<string>|undefined;
   private tokenRenewalMs = 0;
   /// The participant whose node the current access token was created for.
@@ -149,6 +151,7 @@ export class Ledger {
       return await send(await this.headers(path));
     } catch (error) {
       if (!(error instanceof Refusal) || error.reason !== 'PASS_REFUSED') throw error;
+      await this.onRefused?.();
       await this.refresh();
       if (this.status.participant === node) throw error;
       return send(await this.headers(path));

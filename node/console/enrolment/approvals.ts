@@ -1,18 +1,19 @@
 // The reviews with which officers register, approve and revoke the keys of traders.
 import {Ledger, Row} from '../api/ledger';
 import {Invitation, invitations} from '../api/office';
+import {personWithKey} from '../api/person_names';
 import {companyNameDigest} from '../keys/company_digest';
 import {Fields, fromHex} from '../proof/wire';
 import {warningsAbout} from '../signing/completion';
 import {reviewExactEvents} from '../signing/event_review';
 import {Child, h} from '../ui/dom';
 import {card, facts} from '../ui/layout';
-import {redraw} from '../ui/router';
-import {showNotice} from '../ui/step';
 import {TextKey, translate} from '../words/words';
 
 import {confirmationCode} from './codes';
 import {Trader, traderName} from './directory';
+import {personFacts} from './person';
+import {finishWith} from './steps';
 
 /// Returns true if the signed-in key can register and revoke the keys of traders. Offices can only under newer rules.
 export async function managesTraders(ledger: Ledger): Promise<boolean> {
@@ -30,10 +31,13 @@ function verifiedName({company}: Trader, publicKey: string, digest: unknown): st
 }
 
 function keyCard(title: TextKey, trader: Trader, name: string, publicKey: string, ...more: [string, Child][]): Child {
-  return card(translate(title), facts([
-                [translate('company_label'), h('bdi', {}, name)], [translate('trader_id_label'), trader.id], ...more,
-                [translate('public_key_label'), h('code', {}, publicKey)]
-              ]));
+  const person =
+      personWithKey(trader.people, publicKey) ?? trader.invitations.find((one) => one.public_key === publicKey)?.person;
+  return card(
+      translate(title), facts([
+        ...personFacts(person), [translate('company_label'), h('bdi', {}, name)],
+        [translate('trader_id_label'), trader.id], ...more, [translate('public_key_label'), h('code', {}, publicKey)]
+      ]));
 }
 
 function newKeyCard(trader: Trader, name: string, publicKey: string): Child {
@@ -45,21 +49,16 @@ function renamedWarnings(trader: Trader, name: string): string[] {
   return name === traderName(trader) ? [] : [translate('company_renamed', {company: traderName(trader)})];
 }
 
-function finishWith(notice: TextKey): void {
-  redraw();
-  showNotice(translate(notice));
-}
-
 /// Returns the event that registers an invitation's key. Rules version 1 has no proof of ownership.
-async function registration(
-    ledger: Ledger, {trader, public_key = '', private_digest, proof = ''}: Invitation): Promise<Fields> {
+export async function registration(ledger: Ledger, invitation: Invitation): Promise<Fields> {
+  const {kind, office, trader, exporting = false, importing = false, public_key = '', private_digest, proof = ''} =
+      invitation;
   const {events, messages} = await ledger.schema();
   const fields = messages[events.find(({name}) => name === 'key.register')?.message ?? ''] ?? [];
   const hasProof = fields.some((field) => field.name === 'proof' && ledger.supports(field));
   return {
     action: 'key.register',
-    kind: 'trader',
-    holder: trader,
+    ...kind === 'officer' ? {kind: 'body', holder: office, exporting, importing} : {kind: 'trader', holder: trader},
     public_key,
     private_digest,
     ...hasProof ? {proof} : {}

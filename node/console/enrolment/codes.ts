@@ -1,11 +1,17 @@
-// Codes and links that an officer and a trader pass to each other.
+// Codes and links that people pass to each other during an enrolment.
 import {Child, h, replace} from '../ui/dom';
 import {translate} from '../words/words';
 
-/// Renders eight digits that depend on a trader's new public key. The trader and the officer compare them by telephone.
-export function confirmationCode(publicKey: string): HTMLElement {
-  const digits = String(parseInt(publicKey.slice(0, 12), 16) % 1e8).padStart(8, '0');
-  return h('b', {class: 'confirmation-code', dir: 'ltr'}, `${digits.slice(0, 4)} ${digits.slice(4)}`);
+/// Returns the digits that identify a new key of this `kind` on the telephone. An office key has more, because a
+/// dishonest administrator knows the officer's key, and could search for another key with the same eight digits.
+export function confirmationDigits(publicKey: string, kind: string): string {
+  const [source, length] = kind === 'body' ? [publicKey, 20] : [publicKey.slice(0, 12), 8];
+  return BigInt(`0x${source}`).toString().padStart(length, '0').slice(-length);
+}
+
+export function confirmationCode(publicKey: string, kind = 'trader'): HTMLElement {
+  const groups = confirmationDigits(publicKey, kind).replace(/\d{4}\B/g, '$& ');
+  return h('b', {class: 'confirmation-code', dir: 'ltr'}, groups);
 }
 
 /// Renders a button that copies the text of `source`. If the browser forbids that, the button selects the text.

@@ -1,14 +1,19 @@
 // A participant's traders: their keys from the ledger, joined with the companies and invitations of the office's node.
 import {Ledger, Row} from '../api/ledger';
 import {companies, Companies, Invitation, invitations, isOwnOfficer} from '../api/office';
+import {Person} from '../api/people';
+import {keptPeople} from '../api/person_names';
 import {tag, Tone} from '../ui/status';
 import {TextKey, translate} from '../words/words';
+
+import {isPending} from './links';
 
 export interface Trader {
   id: string;  ///< the pseudonym
   company?: Companies['companies'][number];
   keys: Row[];                ///< rows of the table `keys`
   invitations: Invitation[];  ///< newest first
+  people: Person[];           ///< loaded only for the trader whose page is shown
 }
 
 export interface Directory {
@@ -16,25 +21,32 @@ export interface Directory {
   /// False at another participant's node. The traders then have only their keys.
   hasOfficeRecords: boolean;
   sendsMail: boolean;
+  keepsPeople: boolean;  ///< false also at a node of release 0.4.0, which invites only companies
 }
 
-/// Loads the traders of the signed-in officer's participant. Throws Refusal.
-export async function loadDirectory(ledger: Ledger): Promise<Directory> {
+/// Loads the traders of the signed-in officer's participant, and the people of the trader `shown`. Throws Refusal.
+export async function loadDirectory(ledger: Ledger, shown: string): Promise<Directory> {
   // The table `traders` would not do, because it is empty on a network without a trader registry.
   const keyRows = ledger.query('keys', {party: ledger.key?.party ?? '', kind: 'trader'});
   const records = isOwnOfficer(ledger) ? Promise.all([companies(ledger), invitations(ledger)]) : undefined;
-  const [keys, office] = await Promise.all([keyRows, records]);
+  const [keys, office, kept] = await Promise.all([keyRows, records, keptPeople(ledger, shown)]);
   const byId = new Map<string, Trader>();
-  const traderOf = (id: string) => byId.get(id) ?? byId.set(id, {id, keys: [], invitations: []}).get(id) as Trader;
+  const traderOf = (id: string) =>
+      byId.get(id) ?? byId.set(id, {id, keys: [], invitations: [], people: []}).get(id) as Trader;
   for (const key of keys) traderOf(String(key['holder'])).keys.push(key);
   for (const company of office?.[0].companies ?? []) traderOf(company.trader).company = company;
   for (const invitation of office?.[1] ?? []) traderOf(invitation.trader).invitations.push(invitation);
-  return {traders: [...byId.values()], hasOfficeRecords: office !== undefined, sendsMail: !!office?.[0].sends_mail};
+  if (kept && byId.has(shown)) traderOf(shown).people = kept.people;
+  return {
+    traders: [...byId.values()],
+    hasOfficeRecords: office !== undefined,
+    sendsMail: !!office?.[0].sends_mail,
+    keepsPeople: !!kept
+  };
 }
 
 /// Returns the invitations whose keys are not on the ledger yet.
-export const pendingInvitations = (trader: Trader) =>
-    trader.invitations.filter(({state}) => state === 'open' || state === 'submitted');
+export const pendingInvitations = (trader: Trader) => trader.invitations.filter(isPending);
 
 export const traderName = ({id, company}: Trader) => company?.name || id;
 export const traderPage = (id: string) => `/traders/${encodeURIComponent(id)}`;
@@ -48,7 +60,7 @@ export function keyStatus(ledger: Ledger, key: Row): KeyStatus {
   return key['from'] && !ledger.hasPassed(key['from']) ? 'not_yet_valid' : 'active';
 }
 
-/// The label and tone of each status of a trader or a key. The list of traders is sorted in this order.
+/// The label and tone of each status of a trader, a person or a key. Lists are sorted in this order.
 const statuses = {
   submitted: ['trader_status_submitted', 'attention'],
   needs_second_approval: ['trader_status_second_approval', 'attention'],
@@ -59,6 +71,9 @@ const statuses = {
   no_key: ['trader_status_no_key', 'waiting'],
   expired: ['trader_status_key_expired', 'blocked'],
   revoked: ['trader_status_key_revoked', 'blocked'],
+  removed: ['person_status_removed', 'blocked'],
+  declined: ['person_status_declined', 'blocked'],
+  cancelled: ['person_status_cancelled', 'waiting'],
 } as const;
 export type TraderStatus = keyof typeof statuses;
 export const traderStatuses = Object.keys(statuses) as TraderStatus[];
@@ -69,6 +84,12 @@ export function traderStatus(ledger: Ledger, {keys, invitations: all}: Trader): 
   if (all.some(({state}) => state === 'open')) found.add('invited');
   if (all[0]?.state === 'expired' && !found.has('active')) found.add('link_expired');
   return traderStatuses.find((status) => found.has(status)) ?? 'no_key';
+}
+
+/// Returns what an officer's key or invitation permits.
+export function roleName({exporting, importing}: {exporting?: boolean, importing?: boolean} = {}): string {
+  if (exporting) return translate(importing ? 'officer_exports_imports' : 'officer_exports');
+  return importing ? translate('officer_imports') : '';
 }
 
 export function statusLabel(status: TraderStatus): string {

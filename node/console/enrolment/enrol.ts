@@ -1,7 +1,7 @@
-// The trader's side of an enrolment. Each draw derives its step from the invitation and from the keys that are saved in
-// this browser, so the trader can reload the page, lose the connection or come back later at any point.
+// The invited person's side of an enrolment. Each draw derives its step from the invitation and from the keys that are
+// saved in this browser, so the user can reload the page, lose the connection or come back later at any point.
 import {isLocalConsole} from '../account/local_console';
-import {whyBrowserCannotSign} from '../account/sign_in';
+import {keyPage, whyBrowserCannotSign} from '../account/sign_in';
 import {Ledger, Refusal} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {enrolment, Invitation} from '../api/office';
@@ -18,9 +18,11 @@ import {showNotice} from '../ui/step';
 import {moment, TextKey, translate} from '../words/words';
 
 import {confirmationCode} from './codes';
+import {roleName} from './directory';
 import {backupCard, createKey, needsBackup, requiredBackupCard, takeCreatedKey} from './new_key';
 import {newPassphraseFields} from './passphrase';
-import {savedKeyForm, signInWithSavedKey} from './sign_in_form';
+import {personFacts} from './person';
+import {savedKeyForm, savedKeyName, signInWithSavedKey} from './sign_in_form';
 
 /// The interval at which a page asks for an invitation's state. The node limits the rate of these requests.
 export const invitationPollMs = 5_000;
@@ -75,7 +77,8 @@ async function loadInvitation(ledger: Ledger, token: string, key?: SavedKey): Pr
 }
 
 async function showForm(ledger: Ledger, page: HTMLElement, invitation: Invitation, token: string): Promise<void> {
-  const {name, participant, office, replaces, expires} = invitation;
+  const {name, person, participant, office, replaces, expires} = invitation;
+  const isForOfficer = invitation.kind === 'officer';
   const country = (await localizedNames(ledger).catch(() => undefined))?.get(participant) ?? participant;
   const passphrase = newPassphraseFields();
   const submit = async () => {
@@ -86,13 +89,18 @@ async function showForm(ledger: Ledger, page: HTMLElement, invitation: Invitatio
     return redraw();
   };
   const details = facts([
-    [translate('company_label'), h('bdi', {}, name)],
-    [translate('invited_by'), [country, office === participant ? null : h('small', {}, office)]]
+    ...personFacts(person),
+    isForOfficer ? [translate('person_role'), roleName(invitation)] : [translate('company_label'), h('bdi', {}, name)],
+    [
+      translate(isForOfficer ? 'person_signs_for' : 'invited_by'),
+      [country, office === participant ? null : h('small', {}, office)]
+    ]
   ]);
-  const isOfficer = ledger.key !== undefined && ledger.key.kind !== 'trader';
+  const mayBeInviter = ledger.key !== undefined && ledger.key.kind !== 'trader';
   show(
       page, replaces ? 'enrol_replace_title' : 'enrol_title', translate('enrol_lead'),
-      isOfficer ? alertBox('attention', translate('enrol_not_for_officers')) : null, h('div', {class: 'card'}, details),
+      mayBeInviter ? alertBox('attention', translate('enrol_not_for_officers')) : null,
+      h('div', {class: 'card'}, details),
       formCard(
           unsaved, passphrase.fields, translate('create_key'), submit,
           translate('enrol_footnote', {time: moment(expires)})));
@@ -109,9 +117,12 @@ async function redrawOnChange(ledger: Ledger, token: string, {state}: Invitation
 function showWaiting(page: HTMLElement, {state}: Invitation, key: SavedKey): void {
   const status = translate(state === 'submitted' ? 'enrol_waiting' : 'enrol_waiting_second');
   show(
-      page, 'enrol_waiting_title', h('bdi', {}, key.company), h('div', {role: 'status'}, alertBox('waiting', status)),
-      h('section', {class: 'card pad'}, h('h2', {}, translate('confirmation_code')), confirmationCode(key.publicKey),
-        h('p', {class: 'soft'}, translate('confirmation_code_for_trader'))),
+      page, 'enrol_waiting_title', h('bdi', {}, savedKeyName(key)),
+      h('div', {role: 'status'}, alertBox('waiting', status)),
+      h('section', {class: 'card pad'}, h('h2', {}, translate('confirmation_code')),
+        confirmationCode(key.publicKey, key.kind),
+        h('p', {class: 'soft'},
+          translate(key.kind === 'body' ? 'confirmation_code_for_invitee' : 'confirmation_code_for_trader'))),
       backupCard(key), h('small', {}, translate('enrol_come_back')));
 }
 
@@ -119,7 +130,9 @@ async function finish(ledger: Ledger, page: HTMLElement, key: SavedKey): Promise
   if (ledger.key?.publicKey === key.publicKey) return redirect(startPageOf(key));
   const welcome = (holder: Holder) => {
     redirect(startPageOf(holder));
-    showNotice(translate('enrol_complete'), ' ', link('/company', translate('back_up_key')));
+    showNotice(
+        translate('enrol_complete'), ' ',
+        link(holder.kind === 'trader' ? '/company' : keyPage, translate('back_up_key')));
   };
   const pair = takeCreatedKey(key.publicKey);
   if (pair) return welcome(await signInWithSavedKey(ledger, key, pair));

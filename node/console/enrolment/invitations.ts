@@ -1,49 +1,22 @@
-// The officer's forms that add, edit and invite a company, and the link that an invitation produces.
+// The officer's forms that add and edit a company, and invite its people.
 import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
-import {Company, Invitation, invite, saveCompany} from '../api/office';
+import {Invitation, invite, Invitee, saveCompany} from '../api/office';
+import {Person} from '../api/people';
+import {personWithKey} from '../api/person_names';
 import {capitals} from '../formats/codes';
-import {Child, h, replace} from '../ui/dom';
+import {Child, h} from '../ui/dom';
 import {field, formCard} from '../ui/fields';
-import {pageHead} from '../ui/layout';
 import {navigate, redirect} from '../ui/router';
 import {alertBox} from '../ui/status';
-import {openStep, showNotice} from '../ui/step';
-import {translate} from '../words/words';
+import {showNotice} from '../ui/step';
+import {TextKey, translate} from '../words/words';
 
-import {copyButton} from './codes';
 import {CompanyFields, contactFields, nameFields, saveIfValid} from './company_form';
 import {Directory, pendingInvitations, Trader, traderName, traderPage} from './directory';
-
-/// The last link that an officer created in this tab. The node cannot show it again.
-let lastLink: {officer: string|undefined, id: number, token: string, mailed: boolean}|undefined;
-
-async function createLink(ledger: Ledger, trader: string, lostKey?: string): Promise<void> {
-  const {invitation, token, mailed} = await invite(ledger, trader, lostKey);
-  lastLink = {officer: ledger.key?.publicKey, id: invitation.id, token, mailed};
-}
-
-/// Renders a warning if a trader's phone could not open the node's links, or could not sign there.
-function addressWarning({status: {public_address: address}}: Ledger): Child {
-  if (!address) return alertBox('attention', translate('no_public_address'));
-  const {protocol, hostname} = new URL(address);
-  if (/(^|\.)localhost$|^127(\.\d+){3}$|^\[::1\]$/.test(hostname))
-    return alertBox('attention', translate('public_address_is_local', {address}));
-  return protocol === 'https:' ? null : alertBox('attention', translate('public_address_insecure', {address}));
-}
-
-/// Renders an open invitation's link, or returns undefined if the signed-in officer did not just create it.
-export function freshLink(ledger: Ledger, {id, mail_failing: isMailFailing}: Invitation): Child {
-  if (lastLink?.id !== id || lastLink.officer !== ledger.key?.publicKey) return undefined;
-  // The failure is no longer reported once the node has given the message up.
-  if (isMailFailing) lastLink.mailed = false;
-  const address = `${ledger.status.public_address || location.origin}/enrol#${lastLink.token}`;
-  const text = h('code', {id: 'enrolment-link', dir: 'ltr'}, address);
-  return [
-    h('p', {}, translate(lastLink.mailed ? 'link_mailed' : 'link_send_yourself')), text,
-    h('div', {class: 'row'}, copyButton(translate('copy_link'), text, true)), addressWarning(ledger)
-  ];
-}
+import {addressWarning, adoptLink, isPending} from './links';
+import {inviteeFields} from './person';
+import {openForm} from './steps';
 
 /// Returns the pseudonym after the highest one in use, such as "IN-TRADER-04".
 function suggestedId(participant: string, traders: Trader[]): string {
@@ -65,88 +38,99 @@ function idField({key}: Ledger, traders: Trader[]): CompanyFields<string> {
   return {fields, controls: {trader: control}, read, errors};
 }
 
-function openForm(title: string, lead: string, ...content: Child[]): void {
-  const place = openStep();
-  replace(place, h('div', {class: 'narrow stack'}, pageHead(title, {lead}), content));
-  place.querySelector<HTMLElement>('input,h1')?.focus();
+/// What a new link continues. All parts are missing for a new person.
+interface Renewal {
+  lostKey?: string|undefined;      ///< the public key that the new one replaces
+  earlier?: Invitation|undefined;  ///< the invitation that the new one supersedes
 }
 
-/// Opens the form that adds a company and invites it.
-export function inviteNewTrader(ledger: Ledger, {traders, sendsMail}: Directory): void {
+/// Returns the fields for the invited person, which are none if the node can invite only the company.
+function inviteeSection({keepsPeople}: Directory, known?: Person): CompanyFields<Invitee|undefined> {
+  if (!keepsPeople) return {fields: null, controls: {}, read: () => undefined, errors: () => []};
+  const part = inviteeFields(known);
+  return {...part, fields: [h('h2', {}, translate('invitee_title')), part.fields]};
+}
+
+/// Opens the form that adds a company and invites its first person.
+export function inviteNewTrader(ledger: Ledger, directory: Directory): void {
+  const {traders, sendsMail} = directory;
   const [names, contacts, id] = [nameFields(), contactFields(undefined, sendsMail), idField(ledger, traders)];
+  const invitee = inviteeSection(directory);
   const saved = new SavedInput(ledger, {form: 'company.new'});
   let savedId: string|undefined;  // set if an attempt saved the company, but failed to invite it
   const save = async () => {
     const trader = id.read();
     await saveCompany(ledger, {trader, ...names.read(), ...contacts.read()}, {isNew: trader !== savedId});
     savedId = trader;
-    await createLink(ledger, trader);
+    await adoptLink(ledger, await invite(ledger, trader, undefined, invitee.read()));
     saved.discard();
     navigate(traderPage(trader));
   };
-  const submit = () => saveIfValid([names, contacts, id], save);
-  openForm(
-      translate('invite_trader'), translate('invite_lead'), addressWarning(ledger),
-      formCard(
-          saved, [names.fields, contacts.fields, id.fields], translate('create_link'), submit,
-          translate('details_stay_here')));
+  const form = partsForm(saved, [names, contacts, id, invitee], 'create_link', save);
+  openForm(translate('invite_trader'), translate('invite_lead'), addressWarning(ledger), form);
 }
 
-/// Renders the form for an existing trader's details. `next` runs once they are saved, and is told whether that has
-/// cancelled an invitation.
-function detailsForm(
-    ledger: Ledger, trader: Trader, sendsMail: boolean, button: string,
-    next: (company: Company, hasCancelled: boolean) => Promise<void>): Child {
-  const [names, contacts] = [nameFields(trader.company), contactFields(trader.company, sendsMail)];
+function partsForm(
+    saved: SavedInput, parts: CompanyFields<unknown>[], button: TextKey, save: () => Promise<void>): HTMLElement {
+  const submit = () => saveIfValid(parts, save);
+  return formCard(saved, parts.map(({fields}) => fields), translate(button), submit, translate('details_stay_here'));
+}
+
+/// Renders what a changed e-mail address means for a link that went to the company, and not to a person.
+function addressChangeWarnings({company, invitations}: Trader): Child {
+  const affected = invitations.filter(({person}) => company?.email && !person);
+  const isOnLedger = affected.some(({state}) => state === 'needs_second_approval');
+  return [
+    affected.some(isPending) ? alertBox('progress', translate('address_change_cancels_link')) : null,
+    isOnLedger ? alertBox('attention', translate('address_change_keeps_key')) : null
+  ];
+}
+
+export function editCompany(ledger: Ledger, directory: Directory, trader: Trader): void {
+  const [names, contacts] = [nameFields(trader.company), contactFields(trader.company, directory.sendsMail)];
   const saved = new SavedInput(ledger, {form: 'company', about: trader.id});
   const save = async () => {
     const company = {trader: trader.id, ...names.read(), ...contacts.read()};
     const hasCancelled = await saveCompany(ledger, company);
     saved.discard();
-    await next(company, hasCancelled);
-  };
-  const submit = () => saveIfValid([names, contacts], save);
-  return formCard(saved, [names.fields, contacts.fields], button, submit, translate('details_stay_here'));
-}
-
-/// Renders what a changed e-mail address means for an enrolment in progress.
-function addressChangeWarnings(trader: Trader): Child {
-  if (!trader.company?.email) return null;
-  const isOnLedger = trader.invitations.some(({state}) => state === 'needs_second_approval');
-  return [
-    pendingInvitations(trader).length > 0 ? alertBox('progress', translate('address_change_cancels_link')) : null,
-    isOnLedger ? alertBox('attention', translate('address_change_keeps_key')) : null
-  ];
-}
-
-export function editCompany(ledger: Ledger, trader: Trader, sendsMail: boolean): void {
-  const next = async (company: Company, hasCancelled: boolean) => {
     redirect(traderPage(trader.id));
     if (!hasCancelled) return showNotice(translate('company_saved'));
     const corrected = {...trader, company: {registered_names: [], ...trader.company, ...company}};
-    const click = () => inviteAgain(ledger, corrected, sendsMail, pendingInvitations(trader)[0]?.replaces);
+    const lostKey = pendingInvitations(trader).find(({person}) => !person)?.replaces;
+    const click = () => invitePerson(ledger, directory, corrected, {lostKey});
     showNotice(
         h('p', {}, translate('company_saved'), ' ', translate('address_change_cancelled_link')),
         h('p', {}, h('button', {type: 'button', click}, translate('create_new_link'))));
   };
-  const form = detailsForm(ledger, trader, sendsMail, translate('save_details'), next);
+  const form = partsForm(saved, [names, contacts], 'save_details', save);
   openForm(translate('edit_details'), traderName(trader), addressChangeWarnings(trader), form);
 }
 
-/// Opens the form that invites an existing trader. It shows the details, because the key will commit to the name and
-/// the link may be sent to the e-mail address. `lostKey` is the public key that the new one replaces.
-export function inviteAgain(ledger: Ledger, trader: Trader, sendsMail: boolean, lostKey?: string): void {
-  const next = async () => {
-    await createLink(ledger, trader.id, lostKey);
+/// Opens the form that invites a person of an existing trader. It has the company's details only if they are missing,
+/// because the key commits to the name, or if the link goes to the company's address.
+export function invitePerson(
+    ledger: Ledger, directory: Directory, trader: Trader, {lostKey, earlier}: Renewal = {}): void {
+  const known =
+      earlier?.person ? trader.people.find(({id}) => id === earlier.person?.id) : personWithKey(trader.people, lostKey);
+  const [names, contacts] = [nameFields(trader.company), contactFields(trader.company, directory.sendsMail)];
+  const needsCompany = !trader.company?.name || !directory.keepsPeople;
+  const invitee = inviteeSection(directory, known);
+  const saved =
+      new SavedInput(ledger, {form: 'person.invite', about: `${trader.id} ${known?.id ?? lostKey ?? ''}`.trim()});
+  const save = async () => {
+    if (needsCompany) await saveCompany(ledger, {trader: trader.id, ...names.read(), ...contacts.read()});
+    await adoptLink(ledger, await invite(ledger, trader.id, lostKey, invitee.read()), earlier);
+    saved.discard();
     redirect(traderPage(trader.id));
   };
+  const lossAdvice = [
+    alertBox('progress', translate('replace_lost_key_text')), alertBox('attention', translate('stolen_key_warning'))
+  ];
   openForm(
-      translate(lostKey ? 'replace_lost_key' : 'create_new_link'), traderName(trader),
-      lostKey ?
-          [
-            alertBox('progress', translate('replace_lost_key_text')),
-            alertBox('attention', translate('stolen_key_warning'))
-          ] :
-          null,
-      addressWarning(ledger), detailsForm(ledger, trader, sendsMail, translate('create_link'), next));
+      translate(
+          lostKey     ? 'replace_lost_key' :
+              earlier ? 'create_new_link' :
+                        'invite_person'),
+      traderName(trader), lostKey ? lossAdvice : null, addressWarning(ledger),
+      partsForm(saved, needsCompany ? [names, contacts, invitee] : [invitee], 'create_link', save));
 }

@@ -1,4 +1,4 @@
-// Creates a trader's key in the browser, and sees to its backup.
+// Creates the key of an officer or a trader in the browser, and sees to its backup.
 import {Ledger} from '../api/ledger';
 import {Invitation} from '../api/office';
 import {readTextFile} from '../formats/text_file';
@@ -21,14 +21,18 @@ let created: {pair: KeyPair, untilMs: number, timer: number}|undefined;
 /// Creates a key for an invitation, and saves it in this browser under `passphrase`. Sends nothing. Throws if the
 /// browser cannot store the key.
 export async function createKey(
-    {status}: Ledger, {participant, trader, name}: Invitation, token: string, passphrase: string): Promise<void> {
+    {status}: Ledger, invitation: Invitation, token: string, passphrase: string): Promise<void> {
   const pair = await pairOf(crypto.getRandomValues(new Uint8Array(seedBytes)));
-  const holder = {party: participant, holder: trader, kind: 'trader', exporting: false, importing: false};
+  const {participant: party, office, trader, name, person, exporting = false, importing = false} = invitation;
+  const owner =
+      invitation.kind === 'officer' ? {holder: office, kind: 'body'} : {holder: trader, kind: 'trader', company: name};
+  const holder = {party, ...owner, exporting, importing};
   const [locked, backup, proof] = await Promise.all([
-    lock(pair.secret, passphrase), formatKeyFile(pair, passphrase, `The key of the trader ${trader}`),
+    lock(pair.secret, passphrase), formatKeyFile(pair, passphrase, `A key of ${owner.holder}`),
     proveOwnership(pair, status.chain_id, holder)
   ]);
-  const saved = {...holder, ...locked, publicKey: pair.publicKey, company: name, backup, enrolment: {token, proof}};
+  const saved =
+      {...holder, ...locked, publicKey: pair.publicKey, person: person?.name ?? '', backup, enrolment: {token, proof}};
   await new KeyStore(status.chain_id).put(saved).catch(() => {
     throw new Error(translate('enrol_cannot_store'));
   });

@@ -1,9 +1,11 @@
-// A trader's own company: its details, its contacts and the backup of its key.
+// A trader's own company: its details, its contacts, its people and the backup of its key.
 import {isLocalConsole} from '../account/local_console';
 import {SavedInput} from '../account/saved_input';
 import {keyPage} from '../account/sign_in';
 import {Ledger} from '../api/ledger';
 import {companies, Company, isOwnTrader, saveCompany} from '../api/office';
+import {Person} from '../api/people';
+import {keptPeople} from '../api/person_names';
 import {KeyStore} from '../keys/key_store';
 import {Key} from '../keys/keys';
 import {Child, h, link, replace} from '../ui/dom';
@@ -16,7 +18,10 @@ import {translate} from '../words/words';
 
 import {copyButton} from './codes';
 import {contactFields, saveIfValid} from './company_form';
+import {statusTag} from './directory';
 import {backupCard} from './new_key';
+import {editButton, personCell} from './person';
+import {actionButtons} from './steps';
 
 function identityCard({name, address}: Company): HTMLElement {
   const details = facts([
@@ -47,6 +52,18 @@ function contactsForm(ledger: Ledger, company: Company, sendsMail: boolean): HTM
   return formCard(saved, content, translate('save_contacts'), () => saveIfValid([contacts], save));
 }
 
+function peopleCard(ledger: Ledger, all: Person[]): HTMLElement {
+  const problems = h('div');
+  const button = actionButtons(problems);
+  const item = (person: Person) =>
+      h('li', {class: 'row'}, h('div', {class: 'grow'}, personCell(ledger, person)), editButton(ledger, person, button),
+        statusTag(person.status));
+  return card(translate('nav_people'), [
+    problems, h('ul', {class: 'list', id: 'people'}, all.filter(({status}) => status !== 'cancelled').map(item)),
+    h('footer', {}, h('small', {}, translate('office_changes_people')))
+  ]);
+}
+
 async function keyCards({status}: Ledger, {publicKey}: Key): Promise<Child> {
   const all = await new KeyStore(status.chain_id).savedKeys().catch(() => []);
   const saved = all.find((key) => key.publicKey === publicKey);
@@ -59,11 +76,13 @@ async function keyCards({status}: Ledger, {publicKey}: Key): Promise<Child> {
 
 export async function showOwnCompany(ledger: Ledger, page: HTMLElement, key: Key): Promise<void> {
   const records = isOwnTrader(ledger) ? await companies(ledger) : undefined;
-  const keys = await keyCards(ledger, key);
+  const [keys, kept] = await Promise.all([keyCards(ledger, key), keptPeople(ledger)]);
   const company = records?.companies.find(({trader}) => trader === key.holder);
   const missing = alertBox('progress', translate(records ? 'own_details_missing' : 'own_details_elsewhere'));
   replace(
       page,
       h('div', {class: 'narrow stack'}, pageHead(translate('nav_company')), company ? identityCard(company) : missing,
-        traderIdCard(key), company ? contactsForm(ledger, company, !!records?.sends_mail) : null, keys));
+        traderIdCard(key), kept && peopleCard(ledger, kept.people),
+        company?.mail_stopped ? alertBox('attention', translate('company_mail_stopped')) : null,
+        company ? contactsForm(ledger, company, !!records?.sends_mail) : null, keys));
 }

@@ -1,7 +1,10 @@
 // The sign-in form: a key that is saved in this browser, a key file, or a key of the local console.
 import {codeForm, hasLocalConsoleSession, isLocalConsole, keySelector} from '../account/local_console';
-import {holderName, holderOf, keyPage, localConsoleAccount, whyBrowserCannotSign} from '../account/sign_in';
+import {hasLostAccess, holderName, holderOf, keyPage, localConsoleAccount, whyBrowserCannotSign, withPerson} from '../account/sign_in';
+import {noteSignIn} from '../api/activity';
+import {isRevoked} from '../api/key_status';
 import {Ledger} from '../api/ledger';
+import {optional} from '../api/optional_data';
 import {readTextFile} from '../formats/text_file';
 import {Locked} from '../keys/encrypted';
 import {readKeyFile, unlockKeyFile} from '../keys/key_file';
@@ -29,19 +32,35 @@ export async function signInWithSavedKey(ledger: Ledger, saved: SavedKey, pair: 
   const holder = await holderOf(ledger, pair.publicKey, enrolment && translate('approval_pending'));
   if (enrolment) await store.put(enrolled).catch(() => undefined);
   await store.signIn(holder, pair);
+  noteSignIn();
   return holder;
 }
 
+export const savedKeyName = (key: SavedKey) => withPerson(key.person, key.company ?? holderName(key));
+
+/// Returns the public keys of those `saved` keys that are revoked. A single key need not be told from another.
+async function revokedAmong(ledger: Ledger, saved: SavedKey[]): Promise<string[]> {
+  const check = async ({publicKey}: SavedKey) => await optional(isRevoked(ledger, publicKey), false) ? [publicKey] : [];
+  return saved.length > 1 ? (await Promise.all(saved.map(check))).flat() : [];
+}
+
 /// Renders the form that unlocks one of the `saved` keys, which must not be empty.
-export function savedKeyForm(ledger: Ledger, saved: SavedKey[], done: Continuation): HTMLElement {
+export function savedKeyForm(
+    ledger: Ledger, saved: SavedKey[], done: Continuation, revoked: string[] = []): HTMLElement {
   const store = new KeyStore(ledger.status.chain_id);
+  // The key's state comes before the name, because a phone cuts off the end of the label.
+  const labelOf = (key: SavedKey) => {
+    const name = savedKeyName(key);
+    if (revoked.includes(key.publicKey)) return translate('saved_key_revoked', {name});
+    return key.enrolment && saved.length > 1 ? translate('saved_key_new', {name}) : name;
+  };
   const nameOf = (key: SavedKey) => {
-    const name = key.company ?? holderName(key);
-    const hasNamesake = saved.some((other) => other !== key && other.holder === key.holder);
-    return hasNamesake ? `${name} (${key.publicKey.slice(0, 8)})` : name;
+    const hasNamesake = saved.some((other) => other !== key && labelOf(other) === labelOf(key));
+    return hasNamesake ? `${key.publicKey.slice(0, 8)} · ${labelOf(key)}` : labelOf(key);
   };
   // A key that is being enrolled comes first, because it may replace one whose passphrase is forgotten.
-  const keys = [...saved.filter((key) => key.enrolment), ...saved.filter((key) => !key.enrolment)];
+  const rank = (key: SavedKey) => revoked.includes(key.publicKey) ? 1 : key.enrolment ? -1 : 0;
+  const keys = [...saved].sort((one, other) => rank(one) - rank(other));
   const choice = h('select', {id: 'saved-key'}, keys.map((key, at) => h('option', {value: at}, nameOf(key))));
   const passphrase = passphraseInput('passphrase');
   const chosen = () => keys[Number(choice.value)] as SavedKey;
@@ -88,6 +107,7 @@ export function keyFileCard(ledger: Ledger, done: Continuation, isPrimary: boole
     const holder = await holderOf(ledger, pair.publicKey);
     const saved = await store.savedKeys().catch(() => []);
     await store.signIn(holder, pair);
+    noteSignIn();
     done(holder);
     if (!saved.some(({publicKey}) => publicKey === pair.publicKey))
       showNotice(translate('signed_in_with_file'), ' ', link(keyPage, translate('save_key')));
@@ -129,12 +149,13 @@ async function browserForms(ledger: Ledger, done: Continuation): Promise<Child> 
   const saved = await store.savedKeys().catch(() => []);
   const isEnrolling = saved.some(({enrolment}) => enrolment);
   return [
-    hasEnded ? alertBox('attention', translate('session_ended', {minutes: idleMinutesMax})) : null,
+    hasLostAccess() ? alertBox('blocked', translate('signed_out_revoked')) : null,
+    hasEnded && !hasLostAccess() ? alertBox('attention', translate('session_ended', {minutes: idleMinutesMax})) : null,
     isEnrolling ?
         alertBox('progress', translate('enrolment_started'), ' ', link('/enrol', translate('view_enrolment'))) :
         null,
-    saved.length > 0 ? savedKeyForm(ledger, saved, done) : null, keyFileCard(ledger, done, saved.length === 0),
-    howToGetAKey(), h('small', {}, translate('shared_computer'))
+    saved.length > 0 ? savedKeyForm(ledger, saved, done, await revokedAmong(ledger, saved)) : null,
+    keyFileCard(ledger, done, saved.length === 0), howToGetAKey(), h('small', {}, translate('shared_computer'))
   ];
 }
 

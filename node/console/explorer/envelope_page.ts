@@ -1,6 +1,8 @@
 // The page of one envelope: /envelope/ID. It shows the outcome to everybody, and the events to those who may read them.
 import {Ledger, RefusalJson, refusalMessage, Row} from '../api/ledger';
 import {pause} from '../api/log_stream';
+import {optional} from '../api/optional_data';
+import {personName} from '../api/person_names';
 import {linkedDigest} from '../documents/records';
 import {isDigest, recordMatch, subjectPage} from '../frame/search';
 import {Schema} from '../proof/wire';
@@ -59,7 +61,9 @@ async function signer(context: Context, {party, public_key: publicKey}: Row): Pr
   const holder = key['holder'] && key['holder'] !== party ? [': ', h('bdi', {}, String(key['holder']))] : null;
   const subject = key['kind'] === 'body' ? 'office' : key['kind'] === 'trader' ? 'trader' : undefined;
   const events = subject && link(subjectPage(subject, String(party), String(key['holder'])), translate('events_view'));
-  return [who, h('small', {}, link(`/record/key/${publicKey}`, kind, holder), events && [' · ', events])];
+  const name = await optional(personName(context.ledger, String(publicKey), key), '');
+  const person = name ? [' · ', h('bdi', {}, name)] : null;
+  return [who, person, h('small', {}, link(`/record/key/${publicKey}`, kind, holder), events && [' · ', events])];
 }
 
 function eventCard(

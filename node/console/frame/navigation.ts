@@ -10,10 +10,13 @@ const officer: Navigation = [
   ['reports', 'nav_reports'], ['scheme', 'nav_scheme'], ['', 'nav_front'], ['explorer', 'nav_explorer']
 ];
 
+const administrator: Navigation = [['people', 'nav_people'], ['activity', 'nav_activity'], ['privacy', 'nav_privacy']];
+
 /// The navigation by kind of key.
 const navigations: Record<string, Navigation> = {
   body: officer,
-  root: [...officer, ['library', 'nav_library']],
+  root: [...officer, ['library', 'nav_library'], ...administrator],
+  administrator,
   trader: [['my', 'nav_my'], ['stock', 'nav_my_stock'], ['', 'nav_front'], ['company', 'nav_company']],
   observer: [
     ['today', 'nav_queue'], ['certificates', 'nav_certificates'], ['indicators', 'nav_indicators'],

@@ -2,7 +2,9 @@
 // proof, and offers the events that act on it.
 import {awaitedApproval, endedWithRootKey} from '../api/key_status';
 import {Ledger, Row, unlessRefused} from '../api/ledger';
+import {optional} from '../api/optional_data';
 import {localizedNames} from '../api/participant_names';
+import {personName} from '../api/person_names';
 import {genesisOf, prove} from '../api/proofs';
 import {verifiedMark} from '../checking/verification';
 import {documentRows, linkedDigest} from '../documents/records';
@@ -244,7 +246,8 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
     }) :
                         null
   ]);
-  const head = {lead: leadOf(context, kind, record), status: state && statusTag(state), actions};
+  const person = kind === 'key' && await optional(personName(ledger, id, record), '');
+  const head = {lead: person || leadOf(context, kind, record), status: state && statusTag(state), actions};
   replace(
       page, backTo(context, kind, record), pageHead(titleOf(context, kind, id, record), head),
       onwardLinks(kind, id, record), state === 'revoked' ? null : notice(ledger, kind, record),

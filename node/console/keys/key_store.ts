@@ -12,11 +12,12 @@ export const passphraseCharactersMin = 10;
 
 export interface SavedKey extends Holder, Locked {
   publicKey: string;
+  person?: string;  ///< the name of the key's holder when the key was saved
   // The remaining fields exist only if this browser created the key during an enrolment.
   company?: string;
   backup?: string;  ///< the text of a key file that is encrypted with the same passphrase
   /// The link's token and the key's proof of ownership. They are kept until the first sign-in, to submit the key again
-  /// and to look up its approval. `hasBackup` is set once the trader has shown the saved backup file.
+  /// and to look up its approval. `hasBackup` is set once the user has shown the saved backup file.
   enrolment?: {token: string, proof: string, hasBackup?: boolean};
 }
 /// A key that an earlier release stored without a passphrase. It can sign, but cannot be exported.
@@ -85,9 +86,10 @@ export class KeyStore {
   }
 
   /// Saves the signed-in key in this browser, encrypted with a passphrase.
-  async save({publicKey, party, holder, kind, exporting, importing}: Key, passphrase: string): Promise<void> {
+  async save({publicKey, party, holder, kind, exporting, importing}: Key, person: string, passphrase: string):
+      Promise<void> {
     const locked = await callKeySession('lock', publicKey, passphrase);
-    await this.put({publicKey, party, holder, kind, exporting, importing, ...locked});
+    await this.put({publicKey, party, holder, kind, exporting, importing, person, ...locked});
   }
 
   /// Stores an encrypted key, or replaces its earlier copy. Throws if the browser stores nothing.

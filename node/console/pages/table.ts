@@ -61,7 +61,7 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   ];
   const footer = total > rows.length ? pagingFooter(query, rows.length, total) : null;
   const content = rows.length > 0 && isBook ?
-      [yearbook(table, signs ? officerName(ledger) : '', style), footer] :
+      [yearbook(table, signs ? await officerName(ledger) : '', style), footer] :
       h('section', {class: 'card'},
         rows.length > 0 ? tableOf(rows, columns, style) : whyEmpty(name, Object.keys(conditions).length > 0), footer);
   if (!isBook) page.classList.add('broad');
@@ -74,5 +74,6 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
           null,
       name === 'dollars' && style.missing && rows.length > 0 ? alertBox('attention', translate('total_late_note')) :
                                                                null,
-      content, style.missing && tableLegend(rows, columns, style.missing), signs ? officerField(ledger, page) : null);
+      content, style.missing && tableLegend(rows, columns, style.missing),
+      signs ? await officerField(ledger, page) : null);
 }

@@ -11,7 +11,7 @@ export async function showTraders(ledger: Ledger, page: HTMLElement, id: string)
   const explain = (text: TextKey, next?: Child) => replace(
       page, pageHead(translate('nav_traders')), h('div', {class: 'card'}, emptyState(translate(text, {id}), next)));
   if (!['body', 'root'].includes(ledger.key?.kind ?? '')) return explain('traders_for_officers');
-  const directory = await loadDirectory(ledger);
+  const directory = await loadDirectory(ledger, id.toUpperCase());
   if (!id) return showTraderList(ledger, page, directory);
   const trader = directory.traders.find((one) => one.id === id.toUpperCase());
   if (!trader) return explain('trader_not_found', link('/traders', translate('view_all_traders')));

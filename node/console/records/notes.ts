@@ -1,6 +1,9 @@
 // Office notes and photographs attached to a certificate or a key. They are stored on the participant's own node, and
 // not on the ledger.
 import {Ledger} from '../api/ledger';
+import {isOwnOfficer} from '../api/office';
+import {optional} from '../api/optional_data';
+import {keptPeople, personWithKey} from '../api/person_names';
 
 export interface Note {
   id: number;
@@ -22,16 +25,21 @@ export async function postNote(ledger: Ledger, note: Record<string, string|numbe
   await ledger.request('/v1/office-notes', JSON.stringify(note));
 }
 
-/// Returns the name of a key's holder, which is the first line of the latest office note on that key. Falls back to the
-/// first 8 hex digits of the key.
-async function nameOf(ledger: Ledger, publicKey: string): Promise<string> {
-  const notes = await notesOn(ledger, `key/${publicKey}`);
-  return notes[notes.length - 1]?.text.split('\n')[0] || publicKey.slice(0, 8);
+/// Returns the first line of the latest note on a key, which is all that a node of release 0.4.0 knows about its
+/// holder.
+async function nameInNotes(ledger: Ledger, publicKey: string): Promise<string|undefined> {
+  return (await notesOn(ledger, `key/${publicKey}`)).pop()?.text.split('\n')[0];
 }
 
-/// Returns the names of the holders of these keys, or an empty map if the user may not read office notes.
+/// Returns the names of the officers who hold these keys, or an empty map if the user is not one of the node's own
+/// officers. A key that nobody has named appears as its first 8 hex digits. Throws Refusal.
 export async function namesOf(ledger: Ledger, publicKeys: string[]): Promise<Map<string, string>> {
-  if (!isOwnNodeOffice(ledger)) return new Map();
-  const names = [...new Set(publicKeys)].map(async(one): Promise<[string, string]> => [one, await nameOf(ledger, one)]);
-  return new Map(await Promise.all(names));
+  if (!isOwnOfficer(ledger) || publicKeys.length === 0) return new Map();
+  const staff = await optional(keptPeople(ledger), undefined);
+  const entry = async(key: string): Promise<[string, string]> => {
+    const name =
+        staff ? personWithKey(staff.people, key)?.name : isOwnNodeOffice(ledger) && await nameInNotes(ledger, key);
+    return [key, name || key.slice(0, 8)];
+  };
+  return new Map(await Promise.all([...new Set(publicKeys)].map(entry)));
 }

@@ -19,7 +19,7 @@ export const enrolmentTexts = {
       'Ask your Kimberley Process office to send you a link for creating your key. If you have lost your key or ' +
       'passphrase, ask for a new link.',
   no_key_officers: 'Officers and observers',
-  no_key_officers_text: 'Ask your organisation’s administrator for a key file.',
+  no_key_officers_text: 'Ask your organisation’s administrator for an invitation or a key file.',
   shared_computer: 'If other people use this computer, sign out before you leave.',
   session_ended:
       'You were signed out automatically. This happens after {minutes} minutes without activity, or when you ' +
@@ -32,8 +32,7 @@ export const enrolmentTexts = {
       'version. If you cannot update your browser, ask your administrator for the “kimberlite console” program, ' +
       'which can create the signatures instead.',
   approval_pending: 'Your office has not approved your key yet. Try again later, or contact the office.',
-  enrolment_started:
-      'You started to enrol your company in this browser. You can sign in once your office has approved your key.',
+  enrolment_started: 'You created a key in this browser. You can sign in once your office has approved it.',
   view_enrolment: 'Check enrolment status',
   remove_key: 'Remove this key from this browser',
   remove_key_warning:
@@ -79,9 +78,9 @@ export const enrolmentTexts = {
       '--root-keys',
 
   // The trader's enrolment
-  enrol_title: 'Enrol your company',
-  enrol_replace_title: 'Replace your lost key',
-  enrol_lead: 'Create the digital key that your company will use to sign in and confirm its shipments.',
+  enrol_title: 'Create your key',
+  enrol_replace_title: 'Replace your key',
+  enrol_lead: 'You will use this digital key to sign in and to sign records. Do not share it with your colleagues.',
   company_label: 'Company',
   invited_by: 'Invited by',
   create_key: 'Create key',
@@ -89,8 +88,7 @@ export const enrolmentTexts = {
       'The key is saved only in this browser. Use your own device, and do not use a private browsing window. ' +
       'This link expires on {time}.',
   enrol_not_for_officers:
-      'This link is for the trader and works only once. If you are an officer, do not create the key for the ' +
-      'trader.',
+      'This link is for the invited person and works only once. Do not create a key for someone else.',
   enrol_not_on_local_console:
       'You cannot enrol through the “kimberlite console” program. Open the enrolment link on your office’s public ' +
       'website instead.',
@@ -101,8 +99,7 @@ export const enrolmentTexts = {
   enrol_waiting: 'Your key is saved in this browser and is waiting for your office’s approval. This page will update ' +
       'automatically once the key is approved.',
   enrol_waiting_second:
-      'One officer has approved your key. This page will update automatically when a second officer has also ' +
-      'approved it.',
+      'Your key has the first of two approvals. This page will update automatically after the second.',
   enrol_come_back:
       'You can close this page. To continue later, open your link again in this browser, or sign in with your passphrase.',
   confirmation_code: 'Confirmation code',
@@ -140,7 +137,7 @@ export const enrolmentTexts = {
   link_used: 'This link has already been used',
   link_used_advice:
       'If you used this link yourself, continue in the browser where you created your key, or sign in with your ' +
-      'backup file. If nobody in your company used the link, tell your office immediately.',
+      'backup file. If you did not use the link, tell your office immediately.',
 
   // The list of traders
   traders_lead: 'The companies that export and import through your authority.',
@@ -222,26 +219,23 @@ export const enrolmentTexts = {
       'approve the key, the company can sign in and confirm shipments.',
   create_link: 'Create link',
   create_new_link: 'Create a new link',
-  add_trader_key: 'Create a link for an additional key',
   enrolment_link_title: 'Enrolment link',
-  link_send_yourself: 'Send this link to the company. Copy it now, because it cannot be shown again later.',
+  link_send_yourself: 'Send this link to {name}. Copy it now, because it cannot be shown again later.',
   link_mailed:
-      'This link is being e-mailed to the company. The link will not be shown again, so copy it now if you need it.',
-  link_not_shown_again:
-      'The company has not used its link yet. The link cannot be shown again. If the company has lost the link, ' +
-      'create a new one.',
+      'This link is being e-mailed to {name}. The link will not be shown again, so copy it now if you need it.',
+  link_not_shown_again: 'The link has not been used yet, and cannot be shown again. If it is lost, create a new one.',
   link_expiry: 'The link can be used only once. It expires on {time}.',
   copy_link: 'Copy link',
   clipboard_copied: 'Copied.',
   clipboard_forbidden: 'The text could not be copied automatically. It is now selected, so you can copy it yourself.',
   no_public_address:
-      'Traders may not be able to open these links, because this server has no public web address. Ask the server’s ' +
+      'People may not be able to open these links, because this server has no public web address. Ask the server’s ' +
       'administrator to add one (setting: “listen.public_address”).',
   public_address_is_local:
-      'Traders cannot open links to {address}, because that address works only on the server itself. Ask the ' +
+      'People cannot open links to {address}, because that address works only on the server itself. Ask the ' +
       'server’s administrator to change it to a public HTTPS address (setting: “listen.public_address”).',
   public_address_insecure:
-      'Traders cannot create a key at {address}, because it is not a secure (HTTPS) address. Ask the server’s ' +
+      'People cannot create a key at {address}, because it is not a secure (HTTPS) address. Ask the server’s ' +
       'administrator to change it to an HTTPS address (setting: “listen.public_address”).',
   cancel_invitation: 'Cancel invitation',
   cancel_invitation_text: 'The link will stop working. You can create a new link later.',
@@ -264,8 +258,7 @@ export const enrolmentTexts = {
   root_key_revokes: 'A trader’s key can currently be revoked only with your authority’s root key (its main key).',
   approve_key: 'Approve key',
   reject_key: 'Reject key',
-  reject_key_text:
-      'The key will not be registered, and the link will stop working. To enrol, the company will need a new link.',
+  reject_key_text: 'The key will not be registered, and the link will stop working. You can create a new link later.',
   key_rejected: 'The key is rejected.',
   new_key_title: 'Key to approve',
   lost_key_title: 'Lost key that will be revoked',
@@ -295,8 +288,8 @@ export const enrolmentTexts = {
       'Send the company a link to create a new key. When you approve the new key, the lost key stops working. The ' +
       'new key also needs a second officer’s approval, unless you sign with your authority’s main key (root key).',
   stolen_key_warning:
-      'If the key may have been stolen, go back and revoke it now. Also check that the e-mail address and ' +
-      'telephone number below are correct. Anyone who has the key could have changed them.',
+      'If the key may have been stolen, go back and remove its holder now, which revokes the key. Also check the ' +
+      'e-mail addresses and the telephone number, because anyone who has the key could have changed them.',
   revoke_trader_key: 'Revoke key',
 
   // The trader's own company
