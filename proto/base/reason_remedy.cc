@@ -75,13 +75,14 @@ std::string_view reason_remedy(Reason reason) {
     case Reason::IMPORTER_EMBARGOED:
       return "Wait until the measure that bars the importer from trade is lifted.";
     case Reason::BAD_AMOUNT:
-      return "Correct the weight, value or count.";
+      return "Check the weight, value or count for typing errors.";
     case Reason::HS_NOT_ROUGH:
       return "Use only the HS codes for rough diamonds (710210, 710221 and 710231), each at most once.";
     case Reason::HS_SUM_MISMATCH:
-      return "Correct the HS lines so that they add up to the certificate's total weight and total value.";
+      return "Check the HS lines and the totals for typing errors. If a printed certificate does not add up, record "
+             "its lines as printed with their sum as the total, and hold the goods.";
     case Reason::BAD_DATES:
-      return "Correct the date, time or period.";
+      return "Check the date, time or period for typing errors.";
     case Reason::VALIDITY_TOO_LONG:
       return "If you issue the certificate, choose an earlier expiry date. If you record a printed one, keep its "
              "dates, and ask the Chair about raising the network's limit.";

@@ -71,8 +71,9 @@ Result<void> require_printed_number(const Context& context, const std::string& e
   if (!context.has(RulesFeature::kDigitsAsPrinted))
     return require_digits(
         context, number, digits,
-        concat({"a motion can begin rules version ", std::to_string(first_version_with(RulesFeature::kDigitsAsPrinted)),
-                ", which accepts it, or correct the digits with `kimberlite participant add-unconnected`."}));
+        concat({"keep it, and tell the Chair: a motion can begin rules version ",
+                std::to_string(first_version_with(RulesFeature::kDigitsAsPrinted)),
+                ", which accepts it, or change the prefix's digits with `kimberlite participant add-unconnected`."}));
   const std::string spelling = padded_to(number, digits);
   if (spelling == number) return {};
   return fail(Reason::MALFORMED_NUMBER, "number",

@@ -34,6 +34,21 @@ namespace {
 /// No government issues certificates that are valid for longer than ten years, so a later expiry is a typing error.
 constexpr std::int32_t kPrintedValidityDaysMax = 3653;
 
+/// Adds the next step to an error about what a printed certificate states. A reason's general remedy is meant for the
+/// issuer, which can change a certificate.
+Error with_advice_for_copy(Error error) {
+  // These errors already say how to proceed with the certificate as it is.
+  if (error.reason == Reason::HS_SUM_MISMATCH || error.reason == Reason::MALFORMED_NUMBER ||
+      (error.reason == Reason::VALIDITY_TOO_LONG && !error.message.ends_with('.')) ||
+      error.reason == Reason::UNKNOWN_TRADER || error.message.ends_with("_cause).") ||
+      (error.reason == Reason::HS_NOT_ROUGH && error.message.ends_with('.')))
+    return error;
+  error.message += concat({error.message.ends_with('.') ? "" : ". Check your typing.",
+                           " If the entry matches the certificate, do not change it. Do not release the goods, and "
+                           "contact the exporting authority."});
+  return error;
+}
+
 std::string_view late_recording_advice(const Context& context) {
   return context.has(RulesFeature::kCorrections)
              ? " To record it after the deadline, with a second key, give a reason (correction_cause)."
@@ -44,7 +59,9 @@ std::string_view late_recording_advice(const Context& context) {
 Result<void> check_recordable_exporter(const Context& context, const std::string& code, Deadline deadline) {
   if (code == context.signer.party())
     return fail(Reason::INTRA_PARTICIPANT, "exporter",
-                concat({"the exporter and the importer are both ", code, ". Check the exporter's code."}));
+                concat({"the exporter and the importer are both ", code,
+                        ". Check your typing. If the certificate "
+                        "has your own prefix, do not release the goods, and ask the office that issued it."}));
   const auto exporter = context.transaction.find<v1::ParticipantRecord>(code);
   if (!exporter)
     return fail(Reason::NOT_A_PARTICIPANT, "exporter",
@@ -73,15 +90,18 @@ Result<std::string> new_record_id(const Context& context, const v1::CertificateR
     return fail(
         Reason::DUPLICATE_NUMBER, "number",
         concat({importer, " already has the certificate ", *own, " on the ledger. Check the number. If this is ",
-                "a second document with the same number, give the reason (duplicate_cause)."}));
+                "a second document with the same number, keep the number and give the reason (duplicate_cause)."}));
   const std::optional<std::string> id = next_recording_id(recordings, event.number(), importer);
   if (!id)
     return fail(Reason::RECORD_FULL, "number",
                 concat({importer, " has already recorded this number ", std::to_string(kRecordingsPerImporterMax),
-                        " times, which is the maximum. Amend one of those records."}));
+                        " times, which is the maximum. If one of those records is this document, amend it. "
+                        "Otherwise do not release the goods, and report an incident."}));
   // Older rules versions allow a lot of opening stock to have such a name.
   if (context.transaction.contains(key_of<v1::LotRecord>(*id)))
-    return fail(Reason::DUPLICATE_NUMBER, "number", concat({"a lot of opening stock is already named ", *id}));
+    return fail(Reason::DUPLICATE_NUMBER, "number",
+                concat({"a lot of opening stock is already named ", *id,
+                        ". Check your typing. If the number is right, do not release the goods, and tell the Chair."}));
   return *id;
 }
 
@@ -224,7 +244,7 @@ Result<v1::CertificateRecord> record_printed(Context& context, const v1::Certifi
   record.set_late_cause(event.late_cause());
   record.set_revision(1);
   copy_printed_fields(event, record);
-  TRY(check_printed_fields(context, record, deadline));
+  TRY(check_printed_fields(context, record, deadline).transform_error(with_advice_for_copy));
   TRY(declare_value(context, record, event.number(), event.encrypted_value()));
 
   v1::RecordingsRecord recordings = recordings_of(context.transaction, event.number());
