@@ -6,10 +6,13 @@
 #include <utility>
 #include <vector>
 
+#include "kimberlite/v1/state.pb.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/traders.h"
 #include "node/office/companies.h"
+#include "node/office/parties/certificate_names.h"
+#include "node/office/parties/name_changes.h"
 #include "proto/base/text_normalization.h"
 
 namespace kimberlite::office {
@@ -59,9 +62,16 @@ FillResult fill_foreign_party(Session& session, const RequestFields& entry) {
   TRY_ASSIGN(const auto stated, entry.foreign_party());
   const std::vector<std::string> ids = guidance::resolve_number(session.ledger, number, session.participant);
   if (ids.size() > 1) return fail(Reason::BAD_REQUEST, "number", guidance::ambiguous_number_message(number, ids));
-  TRY_ASSIGN(const auto saved, find_foreign_party(session.store, ids.front()));
-  return fill_gaps(saved.value_or(ForeignParty{}), stated,
-                   [&](const ForeignParty& filled) { return save_foreign_party(session, ids.front(), filled); });
+  TRY_ASSIGN(const auto certificate, certificate_to_name(session, ids.front()));
+  TRY_ASSIGN(const auto saved, foreign_party_on(session, certificate));
+  return fill_gaps(saved, stated, [&](const ForeignParty& filled) -> Result<void> {
+    TRY_ASSIGN(const bool is_withdrawn, is_foreign_party_withdrawn(session, certificate));
+    if (is_withdrawn)
+      return fail(Reason::WRONG_STATE, "name",
+                  "your office has erased or removed this certificate's foreign company. If the name is needed again, "
+                  "enter it on the certificate's page.");
+    return save_name(session, ids.front(), NamedCompany::kForeign, filled, "");
+  });
 }
 
 FillResult fill_each(Session& session, const RequestFields& fields,

@@ -9,8 +9,8 @@
 #include "node/ledger/transaction.h"
 #include "node/office/applications.h"
 #include "node/office/companies.h"
-#include "node/office/corrected_parties.h"
 #include "node/office/invitations.h"
+#include "node/office/parties/corrected_parties.h"
 #include "proto/base/assert.h"
 #include "proto/base/encoding.h"
 

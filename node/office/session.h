@@ -46,6 +46,14 @@ struct User {
 using VisitNewRecords =
     std::function<Result<void>(std::string_view prefix, const std::function<Result<void>(const std::string&)>& visit)>;
 
+/// The newest block of a session's ledger.
+struct LedgerPosition {
+  TimeMs block_time{};
+  std::int64_t height = 0;
+  /// Returns the height of the block with this envelope, or 0 if it is unknown.
+  std::function<std::int64_t(std::string_view envelope_id)> height_of = [](std::string_view) { return 0; };
+};
+
 struct Session {
   Store& store;
   const StateReader& ledger;  ///< the final state
@@ -54,12 +62,16 @@ struct Session {
   User user = {};
   std::string chain_id = {};  ///< the network's 32-byte id, which a new key's proof covers
   VisitNewRecords visit_new_records = [](std::string_view, const auto&) { return Result<void>(); };
+  LedgerPosition position = {};
   bool is_ledger_current = true;     ///< false if `ledger` may lack blocks that are final elsewhere
   std::vector<Notice> notices = {};  ///< to be sent once the transaction has been committed
   /// Returns true if e-mail to this trader is waiting after a failure. It may be null.
   std::function<bool(std::string_view trader)> is_mail_failing = {};
   /// Runs `work` on the notes file, which has its own transactions. Fails like Keeper::use_store().
   std::function<Result<void>(bool is_write, const std::function<Result<void>(Store&)>& work)> use_notes = {};
+  /// Like `visit_new_records`, but visits every record with the prefix.
+  VisitNewRecords visit_all_records = {};
+  std::int64_t retention_years = 0;  ///< how long closed records are kept; 0 keeps them for ever
 };
 
 /// Brings the states of invitations and applications up to date with the ledger and the time, and stores the consignees

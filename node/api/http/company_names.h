@@ -5,12 +5,13 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "node/api/http/http_backend.h"
-#include "node/office/store.h"
+#include "node/office/session.h"
 #include "node/tables/query_result.h"
 #include "node/tables/search.h"
 
@@ -33,7 +34,7 @@ Result<tables::NameMatches> match_company_names(const HttpBackend& backend, cons
 Result<NamesOfCompanies> company_names_for(const HttpBackend& backend, const access::Reader& reader);
 
 /// Appends a column with the company's name for each column that names a trader, such as `exporter_company` for
-/// `exporter_trader`. On the foreign side of a certificate, the column has the name of the foreign party.
+/// `exporter_trader`. A certificate's row has the names that are fixed on it, including the foreign party's.
 class CompanyColumns {
  public:
   /// Returns nullopt unless the reader is an officer, the query's format is for people, and the office has recorded a
@@ -45,16 +46,22 @@ class CompanyColumns {
   Result<void> add_to(tables::QueryResult& result);
 
  private:
-  CompanyColumns(office::Store store, NamesOfCompanies names, std::string participant, tables::Query query)
+  CompanyColumns(office::Store store, const HttpBackend& backend, tables::Query query)
       : store_(std::move(store)),
-        names_(std::move(names)),
-        participant_(std::move(participant)),
+        snapshot_(backend.snapshot),
+        participant_(backend.participant),
         query_(std::move(query)) {}
+  Result<std::string> own_name(const office::Session& session, const std::string& number,
+                               const std::string& trader) const;
   [[nodiscard]] std::string cell_or_condition(const tables::QueryResult& result, std::size_t row,
                                               std::string_view column) const;
 
   office::Store store_;
+  decltype(HttpBackend::snapshot) snapshot_;
   NamesOfCompanies names_;
+  /// These two spare most rows of a long download from reading their certificate.
+  std::set<std::string> traders_with_other_names_;
+  bool has_foreign_parties_ = false;
   std::string participant_;
   tables::Query query_;
 };

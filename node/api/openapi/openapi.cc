@@ -1,11 +1,15 @@
 #include "node/api/openapi/openapi.h"
 
 #include <absl/strings/ascii.h>
+#include <absl/strings/str_join.h>
 
+#include <algorithm>
 #include <array>
 #include <boost/json.hpp>
 #include <ranges>
+#include <set>
 #include <utility>
+#include <vector>
 
 #include "node/api/http/http_ledger.h"
 #include "node/api/openapi/message_schemas.h"
@@ -126,21 +130,48 @@ constexpr std::array kOperations{
     Operation{"saveCompany", "post", "/v1/office/companies", "Add or change a company", "", "CompanyChange",
               "CompanySaved"},
     Operation{"getForeignParties", "get", "/v1/office/foreign-parties",
-              "Get the consignees or consignors of certificates, whose numbers are separated by commas", "numbers!", "",
+              "Get the names and addresses on certificates, whose numbers are separated by commas", "numbers!", "",
               "ForeignParties"},
     Operation{"saveForeignParty", "post", "/v1/office/foreign-parties", "Store a certificate's consignee or consignor",
               "", "ForeignPartyChange", "ForeignPartySaved"},
+    Operation{"saveCertificateCompany", "post", "/v1/office/certificate-companies",
+              "Amend the name and address of your participant's company on one certificate", "",
+              "CertificateCompanyChange", "ForeignPartySaved"},
+    Operation{"listPeople", "get", "/v1/office/people", "List the officers and administrators, or a company's people",
+              "trader", "", "People"},
+    Operation{"savePerson", "post", "/v1/office/people", "Name the holder of a key, or change a person", "",
+              "PersonChange", "Done"},
     Operation{"listInvitations", "get", "/v1/office/invitations", "List the invitations to traders", "", "",
               "Invitations"},
     Operation{"changeInvitation", "post", "/v1/office/invitations",
-              "Invite a company to create a key, or cancel an invitation", "", "InvitationChange", "InvitationSaved"},
-    Operation{"enrol", "post", "/v1/office/enrolment",
-              "Open an invitation with its token, or submit the trader's new key", "", "Enrolment", "EnrolmentState"},
+              "Invite a person to create a key, or cancel an invitation", "", "InvitationChange", "InvitationSaved"},
+    Operation{"enrol", "post", "/v1/office/enrolment", "Open an invitation with its token, or submit the new key", "",
+              "Enrolment", "EnrolmentState"},
     Operation{"listApplications", "get", "/v1/office/applications", "List the applications for certificates",
               "id state", "", "Applications"},
     Operation{"changeApplication", "post", "/v1/office/applications",
               "Submit, withdraw, reject or return an application, or reserve its certificate number", "",
               "ApplicationChange", "ApplicationSaved"},
+    Operation{"searchActivity", "get", "/v1/office/activity", "Search the activity log; only for administrators",
+              "text kind from to older_than#", "", "ActivityPage"},
+    Operation{"reportActivity", "post", "/v1/office/activity", "Log a sign-in, or a file that the client has saved", "",
+              "ActivityReport", "Done"},
+    Operation{"getApprovedApplication", "get", "/v1/office/approved-application",
+              "Get the application from which a certificate was issued", "number!", "", "ApprovedApplication"},
+    Operation{"listReferences", "get", "/v1/office/references", "List the references of a trader's certificates", "",
+              "", "CertificateReferences"},
+    Operation{"getAttachmentLimits", "get", "/v1/office/attachment-limits",
+              "Get the limits on an application's attachments", "", "", "AttachmentLimits"},
+    Operation{"transferAttachment", "post", "/v1/office/attachments",
+              "Begin an upload, or upload or download one part of an attachment", "", "AttachmentTransfer",
+              "AttachmentTransferred"},
+    Operation{"getPrintStatus", "get", "/v1/office/prints",
+              "Get the number of a certificate's printed originals, and whether you can print one",
+              "number! request_id", "", "PrintStatus"},
+    Operation{"recordPrint", "post", "/v1/office/prints", "Count and log the print of an original", "", "PrintRequest",
+              "RecordedPrint"},
+    Operation{"saveLetterhead", "post", "/v1/office/letterhead",
+              "Store the authority's name and address for your office's certificates", "", "Letterhead", "Done"},
     Operation{"listRemarks", "get", "/v1/office/remarks",
               "List the traders' remarks on a certificate, or all open discrepancies", "number", "", "Remarks"},
     Operation{"changeRemark", "post", "/v1/office/remarks", "Send a remark, or close a discrepancy", "", "RemarkChange",
@@ -294,6 +325,30 @@ json::object build_document() {
 const std::string& openapi_document() {
   static const std::string kDocument = json::serialize(build_document()) + "\n";
   return kDocument;
+}
+
+Result<void> check_documented_parameters(std::string_view target) {
+  const std::size_t mark = target.find('?');
+  const auto operation = std::ranges::find_if(
+      kOperations, [&](const Operation& one) { return one.method == "get" && one.path == target.substr(0, mark); });
+  if (mark == std::string_view::npos || operation == std::end(kOperations)) return {};
+  std::vector<std::string> known;
+  for (const auto part : std::views::split(operation->query, ' ')) {
+    const std::string_view marked(part.begin(), part.end());
+    known.emplace_back(marked.substr(0, marked.find_first_of("!#")));
+  }
+  std::set<std::string> seen;
+  for (const auto part : std::views::split(target.substr(mark + 1), '&')) {
+    if (part.empty()) continue;
+    const std::string name(part.begin(), std::ranges::find(part, '='));
+    if (std::ranges::find(known, name) == known.end())
+      return fail(Reason::BAD_REQUEST, name,
+                  known.empty() ? std::string("this path has no parameters. Remove the text after the question mark.")
+                                : "unknown parameter. Use only these: " + absl::StrJoin(known, ", ") + ".");
+    if (!seen.insert(name).second)
+      return fail(Reason::BAD_REQUEST, name, "the parameter occurs more than once. Give it only once.");
+  }
+  return {};
 }
 
 }  // namespace kimberlite::api

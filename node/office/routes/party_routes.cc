@@ -1,14 +1,19 @@
-// The party requests under /v1/office/.
+// The requests under /v1/office/ about the names on certificates.
 #include <absl/strings/str_split.h>
+#include <optional>
 #include <utility>
-#include "node/office/companies.h"
-#include "node/office/corrected_parties.h"
+#include "kimberlite/v1/state.pb.h"
 #include "node/office/imported_names.h"
+#include "node/office/parties/certificate_names.h"
+#include "node/office/parties/corrected_parties.h"
+#include "node/office/parties/name_changes.h"
 #include "node/office/requests.h"
 #include "node/office/routes/routes.h"
 
 namespace kimberlite::office {
 namespace {
+
+constexpr TextRule kNameChangeReasonRule{200, true};
 
 Response get_foreign_parties(Session& session, const RequestFields& fields) {
   TRY_ASSIGN(const auto list, fields.string("numbers"));
@@ -17,10 +22,23 @@ Response get_foreign_parties(Session& session, const RequestFields& fields) {
     return fail(Reason::BAD_REQUEST, "numbers",
                 "one request may name at most " + std::to_string(kForeignPartiesMax) +
                     " certificates. Split it into several requests.");
-  TRY_ASSIGN(const auto found, visible_foreign_parties(session, numbers));
   json::object parties;
-  for (const auto& [number, party] : found) parties[number] = party_to_json(party);
-  return json::object{{"parties", std::move(parties)}};
+  json::object companies;
+  json::object changes;
+  for (const std::string& number : numbers) {
+    const auto certificate = find_certificate(session, number);
+    if (!certificate || !is_own_certificate(session, number)) continue;
+    TRY_ASSIGN(const auto party, foreign_party_on(session, *certificate));
+    if (!is_blank(party)) parties[number] = party_to_json(party);
+    TRY_ASSIGN(const auto company, own_company_on(session, *certificate));
+    if (!is_blank(company))
+      companies[number] = json::object{
+          {"trader", own_trader(session, *certificate)}, {"name", company.name}, {"address", company.address}};
+    TRY_ASSIGN(auto steps, name_changes(session, *certificate));
+    if (!steps.empty()) changes[number] = std::move(steps);
+  }
+  return json::object{
+      {"parties", std::move(parties)}, {"companies", std::move(companies)}, {"changes", std::move(changes)}};
 }
 
 Response post_foreign_party(Session& session, const RequestFields& fields) {
@@ -28,15 +46,28 @@ Response post_foreign_party(Session& session, const RequestFields& fields) {
   TRY_ASSIGN(const auto number, fields.certificate_id());
   TRY_ASSIGN(const auto party, fields.foreign_party());
   TRY_ASSIGN(const auto correction, fields.string("correction"));
-  TRY(correction.empty() ? save_foreign_party(session, number, party)
+  TRY_ASSIGN(const auto reason, fields.text("reason", kNameChangeReasonRule));
+  const auto stated_reason = fields.has("reason") ? std::optional(reason) : std::nullopt;
+  TRY(correction.empty() ? save_name(session, number, NamedCompany::kForeign, party, stated_reason)
                          : save_corrected_party(session, number, correction, party));
+  return json::object{};
+}
+
+Response post_certificate_company(Session& session, const RequestFields& fields) {
+  TRY_ASSIGN(const auto number, fields.certificate_id());
+  TRY(fields.required_text("name", kNameRule));
+  TRY_ASSIGN(const auto company, fields.foreign_party());
+  TRY_ASSIGN(const auto reason, fields.text("reason", kNameChangeReasonRule));
+  TRY(save_name(session, number, NamedCompany::kOwn, company, reason));
   return json::object{};
 }
 
 }  // namespace
 
 Routes party_routes() {
-  return {{"foreign-parties", false, get_foreign_parties}, {"foreign-parties", true, post_foreign_party}};
+  return {{"foreign-parties", false, get_foreign_parties},
+          {"foreign-parties", true, post_foreign_party},
+          {"certificate-companies", true, post_certificate_company}};
 }
 
 }  // namespace kimberlite::office

@@ -13,6 +13,7 @@
 #include "node/ledger/voting_set.h"
 #include "node/office/ownership.h"
 #include "node/runtime/platform/clock.h"
+#include "node/runtime/private_data/ledger_position.h"
 #include "node/runtime/private_data/new_records.h"
 #include "proto/base/encoding.h"
 #include "proto/confidential/keyring.h"
@@ -158,8 +159,10 @@ Result<void> Keeper::use_office(bool is_write, const std::function<Result<void>(
                             .now = wall_now_ms(),
                             .chain_id = std::string(places().chain_id.view()),
                             .visit_new_records = records_changed_since(*state, since),
+                            .position = position_of(*state),
                             .is_ledger_current = is_current,
                             .use_notes = std::bind_front(&Keeper::use_store, this, office::StoreKind::kNotes)};
+    session.visit_all_records = records_changed_since(*state, std::nullopt);
     TRY(work(session));
     lock.lock();
     if (followed_ == since) followed_ = state->tip().height;

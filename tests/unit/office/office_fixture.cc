@@ -30,6 +30,7 @@ OfficeFixture::OfficeFixture() {
 
 Result<json::object> OfficeFixture::request(Store& store, const User& user, const Request& sent) {
   Session session{store, world_.state(), "BW", now_, user, std::string(test::world_chain_id().view())};
+  session.position.block_time = world_.now();
   session.is_ledger_current = is_ledger_current_;
   session.use_notes = [this](bool /*is_write*/, const auto& work) { return work(notes_); };
   session.visit_new_records = [this](std::string_view prefix, const auto& visit) -> Result<void> {
@@ -37,6 +38,7 @@ Result<json::object> OfficeFixture::request(Store& store, const User& user, cons
       if (key.starts_with(prefix)) TRY(visit(value));
     return {};
   };
+  session.visit_all_records = session.visit_new_records;
   return respond(session, sent, send_notice_);
 }
 

@@ -9,7 +9,7 @@
 
 namespace kimberlite::office {
 
-/// Like save_foreign_party(), but the party takes effect only with the certificate's correction `id`, which may be
+/// Like save_name(), but the foreign party takes effect only with the certificate's correction `id`, which may be
 /// pending or applied. It is ignored if a later correction has changed that side again. Also fails with NOT_FOUND.
 Result<void> save_corrected_party(Session& session, const std::string& number, const std::string& id,
                                   const ForeignParty& party);
