@@ -1,4 +1,5 @@
 #include "node/office/gaps.h"
+#include "node/office/activity/activity.h"
 
 namespace kimberlite::office {
 namespace {
@@ -14,7 +15,12 @@ Gap read_gap(const tables::Statement& row) {
 
 // Gaps have their own table, which earlier releases ignore, so they need no new format.
 Result<void> record_gap(Store& store, const Gap& gap) {
+  TRY(store.add_missing_tables());
   return store.transact([&]() -> Result<void> {
+    // The activity log has the same gap, and must say so for as long as it exists.
+    TRY(log_activity(
+        store, {}, gap.to,
+        {.action = gap.from ? "records.restore" : "records.loss", .subject = gap.from ? format_time(*gap.from) : ""}));
     TRY(store.execute("CREATE TABLE IF NOT EXISTS gaps (from_ms INTEGER NOT NULL, to_ms INTEGER NOT NULL)"));
     return store.execute("INSERT INTO gaps VALUES (?, ?)", {gap.from.value_or(TimeMs{}).value, gap.to.value});
   });

@@ -32,13 +32,17 @@ Result<std::vector<Note>> notes_about(Store& store, const std::string& about) {
                     "SELECT id, about, at, public_key, text, picture FROM notes WHERE about = ? ORDER BY id", {about});
 }
 
-Result<void> remove_note(Store& store, std::int64_t id) {
-  return store.transact([&]() -> Result<void> {
-    TRY_ASSIGN(const auto removed, store.number("DELETE FROM notes WHERE id = ? RETURNING 1", {id}));
-    if (removed != 0) return {};
-    return fail(Reason::NOT_FOUND, "remove",
-                "the note does not exist. Check the note's id. The note may already have been removed.");
-  });
+Result<Note> remove_note(Store& store, std::int64_t id) {
+  std::optional<Note> removed;
+  TRY(store.transact([&]() -> Result<void> {
+    TRY_ASSIGN(removed,
+               store.first_row(note_of_row,
+                               "DELETE FROM notes WHERE id = ? RETURNING id, about, at, public_key, text, ''", {id}));
+    return {};
+  }));
+  if (removed) return *std::move(removed);
+  return fail(Reason::NOT_FOUND, "remove",
+              "the note does not exist. Check the note's id. The note may already have been removed.");
 }
 
 }  // namespace kimberlite::office

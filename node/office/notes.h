@@ -28,6 +28,7 @@ Result<std::int64_t> add_note(Store& store, const Note& note);
 /// Returns the notes on one subject, oldest first.
 Result<std::vector<Note>> notes_about(Store& store, const std::string& about);
 /// Deletes a note. Fails with NOT_FOUND if no note has this id.
-Result<void> remove_note(Store& store, std::int64_t id);
+/// Returns the note without its picture.
+Result<Note> remove_note(Store& store, std::int64_t id);
 
 }  // namespace kimberlite::office

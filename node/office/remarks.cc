@@ -1,4 +1,5 @@
 #include "node/office/remarks.h"
+#include "node/office/activity/activity.h"
 
 namespace kimberlite::office {
 namespace {
@@ -57,6 +58,10 @@ Result<void> add_remark(Session& session, const std::string& number, const std::
              session.store.number(
                  "INSERT INTO remarks (number, trader, kind, text, at_ms) VALUES (?, ?, ?, ?, ?) RETURNING id",
                  {number, session.user.code, kind, text, session.now.value}));
+  // A remark never changes and may name a price, so the log does not repeat it.
+  TRY(log_activity(session, {.action = kind == kDiscrepancy ? "remark.report" : "remark.add",
+                             .subject = number,
+                             .trader = session.user.code}));
   if (kind != kDiscrepancy) return {};
   return add_notice(session, Notice::Kind::kDiscrepancyReported, session.user.code, id, number);
 }
@@ -69,6 +74,7 @@ Result<void> close_remark(Session& session, std::int64_t id, const std::string& 
     return fail(Reason::WRONG_STATE, "close",
                 "this remark is a comment, or another officer has already closed it. Reload the page.");
   TRY(session.store.execute("UPDATE remarks SET response = ? WHERE id = ?", {response, id}));
+  TRY(log_activity(session, {.action = "remark.close", .subject = remark->number, .trader = remark->trader}));
   return add_notice(session, Notice::Kind::kDiscrepancyClosed, remark->trader, id, remark->number);
 }
 

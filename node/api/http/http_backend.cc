@@ -140,6 +140,7 @@ HttpBackend make_http_backend(runtime::Node& node) {
       .send_notice = notice_sender(node.mailer()),
       .is_mail_failing = [mailer = node.mailer()](
                              std::string_view trader) { return mailer != nullptr && mailer->is_failing_for(trader); },
+      .activity = &node.activity(),
       .documents = &node.documents(),
       .chain_id = node.genesis().chain_id,
       .genesis_validators = node.genesis().validators,

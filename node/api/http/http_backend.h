@@ -28,6 +28,9 @@ class Node;
 namespace documents {
 class DocumentService;
 }
+namespace private_data {
+class ActivityRecorder;
+}
 }  // namespace kimberlite::runtime
 
 namespace kimberlite::api {
@@ -91,6 +94,8 @@ struct HttpBackend {
   /// Queues an e-mail about a change of those records, like `office::SendNotice`. Null if the node sends no e-mail.
   std::function<bool(const office::Notice&)> send_notice = {};
   std::function<bool(std::string_view trader)> is_mail_failing = {};  ///< like that of `office::Session`
+  /// Logs sign-ins, downloads and notes. Null for a backend without office records.
+  runtime::private_data::ActivityRecorder* activity = nullptr;
   /// The node's documents. Only the requests below kDocumentPathPrefix need them.
   runtime::documents::DocumentService* documents = nullptr;
   Digest chain_id = {};

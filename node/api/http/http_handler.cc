@@ -231,6 +231,8 @@ constexpr Route kRoutes[] = {
     {kConcernsPath, limits::kGuidance, handle_concerns},
     {kCustodyPrefix, limits::kEvidenceFiles, handle_custody},
     {kTradeDraftPath, limits::kTradeDrafts, handle_trade_draft},
+    {kActivityPath, limits::kRecords, handle_activity_report, Post::kOnly},
+    {kActivityPath, limits::kActivitySearches, handle_activity_search},
     {kOfficePrefix, limits::kOfficeWrites, handle_office, Post::kOnly, names_office_write},
     {kOfficePrefix, limits::kOfficeReads, handle_office},
     {kNotesPath, limits::kNotes, handle_notes, Post::kAlso},
@@ -281,6 +283,10 @@ ApiResponse error_response(const Error& error) {
 ApiResponse handle_request(const HttpBackend& backend, const ApiRequest& request) {
   const Route& route = route_of(request);
   const std::string_view path = path_of(request);
+  // These handlers read only the parameters that they know, and would answer a mistyped filter with all records.
+  if (!request.is_post && (path.starts_with(kOfficePrefix) || path == kNotesPath)) {
+    if (const auto known = check_documented_parameters(request.target); !known) return error_response(known.error());
+  }
   const auto* handler = std::get_if<RouteHandler>(&route.handler);
   ApiResponse response =
       handler != nullptr ? (*handler)(backend, request)

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "node/office/notes.h"
+#include "node/runtime/private_data/activity_recorder.h"
 #include "node/tables/query.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
@@ -68,7 +69,22 @@ json::object to_json(const Note& note) {
   return object;
 }
 
-Result<json::object> apply_notes_request(office::Store& notes, const ApiRequest& request, const PublicKey& key) {
+// Administrators read the log, and a draft has a price. The text of another note is logged only when the note goes.
+void log_note(const HttpBackend& backend, const PublicKey& key, const Note& note, bool is_removed) {
+  if (backend.activity == nullptr) return;
+  office::Activity activity{.action = is_removed ? "note.remove" : "note.add",
+                            .subject = note.about.substr(note.about.starts_with(kKeyPrefix) ? kKeyPrefix.size() : 0)};
+  if (note.about == kDraft) {
+    activity = {.action = is_removed ? "draft.remove" : "draft.add", .subject = std::to_string(note.id)};
+  } else {
+    (is_removed ? activity.before : activity.after)["note"] = note.id;
+    if (is_removed && !note.text.empty()) activity.before["text"] = note.text;
+  }
+  backend.activity->record({key.hex(), now(), std::move(activity)});
+}
+
+Result<json::object> apply_notes_request(const HttpBackend& backend, office::Store& notes, const ApiRequest& request,
+                                         const PublicKey& key) {
   if (!request.is_post) {
     TRY_ASSIGN(const auto query,
                tables::parse_query(std::string_view(request.target).substr(std::string_view("/v1/").size())));
@@ -83,13 +99,15 @@ Result<json::object> apply_notes_request(office::Store& notes, const ApiRequest&
   if (const auto* removed = posted.if_contains("remove")) {
     if (!removed->is_int64())
       return fail(Reason::BAD_REQUEST, "remove", "expected the numeric id of a note, without quotes");
-    TRY(office::remove_note(notes, removed->get_int64()));
+    TRY_ASSIGN(const auto gone, office::remove_note(notes, removed->get_int64()));
+    log_note(backend, key, gone, true);
     return json::object{};
   }
   TRY_ASSIGN(auto note, read_note(posted));
   note.public_key = key.hex();
-  const auto id = office::add_note(notes, note);
-  return id ? Result<json::object>(json::object{{"id", *id}}) : std::unexpected(id.error());
+  TRY_ASSIGN(note.id, office::add_note(notes, note));
+  log_note(backend, key, note, false);
+  return json::object{{"id", note.id}};
 }
 
 }  // namespace
@@ -104,7 +122,7 @@ ApiResponse handle_notes(const HttpBackend& backend, const ApiRequest& request) 
   if (!reader) return error_response(reader.error());
   json::object response;
   const auto done = backend.use_notes(request.is_post, [&](office::Store& notes) -> Result<void> {
-    TRY_ASSIGN(response, apply_notes_request(notes, request, *reader->key));
+    TRY_ASSIGN(response, apply_notes_request(backend, notes, request, *reader->key));
     return {};
   });
   if (!done) return error_response(office::error_for_user(done.error(), office::StoreKind::kNotes));

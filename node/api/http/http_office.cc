@@ -2,11 +2,17 @@
 
 #include <boost/json.hpp>
 
+#include <absl/strings/ascii.h>
+#include <algorithm>
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/caller.h"
 #include "node/api/http/check_rate_limiter.h"
 #include "node/ledger/transaction.h"
+#include "node/office/request_fields.h"
 #include "node/office/requests.h"
+#include "node/runtime/platform/clock.h"
+#include "node/runtime/private_data/activity_recorder.h"
+#include "proto/base/json_object.h"
 
 namespace kimberlite::api {
 namespace {
@@ -40,6 +46,44 @@ Result<boost::json::object> apply_office_request(const HttpBackend& backend, con
   return response;
 }
 
+/// A client must not be able to write sentences into the log.
+bool is_download_name(std::string_view text) {
+  constexpr std::size_t kBytesMax = 100;
+  return !text.empty() && text.size() <= kBytesMax &&
+         std::ranges::all_of(text, [](char c) { return absl::ascii_isalnum(c) || c == '.' || c == '-' || c == '_'; });
+}
+
+Result<boost::json::object> apply_activity_report(const HttpBackend& backend, const ApiRequest& request) {
+  TRY_ASSIGN(const auto user, admit_to_records(backend, request, "activity"));
+  TRY_ASSIGN(const auto body, parse_object(request.body, "body"));
+  const office::RequestFields fields(body);
+  const auto is_action = [](std::string_view text) { return text == "sign_in" || text == "download"; };
+  TRY_ASSIGN(const auto action, fields.code("action", is_action, "sign_in or download"));
+  if (action == "sign_in") {
+    backend.activity->record_sign_in(user.public_key, runtime::wall_now_ms());
+    return boost::json::object{};
+  }
+  TRY_ASSIGN(const auto file,
+             fields.code("file", is_download_name,
+                         "a file name of at most 100 ASCII letters, digits, dots, hyphens and underscores"));
+  backend.activity->record_download(user.public_key, runtime::wall_now_ms(), file);
+  return boost::json::object{};
+}
+
+Result<boost::json::object> apply_activity_search(const HttpBackend& backend, const ApiRequest& request) {
+  TRY_ASSIGN(const auto user, admit_to_records(backend, request, "activity"));
+  TRY_ASSIGN(const bool is_current, user.administers() ? backend.activity->flush() : true);
+  if (is_current) return apply_office_request(backend, request);
+  return fail(Reason::UNAVAILABLE, "activity",
+              "the node is still adding the ledger's earlier events to the activity log. Try again in a minute.");
+}
+
+ApiResponse office_response(const Result<boost::json::object>& result) {
+  ApiResponse response = result ? json_response(*result) : error_response(office::error_for_user(result.error()));
+  response.cache_control = kCacheNoStore;
+  return response;
+}
+
 }  // namespace
 
 office::User office_user(const HttpBackend& backend, const access::Reader& reader) {
@@ -50,11 +94,8 @@ office::User office_user(const HttpBackend& backend, const access::Reader& reade
   const auto snapshot = backend.snapshot();
   const auto key = ledger::Transaction(*snapshot).find<v1::KeyRecord>(public_key);
   if (!key) return {};
-  if (key->kind() == v1::KEY_KIND_ADMINISTRATOR && key->party() == backend.participant)
-    return {Role::kAdministrator, key->holder(), public_key};
-  if (reader.is_local && key->kind() == v1::KEY_KIND_BODY) return {Role::kOfficer, key->holder(), public_key};
-  if (reader.is_local && key->kind() == v1::KEY_KIND_ROOT) return {Role::kOfficer, key->party(), public_key, true};
-  return {};
+  const bool is_own_administrator = key->kind() == v1::KEY_KIND_ADMINISTRATOR && key->party() == backend.participant;
+  return reader.is_local || is_own_administrator ? office::user_of_key(*key) : office::User{};
 }
 
 bool is_office_post_path(std::string_view path) {
@@ -62,11 +103,20 @@ bool is_office_post_path(std::string_view path) {
 }
 
 ApiResponse handle_office(const HttpBackend& backend, const ApiRequest& request) {
-  const auto result = apply_office_request(backend, request);
-  if (result) return {200, "application/json", kCacheNoStore, false, boost::json::serialize(*result) + "\n"};
-  ApiResponse response = error_response(office::error_for_user(result.error()));
-  response.cache_control = kCacheNoStore;
-  return response;
+  return office_response(apply_office_request(backend, request));
+}
+
+ApiResponse handle_activity_search(const HttpBackend& backend, const ApiRequest& request) {
+  return office_response(apply_activity_search(backend, request));
+}
+
+ApiResponse handle_activity_report(const HttpBackend& backend, const ApiRequest& request) {
+  return office_response(apply_activity_report(backend, request));
+}
+
+void log_download(const HttpBackend& backend, const access::Reader& reader, const std::string& what) {
+  if (backend.activity != nullptr && (reader.is_local || (reader.key && reader.party == backend.participant)))
+    backend.activity->record_download(reader.key ? reader.key->hex() : "", runtime::wall_now_ms(), what);
 }
 
 }  // namespace kimberlite::api

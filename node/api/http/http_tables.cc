@@ -19,6 +19,7 @@
 #include "node/api/http/html_page.h"
 #include "node/api/http/http_concerns.h"
 #include "node/api/http/http_guidance.h"
+#include "node/api/http/http_office.h"
 #include "node/guidance/corrections/changes.h"
 #include "node/guidance/encryption.h"
 #include "node/ledger/rules.h"
@@ -372,7 +373,11 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
                            "your address has exceeded the rate limit for certificate checks. Wait a few seconds, or "
                            "sign in with a key."});
   if (query->table == tables::kCheck && query->format != Format::kXlsx) return handle_check(backend, *reader, *query);
-  return run_after_waiting(backend, *reader, *query, request.table_wait_ms);
+  ApiResponse response = run_after_waiting(backend, *reader, *query, request.table_wait_ms);
+  // The conditions are not logged, because they can hold a price or a name.
+  if (response.status == 200 && (is_csv(*query) || query->format == Format::kXlsx))
+    log_download(backend, *reader, query->table + (is_csv(*query) ? ".csv" : ".xlsx"));
+  return response;
 }
 
 }  // namespace kimberlite::api

@@ -48,6 +48,7 @@ inline constexpr RouteLimit kTradeDrafts{1, kShortQueue};
 // These wait for a lock on a private database, for the disk or for the register parser.
 inline constexpr RouteLimit kOfficeReads{2, 2 * kShortQueue};  ///< every trader's open page polls
 inline constexpr RouteLimit kOfficeWrites{1, kShortQueue};     ///< SQLite has one writer at a time
+inline constexpr RouteLimit kActivitySearches{1, kShortQueue};
 inline constexpr RouteLimit kNotes{1, kShortQueue};
 inline constexpr RouteLimit kDocuments{4, kShortQueue};
 inline constexpr RouteLimit kRegisters{registers::kReadersMax, kShortQueue};

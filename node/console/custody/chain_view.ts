@@ -22,7 +22,7 @@ function flowCard(indexed: IndexedChain, options: ChainOptions): HTMLElement {
   const hasReexports = indexed.chain.steps.some(({side}) => side === 'reexport');
   const element: HTMLElement = card(
       translate(hasReexports ? 'flow_title_onward' : 'flow_title'),
-      [flowDiagram(indexed, options), chainTable(indexed, options)], [button, csvButton(indexed)]);
+      [flowDiagram(indexed, options), chainTable(indexed, options)], [button, csvButton(indexed, options)]);
   element.id = 'chain';
   return element;
 }

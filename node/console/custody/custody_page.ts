@@ -1,4 +1,5 @@
 // The page of a chain of custody. It shows the node's tables at once, and then checks them against the evidence file.
+import {reportDownload} from '../api/activity';
 import {Ledger, Refusal} from '../api/ledger';
 import {namesByCode} from '../api/participant_names';
 import {catchUp} from '../api/table_lag';
@@ -84,7 +85,8 @@ class CustodyPage {
     const {key, status} = this.ledger;
     const hidesNotes = key?.kind === 'trader' && status.log_readers !== 'public';
     replace(
-        this.sections, chainSections(chain, {names: this.names, concerns: this.concerns, hasLinks: true, hidesNotes}));
+        this.sections,
+        chainSections(chain, {names: this.names, concerns: this.concerns, hasLinks: true, hidesNotes, reportDownload}));
     const [subject] = chain.steps;
     if (!subject) return;
     const issued = subject.issueDate ? translate('chain_issued', {date: day(subject.issueDate)}) : '';
@@ -145,8 +147,10 @@ class CustodyPage {
     replace(this.notice, alertBox('waiting', translate('trust_checking')));
     const evidence = await verifying;
     if (!evidence) return;
+    const file = `${this.id}.kimberlite-evidence`;
+    await reportDownload(file);
     this.files.saveEvidence(evidence.file, this.id);
-    const saved = translate('custody_saved', {file: `${this.id}.kimberlite-evidence`});
+    const saved = translate('custody_saved', {file});
     const {hasPrices} = evidence.verified;
     replace(
         this.notice,

@@ -95,11 +95,13 @@ const csvColumns: Record<string, (row: ChainRow) => string | undefined> = {
 };
 
 /// Renders the button that saves all rows as a CSV file.
-export function csvButton(indexed: IndexedChain): HTMLElement {
-  const save = () => {
+export function csvButton(indexed: IndexedChain, {reportDownload}: ChainOptions): HTMLElement {
+  const save = async () => {
+    const name = `${indexed.subject.name}-custody.csv`;
+    await reportDownload?.(name);
     const cells = (row: ChainRow) => Object.values(csvColumns).map((cell) => csvText(cell(row) ?? ''));
     const lines = [Object.keys(csvColumns), ...rowsOf(indexed).map(cells)].map((line) => `${line.join(',')}\r\n`);
-    saveFile(`${indexed.subject.name}-custody.csv`, lines, 'text/csv');
+    saveFile(name, lines, 'text/csv');
   };
   return h('button', {type: 'button', class: 'link', click: save}, icon('download'), translate('chain_csv'));
 }

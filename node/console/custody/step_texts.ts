@@ -14,6 +14,7 @@ export interface ChainOptions {
   concerns: ChainConcerns;
   hasLinks: boolean;     ///< false if there is no node whose pages a link could open
   hidesNotes?: boolean;  ///< true if the reader may not see all production and purchase notes
+  reportDownload?: (fileName: string) => Promise<void>;  ///< tells the node, if there is one
 }
 
 /// A short statement on how far a step can be trusted. `style` is the class that colours it.

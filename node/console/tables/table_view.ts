@@ -1,4 +1,5 @@
 // Renders table query results as HTML and CSV, with readable column headings and units.
+import {reportDownload} from '../api/activity';
 import {isConfidential} from '../api/confidentiality';
 import {correctionPage} from '../api/corrections';
 import {Ledger, Query, Row, Table, tableToDownload, workbookToDownload} from '../api/ledger';
@@ -129,8 +130,10 @@ export function csvAmount(hundredths: number|undefined): string {
   return hundredths === undefined ? '' : (hundredths / 100).toFixed(2);
 }
 
-/// Downloads rows of cells as a CSV file. No text can become a formula.
-export function saveCsv(fileName: string, rows: string[][]): void {
+/// Downloads rows of cells as a CSV file. No text can become a formula. Throws Refusal if the node cannot be told, for
+/// its activity log.
+export async function saveCsv(fileName: string, rows: string[][]): Promise<void> {
+  await reportDownload(fileName);
   const escaped = (text: string) => /^-?\d+(\.\d+)?$/.test(text) ? text : csvText(text);
   // The byte order mark makes spreadsheet programs read the file as UTF-8.
   saveFile(fileName, ['\ufeff', ...rows.map((cells) => `${cells.map(escaped).join(',')}\r\n`)], 'text/csv');

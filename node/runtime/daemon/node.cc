@@ -36,6 +36,7 @@
 #include "node/runtime/platform/log.h"
 #include "node/runtime/platform/thread_priority.h"
 #include "node/runtime/platform/timer.h"
+#include "node/runtime/private_data/activity_recorder.h"
 #include "node/runtime/private_data/keeper.h"
 #include "node/runtime/sync/validator_discovery.h"
 #include "proto/base/civil_time.h"
@@ -139,6 +140,9 @@ class RunningNode final : public Node {
         std::make_unique<OpenedTables>(configuration_.viewing_keys_dir, tables_->file().parent_path() / "opened",
                                        startup_.genesis, [this] { return snapshot(); });
     start_keeper(places);
+    activity_ = std::make_unique<private_data::ActivityRecorder>(
+        private_data::ActivityRecorder::Parts{participant(), [this] { return snapshot(); },
+                                              [this](const auto& work) { return keeper_->use_office(false, work); }});
     mailer_ = start_mailer(configuration_, *this, startup_.key.public_key());
     engine_ = std::make_unique<Engine>(
         NodeParts{.genesis = startup_.genesis,
@@ -242,6 +246,8 @@ class RunningNode final : public Node {
     if (auto why = halt_error()) return std::unexpected(*std::move(why));
     const auto state = snapshot();
     auto reader = read_access_.authenticate(caller, {*state, state->tip().block_time_ms, wall_now_ms()});
+    if (reader && reader->key && reader->party == participant())
+      activity_->record_request(reader->key->hex(), wall_now_ms());
     if (reader)
       if (const Result<void> allowed = may(*reader); !allowed) reader = std::unexpected(allowed.error());
     if (!reader) engine_->metrics().read_refused();
@@ -262,6 +268,7 @@ class RunningNode final : public Node {
     opened_tables_->report_read_error(why);
   }
   private_data::Keeper& private_data() override { return *keeper_; }
+  private_data::ActivityRecorder& activity() override { return *activity_; }
   mail::Mailer* mailer() override { return mailer_.get(); }
   documents::DocumentService& documents() override { return documents_; }
 
@@ -516,7 +523,8 @@ class RunningNode final : public Node {
   std::unique_ptr<TableWriter> tables_;           // its thread reads `snapshot_`, so it must be destroyed first
   std::unique_ptr<OpenedTables> opened_tables_;   // so do its threads
   std::unique_ptr<private_data::Keeper> keeper_;  // and this one's
-  std::unique_ptr<mail::Mailer> mailer_;          // and this one's
+  std::unique_ptr<private_data::ActivityRecorder> activity_;  // and this one's
+  std::unique_ptr<mail::Mailer> mailer_;                      // and this one's
   documents::DocumentService documents_{configuration_.data_dir / "documents", configuration_.documents,
                                         [this] { return snapshot(); }};
   std::unique_ptr<Engine> engine_;

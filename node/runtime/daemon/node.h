@@ -31,8 +31,9 @@ namespace documents {
 class DocumentService;
 }
 namespace private_data {
+class ActivityRecorder;
 class Keeper;
-}
+}  // namespace private_data
 
 /// Maximum length of each queue of client calls for the core thread. submit() and find() share one queue, and
 /// status(callback) has another. Each queue posts one call at a time, so a flood of calls cannot delay votes.
@@ -144,6 +145,7 @@ class Node {
   virtual void report_table_error(const Error& why) = 0;
   /// Returns the way to the office's records and notes.
   virtual private_data::Keeper& private_data() = 0;
+  virtual private_data::ActivityRecorder& activity() = 0;
   /// Returns the sender of e-mail notifications, or null if the node sends none.
   virtual mail::Mailer* mailer() = 0;
   virtual documents::DocumentService& documents() = 0;

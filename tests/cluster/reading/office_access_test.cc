@@ -4,6 +4,7 @@
 
 #include <boost/json.hpp>
 #include <ctime>
+#include <set>
 
 #include "node/api/http/check_rate_limiter.h"
 #include "proto/base/encoding.h"
@@ -27,7 +28,8 @@ class OfficeAccess : public testing::Test {
                          const boost::json::object& fields = {}) {
     const std::string& http = network_.address("BW").http;
     const std::string body = fields.empty() ? "" : boost::json::serialize(fields);
-    std::string head = (body.empty() ? "GET" : "POST") + (" /v1/office/" + resource) + " HTTP/1.1\r\nHost: " + http;
+    std::string head = (body.empty() ? "GET" : "POST") +
+                       ((resource.starts_with('/') ? " " : " /v1/office/") + resource) + " HTTP/1.1\r\nHost: " + http;
     if (caller.key != nullptr)
       head += "\r\nAuthorization: " + std::string(kBearer) +
               sign_access_token(*caller.key, network_.genesis().chain_id, caller.party, "BW",
@@ -86,11 +88,34 @@ TEST_F(OfficeAccess, OnlyOwnOfficersAndTheTraderItselfSeeACompany) {
                                                                {{"BW", &delegate}, 401},
                                                                {caller_of(office_), 401}};
   for (const auto& [caller, status] : refused) {
-    for (const char* resource : {"companies", "foreign-parties", "invitations", "applications", "remarks"}) {
+    for (const char* resource :
+         {"companies", "foreign-parties", "invitations", "applications", "remarks", "activity"}) {
       EXPECT_EQ(request(caller, resource).status, status) << caller.party << " " << resource;
       EXPECT_EQ(request(caller, resource, {{"name", kName}}).status, status) << caller.party << " " << resource;
     }
   }
+}
+
+TEST_F(OfficeAccess, TheLogHasTheStepsOfAClientThatReportsNothing) {
+  const test::Signer officer = caller_of(office_);
+  const cli::Signer foreigner = network_.wallet().root("EC").value();
+  for (const test::Signer& reader : {officer, caller_of(foreigner)})
+    EXPECT_EQ(request(reader, "/v1/certificates?format=csv&value_cents=987654321").status, 200U);
+  const auto note = response(officer, "/v1/office-notes", {{"about", "draft"}, {"text", "987654321"}});
+  response(officer, "/v1/office-notes", {{"remove", note.at("id")}});
+  EXPECT_EQ(request(officer, "activity", {{"action", "download"}, {"file", "all as ordered"}}).status, 400U);
+  const cli::Signer trader = network_.wallet().trader("BW", "BW-TRADER-01").value();
+  submit(office_, {{"action", "key.revoke"}, {"public_key", trader.key->public_key().hex()}});
+
+  const boost::json::object log = response(caller_of(root_), "activity", {});
+  std::set<std::string> actions;
+  for (const boost::json::value& entry : log.at("activity").as_array())
+    if (text_at(entry.as_object(), "public_key") == office_.key->public_key().hex())
+      actions.insert(text_at(entry.as_object(), "action"));
+  EXPECT_EQ(actions,
+            (std::set<std::string>{"user.sign_in", "user.download", "draft.add", "draft.remove", "key.revoke"}));
+  EXPECT_FALSE(boost::json::serialize(log).contains("987654321"));
+  EXPECT_FALSE(boost::json::serialize(log).contains(foreigner.key->public_key().hex()));
 }
 
 TEST_F(OfficeAccess, AnEnrolledKeyGetsAccessOnlyAfterItsApproval) {
