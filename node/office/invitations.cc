@@ -1,11 +1,14 @@
 #include "node/office/invitations.h"
 
+#include <boost/json.hpp>
 #include <map>
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/state_key.h"
+#include "node/office/activity/activity.h"
 #include "node/office/companies.h"
+#include "node/office/people/recipients.h"
 #include "proto/base/encoding.h"
 #include "proto/crypto/digest.h"
 #include "proto/keys/key_claim.h"
@@ -17,14 +20,22 @@ constexpr std::string_view kTraderNameTag = "kimberlite/trader-name/v1";
 constexpr std::string_view kTokenTag = "kimberlite/v1/invitation";
 
 std::string select_invitations(std::string_view conditions) {
-  return "SELECT id, state, office, trader, name, salt, replaces, created_ms, expires_ms, public_key, proof "
-         "FROM invitations WHERE " +
+  return "SELECT id, state, office, trader, name, salt, replaces, created_ms, expires_ms, public_key, proof, person, "
+         "invited_by, exporting, importing FROM (SELECT * FROM invitations LEFT JOIN invited_people ON invitation = id "
+         "UNION ALL SELECT * FROM officer_invitations JOIN invited_people ON invitation = id) WHERE " +
          std::string(conditions);
 }
 
+/// Returns a statement whose last parameter is the invitation's id.
+std::string update_invitation(const Invitation& invitation, std::string_view assignments) {
+  return (invitation.is_for_officer() ? "UPDATE officer_invitations SET " : "UPDATE invitations SET ") +
+         std::string(assignments) + " WHERE id = ?";
+}
+
 Invitation invitation_of_row(const tables::Statement& row) {
-  return {row.number(0), row.text(1),           row.text(2),           row.text(3), row.text(4), row.text(5),
-          row.text(6),   TimeMs{row.number(7)}, TimeMs{row.number(8)}, row.text(9), row.text(10)};
+  return {row.number(0), row.text(1),    row.text(2),           row.text(3),           row.text(4),
+          row.text(5),   row.text(6),    TimeMs{row.number(7)}, TimeMs{row.number(8)}, row.text(9),
+          row.text(10),  row.number(11), row.text(12),          row.number(13) != 0,   row.number(14) != 0};
 }
 
 RegisteredName registered_name_of_row(const tables::Statement& row) {
@@ -35,18 +46,118 @@ std::string token_digest(const std::string& token) {
   return tagged_digest(kTokenTag, token).hex();
 }
 
-/// Returns the key's record if the node's participant has registered the key for this trader.
-std::optional<v1::KeyRecord> find_trader_key(const Session& session, const std::string& trader,
-                                             const std::string& public_key) {
-  auto key = find_key(session, public_key);
-  if (!key || key->kind() != v1::KEY_KIND_TRADER || key->party() != session.participant || key->holder() != trader)
-    return std::nullopt;
-  return key;
+/// Returns the kind and holder of the invited key.
+Person invited_post(const Invitation& invitation) {
+  if (invitation.is_for_officer()) return {.kind = std::string(person_kind::kOfficer), .holder = invitation.office};
+  return {.kind = std::string(person_kind::kTrader), .holder = invitation.trader};
 }
 
-std::string_view state_of_registered(const v1::KeyRecord& key) {
-  if (!key.awaits_approval()) return state::kApproved;
-  return key.revoked_ms() == 0 ? state::kNeedsSecondApproval : state::kCancelled;
+bool is_for_invited_post(const Session& session, const Invitation& invitation, const v1::KeyRecord& key) {
+  const auto holder = unnamed_holder(session, key);
+  return holder && holder->has_post_of(invited_post(invitation));
+}
+
+std::string_view state_of_registered(const Session& session, const std::string& public_key) {
+  const KeyStatus status = key_statuses(session)(public_key);
+  if (status == KeyStatus::kDeclined) return state::kCancelled;
+  return status == KeyStatus::kNeedsSecondApproval ? state::kNeedsSecondApproval : state::kApproved;
+}
+
+Activity about_invitation(const Invitation& invitation, Activity activity) {
+  activity.subject = invited_post(invitation).holder;
+  activity.trader = invitation.trader;
+  activity.person = invitation.person;
+  return activity;
+}
+
+Result<void> end_invitation(Session& session, const Invitation& invitation, std::string_view end,
+                            const Activity& step) {
+  if (invitation.state == end) return {};
+  TRY(session.store.execute(update_invitation(invitation, "state = ?"), {end, invitation.id}));
+  TRY(log_activity(session, about_invitation(invitation, step)));
+  return {};
+}
+
+Result<void> mark_cancelled(Session& session, const Invitation& invitation) {
+  return end_invitation(session, invitation, state::kCancelled, {.action = "invitation.cancel"});
+}
+
+Result<std::int64_t> cancel_pending(Session& session, const std::string& conditions, Parameters parameters) {
+  TRY_ASSIGN(const auto pending,
+             session.store.rows(invitation_of_row,
+                                select_invitations("state IN ('open', 'submitted') AND " + conditions), parameters));
+  for (const Invitation& invitation : pending) TRY(mark_cancelled(session, invitation));
+  return static_cast<std::int64_t>(pending.size());
+}
+
+/// Checks that the user may send the invitation, and returns its company, which is empty for an officer.
+Result<Company> admit_invitation(Session& session, const Invitation& wanted) {
+  if (wanted.is_for_officer()) {
+    TRY(require_administrator(session, "invite an officer"));
+    if (wanted.exporting || wanted.importing) return Company{};
+    return fail(Reason::MISSING_FIELD, "exporting", "an officer needs a role. Choose exports, imports or both.");
+  }
+  TRY(require_officer(session, "invite a trader"));
+  TRY_ASSIGN(const auto company, find_company(session.store, wanted.trader));
+  if (company) return *company;
+  return fail(Reason::NOT_FOUND, "trader", "no company is saved for " + wanted.trader + ". Save the company first.");
+}
+
+Result<Person> store_invitee(Store& store, const Invitation& wanted, const Person& invitee) {
+  Person person = invited_post(wanted);
+  if (invitee.id == 0) {
+    person.name = invitee.name;
+    person.email = invitee.email;
+    TRY_ASSIGN(person.id, find_or_add_person(store, person));
+    return person;
+  }
+  TRY_ASSIGN(const auto known, find_person(store, invitee.id));
+  if (known && !known->is_erased() && known->has_post_of(person)) return *known;
+  return fail(
+      Reason::NOT_FOUND, "person.id",
+      "no person of " + person.holder + " has this id. Reload the list of people, or give a name and an address.");
+}
+
+Result<void> check_lost_key(Session& session, const Invitation& wanted) {
+  if (wanted.replaces.empty()) return {};
+  const auto key = find_key(session, wanted.replaces);
+  if (!key || !is_for_invited_post(session, wanted, *key))
+    return fail(
+        Reason::UNKNOWN_KEY, "replaces",
+        "the lost key must be a registered key of " + invited_post(wanted).holder + ". Choose one of its keys.");
+  // Whoever approves the new key also revokes the lost one, and must not remove a colleague unawares.
+  TRY_ASSIGN(const auto owner, person_of_key(session.store, wanted.replaces));
+  if (owner == 0 || wanted.person == 0 || owner == wanted.person) return {};
+  return fail(Reason::UNKNOWN_KEY, "replaces",
+              "the lost key belongs to another person. Invite that person, or remove them and send a new invitation.");
+}
+
+Result<void> insert_invitation(Session& session, const Invitation& wanted, const std::string& token) {
+  Store& store = session.store;
+  TRY_ASSIGN(
+      const auto id,
+      store.number(
+          "INSERT INTO invitations (state, office, trader, name, salt, replaces, created_ms, expires_ms, token_digest) "
+          "VALUES ('open', ?, ?, ?, ?, ?, ?, ?, ?) RETURNING id",
+          {wanted.office, wanted.trader, wanted.name, random_hex(kSaltBytes), wanted.replaces, session.now.value,
+           session.now.value + kInvitationLifetimeMs, token_digest(token)}));
+  if (wanted.is_for_officer()) {
+    // Moving the row keeps the ids of both tables in one sequence.
+    TRY(store.execute("INSERT INTO officer_invitations SELECT * FROM invitations WHERE id = ?", {id}));
+    TRY(store.execute("DELETE FROM invitations WHERE id = ?", {id}));
+  }
+  if (wanted.person == 0) return {};
+  return store.execute(
+      "INSERT INTO invited_people VALUES (?, ?, ?, ?, ?)",
+      {id, wanted.person, session.user.public_key, std::int64_t{wanted.exporting}, std::int64_t{wanted.importing}});
+}
+
+Result<void> log_invitation(Session& session, const Invitation& invitation, const std::string& address) {
+  boost::json::object details{
+      {"email", address}, {"holder", invited_post(invitation).holder}, {"lost_key", invitation.replaces}};
+  if (invitation.exporting) details["exporting"] = true;
+  if (invitation.importing) details["importing"] = true;
+  return log_change(session, about_invitation(invitation, {.action = "invitation.send", .after = std::move(details)}));
 }
 
 Result<void> require_unused(const Invitation& invitation) {
@@ -63,18 +174,33 @@ Result<void> require_unused(const Invitation& invitation) {
 Result<void> check_new_key(Session& session, const Invitation& invitation) {
   const NewKey key{.public_key = from_hex(invitation.public_key).value_or(""),
                    .description = {},
-                   .claim = key_claim(session.chain_id, session.participant, invitation.trader),
+                   .claim = key_claim(session.chain_id, session.participant, invited_post(invitation).holder),
                    .proof = from_hex(invitation.proof).value_or(""),
                    .field = {}};
   if (!is_proven(key))
     return fail(Reason::PROOF_INVALID, "proof",
-                "the proof must be the new key's signature of its registration for this trader and network. Open the "
+                "the proof must be the new key's signature of its registration for this holder and network. Open the "
                 "link again, and create a new key.");
-  TRY_ASSIGN(const auto submissions,
-             session.store.number("SELECT count(*) FROM invitations WHERE public_key = ?", {invitation.public_key}));
-  if (submissions == 0 && !find_key(session, invitation.public_key)) return {};
+  TRY_ASSIGN(const auto earlier_id,
+             session.store.number(select_invitations("public_key = ?"), {invitation.public_key}));
+  if (earlier_id == 0 && !find_key(session, invitation.public_key)) return {};
   return fail(Reason::KEY_EXISTS, "public_key",
               "this key has already been registered or submitted, and a key can be used only once. Create a new key.");
+}
+
+/// Makes the invitation follow its key on the ledger. The activity log gets the approvals from the ledger itself.
+Result<void> adopt_registered_key(Session& session, const Invitation& invitation, const v1::KeyRecord& key) {
+  const std::string public_key = to_hex(key.public_key());
+  const bool was_submitted = public_key == invitation.public_key;
+  const bool is_name_registered = to_hex(key.private_digest()) == name_digest(invitation);
+  TRY(session.store.execute(
+      update_invitation(invitation, "state = ?, public_key = ?, proof = ?, is_name_registered = ?"),
+      {state_of_registered(session, public_key), public_key, was_submitted ? invitation.proof : "",
+       std::int64_t{is_name_registered}, invitation.id}));
+  if (invitation.person != 0) TRY(link_key(session.store, public_key, invitation.person));
+  return log_change(session, about_invitation(invitation, {.action = "invitation.match",
+                                                           .before = {{"new_key", invitation.public_key}},
+                                                           .after = {{"new_key", public_key}}}));
 }
 
 /// Finds the registered keys whose submissions were lost in a restore. The link may have accepted another key since.
@@ -82,28 +208,25 @@ Result<void> match_keys(Session& session) {
   TRY_ASSIGN(const auto unused,
              session.store.rows(invitation_of_row, select_invitations("state IN ('open', 'expired', 'submitted')")));
   if (unused.empty()) return {};
-  std::multimap<std::string_view, const Invitation*> by_trader;
-  for (const Invitation& invitation : unused) by_trader.emplace(invitation.trader, &invitation);
+  std::multimap<std::string, const Invitation*> by_holder;
+  for (const Invitation& invitation : unused) by_holder.emplace(invited_post(invitation).holder, &invitation);
   v1::KeyRecord key;
   return session.visit_new_records(ledger::key_of<v1::KeyRecord>(), [&](const std::string& value) -> Result<void> {
-    if (!key.ParseFromString(value) || key.kind() != v1::KEY_KIND_TRADER || key.party() != session.participant)
-      return {};
-    for (auto [at, end] = by_trader.equal_range(key.holder()); at != end; ++at)
-      if (name_digest(*at->second) == to_hex(key.private_digest()))
-        return session.store.execute(
-            "UPDATE invitations SET state = ?1, proof = iif(public_key = ?2, proof, ''), public_key = ?2, "
-            "is_name_registered = 1 WHERE id = ?3",
-            {state_of_registered(key), to_hex(key.public_key()), at->second->id});
+    if (!key.ParseFromString(value)) return {};
+    for (auto [at, end] = by_holder.equal_range(key.holder()); at != end; ++at)
+      if (is_for_invited_post(session, *at->second, key) && name_digest(*at->second) == to_hex(key.private_digest()))
+        return adopt_registered_key(session, *at->second, key);
     return {};
   });
 }
 
 Result<void> expire_invitations(Session& session) {
-  const std::string is_due = " WHERE state = 'open' AND expires_ms <= ?";
-  // An UPDATE takes the write lock even if it matches no row.
-  TRY_ASSIGN(const auto due, session.store.number("SELECT count(*) FROM invitations" + is_due, {session.now.value}));
-  if (due == 0) return {};
-  return session.store.execute("UPDATE invitations SET state = 'expired'" + is_due, {session.now.value});
+  TRY_ASSIGN(const auto due,
+             session.store.rows(invitation_of_row, select_invitations("state = 'open' AND expires_ms <= ?"),
+                                {session.now.value}));
+  for (const Invitation& invitation : due)
+    TRY(end_invitation(session, invitation, state::kExpired, {.action = "invitation.expire"}));
+  return {};
 }
 
 Result<void> settle_submitted_keys(Session& session) {
@@ -115,11 +238,10 @@ Result<void> settle_submitted_keys(Session& session) {
                                            "(state = 'cancelled' AND public_key != '' AND expires_ms > ?)"),
                         {session.now.value - kLateSignatureMs}));
   for (const Invitation& invitation : waiting) {
-    const auto key = find_trader_key(session, invitation.trader, invitation.public_key);
-    if (!key || state_of_registered(*key) == invitation.state) continue;
-    const bool is_name_registered = to_hex(key->private_digest()) == name_digest(invitation);
-    TRY(store.execute("UPDATE invitations SET state = ?, is_name_registered = ? WHERE id = ?",
-                      {state_of_registered(*key), std::int64_t{is_name_registered}, invitation.id}));
+    const auto key = find_key(session, invitation.public_key);
+    if (key && is_for_invited_post(session, invitation, *key) &&
+        state_of_registered(session, invitation.public_key) != invitation.state)
+      TRY(adopt_registered_key(session, invitation, *key));
   }
   return {};
 }
@@ -130,49 +252,60 @@ std::string name_digest(const Invitation& invitation) {
   return sha256(std::string(kTraderNameTag) + '\0', from_hex(invitation.salt).value_or(""), invitation.name).hex();
 }
 
-Result<NewInvitation> invite(Session& session, const std::string& trader, const std::string& replaces) {
-  TRY(require_officer(session, "invite a trader"));
-  Store& store = session.store;
-  TRY_ASSIGN(const auto company, find_company(store, trader));
-  if (!company)
-    return fail(Reason::NOT_FOUND, "trader", "no company is saved for " + trader + ". Save the company first.");
-  if (!replaces.empty() && !find_trader_key(session, trader, replaces))
-    return fail(Reason::UNKNOWN_KEY, "replaces",
-                "the lost key must be a registered key of " + trader + ". Choose one of that trader's keys.");
+Result<NewInvitation> invite(Session& session, Invitation wanted, const std::optional<Person>& invitee) {
+  TRY_ASSIGN(Company recipient, admit_invitation(session, wanted));
+  if (invitee) {
+    TRY_ASSIGN(const auto person, store_invitee(session.store, wanted, *invitee));
+    wanted.person = person.id;
+    wanted.name = person.name;
+    recipient.email = person.email;
+  }
+  if (!wanted.is_for_officer()) {
+    wanted.office = session.user.code;
+    wanted.name = recipient.name;
+  }
+  TRY(check_lost_key(session, wanted));
   TRY(count_daily_use(session, "invitations", kInvitationsPerDayMax));
-  TRY(cancel_pending_invitations(store, trader));
+  TRY(cancel_pending(session, "trader = ? AND coalesce(person, 0) = ?", {wanted.trader, wanted.person}));
   const std::string token = random_hex(kTokenBytes);
-  TRY(store.execute(
-      "INSERT INTO invitations (state, office, trader, name, salt, replaces, created_ms, expires_ms, token_digest) "
-      "VALUES ('open', ?, ?, ?, ?, ?, ?, ?, ?)",
-      {session.user.code, trader, company->name, random_hex(kSaltBytes), replaces, session.now.value,
-       session.now.value + kInvitationLifetimeMs, token_digest(token)}));
+  TRY(insert_invitation(session, wanted, token));
   TRY_ASSIGN(auto invitation, open_invitation(session, token));
-  session.notices.push_back(
-      {.kind = Notice::Kind::kInvitation, .company = *company, .id = invitation.id, .token = token});
+  TRY(log_invitation(session, invitation, recipient.email));
+  session.notices.push_back({.kind = Notice::Kind::kInvitation,
+                             .company = recipient,
+                             .id = invitation.id,
+                             .token = token,
+                             .is_personal = invitee.has_value()});
   return NewInvitation{std::move(invitation), token};
 }
 
-Result<std::int64_t> cancel_pending_invitations(Store& store, const std::string& trader) {
-  TRY(store.execute("UPDATE invitations SET state = 'cancelled' WHERE trader = ? AND state IN ('open', 'submitted')",
-                    {trader}));
-  return store.number("SELECT changes()");
+Result<std::int64_t> cancel_invitations_to(Session& session, const Company& company) {
+  return cancel_pending(session,
+                        "trader = ?1 AND (person IS NULL OR person IN "
+                        "(SELECT id FROM people WHERE holder = ?1 AND email = ?2 COLLATE NOCASE))",
+                        {company.trader, company.email});
+}
+
+Result<std::optional<Invitation>> newest_invitation_of(Store& store, std::int64_t person) {
+  return store.first_row(invitation_of_row, select_invitations("person = ? ORDER BY id DESC LIMIT 1"), {person});
 }
 
 Result<void> cancel_invitation(Session& session, std::int64_t id) {
-  TRY(require_officer(session, "cancel an invitation"));
+  if (!session.user.administers()) TRY(require_officer(session, "cancel an invitation"));
   TRY_ASSIGN(const auto invitation, session.store.first_row(invitation_of_row, select_invitations("id = ?"), {id}));
-  if (!invitation) return fail(Reason::NOT_FOUND, "cancel", "no invitation has this id. Reload the list of traders.");
+  if (!invitation) return fail(Reason::NOT_FOUND, "cancel", "no invitation has this id. Reload the list.");
+  TRY(invitation->is_for_officer() ? require_administrator(session, "cancel an officer's invitation")
+                                   : require_officer(session, "cancel a trader's invitation"));
   if (invitation->state == state::kApproved || invitation->state == state::kNeedsSecondApproval)
     return fail(
         Reason::WRONG_STATE, "cancel",
         "this invitation cannot be cancelled, because its key is already on the ledger. Revoke the key instead.");
-  return session.store.execute("UPDATE invitations SET state = 'cancelled' WHERE id = ?", {id});
+  return mark_cancelled(session, *invitation);
 }
 
 Result<std::set<std::int64_t>> open_invitation_ids(Store& store) {
   std::set<std::int64_t> ids;
-  TRY(store.for_each_row("SELECT id FROM invitations WHERE state = 'open'", {},
+  TRY(store.for_each_row(select_invitations("state = 'open'"), {},
                          [&ids](const tables::Statement& row) { ids.insert(row.number(0)); }));
   return ids;
 }
@@ -181,7 +314,8 @@ Result<std::vector<Invitation>> list_invitations(Session& session) {
   TRY(require_officer(session, "list the invitations"));
   return session.store.rows(
       invitation_of_row,
-      select_invitations("state IN ('open', 'submitted', 'needs_second_approval') OR id IN (SELECT id FROM invitations "
+      select_invitations("(trader != '' AND state IN ('open', 'submitted', 'needs_second_approval')) OR "
+                         "id IN (SELECT id FROM invitations "
                          "WHERE state IN ('expired', 'cancelled', 'approved') ORDER BY id DESC LIMIT ?) "
                          "ORDER BY id DESC"),
       {kClosedRowsMax});
@@ -209,9 +343,15 @@ Result<Invitation> submit_key(Session& session, const std::string& token, const 
   invitation.public_key = public_key;
   invitation.proof = proof;
   TRY(check_new_key(session, invitation));
-  TRY(session.store.execute("UPDATE invitations SET state = ?, public_key = ?, proof = ? WHERE id = ?",
+  TRY(session.store.execute(update_invitation(invitation, "state = ?, public_key = ?, proof = ?"),
                             {invitation.state, public_key, proof, invitation.id}));
-  TRY(add_notice(session, Notice::Kind::kKeySubmitted, invitation.trader, invitation.id));
+  if (invitation.person != 0) TRY(link_key(session.store, public_key, invitation.person));
+  const User submitter{invitation.is_for_officer() ? User::Role::kOfficer : User::Role::kTrader,
+                       invited_post(invitation).holder, public_key};
+  TRY(log_activity(session.store, submitter, session.now,
+                   about_invitation(invitation, {.action = "invitation.submit"})));
+  TRY(invitation.is_for_officer() ? notify_administrators(session, Notice::Kind::kOfficerKeySubmitted)
+                                  : add_notice(session, Notice::Kind::kKeySubmitted, invitation.trader, invitation.id));
   return invitation;
 }
 
