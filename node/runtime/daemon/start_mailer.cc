@@ -12,6 +12,7 @@
 #include "node/ledger/transaction.h"
 #include "node/office/ownership.h"
 #include "node/office/remarks.h"
+#include "node/runtime/platform/clock.h"
 #include "node/runtime/private_data/keeper.h"
 #include "proto/log/block.h"
 
@@ -83,6 +84,10 @@ std::unique_ptr<mail::Mailer> start_mailer(const Configuration& configuration, N
       .log_size = [&node] { return node.snapshot()->tip().log_size; },
       .block_time = [&node](Height height) { return time_of_final_block(node, height); },
       .certificate = std::bind_front(final_certificate, std::cref(node)),
+      .key_status =
+          [&node](std::string_view key) {
+            return office::key_status(*node.snapshot(), node.participant(), wall_now_ms(), key);
+          },
       .concerns = std::bind_front(concerns_for_recipient, std::ref(node)),
       .is_current_node =
           [&node, node_key] { return office::is_current_node(*node.snapshot(), node.participant(), node_key); }});

@@ -7,13 +7,14 @@
 #include <utility>
 
 #include "node/office/companies.h"
+#include "node/runtime/mail/key_news.h"
 
 namespace kimberlite::runtime::mail {
 namespace {
 
 using NewsKind = LedgerNews::Kind;
 
-/// Selects the events in the log entries from ?2 to before ?3 that may concern a trader of participant ?1. An event can
+/// Selects the events in the log entries from ?2 to before ?3 that may concern someone of participant ?1. An event can
 /// change the certificate that it names, the records of that printed number, and the certificate that it replaces.
 constexpr std::string_view kNewsQuery = R"(
 WITH recent AS NOT MATERIALIZED (SELECT * FROM events WHERE log_index >= ?2 AND log_index < ?3),
@@ -30,14 +31,11 @@ SELECT 'issued', exporter_trader, c.key, private_digest, height, log_index, posi
 FROM recent e CROSS JOIN certificates c ON c.key = e.number
 WHERE action = 'cert.issue' AND exporter = ?1 AND private_digest IS NOT NULL
 UNION ALL
-SELECT iif(EXISTS (SELECT 1 FROM keys o WHERE o.key <> k.key AND o.party = k.party AND o.kind = k.kind
-                     AND o.holder = k.holder AND o.awaits_approval IS NOT 1), 'further key', 'key'),
-       k.holder, NULL, NULL, height, e.log_index, e.position
+SELECT 'key', NULL, k.key, action, height, e.log_index, e.position
 FROM recent e LEFT JOIN event_key_register n USING (log_index, position)
 LEFT JOIN event_key_approve a USING (log_index, position)
 CROSS JOIN keys k ON k.key = coalesce(a.public_key, n.public_key)
-WHERE k.party = ?1 AND k.kind = 'trader'
-  AND (action = 'key.approve' OR (action = 'key.register' AND awaits_approval IS NOT 1 AND approved_by IS NULL))
+WHERE k.party = ?1 AND k.kind IN ('trader', 'body')
 UNION ALL
 SELECT 'correction', NULL, k.key, NULL, height, log_index, max(position)
 FROM recent e CROSS JOIN corrections_signatures s USING (envelope_id) CROSS JOIN corrections k USING (key)
@@ -74,11 +72,6 @@ UNION ALL
 SELECT NULL, effect, about, upper(after_state) FROM k
 WHERE iif(participant = ?1, until IS NOT NULL, ?1 IN (
   SELECT acting FROM stock_holders WHERE code = after_exporter OR (is_shipped AND code IN (before_importer, after_importer)))))";
-
-/// The topics that are not the name of an event about a certificate.
-constexpr std::pair<std::string_view, NewsKind> kTopics[] = {{"issued", NewsKind::kApplicationApproved},
-                                                             {"key", NewsKind::kKeyApproved},
-                                                             {"further key", NewsKind::kKeyReplaced}};
 
 /// Selects the certificates and duties for which an event in the log entries from ?1 to before ?2 may have started a
 /// task of participant ?3, unless one of its offices signed an event that is not a correction. kTasksQuery decides
@@ -179,21 +172,18 @@ Result<void> add_correction_news(const NewsSources& sources, const std::string& 
 Result<void> add_news(const NewsSources& sources, const tables::Statement& row, Height height,
                       std::vector<LedgerNews>& all) {
   if (row.text(0) == "correction") return add_correction_news(sources, row.text(2), height, all);
+  if (row.text(0) == "key") return add_key_news(sources, row.text(2), row.text(3), height, all);
   TRY_ASSIGN(auto company, office::find_company(sources.store, row.text(1)));
   if (!company) return {};
   LedgerNews news{
       .kind = NewsKind::kStateChanged, .company = *std::move(company), .number = row.text(2), .height = height};
-  const auto* topic = std::ranges::find(kTopics, row.text(0), &std::pair<std::string_view, NewsKind>::first);
-  if (topic != std::end(kTopics)) {
-    news.kind = topic->second;
+  if (row.text(0) == "issued") {
+    news.kind = NewsKind::kApplicationApproved;
+    TRY_ASSIGN(news.application, application_of(sources.store, news, row.text(3)));
+    if (news.application == 0) return {};
   } else {
     news.event = row.text(0);
     if (!describe_change(sources, row.text(3), news)) return {};
-  }
-  if (news.kind == NewsKind::kApplicationApproved) {
-    TRY_ASSIGN(const auto application, application_of(sources.store, news, row.text(3)));
-    if (application == 0) return {};
-    news.application = application;
   }
   all.push_back(std::move(news));
   return {};

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/office/people/key_status.h"
 #include "node/office/store.h"
 #include "node/runtime/mail/notifications.h"
 #include "node/tables/sqlite.h"
@@ -27,6 +28,7 @@ struct NewsSources {
   office::Store& store;
   std::string participant;  ///< the participant's code
   CertificateLookup certificate;
+  office::KeyStatusLookup key_status;
 };
 
 struct NewsBatch {

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "node/office/invitations.h"
+#include "node/office/people/recipients.h"
 #include "node/office/session.h"
 #include "node/runtime/mail/sendmail.h"
 #include "node/runtime/platform/clock.h"
@@ -77,7 +78,7 @@ bool Mailer::send(const office::Notice& notice) {
     return false;
   }
   const std::optional<Mail> mail = mail_about(notice, sender(), parts_.concerns);
-  if (!mail) return false;
+  if (!mail || is_for_removed_person(mail->trader, mail->to)) return false;
   const std::string topic = notice.kind == office::Notice::Kind::kInvitation ? invitation_topic(notice.id) : "";
   const bool is_delayed = [&] {
     const std::lock_guard lock(state_mutex_);
@@ -207,7 +208,7 @@ Result<NewsBatch> Mailer::read_batch(const LogCursor& cursor, std::uint64_t end_
   };
   NewsBatch batch;
   TRY(parts_.use_office([&](office::Store& records) -> Result<void> {
-    const NewsSources sources{*ledger, records, parts_.participant, parts_.certificate};
+    const NewsSources sources{*ledger, records, parts_.participant, parts_.certificate, parts_.key_status};
     TRY_ASSIGN(batch, read_news(sources, cursor.next_index, end_index, is_recent));
     return {};
   }));
@@ -259,7 +260,7 @@ Result<void> Mailer::withdraw_dead_invitations() {
   });
 }
 
-// Returns true if it ran sendmail. If the disk is full, `finished_` keeps a sent message from being sent again.
+// Returns true if a message was due. If the disk is full, `finished_` keeps a sent message from being sent again.
 Result<bool> Mailer::deliver_next(bool may_send) {
   const auto remove_finished = [this](Outbox& outbox) -> Result<void> {
     if (finished_) TRY(outbox.remove_sent(*finished_));
@@ -276,6 +277,10 @@ Result<bool> Mailer::deliver_next(bool may_send) {
     return {};
   }));
   if (!mail || !may_send) return false;
+  if (is_for_removed_person(mail->trader, mail->to)) {
+    TRY(with_outbox([&](Outbox& outbox) { return outbox.retire_address(mail->trader, mail->to, ""); }));
+    return true;
+  }
 
   const Delivery delivery = run_sendmail(parts_.settings, mail->to, mail->message);
   if (delivery.outcome != Delivery::Outcome::kSent) {
@@ -321,6 +326,16 @@ Result<void> Mailer::with_outbox(const std::function<Result<void>(Outbox&)>& use
     tables::remove_database(parts_.outbox_file);
   }
   return done;
+}
+
+// Unreadable records must not hold back a warning about a shipment, so they count as no removal.
+bool Mailer::is_for_removed_person(const std::string& trader, const std::string& address) const {
+  bool is_stopped = false;
+  (void)parts_.use_office([&](office::Store& records) -> Result<void> {
+    TRY_ASSIGN(is_stopped, office::is_mail_stopped(records, parts_.key_status, trader, address));
+    return {};
+  });
+  return is_stopped;
 }
 
 void Mailer::drop(std::uint64_t messages, const std::string& why) {

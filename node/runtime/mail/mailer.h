@@ -37,6 +37,7 @@ struct MailerParts {
   std::function<LogSize()> log_size;         ///< returns the size of the final log
   std::function<TimeMs(Height)> block_time;  ///< returns when a final block was made
   CertificateLookup certificate;
+  office::KeyStatusLookup key_status;
   ConcernLookup concerns;
   /// Returns false if the ledger names another key as the participant's node. That node then sends the notifications.
   std::function<bool()> is_current_node;
@@ -61,8 +62,8 @@ class Mailer {
   Mailer& operator=(const Mailer&) = delete;
 
   /// Writes the notice's message to the outbox, without waiting for sendmail. Returns false if the notice has no
-  /// recipient, if the message could not be stored, or if it must wait because no e-mail is getting through. For a
-  /// retired address, it redirects or removes the waiting messages instead.
+  /// recipient or a removed one, if the message could not be stored, or if it must wait because no e-mail is getting
+  /// through. For a retired address, it redirects or removes the waiting messages instead.
   bool send(const office::Notice& notice);
 
   // The following functions never wait for the disk or for sendmail.
@@ -87,6 +88,7 @@ class Mailer {
   Result<void> withdraw_dead_invitations();
   Result<bool> deliver_next(bool may_send);
   Result<void> with_outbox(const std::function<Result<void>(Outbox&)>& use);
+  [[nodiscard]] bool is_for_removed_person(const std::string& trader, const std::string& address) const;
   void drop(std::uint64_t messages, const std::string& why);
   [[nodiscard]] Sender sender() const;
 

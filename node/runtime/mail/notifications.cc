@@ -25,10 +25,15 @@ struct Wording {
   const char* instruction = "";  ///< what the importer is to do with the goods, unless a concern stops them
 };
 
-Wording wording_of(office::Notice::Kind kind) {
+Wording wording_of(const office::Notice& notice) {
   using enum office::Notice::Kind;
-  switch (kind) {
+  switch (notice.kind) {
     case kInvitation:
+      if (notice.is_personal && notice.company.trader.empty())
+        return {"Your invitation to the Kimberley Process ledger",
+                "Your Kimberley Process office invites you to create your key as an officer. The link below works "
+                "once, and expires in {days} days. Do not forward it.",
+                "/enrol#{token}"};
       return {"Your invitation to the Kimberley Process ledger",
               "Your Kimberley Process office invites you to create your company's key for the certificate ledger. The "
               "link below works once, and expires in {days} days. Do not forward it.",
@@ -56,6 +61,16 @@ Wording wording_of(office::Notice::Kind kind) {
     case kDiscrepancyReported:
       return {"Discrepancy reported for {number}", "{company} has reported a discrepancy in shipment {number}.",
               "/certificate/{number}", true};
+    case kOfficerKeySubmitted:
+      return {"An officer's key needs approval",
+              "An invited officer has created a key. Before you approve it, ask the officer for the key code, in "
+              "person or by telephone.",
+              "/people", true};
+    case kStaffChanged:
+      return {"A colleague's details were changed",
+              "The name or e-mail address of an officer or administrator was changed by someone else. Check the "
+              "change in the activity log.",
+              "/activity", true};
     case kAddressRetired:
       break;
   }
@@ -199,6 +214,16 @@ std::optional<Wording> wording_of(const LedgerNews& news) {
           "The office has approved a new key for your company. If you did not ask for a new key, contact the "
           "office immediately.",
           "/signin"};
+    case kOfficerToApprove:
+      return Wording{"An officer's key needs a second approval",
+                     "An administrator has approved an officer's key. Before you give the second approval, ask the "
+                     "officer for the key code, in person or by telephone.",
+                     "/people", true};
+    case kOfficerApproved:
+      return Wording{"Your key has been approved",
+                     "Your key as an officer has been approved, so you can now sign in. If you did not create this "
+                     "key, tell all your administrators immediately.",
+                     "/signin"};
     case kApplicationApproved:
       return Wording{"Application {id} was approved",
                      "The office has approved your application {id}. The certificate's number is {number}.",
@@ -254,8 +279,9 @@ std::string concerns_paragraph(const guidance::Concerns& concerns) {
 std::optional<Mail> compose(const Wording& wording, const office::Notice& facts, const LedgerNews& news,
                             const Sender& sender, const ConcernLookup& concerns_of) {
   const office::Company& company = facts.company;
-  const std::string& to = wording.is_for_office ? sender.office_address : company.email;
-  if (!office::is_email_address(to) || (!wording.is_for_office && !company.wants_mail)) return std::nullopt;
+  const bool is_for_company = !wording.is_for_office && !facts.is_personal;
+  const std::string& to = is_for_company || facts.is_personal ? company.email : sender.office_address;
+  if (!office::is_email_address(to) || (is_for_company && !company.wants_mail)) return std::nullopt;
   const std::string& name = company.name.empty() ? company.trader : company.name;
   // All placeholders are replaced in one pass, so that a name that looks like one stays as it is.
   const auto filled = [&](const char* text) {
@@ -272,7 +298,7 @@ std::optional<Mail> compose(const Wording& wording, const office::Notice& facts,
                                           ? guidance::Concerns()
                                           : concerns_of(facts.number, wording.is_for_office ? "" : company.trader);
   const bool is_stopped = concerns.level() == guidance::ConcernLevel::kStop;
-  std::string body = wording.is_for_office ? "" : filled("Dear {company},\n\n");
+  std::string body = wording.is_for_office || name.empty() ? "" : filled("Dear {company},\n\n");
   if (is_stopped)
     absl::StrAppend(&body, "Do not release, confirm or re-export these goods.",
                     wording.is_for_office ? "" : " Contact the office.", "\n\n");
@@ -281,7 +307,7 @@ std::optional<Mail> compose(const Wording& wording, const office::Notice& facts,
   const std::string site = sender.site.substr(0, sender.site.find_last_not_of('/') + 1);
   if (!site.empty()) absl::StrAppend(&body, site, filled(wording.page), "\n\n");
   absl::StrAppend(&body, "Kimberley Process office, ", sender.participant, "\n");
-  if (!wording.is_for_office) body += "To stop these messages, sign in and open Company details, or ask the office.\n";
+  if (is_for_company) body += "To stop these messages, sign in and open Company details, or ask the office.\n";
   return Mail{to, wording.is_for_office ? "" : company.name, (is_stopped ? "STOP: " : "") + filled(wording.subject),
               std::move(body), wording.is_for_office ? "" : company.trader};
 }
@@ -291,14 +317,16 @@ std::optional<Mail> compose(const Wording& wording, const office::Notice& facts,
 std::optional<Mail> mail_about(const office::Notice& notice, const Sender& sender, const ConcernLookup& concerns_of) {
   if (notice.kind == office::Notice::Kind::kAddressRetired) return std::nullopt;
   if (notice.kind == office::Notice::Kind::kInvitation && sender.site.empty()) return std::nullopt;
-  return compose(wording_of(notice.kind), notice, {}, sender, concerns_of);
+  return compose(wording_of(notice), notice, {}, sender, concerns_of);
 }
 
 std::optional<Mail> mail_about(const LedgerNews& news, const Sender& sender, const ConcernLookup& concerns_of) {
   const std::optional<Wording> wording = wording_of(news);
   if (!wording) return std::nullopt;
-  return compose(*wording, {.company = news.company, .id = news.application, .number = news.number}, news, sender,
-                 concerns_of);
+  return compose(
+      *wording,
+      {.company = news.company, .id = news.application, .number = news.number, .is_personal = news.is_personal}, news,
+      sender, concerns_of);
 }
 
 }  // namespace kimberlite::runtime::mail

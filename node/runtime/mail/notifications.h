@@ -39,6 +39,8 @@ struct LedgerNews {
     kCorrectionToSign,
     kCorrectionRefused,
     kOriginToAdd,
+    kOfficerToApprove,
+    kOfficerApproved,
   };
   Kind kind{};
   office::Company company;      ///< empty if the news is a task of the office
@@ -49,6 +51,7 @@ struct LedgerNews {
   std::string correction = {};  ///< the id of the correction, if the news is about one
   std::string corrected = {};   ///< the certificate, licence or note of an applied correction
   std::string effect = {};      ///< what an applied correction means for the recipient, such as "cancelled"
+  bool is_personal{};           ///< as in office::Notice
   // The remaining fields are for kStateChanged. A trader's kCorrected has the certificate's new state in `change`.
   std::string event = {};  ///< such as "cert.seize"
   StateChange change = {};

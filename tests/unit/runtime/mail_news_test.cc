@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "node/ledger/transaction.h"
+#include "node/office/people/people.h"
 #include "node/runtime/mail/mailer.h"
 #include "node/runtime/platform/clock.h"
 #include "proto/rules_features.h"
@@ -58,12 +59,29 @@ class MailNews : public testing::Test {
       return ledger::Transaction(world_.state()).find<v1::CertificateRecord>(id);
     };
   }
+  office::KeyStatusLookup key_statuses(const std::string& participant) {
+    return [this, participant](std::string_view key) {
+      const std::lock_guard lock(world_mutex_);
+      return office::key_status(world_.state(), participant, wall_now_ms(), key);
+    };
+  }
+  /// Stores the person of the key `office_key("BW", mailbox)`, and returns the event that registers that key.
+  v1::Event new_person(const std::string& kind, const std::string& holder, const std::string& mailbox) {
+    const std::string key = office_key("BW", mailbox).public_key().hex();
+    const office::Person person{0, kind, holder, "Sample", mailbox + "@example.org"};
+    office::link_key(store_, key, office::find_or_add_person(store_, person).value()).value();
+    return event_from({{"action", "key.register"},
+                       {"public_key", key},
+                       {"kind", kind == "officer" ? "body" : kind},
+                       {"holder", holder},
+                       {"exporting", kind == "officer"}});
+  }
   std::uint64_t log_size() { return std::stoull(played_.rows("SELECT log_size FROM tables").at(0)); }
 
   /// Returns the kinds of the office's news since the last call.
   std::vector<LedgerNews::Kind> tasks_of(const std::string& participant) {
     auto database = tables::Database::open(played_.file(), tables::Database::Mode::kRead).value();
-    const NewsSources sources{database, store_, participant, certificates()};
+    const NewsSources sources{database, store_, participant, certificates(), key_statuses(participant)};
     const NewsBatch batch = read_news(sources, next_index_, log_size(), [](Height) { return true; }).value();
     next_index_ = batch.next_index;
     std::vector<LedgerNews::Kind> kinds;
@@ -89,6 +107,7 @@ class MailNews : public testing::Test {
                     .log_size = [this] { return LogSize{final_size_.load()}; },
                     .block_time = [this](Height) { return TimeMs{wall_now_ms().value - block_age_ms_}; },
                     .certificate = certificates(),
+                    .key_status = key_statuses(participant),
                     .concerns = [](const std::string&, const std::string&) { return guidance::Concerns(); },
                     .is_current_node = [this] { return is_current_.load(); }});
   }
@@ -267,6 +286,35 @@ TEST_F(MailNews, NewsWaitsForTheOfficesRecordsAndIsReportedOnceItIsTooOld) {
   EXPECT_EQ(mailer_->counts().dropped, 1U);
 }
 
+TEST_F(MailNews, PeopleHearOfKeysUntilTheirOwnIsRevoked) {
+  std::ofstream(program_) << "#!/bin/sh\nsed -n \"s/^Subject:/${5%@*}:/p\" >> \"$0.out\"\n";
+  sign_as(root("BW"), new_person("administrator", "ADMIN-1", "ONE"), new_person("administrator", "ADMIN-2", "TWO"));
+  final_size_ = log_size();
+  start("BW");
+  mailer_->set_status(true, true, height());
+  sign_as(office_key("BW", "ONE"), new_person("officer", "BW-AUTHORITY", "D"));
+  EXPECT_THAT(sent(), ElementsAre("TWO: An officer's key needs a second approval"));
+  sign_as(office_key("BW", "TWO"),
+          event_from({{"action", "key.approve"}, {"public_key", office_key("BW", "D").public_key().hex()}}));
+  // The first employee's address is also the company's.
+  sign_as(root("BW"), new_person("trader", "BW-TRADER-01", "A"));
+  EXPECT_THAT(sent(), ElementsAre("D: Your key has been approved", "A: Your key has been approved"));
+  sign_as(root("BW"), revoke(office_key("BW", "A")), new_person("trader", "BW-TRADER-01", "B"));
+  EXPECT_THAT(sent(), ElementsAre("B: Your key has been approved"));
+  sign_as(root("BW"), new_person("trader", "BW-TRADER-01", "C"));
+  EXPECT_THAT(sent(), ElementsAre("C: Your key has been approved", "B: Your company has a new key"));
+
+  start("BW");
+  const office::Notice notice{
+      .kind = office::Notice::Kind::kApplicationRejected,
+      .company = {.trader = "BW-TRADER-01", .name = "", .email = "B@example.org", .wants_mail = true}};
+  EXPECT_TRUE(mailer_->send(notice));
+  sign_as(root("BW"), revoke(office_key("BW", "B")));
+  EXPECT_FALSE(mailer_->send(notice));
+  mailer_->set_status(true, true, height());
+  EXPECT_THAT(sent(), ElementsAre()) << "the message that was waiting";
+}
+
 TEST_F(MailNews, CoversANewKeyAndStopsAtTheEndOfTheTables) {
   auto ledger = tables::Database::open(played_.file(), tables::Database::Mode::kWrite).value();
   ASSERT_TRUE(ledger.run(
@@ -275,7 +323,7 @@ TEST_F(MailNews, CoversANewKeyAndStopsAtTheEndOfTheTables) {
       "INSERT INTO event_key_register (log_index, position, public_key) VALUES (4, 0, 'ab');"
       "INSERT INTO events (log_index, position, height, party, action) VALUES (4, 0, 2, 'BW', 'key.register')"));
   ASSERT_TRUE(store_.execute("INSERT INTO companies VALUES ('T', 'Sample', '', '', '', 1)"));
-  const NewsSources sources{ledger, store_, "BW", certificates()};
+  const NewsSources sources{ledger, store_, "BW", certificates(), key_statuses("BW")};
   const NewsBatch batch = read_news(sources, 0, 9, [](Height) { return true; }).value();
   EXPECT_EQ(batch.next_index, 5U);
   ASSERT_EQ(batch.news.size(), 1U);

@@ -264,6 +264,7 @@ class MailerTest : public MailFilesTest {
                                                    .log_size = [] { return LogSize{}; },
                                                    .block_time = {},
                                                    .certificate = {},
+                                                   .key_status = {},
                                                    .concerns = {},
                                                    .is_current_node =
                                                        [this] {
