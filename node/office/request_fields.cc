@@ -134,6 +134,12 @@ Result<bool> RequestFields::flag(std::string_view name) const {
   return value != nullptr && value->get_bool();
 }
 
+Result<RequestFields> RequestFields::nested(std::string_view name) const {
+  const auto* value = find(name);
+  if (value == nullptr || !value->is_object()) return wrong_format(name, "an object");
+  return RequestFields(value->get_object(), ledger::concat({prefix_, name, "."}));
+}
+
 Result<std::vector<RequestFields>> RequestFields::objects(std::string_view name, std::size_t entries_max) const {
   const auto* value = find(name);
   if (value == nullptr || !value->is_array() || value->get_array().size() > entries_max ||
@@ -142,6 +148,12 @@ Result<std::vector<RequestFields>> RequestFields::objects(std::string_view name,
   std::vector<RequestFields> entries;
   for (const boost::json::value& entry : value->get_array()) entries.emplace_back(entry.get_object());
   return entries;
+}
+
+Result<std::string> RequestFields::email() const {
+  TRY_ASSIGN(auto address, text("email", kEmailRule));
+  if (address.empty() || is_email_address(address)) return address;
+  return wrong_format("email", "one e-mail address without a name or accents, such as name@example.org");
 }
 
 Result<std::string> RequestFields::trader() const {
@@ -157,9 +169,7 @@ Result<Company> RequestFields::company() const {
   TRY_ASSIGN(read.trader, trader());
   TRY_ASSIGN(read.name, required_text("name", kNameRule));
   TRY_ASSIGN(read.address, text("address", kAddressRule));
-  TRY_ASSIGN(read.email, text("email", kEmailRule));
-  if (!read.email.empty() && !is_email_address(read.email))
-    return wrong_format("email", "one e-mail address without a name or accents, such as name@example.org");
+  TRY_ASSIGN(read.email, email());
   TRY_ASSIGN(read.phone, text("phone", kPhoneRule));
   TRY_ASSIGN(read.wants_mail, flag("wants_mail"));
   return read;

@@ -38,9 +38,13 @@ class RequestFields {
   [[nodiscard]] Result<std::int64_t> id(std::string_view name) const;
   /// Returns false if the field is missing.
   [[nodiscard]] Result<bool> flag(std::string_view name) const;
+  /// Returns a view of a required object.
+  [[nodiscard]] Result<RequestFields> nested(std::string_view name) const;
   /// Returns views of the objects in a required list.
   [[nodiscard]] Result<std::vector<RequestFields>> objects(std::string_view name, std::size_t entries_max) const;
 
+  /// Returns the address in the field `email`, which may be missing or empty.
+  [[nodiscard]] Result<std::string> email() const;
   [[nodiscard]] Result<std::string> trader() const;
   [[nodiscard]] Result<std::string> certificate_id() const;
   [[nodiscard]] Result<Company> company() const;

@@ -21,7 +21,7 @@ Response get_invitations(Session& session, const RequestFields& /*fields*/) {
 }
 
 Result<Person> read_invitee(const RequestFields& fields) {
-  TRY_ASSIGN(const auto person, fields.nested("person", "an object with a name and an e-mail address, or with an id"));
+  TRY_ASSIGN(const auto person, fields.nested("person"));
   if (!person.has("id")) return read_person_details(person);
   TRY_ASSIGN(const auto id, person.id("id"));
   return Person{.id = id};
