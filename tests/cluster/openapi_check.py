@@ -287,16 +287,49 @@ def check_office() -> None:
     for path, key, value in (("companies", "trader", TRADER), ("foreign-parties", "number", NUMBER)):
         call("/v1/office/" + path, body={key: value, **named})
         call("/v1/office/" + path, body={"fill": [{key: value, "name": "Other Gems"}, {key: "?", **named}]})
+    call("/v1/office/certificate-companies", body={"number": NUMBER, "name": "Sample Gems NV", "reason": "Misspelt"})
     assert call("/v1/office/foreign-parties", f"?numbers={NUMBER}")["parties"]
-    invited = call("/v1/office/invitations", body={"trader": TRADER})
+    invited = call("/v1/office/invitations", body={"trader": TRADER, "person": {"name": "Employee A"}})
     call("/v1/office/enrolment", body={"token": invited["token"]})
     call("/v1/office/invitations", body={"cancel": invited["invitation"]["id"]})
-    applied = call("/v1/office/applications", body={"action": "submit", "event": GOODS, "consignee": named}, by=trader)
+    call("/v1/office/people", body={"id": invited["invitation"]["person"]["id"], "name": "Employee B"})
+    assert call("/v1/office/people", f"?trader={TRADER}")["people"]
+    call("/v1/office/attachment-limits")
+    invoice = {"name": "invoice.pdf", "size": 3, "sha256": hashlib.sha256(bytes(3)).hexdigest()}
+    file = {"id": call("/v1/office/attachments", body={"action": "begin", **invoice}, by=trader)["id"]}
+    call("/v1/office/attachments", body={"action": "upload", "part": 1, "data": "AAAA", **file}, by=trader)
+    content = {"event": GOODS, "consignee": named, "attachments": [{"kind": "invoice", **file}],
+               "references": [{"kind": "invoice", "text": "2027/14"}]}
+    applied = call("/v1/office/applications", body={"action": "submit", **content}, by=trader)
+    call("/v1/office/attachments", body={"action": "download", "part": 1, **file})
+    call("/v1/office/approved-application", f"?number={NUMBER}")
+    call("/v1/office/references", by=trader)
     revision = {key: applied["application"][key] for key in ("id", "revision")}
     call("/v1/office/applications", body={"action": "reject", "reason": "No invoice", **revision})
     call("/v1/office/remarks", body={"number": NUMBER, "kind": "discrepancy", "text": "A seal differs."}, by=trader)
     for name in ("companies", "invitations", "applications", "remarks"):
         assert call("/v1/office/" + name)[name]
+
+
+def check_prints() -> None:
+    number = "BW-0000777"
+    issue = {"action": "cert.issue", "number": number, "exporter_trader": TRADER, "parcels": 1, **GOODS}
+    issue["hs"] = [{"hs": "710231", "carats": GOODS["carats"], "usd": GOODS["usd"]}]
+    call("/v1/envelope", body=officer.sign(b"envelope-signature", envelope_of(issue)))
+    assert call("/v1/office/prints", f"?number={number}")["obstacle"] == "companies"
+    call("/v1/office/foreign-parties", body={"number": number, "name": "Example Cutters"})
+    call("/v1/office/letterhead", body={"name": "Sample Authority"})
+    call("/v1/office/prints", body={"number": number, "revision": 1, "request_id": "ab" * 16})
+    assert call("/v1/office/prints", f"?number={number}")["needs_reason"]
+
+
+def check_erasure() -> None:
+    root, party = Signer("root.key"), {"kind": "company", "subject": "BW-TRADER-77"}
+    call("/v1/office/companies", body={"trader": party["subject"], "name": "Former Gems"})
+    assert call("/v1/office/privacy", by=root)["parties"]
+    assert call("/v1/office/erasure-review", body=party, by=root)["counts"]
+    call("/v1/office/erasures", body={"request_id": "ab" * 16, **party}, by=root)
+    assert call("/v1/office/erasures", by=root)["erasures"]
 
 
 def check_confidential_values() -> None:
@@ -314,6 +347,8 @@ try:
         check_signing,
         check_ledger,
         check_office,
+        check_prints,
+        check_erasure,
         check_registers,
         check_tables,
     ):

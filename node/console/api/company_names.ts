@@ -1,22 +1,39 @@
 // Looks up the names of the companies on certificates. Only the participant's own node knows names, so every lookup
 // falls back to the trader's pseudonym.
 import {Ledger} from './ledger';
-import {companies, foreignParties, foreignPartiesMax, ForeignParty, isOwnOfficer, isOwnTrader} from './office';
+import {companies, FixedNames, fixedNames, foreignPartiesMax, ForeignParty, isOwnOfficer, isOwnTrader, NameChange} from './office';
 import {optional} from './optional_data';
 
 /// A table row or record with `number`, `exporter`, `importer`, `exporter_trader` and `importer_trader`.
 type Certificate = Record<string, unknown>;
 export type Side = 'exporter'|'importer';
 
-/// Foreign parties are loaded for at most this many certificates of one page.
-const certificatesMax = 1_000;
-
 export class CompanyNames {
   constructor(
-      private readonly participant: string, private readonly own: Map<string, ForeignParty>,
-      private readonly foreign: Record<string, ForeignParty>) {}
+      readonly participant: string, private readonly own: Map<string, ForeignParty>,
+      private readonly fixed: FixedNames = {parties: {}}) {}
 
-  /// Returns the name of one of the node's own traders, or its pseudonym.
+  /// False if the names could not be loaded, and with a node of release 0.4.0, which keeps no trace of a change.
+  get areFixed(): boolean {
+    return this.fixed.changes !== undefined;
+  }
+
+  /// Returns a copy that has the names on these certificates. If the request fails, the copy has only pseudonyms.
+  async on(ledger: Ledger, numbers: string[]): Promise<CompanyNames> {
+    if (!mayReadNames(ledger)) return this;
+    const fixed = await optional(loadFixedNames(ledger, [...new Set(numbers)]), undefined);
+    return new CompanyNames(this.participant, fixed ? this.own : new Map(), fixed);
+  }
+
+  /// Returns a copy for one certificate's page, in which even ofTrader() gives the name that is fixed on it.
+  asOn(number: string): CompanyNames {
+    const company = this.fixed.companies?.[number];
+    return company?.trader ?
+        new CompanyNames(this.participant, new Map(this.own).set(company.trader, company), this.fixed) :
+        this;
+  }
+
+  /// Returns the current name of one of the node's own traders, or its pseudonym.
   ofTrader(trader: unknown): string {
     return this.own.get(String(trader))?.name || String(trader ?? '');
   }
@@ -28,13 +45,34 @@ export class CompanyNames {
 
   /// Returns the name and address of one of the node's own traders, or of a certificate's foreign party.
   stored(subject: {trader: string}|{number: string}): ForeignParty|undefined {
-    return 'trader' in subject ? this.own.get(subject.trader) : this.foreign[subject.number];
+    return 'trader' in subject ? this.own.get(subject.trader) : this.fixed.parties[subject.number];
   }
 
-  /// Returns the name and address of the company on one side of a certificate, if the node knows them.
+  /// Returns the name and address that are fixed on one side of a certificate, if the node knows them.
   details(certificate: Certificate, side: Side): ForeignParty|undefined {
-    return certificate[side] === this.participant ? this.own.get(String(certificate[`${side}_trader`])) :
-                                                    this.foreign[String(certificate['number'])];
+    const number = String(certificate['number']);
+    return certificate[side] === this.participant ? this.ownOn(number, certificate[`${side}_trader`]) :
+                                                    this.fixed.parties[number];
+  }
+
+  /// Like ofTrader(), but returns the name that is fixed on the certificate if it names this trader.
+  ofTraderOn(number: unknown, trader: unknown): string {
+    return this.ownOn(String(number), trader)?.name || String(trader ?? '');
+  }
+
+  private ownOn(number: string, trader: unknown): ForeignParty|undefined {
+    const company = this.fixed.companies?.[number];
+    return company?.trader === (trader ?? '') ? company : this.own.get(String(trader));
+  }
+
+  /// Takes note of a foreign party that the node has just stored.
+  setForeignParty(number: string, party: ForeignParty): void {
+    this.fixed.parties[number] = party;
+  }
+
+  /// Returns how the certificate's names were entered and changed, oldest first.
+  changes({number}: Certificate): NameChange[] {
+    return this.fixed.changes?.[String(number)] ?? [];
   }
 
   /// Returns the company's name, or else its pseudonym, or else an empty string.
@@ -43,19 +81,22 @@ export class CompanyNames {
   }
 }
 
-/// Loads the node's own companies, and the foreign parties of `certificates`. A page stays usable without names, so a
+const mayReadNames = (ledger: Ledger) => isOwnOfficer(ledger) || isOwnTrader(ledger);
+
+async function loadFixedNames(ledger: Ledger, numbers: string[]): Promise<FixedNames> {
+  const all: FixedNames = {parties: {}};
+  for (let at = 0; at < numbers.length; at += foreignPartiesMax) {
+    const some = await fixedNames(ledger, numbers.slice(at, at + foreignPartiesMax));
+    for (const part of ['parties', 'companies', 'changes'] as const)
+      if (some[part]) Object.assign(all[part] ??= {}, some[part]);
+  }
+  return all;
+}
+
+/// Loads the node's own companies, and the names on `certificates`. A page stays usable without names, so a
 /// refused or failed request yields pseudonyms.
 export async function loadCompanyNames(ledger: Ledger, certificates: Certificate[] = []): Promise<CompanyNames> {
-  const {participant} = ledger.status;
-  const none = new CompanyNames(participant, new Map(), {});
-  if (!isOwnOfficer(ledger) && !isOwnTrader(ledger)) return none;
-  const numbers = [...new Set(certificates.map(({number}) => String(number)))].slice(0, certificatesMax);
-  const load = async () => {
-    const own = new Map((await companies(ledger)).companies.map((company) => [company.trader, company]));
-    const foreign = {};
-    for (let at = 0; at < numbers.length; at += foreignPartiesMax)
-      Object.assign(foreign, await foreignParties(ledger, numbers.slice(at, at + foreignPartiesMax)));
-    return new CompanyNames(participant, own, foreign);
-  };
-  return optional(load(), none);
+  const found = mayReadNames(ledger) ? await optional(companies(ledger), undefined) : undefined;
+  const names = new CompanyNames(ledger.status.participant, new Map(found?.companies.map((one) => [one.trader, one])));
+  return found ? names.on(ledger, certificates.map(({number}) => String(number))) : names;
 }

@@ -23,6 +23,7 @@ export interface RegisteredName {
 
 interface MailState {
   mail_failing?: true;  ///< set while e-mail to the company is waiting after a failure
+  mail_stopped?: true;  ///< set on a company that gets no e-mail, because its address is that of a removed person
 }
 
 /// A period from which the records may lack entries. It ends with a restore, or with a loss if it has no `from`.
@@ -50,10 +51,15 @@ export interface Invitation extends MailState {
   id: number;
   state: InvitationState;
   participant: string;
-  office: string;  ///< the code of the office that invited the trader
-  trader: string;
-  name: string;
-  replaces?: string;  ///< the lost public key, if the invitation replaces one
+  office: string;  ///< the code of the office that invited the trader, or for which the officer will sign
+  trader: string;  ///< empty for an officer
+  name: string;    ///< the name of the company or the officer
+  kind?: 'officer';
+  exporting?: boolean;  ///< an officer's role, like `importing`
+  importing?: boolean;
+  person?: {id: number, name: string, email?: string};  ///< The holder of a link does not get the address.
+  invited_by?: string;                                  ///< the key that invited the person
+  replaces?: string;                                    ///< the lost public key, if the invitation replaces one
   created: string;
   expires: string;
   private_digest: string;  ///< for `key.register`, in hex
@@ -61,10 +67,52 @@ export interface Invitation extends MailState {
   proof?: string;          ///< that key's signature of its own registration, in hex
 }
 
+/// A known person, or a new one. The same name and address at the same office or company mean the same person.
+export type Invitee = {
+  id: number
+}|{name: string, email: string};
+
+/// The node keeps only a digest of the token, so it cannot show the link again. `mailed` is false if the node sends no
+/// e-mail to the address, or knows that its e-mail is failing.
+export interface NewInvitation {
+  invitation: Invitation;
+  token: string;
+  mailed: boolean;
+}
+
 export type ApplicationState = 'submitted'|'changes_needed'|'approved'|'rejected'|'withdrawn';
 
+/// The number of a trade document.
+export type Reference = {
+  kind: 'invoice'|'air_waybill'|'licence'|'other',
+  text: string
+};
+
+export type AttachedFile = {
+  id: string,
+  kind: 'invoice'|'packing_list'|'licence'|'other',
+  name: string,
+  size: number,  ///< in bytes
+  sha256: string,
+  problem?: 'missing'|'unavailable'  ///< set if the node has lost the file, or cannot read any file
+};
+
+/// The node omits an empty list, and omits both from a list of applications.
+export interface Enclosures {
+  references?: Reference[];
+  attachments?: AttachedFile[];
+}
+
+/// What an officer found. It has only the figures that the officer stated.
+export interface Inspection {
+  carats?: string|undefined;
+  usd?: string|undefined;
+  parcels?: number|undefined;
+  finding: string;
+}
+
 /// The part of an application that the trader writes.
-export interface ApplicationContent {
+export interface ApplicationContent extends Enclosures {
   event: Fields;  ///< fields of `cert.issue`, without the number, the dates and the office
   consignee: ForeignParty;
   remark: string;
@@ -80,6 +128,8 @@ export interface Application extends ApplicationContent {
   number?: string;  ///< the number that an officer has reserved, or that the certificate has
   /// For `cert.issue`, in hex. The application is approved once the certificate `number` has this digest.
   private_digest: string;
+  /// One for each officer who began to sign `number`. Only officers get them, and not in a list of applications.
+  inspections?: (Inspection&{at: string, officer_key: string, officer_name?: string})[];
 }
 
 /// A trader's message to the office about one shipment. A discrepancy stays in the work queue until it is closed.
@@ -136,17 +186,43 @@ export async function saveCompany(ledger: Ledger, company: Company, {isNew = fal
 /// The maximum number of certificates in one request for foreign parties.
 export const foreignPartiesMax = 100;
 
-/// Returns the known foreign parties by certificate. A trader gets only those of certificates that name it.
-export async function foreignParties(ledger: Ledger, numbers: string[]): Promise<Record<string, ForeignParty>> {
-  return (await get<{parties: Record<string, ForeignParty>}>(ledger, 'foreign-parties', {numbers: numbers.join(',')}))
-      .parties;
+/// A step in the history of a certificate's names. After an erasure, it has neither `before` nor `after`.
+export interface NameChange {
+  at: string;
+  side: 'exporter'|'importer';
+  kind: 'entered'|'changed'|'corrected';
+  office: string;  ///< empty if the node followed an application or a correction
+  by: string;      ///< the officer's name, if it is known; a trader gets neither this nor `key`
+  key: string;
+  reason: string;
+  before?: ForeignParty;
+  after?: ForeignParty;
 }
 
-/// Stores the foreign party of a certificate that is on the ledger. Empty texts remove it. Only for officers.
-/// With the id of a `correction`, the change takes effect when that correction does.
+/// The names that are fixed on certificates, by number. A node of release 0.4.0 has only the foreign `parties`.
+export interface FixedNames {
+  parties: Record<string, ForeignParty>;
+  companies?: Record<string, ForeignParty&{trader: string}>;
+  changes?: Record<string, NameChange[]>;
+}
+
+/// A trader gets only the names on certificates that name it.
+export function fixedNames(ledger: Ledger, numbers: string[]): Promise<FixedNames> {
+  return get<FixedNames>(ledger, 'foreign-parties', {numbers: numbers.join(',')});
+}
+
+/// Stores the foreign party of a certificate that is on the ledger. Empty texts remove it. Only for officers. A fixed
+/// text changes only with a `reason`, or when the correction with the id `correction` takes effect.
 export async function saveForeignParty(
-    ledger: Ledger, number: string, party: ForeignParty, correction?: string): Promise<void> {
-  await post(ledger, 'foreign-parties', {number, ...party, correction});
+    ledger: Ledger, number: string, party: ForeignParty,
+    {reason = '', correction}: {reason?: string, correction?: string} = {}): Promise<void> {
+  await post(ledger, 'foreign-parties', {number, ...party, reason, correction});
+}
+
+/// Like saveForeignParty(), for the participant's own company on one certificate.
+export async function saveCertificateCompany(
+    ledger: Ledger, number: string, company: ForeignParty, {reason}: {reason: string}): Promise<void> {
+  await post(ledger, 'certificate-companies', {number, ...company, reason});
 }
 
 /// What became of one name of a register. If it `differs`, the office's records still have `kept`.
@@ -183,21 +259,19 @@ export async function fillNames(
   return results;
 }
 
-/// Returns the invitations, newest first. Only for officers.
+/// Returns the traders' invitations, newest first. Only for officers.
 export async function invitations(ledger: Ledger): Promise<Invitation[]> {
   return (await get<{invitations: Invitation[]}>(ledger, 'invitations')).invitations;
 }
 
-/// Invites a saved company to create a key, and cancels its other invitations whose keys are not on the ledger. The
-/// node keeps only a digest of the token, so it cannot show the link again. `mailed` is false if the node sends no
-/// e-mail to the company, or knows that its e-mail is failing. Only for officers.
-export function invite(ledger: Ledger, trader: string, replaces?: string):
-    Promise<{invitation: Invitation, token: string, mailed: boolean}> {
-  return post(ledger, 'invitations', {trader, replaces});
+/// Invites a person of a saved company to create a key, and cancels that person's other invitations whose keys are not
+/// on the ledger. Without `person`, and on a node of release 0.4.0, the link goes to the company. Only for officers.
+export function invite(ledger: Ledger, trader: string, replaces?: string, person?: Invitee): Promise<NewInvitation> {
+  return post(ledger, 'invitations', {trader, replaces, person});
 }
 
 /// Cancels an invitation, or rejects the key that was submitted for it. A key that is already on the ledger must be
-/// revoked instead. Only for officers.
+/// revoked instead. Only for those who can send such an invitation.
 export async function cancelInvitation(ledger: Ledger, id: number): Promise<void> {
   await post(ledger, 'invitations', {cancel: id});
 }
@@ -240,15 +314,20 @@ export function declineApplication(
   return changeApplication(ledger, {action, id, revision, reason});
 }
 
+/// The revision that an officer approves, and what that officer found.
+export interface Approval extends Pick<Application, 'id'|'revision'> {
+  inspection?: Inspection|undefined;
+}
+
 /// Links an application to the number that the officer is about to sign. Call it before signing, so that a lost
 /// response cannot leave an issued certificate's application in the queue. Only for officers.
 ///
 /// The revision stays the same, so the call can be repeated. For 15 minutes, the application cannot be changed,
 /// withdrawn or declined. For 24 hours, it cannot get another number, unless another certificate takes this one.
 export function reserveNumber(
-    ledger: Ledger, {id, revision}: Pick<Application, 'id'|'revision'>, number: string,
+    ledger: Ledger, {id, revision, inspection}: Approval, number: string,
     consignee: ForeignParty): Promise<Application> {
-  return changeApplication(ledger, {action: 'reserve', id, revision, number, consignee});
+  return changeApplication(ledger, {action: 'reserve', id, revision, number, consignee, inspection});
 }
 
 /// Returns the remarks on one certificate, oldest first. Without `number`, returns the open discrepancies.

@@ -2,6 +2,7 @@
 import {isConfidential} from '../api/confidentiality';
 import {concernsColumn} from '../concerns/chips';
 import {concernTitle} from '../concerns/concern';
+import {nameButton} from '../forms/name_form';
 import {hasDetailedFindings} from '../forms/receipts';
 import {isUnset} from '../proof/prices';
 import {Fields, hundredths, Json} from '../proof/wire';
@@ -134,6 +135,25 @@ function valueColumn(
   };
 }
 
+/// Names the exporter of an import, or offers to enter it while the paper is at hand.
+function exporterLine(batch: Batch, {parcel}: Checked): Child {
+  const {ledger, companies, kind} = batch;
+  if (kind.side !== 'importer') return null;
+  const line = h('small', {tabindex: -1});
+  const show = (name: string) => line.replaceChildren(translate('party_exporter_is', {name}));
+  const saved = (party: {name: string, address: string}) => {
+    companies.setForeignParty(numberOf({parcel}), party);
+    show(party.name);
+    line.focus();
+  };
+  const known = companies.details(parcel, 'exporter')?.name;
+  if (known)
+    show(known);
+  else
+    line.append(nameButton(ledger, parcel, companies, 'exporter', saved) ?? '');
+  return line;
+}
+
 function entryTable(batch: Batch, all: Checked[], ready: Checked[], {change}: Exits): HTMLElement {
   const sum = (value: (entry: Checked) => number) => ready.reduce((total, entry) => total + value(entry), 0);
   const changeButton = (entry: Checked) => button(
@@ -142,8 +162,9 @@ function entryTable(batch: Batch, all: Checked[], ready: Checked[], {change}: Ex
   const result = (entry: Checked) => [resultTag(entry), change ? h('div', {}, changeButton(entry)) : null];
   const consignee = ({parcel}: Checked) =>
       h('bdi', {}, batch.companies.of(parcel, 'importer') || translate('correct_none'));
+  const identity = identityColumn<Checked>(batch);
   const columns: Column<Checked>[] = [
-    {...identityColumn(batch), total: translate('batch_total')},
+    {...identity, cell: (entry) => [identity.cell(entry), exporterLine(batch, entry)], total: translate('batch_total')},
     ...batch.kind.noun === 'shipments' ? [{label: translate('field_importer_trader'), cell: consignee}] : [],
     {label: translate('compare_seals'), cell: sealsText},
     {...declaredColumn(), total: amount(sum(({parcel}) => Number(parcel['weight_centicarats'])))},

@@ -104,6 +104,6 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
     remarks: sentRemarks,
     participants,
     officers,
-    companies
+    companies: companies.asOn(number)
   };
 }

@@ -1,7 +1,8 @@
 // The card with a certificate's parties, goods, value and dates, for comparison with the printed certificate.
 import {Side} from '../api/company_names';
-import {Row} from '../api/ledger';
+import {Ledger, Row} from '../api/ledger';
 import {hasStop} from '../concerns/concern';
+import {nameButton} from '../forms/name_form';
 import {originsIn, originsText, territoryName} from '../records/origins';
 import {vouchingNotes} from '../records/vouching';
 import {Child, h} from '../ui/dom';
@@ -14,11 +15,16 @@ import {Contents} from './contents';
 /// The states in which the exporting country no longer stands behind a certificate.
 const cancelledStates = ['voided', 'expired', 'replaced'];
 
-function party({certificate, companies, participants}: Contents, side: Side): Child {
+function party(ledger: Ledger, {certificate, companies, participants}: Contents, side: Side): Child {
   const [country, trader] = [territoryName(String(certificate[side]), participants), certificate[`${side}_trader`]];
   const company = companies.details(certificate, side);
-  if (!company) return [country, trader ? h('small', {}, trader) : null];
-  return [h('bdi', {}, company.name), h('small', {}, [country, trader].filter(Boolean).join(' · '))];
+  const button = nameButton(ledger, certificate, companies, side);
+  const edit = button && h('small', {}, button);
+  if (!company) return [country, trader ? h('small', {}, trader) : null, edit];
+  return [
+    h('bdi', {}, company.name), h('small', {}, [country, trader].filter(Boolean).join(' · ')),
+    company.address ? h('small', {class: 'remark'}, h('bdi', {}, company.address)) : null, edit
+  ];
 }
 
 /// Returns null if the user may not see this value. With plaintext values, that applies to observers.
@@ -53,15 +59,15 @@ function writeOffFacts(certificate: Row): [string, Child][] {
   ];
 }
 
-export function detailsCard(contents: Contents): HTMLElement {
+export function detailsCard(ledger: Ledger, contents: Contents): HTMLElement {
   const {certificate, goods, participants, assessment} = contents;
   const isSound = !hasStop(assessment) && !cancelledStates.includes(String(certificate['state']));
   const {received, vouched_by: voucher = 'exporter', receipt_vouched_by: receiptVoucher = 'importer'} = certificate;
   const related = (number: Row[string]) => number ? h('a', {href: `/certificate/${number}`}, number) : null;
   return card(translate('details_title'), [
     facts([
-      [translate('details_exporter'), party(contents, 'exporter')],
-      [translate('details_importer'), party(contents, 'importer')],
+      [translate('details_exporter'), party(ledger, contents, 'exporter')],
+      [translate('details_importer'), party(ledger, contents, 'importer')],
       [translate('details_type'), certificate['basis'] && capitalized(translateName(String(certificate['basis'])))],
       [translate('details_origin'), originsText(originsIn(certificate), (code) => territoryName(code, participants))],
       [translate('field_sources'), certificate['allocated'] ? translate('allocated_mark') : null],

@@ -1,6 +1,7 @@
-// The card with a certificate's events, corrections and undone steps, newest first.
+// The card with a certificate's events, corrections, undone steps and changes of names, newest first.
 import {Correction} from '../api/corrections';
 import {Row} from '../api/ledger';
+import {ForeignParty, NameChange} from '../api/office';
 import {measurementIn, measurementText} from '../records/comparison';
 import {appliedDetails, appliedLabel, olderCorrections} from '../records/correction_status';
 import {territoryName} from '../records/origins';
@@ -15,7 +16,7 @@ function signer({participants, officers, companies, certificate}: Contents, step
   const {by, holder, public_key: key} = step;
   const side = (['exporter', 'importer'] as const)
                    .find((one) => holder && by === certificate[one] && holder === certificate[`${one}_trader`]);
-  const officer = officers.get(String(key));
+  const officer = step['officer'] || officers.get(String(key));
   return [
     territoryName(String(by), participants),
     holder && holder !== by ? [' · ', h('bdi', {}, side ? companies.of(certificate, side) : holder)] : null,
@@ -38,6 +39,22 @@ function correctionEntries(contents: Contents, correction: Correction): Entry[] 
         .map((step) => ({step, label: historyLabel(step.event), isUndone: true})),
     {step: {...proposer, by, cause, at}, label: appliedLabel(correction), details: appliedDetails(correction, contents)}
   ];
+}
+
+function nameEntry({companies, officers}: Contents, change: NameChange): Entry {
+  const {at, side, kind, office: holder, key, reason: cause, before, after} = change;
+  const text = (party?: ForeignParty) => party ?
+      h('bdi', {}, [party.name, ...party.address.split('\n')].filter(Boolean).join(', ')) :
+      translate('correct_none');
+  const line = (label: 'party_before'|'party_after', party?: ForeignParty) =>
+      h('p', {}, h('span', {class: 'soft'}, translate(label)), ' ', text(party));
+  const values = before ? [line('party_before', before), line('party_after', after)] : h('p', {}, text(after));
+  const officer = change.by || officers.get(key) || key.slice(0, 8);
+  return {
+    step: {by: companies.participant, holder, public_key: key, officer, cause, at},
+    label: translate(`party_${kind === 'entered' ? kind : 'changed'}_${side}`),
+    details: before || after ? values : h('p', {class: 'soft'}, translate('party_erased'))
+  };
 }
 
 function entry(contents: Contents, {step, label, details, isUndone}: Entry): HTMLElement {
@@ -72,7 +89,8 @@ export function historyCard(contents: Contents): HTMLElement {
     ...duplicateReports.map(
         ({reporter, goods, at}) => ({step: {by: reporter, cause: goods, at}, label: translate('history_duplicate')})),
     ...duplicateAnswers.map(
-        ({by, text, at}) => ({step: {by, cause: text, at}, label: translate('history_duplicate_answer')}))
+        ({by, text, at}) => ({step: {by, cause: text, at}, label: translate('history_duplicate_answer')})),
+    ...contents.companies.changes(contents.certificate).map((change) => nameEntry(contents, change))
   ];
   const timeOf = ({step}: {step: Row}) => Date.parse(String(step['at']));
   all.sort((one, other) => timeOf(one) - timeOf(other)).reverse();

@@ -145,7 +145,7 @@ class CorrectionForm {
           async (error: unknown) => await this.recover(error) ? [] : [fieldErrorOf(error, this.controls())]);
     const consignee = this.consignee();
     if (!consignee) return [{message: translate('correct_unchanged')}];
-    await saveForeignParty(ledger, id, consignee);
+    await saveForeignParty(ledger, id, consignee, {reason: textOf(fields['cause'])});
     this.saved.discard();
     showNotice(translate('correct_consignee_saved'));
     redirect(recordPage(record));

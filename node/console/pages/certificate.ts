@@ -18,6 +18,7 @@ import {showChecked} from '../checking/public_check';
 import {showVerification} from '../checking/verification';
 import {notesSection} from '../forms/notes_section';
 import {navigationOf} from '../frame/navigation';
+import {applicationCards} from '../issuing/application_cards';
 import {stateTag} from '../records/certificate_link';
 import {openCorrections} from '../records/correction_status';
 import {loadCertificate, territoryName} from '../records/origins';
@@ -41,22 +42,23 @@ function heading(ledger: Ledger, {certificate, participants}: Contents, verifica
 }
 
 function columns(
-    ledger: Ledger, contents: Contents, documents: Child, writeOffs: Child, done: () => void): HTMLElement {
+    ledger: Ledger, contents: Contents, documents: Child, furtherCards: Child, done: () => void): HTMLElement {
   const {certificate} = contents;
   return h(
       'div', {class: 'cols side'},
-      h('div', {class: 'stack'}, measurementsCard(contents), remarksCard(ledger, contents, done), detailsCard(contents),
-        writeOffs, originsCard(contents)),
+      h('div', {class: 'stack'}, measurementsCard(contents), remarksCard(ledger, contents, done),
+        detailsCard(ledger, contents), furtherCards, originsCard(contents)),
       h('div', {class: 'stack'}, historyCard(contents), documents,
         notesSection(ledger, String(certificate['number']))));
 }
 
-/// Opens the form that confirms receipt if the URL asks for it, as it does after a certificate has been recorded. Goods
-/// on hold need a decision first.
-function openConfirmation(page: HTMLElement, certificate: Row): void {
-  if (location.search !== '?confirm') return;
+/// Opens the form that confirms receipt or holds the goods if the URL asks for it, as it does after a certificate has
+/// been recorded. Goods on hold need a decision first.
+function openNextStep(page: HTMLElement, certificate: Row): void {
+  const step = location.search.slice(1);
+  if (step !== 'confirm' && step !== 'hold') return;
   window.history.replaceState(null, '', location.pathname);
-  if (certificate['state'] === 'arrived') page.querySelector<HTMLElement>('[data-event="receipt.confirm"]')?.click();
+  if (certificate['state'] === 'arrived') page.querySelector<HTMLElement>(`[data-event="receipt.${step}"]`)?.click();
 }
 
 const withoutZeros = (id: string) => id.replace(/-0+/, '-');
@@ -86,9 +88,10 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     const hasProof = ledger.key?.kind !== 'observer' || isConfidential(ledger) || stored['value_cents'] !== undefined;
     const verification = h('div', {class: 'verification', 'aria-live': 'polite'});
     const done = () => void draw();
-    const [buttons, documents, writeOffs] = await Promise.all([
+    const [buttons, documents, writeOffs, applied] = await Promise.all([
       certificateActions(ledger, contents, hasProof, done), documentsCard(ledger, stored),
-      stored['received'] || stored['last_correction'] ? optional(lotWriteOffsCard(ledger, number), null) : null
+      stored['received'] || stored['last_correction'] ? optional(lotWriteOffsCard(ledger, number), null) : null,
+      optional(applicationCards(ledger, contents.certificate), null)
     ]);
     // Keep the page as it is if the user opened a form while the data was loading.
     if (inUse() && inUse() !== inUseBefore) return;
@@ -96,8 +99,8 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
         page, heading(ledger, contents, verification), concernsCard(ledger, contents, done),
         openCorrections(contents.actions.corrections, contents), values.advice(ledger),
         hasProof ? null : alertBox('progress', translate('observer_no_proof')), closedDispute(stored),
-        progressCard(ledger, contents, buttons), columns(ledger, contents, documents, writeOffs, done));
-    openConfirmation(page, stored);
+        progressCard(ledger, contents, buttons), columns(ledger, contents, documents, [applied, writeOffs], done));
+    openNextStep(page, stored);
     const reload = async () => {
       const next = await loadCertificate(ledger, number);
       if (JSON.stringify(next) !== JSON.stringify(stored) && !inUse()) void draw();

@@ -116,16 +116,15 @@ async function showForm(batch: Batch, place: HTMLElement, parcels: Row[]): Promi
 export async function showSeveral(ledger: Ledger, page: HTMLElement, name: string): Promise<void> {
   const kind = batchKinds.find(({event}) => event === name);
   const numbers = [...new Set(new URLSearchParams(location.search).get('numbers')?.split(',').filter(Boolean))];
-  const [{parcels, more}, countries, companies] = await Promise.all([
-    kind ? loadParcels(ledger, kind, numbers) : {parcels: [], more: false}, localizedNames(ledger),
-    loadCompanyNames(ledger)
-  ]);
+  const [{parcels, more}, countries] = await Promise.all(
+      [kind ? loadParcels(ledger, kind, numbers) : {parcels: [], more: false}, localizedNames(ledger)]);
   if (!kind || parcels.length === 0) {
     const empty = emptyState(translate('batch_empty'), link('/today', translate('batch_back_to_queue')));
     return replace(page, pageHead(translate('batch_empty_title')), h('div', {class: 'card'}, empty));
   }
   const gone = numbers.filter((number) => !parcels.some((row) => row['number'] === number));
-  const assessments = await loadConcerns(ledger, parcels.map((row) => String(row['number'])));
+  const [assessments, companies] = await Promise.all(
+      [loadConcerns(ledger, parcels.map((row) => String(row['number']))), loadCompanyNames(ledger, parcels)]);
   const place = h('div', {class: 'stack'});
   replace(
       page, toQueue(), more ? alertBox('attention', translate('batch_only_newest')) : null,

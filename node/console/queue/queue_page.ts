@@ -12,6 +12,7 @@ import {Key} from '../keys/keys';
 import {writeOffFormPage} from '../records/write_offs';
 import {Draft, dropDraft} from '../signing/drafts';
 import {openDraft} from '../signing/event_workflow';
+import {choiceInAddress} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
 import {isIncomplete, retryButton, updatePage} from '../ui/failures';
 import {icon} from '../ui/icons';
@@ -114,9 +115,8 @@ function feedOffer({status}: Ledger, {party}: Key, office: string|undefined): HT
 }
 
 export class QueuePage {
-  private readonly chosen = new URLSearchParams(location.search);
-  private readonly isWholeParticipant = this.chosen.get('scope') === 'all';
-  private name = listNames.find((name) => name === this.chosen.get('list'));
+  private readonly isWholeParticipant = choiceInAddress('scope', ['all']) === 'all';
+  private name = choiceInAddress('list', listNames);
   private readonly signal = navigationSignal();
   private list: TaskList|undefined;
   private pager: ListPager|undefined;
@@ -202,10 +202,12 @@ export class QueuePage {
   }
 
   /// Returns the tasks of a list, including `rows` of a long queue, and the names in them.
-  private async describe(work: Work, name: ListName, rows: Row[], companies: Names['companies']):
+  private async describe(work: Work, name: ListName, rows: Row[], current: Names['companies']):
       Promise<{tasks: Task[], names: Names}> {
     const shown = withDuties(work, name, rows);
-    const assessments = await loadConcerns(this.ledger, certificatesIn(shown, name));
+    const numbers = certificatesIn(shown, name);
+    const [assessments, companies] =
+        await Promise.all([loadConcerns(this.ledger, numbers), current.on(this.ledger, numbers)]);
     const names = {countries: this.countries, companies, assessments};
     return {tasks: tasksOf(shown, name, this.key.party, names), names};
   }

@@ -135,7 +135,7 @@ function dutyTask(duty: Row, work: Work, names: Names): Task {
   return {
     ...task,
     ...receipt ? {receipt} : {},
-    company: names.companies.ofTrader(duty[isImport ? 'importer_trader' : 'exporter_trader']),
+    company: names.companies.ofTraderOn(duty['about'], duty[isImport ? 'importer_trader' : 'exporter_trader']),
     centicarats: numberOf(duty['weight_centicarats']),
     parcels: numberOf(duty['parcels']),
     seals: textOf(duty['seals']),
@@ -159,7 +159,7 @@ export function discrepancyTask(
     assessment,
     address: `/certificate/${number}`,
     country: countryOf(certificate?.[isExport ? 'importer' : 'exporter'] ?? duties[0]?.['partner'], names),
-    company: names.companies.ofTrader(remarks[0]?.trader ?? certificate?.['importer_trader']),
+    company: names.companies.ofTraderOn(number, remarks[0]?.trader ?? certificate?.['importer_trader']),
     centicarats: numberOf(certificate?.['weight_centicarats']),
     details: [
       ...assessment.concerns.filter(isFromReport).map((concern) => concernText(concern, names.countries)),

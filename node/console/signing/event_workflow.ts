@@ -13,7 +13,9 @@ import {closeStep, openStep} from '../ui/step';
 import {actionLabel, translate} from '../words/words';
 
 import {complete, warningsAbout} from './completion';
+import {openRecordingDraft} from './drafts';
 import {reviewEvent, reviewExactEvents, ReviewOptions} from './event_review';
+import {exporterFields, splitExporter} from './exporter_name';
 import {FollowUp} from './follow_up';
 import {reviewPresets} from './unpublished_texts';
 
@@ -42,23 +44,33 @@ export async function startEvent(
   const number = given.hidden?.includes('number') ? String(given.values['number']) : '';
   const subject = number || (given.hidden?.includes('id') ? String(given.values['id'] ?? '') : '');
   const heading = () => pageHead(given.label ?? actionLabel(kind.name), {lead: subject});
-  const [figures, documents] = await Promise.all([
+  const [figures, documents, nameFields] = await Promise.all([
     loadFigures(ledger, name, given.values['number']),
-    name === 'review.publish' && subject ? publicationOffer(ledger, subject) : given.documents
+    name === 'review.publish' && subject ? publicationOffer(ledger, subject) : given.documents,
+    exporterFields(ledger, name, number)
   ]);
   const signed: typeof done = (...result) => {
     closeForm(place);
     done(...result);
   };
   const review = async (filled: EventForm) => {
-    const typed = given.finish ? given.finish(filled.read()) : filled.read();
+    const exporter = splitExporter(filled.read());
+    const typed = given.finish ? given.finish(exporter.event) : exporter.event;
     const attachments = await filled.attachments();
     const saved = {ids: [...filled.saved.ids, ...given.follows?.ids ?? []]};
-    const content = given.context?.() ?? figures?.(typed);
-    await reviewEvent(ledger, typed, {done: signed, action: given.label, content, attachments, saved, followUp});
+    const content = [given.context?.() ?? figures?.(typed), exporter.summary];
+    await reviewEvent(ledger, typed, {
+      done: signed,
+      action: given.label,
+      content,
+      attachments,
+      saved,
+      followUp: {...followUp, ...exporter.followUp}
+    });
   };
   const open = () => {
-    const form = eventForm(ledger, schema, kind, {...given, documents}, review);
+    const moreFields = [...given.moreFields ?? [], ...nameFields];
+    const form = eventForm(ledger, schema, kind, {...given, documents, moreFields}, review);
     const above = figures && h('div', {}, figures(form.read()));
     if (above) form.element.addEventListener('input', () => replace(above, figures(form.read())));
     showForm(place, heading(), form, given.context?.() ?? above);
@@ -115,6 +127,7 @@ export async function openDraft(
     draftId?: number): Promise<void> {
   const {action, ...values} = draft;
   if (typeof action !== 'string') throw new Error(translate('draft_bad'));
+  if (action === 'cert.record') return openRecordingDraft(draft, draftId);
   if ('body' in values) values['body'] = ledger.key?.holder ?? '';
   await startEvent(ledger, place, action, {values, hidden: ['body'], draft: true}, signed, {draftId});
 }

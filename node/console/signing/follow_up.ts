@@ -1,12 +1,13 @@
 // What must happen around an envelope, apart from sending it. It is plain data and is stored with the envelope, so that
 // it also happens if the envelope's outcome becomes known only after a reload.
 import {Ledger, Refusal} from '../api/ledger';
-import {Application, foreignParties, ForeignParty, reserveNumber, saveForeignParty} from '../api/office';
+import {Approval, fixedNames, ForeignParty, reserveNumber, saveForeignParty} from '../api/office';
 import {messageOf} from '../ui/fields';
-import {translate} from '../words/words';
+import {TextKey, translate} from '../words/words';
 
 import {dropDraft} from './drafts';
 import {ListedNames, storeNames} from './listed_names';
+import {RecordedExporter, saveRecordedExporter} from './recorded_exporter';
 
 export interface FollowUp {
   savedInput?: string[][];          ///< for each envelope, the ids of the saved input of its forms
@@ -14,8 +15,9 @@ export interface FollowUp {
   draftId?: number|undefined;       ///< the colleague's draft that the envelope signs
   names?: ListedNames[]|undefined;  ///< for each envelope, the names in its row of a register
   correction?: string|undefined;    ///< the id of the correction that the envelope proposes or signs
+  recordedExporter?: RecordedExporter|undefined;
   /// What the office's records need to know about the certificate that the envelope issues or corrects.
-  certificate?: {number: string, consignee: ForeignParty, application?: Pick<Application, 'id'|'revision'>};
+  certificate?: {number: string, consignee: ForeignParty, application?: Approval};
 }
 
 /// A part of the follow-up that could not be done. `canRetry` is false if the node refused it.
@@ -31,18 +33,21 @@ export async function reserveFor(ledger: Ledger, {certificate}: FollowUp): Promi
     await reserveNumber(ledger, certificate.application, certificate.number, certificate.consignee);
 }
 
-/// A new certificate keeps a consignee that the office already has, because an officer may have changed it since.
+/// A new certificate gets its consignee only once, because the office may have changed or erased it since.
 async function saveConsignee(
     ledger: Ledger, number: string, consignee: ForeignParty, correction?: string): Promise<void> {
-  if (correction) return saveForeignParty(ledger, number, consignee, correction);
-  if (consignee.name && !(await foreignParties(ledger, [number]))[number])
+  if (correction) return saveForeignParty(ledger, number, consignee, {correction});
+  if (!consignee.name) return;
+  const {parties, changes} = await fixedNames(ledger, [number]);
+  if (!parties[number] && !changes?.[number]?.some(({side}) => side === 'importer'))
     await saveForeignParty(ledger, number, consignee);
 }
 
 /// Updates the office's records for an envelope that is final. It can be repeated, and never throws.
 export async function completeFollowUp(
-    ledger: Ledger, {draftId, certificate, names, correction}: FollowUp): Promise<FollowUpProblem|undefined> {
-  const problemOf = (text: 'consignee_not_saved'|'draft_not_deleted'|'register_names_not_saved') => (error: unknown) =>
+    ledger: Ledger, {draftId, certificate, names, correction, recordedExporter}: FollowUp,
+    envelopeId: string): Promise<FollowUpProblem|undefined> {
+  const problemOf = (text: TextKey) => (error: unknown) =>
       ({text: translate(text, {why: messageOf(error)}), canRetry: !(error instanceof Refusal) || error.isFailure});
   const isGone = (error: unknown) => error instanceof Refusal && error.reason === 'NOT_FOUND';
   const problemIn = (remarks: string[]) => remarks.length > 0 && {text: remarks.join('\n'), canRetry: false};
@@ -51,6 +56,9 @@ export async function completeFollowUp(
     certificate &&
         saveConsignee(ledger, certificate.number, certificate.consignee, correction)
             .catch(problemOf('consignee_not_saved')),
+    recordedExporter &&
+        saveRecordedExporter(ledger, recordedExporter, envelopeId, correction)
+            .catch(problemOf('recording_exporter_not_saved')),
     draftId !== undefined &&
         dropDraft(ledger, draftId).catch((error) => isGone(error) ? undefined : problemOf('draft_not_deleted')(error))
   ]);

@@ -5,6 +5,7 @@
 // - TOKEN entitles the holder to this one certificate's importing trader and weights, even on a members-only network.
 //   It comes last, so that a truncated code is recognized as such.
 // Receipts of earlier releases end after the envelope or the seed.
+import {loadCompanyNames} from '../api/company_names';
 import {Ledger, Row, unlessRefused} from '../api/ledger';
 import {companies, isOwnOfficer, isOwnTrader, RegisteredName} from '../api/office';
 import {optional} from '../api/optional_data';
@@ -47,15 +48,18 @@ export function isImportersName({name, salt}: RegisteredName, key: Fields|undefi
       key['holder'] === certificate['importer_trader'] && key['private_digest'] === digest;
 }
 
-/// Returns a name of the importing trader that a reader can verify, preferring the company's current name. Returns
-/// undefined if this node knows none.
+/// Returns a name of the importing trader that a reader can verify, preferring the one on the certificate. Returns
+/// undefined if this node knows none, or if an officer has amended the name to one that was never registered.
 export async function registeredImporter(ledger: Ledger, certificate: Row): Promise<RegisteredName|undefined> {
   if (!isOwnOfficer(ledger) && !isOwnTrader(ledger)) return undefined;
   const company = (await optional(companies(ledger), undefined))
                       ?.companies.find(({trader}) => trader === certificate['importer_trader']);
   const names = company?.registered_names ?? [];
-  const isCurrent = ({name}: RegisteredName) => name === company?.name;
-  for (const one of [...names.filter(isCurrent), ...names.filter((other) => !isCurrent(other))])
+  const fixed = await loadCompanyNames(ledger, [certificate]);
+  const isFixed = ({name}: RegisteredName) => name === fixed.of(certificate, 'importer');
+  const isAmended =
+      fixed.changes(certificate).some(({side, before, after}) => side === 'importer' && before?.name !== after?.name);
+  for (const one of [...names.filter(isFixed), ...names.filter((other) => !isAmended && !isFixed(other))])
     if (isImportersName(one, await ledger.record(`key/${one.public_key}`), certificate)) return one;
   return undefined;
 }

@@ -2,7 +2,10 @@
 import checkTexts from './checks/en.json';
 import concernKindTexts from './concerns/en.json';
 import {actionTexts} from './en/actions';
+import {activityTexts} from './en/activity';
+import {addressTexts} from './en/address';
 import {anomalyTexts} from './en/anomalies';
+import {attachmentTexts} from './en/attachments';
 import {auditTexts} from './en/audit';
 import {batchTexts} from './en/batches';
 import {certificateTexts} from './en/certificate';
@@ -27,10 +30,14 @@ import {governanceActionTexts} from './en/governance_actions';
 import {issuingTexts} from './en/issuing';
 import {keyTexts} from './en/keys';
 import {nameTexts} from './en/names';
+import {peopleTexts} from './en/people';
+import {peopleActivityTexts} from './en/people_activity';
 import {printingTexts} from './en/printing';
+import {privacyTexts} from './en/privacy';
 import {processTexts} from './en/process';
 import {publicEnglish} from './en/public';
 import {queueTexts} from './en/queue';
+import {recordingTexts} from './en/recording';
 import {recordTexts} from './en/records';
 import {registerTexts} from './en/registers';
 import {shipmentTexts} from './en/shipments';
@@ -46,14 +53,17 @@ export const english = {
   ...checkTexts,
   ...nameTexts,
   ...actionTexts,
+  ...addressTexts,
   ...dutyTexts,
   ...anomalyTexts,
   ...warningTexts,
   ...concernKindTexts,
   ...concernTexts,
   ...registerTexts,
+  ...peopleActivityTexts,
   ...printingTexts,
   ...keyTexts,
+  ...peopleTexts,
   ...confidentialityTexts,
   ...statisticsTexts,
   ...tableTexts,
@@ -72,6 +82,7 @@ export const english = {
   ...correctionTexts,
   ...governanceTexts,
   ...governanceActionTexts,
+  ...recordingTexts,
   ...recordTexts,
   ...explorerTexts,
   ...eventTexts,
@@ -79,7 +90,10 @@ export const english = {
   ...custodyPageTexts,
   ...flowTexts,
   ...evidenceTexts,
+  ...attachmentTexts,
   ...auditTexts,
+  ...activityTexts,
+  ...privacyTexts,
   ...processTexts,
   ...contactsTexts,
   ...documentTexts,

@@ -1,0 +1,69 @@
+// Lets an officer enter or amend the names and addresses on a certificate, which the printed documents show.
+import {SavedInput} from '../account/saved_input';
+import {CompanyNames, Side} from '../api/company_names';
+import {Ledger, Refusal, Row} from '../api/ledger';
+import {ForeignParty, isOwnOfficer, saveCertificateCompany, saveForeignParty} from '../api/office';
+import {h, replace} from '../ui/dom';
+import {field, FieldError, formCard, messageOf} from '../ui/fields';
+import {pageHead} from '../ui/layout';
+import {redraw} from '../ui/router';
+import {closeStep, openStep, showNotice} from '../ui/step';
+import {translate} from '../words/words';
+
+export const sides = ['exporter', 'importer'] as const;
+
+function openForm(
+    ledger: Ledger, certificate: Row, companies: CompanyNames, side: Side, done: (party: ForeignParty) => void): void {
+  const number = String(certificate['number']);
+  const isOwn = certificate[side] === ledger.status.participant;
+  const known = companies.details(certificate, side);
+  const name = h('input', {name: 'party_name', dir: 'auto', autocomplete: 'off', value: known?.name});
+  const address = h('textarea', {name: 'party_address', dir: 'auto', rows: 3}, known?.address);
+  const reason = h('input', {name: 'party_reason', dir: 'auto', autocomplete: 'off'});
+  const reasonField = field(translate('party_reason'), reason, {hint: translate('party_reason_hint')});
+  reasonField.hidden = !known || !companies.areFixed;
+  const saved = new SavedInput(ledger, {form: isOwn ? 'own_party' : 'foreign_party', about: number});
+  const place = openStep();
+  const errorOf = (error: unknown): FieldError => {
+    const controls: Record<string, HTMLElement> = {name, address, reason};
+    if (!(error instanceof Refusal) || !controls[error.field]) throw error;
+    if (error.field !== 'reason' || error.reason !== 'MISSING_FIELD')
+      return {control: controls[error.field], message: messageOf(error)};
+    // A colleague may have entered a name since the form was opened.
+    reasonField.hidden = false;
+    return {control: reason, message: translate('party_reason_missing')};
+  };
+  const save = async () => {
+    const party = {name: name.value.trim(), address: address.value.trim()};
+    if (!party.name) return [{control: name, message: translate('paper_party_name_missing')}];
+    try {
+      await (isOwn ? saveCertificateCompany : saveForeignParty)(ledger, number, party, {reason: reason.value});
+    } catch (error) {
+      return [errorOf(error)];
+    }
+    saved.discard();
+    closeStep(place);
+    done(party);
+    return showNotice(translate('paper_party_saved'));
+  };
+  const fields = [
+    isOwn ? h('p', {}, translate('party_own_only_here')) : null, field(translate('paper_party_name'), name),
+    field(translate('paper_party_address'), address, {isOptional: true}), reasonField
+  ];
+  replace(
+      place,
+      h('div', {class: 'narrow stack'}, pageHead(translate(`paper_edit_${side}`), {lead: number}),
+        formCard(saved, fields, translate('paper_party_save'), save, translate('paper_party_private'))));
+  name.focus();
+}
+
+/// Returns the button that opens the form for one side. Returns null unless the user is an officer of this node, and
+/// its participant is a side of the certificate. `done` gets what was saved.
+export function nameButton(
+    ledger: Ledger, certificate: Row, companies: CompanyNames, side: Side,
+    done: (party: ForeignParty) => void = () => redraw()): HTMLElement|null {
+  const isOwn = (one: Side) => certificate[one] === ledger.status.participant;
+  if (!isOwnOfficer(ledger) || !sides.some(isOwn) || (isOwn(side) && !companies.areFixed)) return null;
+  const click = () => openForm(ledger, certificate, companies, side, done);
+  return h('button', {type: 'button', class: 'link edit-name noprint', click}, translate(`paper_edit_${side}`));
+}

@@ -1,0 +1,40 @@
+// Asks the importing officer for the exporter's name and address while the paper is at hand. Names are not on the
+// ledger, so this is how the importer and its bank learn who sold the goods.
+import {loadCompanyNames} from '../api/company_names';
+import {Ledger} from '../api/ledger';
+import {isOwnOfficer} from '../api/office';
+import {Field, Fields} from '../proof/wire';
+import {h} from '../ui/dom';
+import {card, facts} from '../ui/layout';
+import {translate} from '../words/words';
+
+import {FollowUp} from './follow_up';
+
+const askingEvents = ['cert.arrive', 'receipt.confirm'];
+
+/// Returns the fields to add to an event's form, which are none unless the office lacks an import's exporter.
+export async function exporterFields(ledger: Ledger, event: string, number: string): Promise<Field[]> {
+  if (!askingEvents.includes(event) || !number || !isOwnOfficer(ledger)) return [];
+  const [[certificate], names] =
+      await Promise.all([ledger.query('certificates', {number}), loadCompanyNames(ledger, [{number}])]);
+  if (certificate?.['importer'] !== names.participant || names.details(certificate, 'exporter')?.name) return [];
+  return ['consignor_name', 'consignor_address'].map(
+      (name) => ({number: 0, name, json: name, kind: 'text', optional: true}));
+}
+
+/// Takes those fields out of the form's event. If they are filled in, also returns their part of the review, and the
+/// follow-up that stores them once the event is final.
+export function splitExporter({consignor_name: name = '', consignor_address: address = '', ...event}: Fields):
+    {event: Fields, summary?: HTMLElement, followUp?: FollowUp} {
+  if (!name && !address) return {event};
+  const party = {number: String(event['number']), name: String(name), address: String(address)};
+  const lines = facts([
+    [translate('paper_party_name'), party.name && h('bdi', {}, party.name)],
+    [translate('paper_party_address'), party.address && h('bdi', {}, party.address)]
+  ]);
+  return {
+    event,
+    summary: card(translate('details_exporter'), [lines, h('footer', {}, translate('paper_party_private'))]),
+    followUp: {names: [{foreign: [party], companies: []}]}
+  };
+}
