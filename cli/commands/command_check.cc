@@ -43,8 +43,11 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::size_t kReceiptCodeParts = 5;
-/// The fields of an amendment that `cert.issue` lacks, and that a print does not show.
-constexpr std::array kUnprintedFields{"cause", "corrections", "notes", "ship_date", "seals", "with_receipt", "revive"};
+/// The signed fields that a printed certificate shows, as in node/console/checking/printed_details.ts.
+constexpr std::array kPrintedFields{
+    "number", "revision", "issue_date",     "expiry_date", "body",     "exporter_trader", "importer_trader",
+    "origin", "origins",  "unknown_origin", "allocated",   "importer", "parcels",         "hs",
+    "carats", "usd"};
 constexpr std::string_view kNameAdvice =
     "This command does not verify the importer's name. To verify it, open the code's address in a browser.\n";
 
@@ -196,6 +199,13 @@ json::object signed_fields(const PrintedCode& code, const GenesisDocument& genes
   fields.stable_erase("encrypted_value");
   if (is_encrypted && !opens) fields["usd"] = nullptr;
   return fields;
+}
+
+json::object only_printed_fields(const json::object& fields) {
+  json::object printed;
+  for (const std::string_view name : kPrintedFields)
+    if (const json::value* value = fields.if_contains(name)) printed[name == "body" ? "office" : name] = *value;
+  return printed;
 }
 
 /// Returns the sentence for a code that has no seed.
@@ -370,8 +380,7 @@ ExitCode check_printed_code(const Context& context, const std::vector<std::strin
       context.out << "\nThe code has these signed values, which are NOT the current ones:\n\n";
     else
       context.out << "\nThe printed certificate must show these signed values:\n\n";
-    if (code->revision > 1U)
-      for (const char* unprinted : kUnprintedFields) fields.stable_erase(unprinted);
+    if (!is_receipt) fields = only_printed_fields(fields);
     // A genuine print can have either value of a detail that changed without a new revision.
     if (on_ledger && !is_receipt)
       for (const auto& change : report->changes.later) fields.stable_erase(change.field);

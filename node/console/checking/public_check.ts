@@ -11,7 +11,7 @@ import {loadTexts, TextKey, translate} from '../words/words';
 
 import {loadCheck, recordButton, recordList} from './border_check';
 import {changeLists} from './changes';
-import {checkQrCode, QrCheckResult} from './qr_check';
+import {checkQrCode, checkUnsignedCode, QrCheckResult} from './qr_check';
 import {ScannedCode} from './qr_payload';
 import {contactLine, showVerdict, verdictOf, worst} from './verdict';
 
@@ -74,8 +74,9 @@ export async function showChecked(
   const [first, known] = await Promise.all([loadCheck(ledger, {number}), localizedNames(ledger)]);
   const [row] = first;
   if (!row['verdict']) throw new Error(translate('no_answer'));
-  const code: QrCheckResult = scanned?.envelope ? await checkQrCode(ledger, scanned, row, known, first[2].later) :
-                                                  {asksWeight: true, below: []};
+  let code: QrCheckResult = {asksWeight: true, below: []};
+  if (scanned?.envelope) code = await checkQrCode(ledger, scanned, row, known, first[2].later);
+  if (scanned?.revision) code = await checkUnsignedCode(ledger, row, known, first[2].later);
   if (code.receipt) return location.replace(`/receipt/#${number}.${scanned?.envelope}.${scanned?.seed}`);
   const rescan = code.isIncomplete ? h('p', {class: 'order'}, translate('code_unreadable')) : null;
   // The row has a revision only if the network's rules have them.
@@ -90,6 +91,9 @@ export async function showChecked(
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);
     if ((code.isIncomplete || failed) && verdict.colour === 'green')
       verdict = {...verdict, colour: 'amber', title: translate('code_incomplete')};
+    // The node's instruction for these verdicts names the seals, which no scan shows.
+    if ((scanned?.envelope || scanned?.revision) && ['valid', 'genuine', 'duplicate_answered'].includes(verdict.name))
+      verdict = {...verdict, order: translate(code.below.length > 0 ? 'scan_compare' : 'scan_compare_weight')};
     const id = result['id'];
     // Signed values that are outdated or were never in effect are not what the paper must show.
     const signed = ['corrected', 'not_in_effect'].includes(String(result['copy'])) ? null : code.below;

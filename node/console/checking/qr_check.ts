@@ -3,13 +3,13 @@ import {nowMs} from '../api/clock';
 import {Ledger, Query, Row, unlessRefused} from '../api/ledger';
 import {openValue, revealPrices} from '../proof/value';
 import {Fields, hundredths, Json, Schema, toHex} from '../proof/wire';
-import {eventTable} from '../records/event_table';
 import {confidentialText} from '../records/vouching';
 import {Child, h} from '../ui/dom';
 import {amount, day, moment, participantName, TextKey, translate} from '../words/words';
 
 import {Change} from './changes';
 import {OfflineCache} from './offline_cache';
+import {detailList, printedDetails} from './printed_details';
 import {BadSignature, decodeQrPayload, fromBase64Url, QrPayload, ScannedCode} from './qr_payload';
 import {showVerdict, Verdict, verdictByName} from './verdict';
 
@@ -26,17 +26,6 @@ export interface QrCheckResult {
 export const isReceipt = ({kind}: QrPayload) => kind.name === 'receipt.confirm';
 const revisionOf = ({event}: QrPayload) => Number(event['revision'] ?? 1);
 
-/// The fields of an amendment that `cert.issue` lacks, and that a print does not show.
-const unprinted = {
-  cause: null,
-  corrections: null,
-  notes: null,
-  ship_date: null,
-  seals: null,
-  with_receipt: null,
-  revive: null
-};
-
 /// The length of a seed in base64url.
 const seedCharacters = 43;
 
@@ -49,23 +38,28 @@ export function openSignedValue({event, chainId}: QrPayload, seed: string): Fiel
   return (opened && revealPrices(event, opened)) ?? 'code_value_wrong';
 }
 
+/// Renders what a printed certificate must show. `note` says why its value is missing.
+function checklist(fields: Fields, known: Map<string, string>, note?: Child): HTMLElement {
+  const details = printedDetails(fields, known);
+  const revision = Number(fields['revision']);
+  return h(
+      'section', {}, note ?? (fields['usd'] ? null : h('p', {class: 'warning'}, translate('code_value_absent'))),
+      h('h2', {}, translate('seal_title')), h('p', {}, translate('seal_text', {who: details['exporter']?.text ?? ''})),
+      revision ? h('p', {}, h('b', {}, translate('copy_revision', {revision}))) : null, detailList(details),
+      h('small', {}, translate('scan_limits')));
+}
+
 /// Renders the signed values that the printed certificate must match, or the fields in `correction` if the exporter has
 /// corrected them. `known` maps participant codes to names.
 export function signedValues(
-    schema: Schema, payload: QrPayload, seed: string, known: Map<string, string>, correction?: Fields): HTMLElement {
+    payload: QrPayload, seed: string, known: Map<string, string>, correction?: Fields): HTMLElement {
   const nameOf = (code: Json) => known.get(String(code)) ?? String(code);
   const {event, participant} = payload;
   const value = event['encrypted_value'] as Fields | undefined;
   const opened = value ? openSignedValue(payload, seed) : event;
   const isOpen = typeof opened !== 'string';
-  const shown: Fields = {
-    ...correction ?? (isOpen ? opened : event),
-    ...revisionOf(payload) > 1 ? unprinted : {},
-    encrypted_value: null
-  };
-  // An amendment need not repeat a confidential value.
-  let note: Child =
-      revisionOf(payload) > 1 && !shown['usd'] ? h('p', {class: 'warning'}, translate('code_value_absent')) : null;
+  const shown: Fields = {...correction ?? (isOpen ? opened : event), issuing_body: event['body'] ?? null};
+  let note: Child;
   if (value && !shown['usd']) {
     // The signer is the exporter of a certificate, and the importer of a receipt.
     const [exporter, importer] =
@@ -76,11 +70,18 @@ export function signedValues(
         h('p', opened === 'code_value_wrong' ? {class: 'verdict red', role: 'alert'} : {class: 'warning'}, why, h('br'),
           confidentialText(value, nameOf(exporter), nameOf(importer)));
   }
-  const introduction = isReceipt(payload) ? h('h2', {}, translate('receipt_signed')) : [
-    h('h2', {}, translate('seal_title')), h('p', {}, translate('seal_text', {who: nameOf(participant)})),
-    event['revision'] ? h('p', {}, h('b', {}, translate('copy_revision', {revision: revisionOf(payload)}))) : null
-  ];
-  return h('section', {}, note, introduction, eventTable(schema, payload.kind, {...shown, revision: null}, known));
+  if (!isReceipt(payload)) return checklist({...shown, exporter: participant}, known, note);
+  return h(
+      'section', {}, note, h('h2', {}, translate('receipt_signed')), detailList(printedDetails(shown, known), false));
+}
+
+/// Checks a QR code without an envelope. It takes the details from the certificate's record, if the user may read it.
+export async function checkUnsignedCode(
+    ledger: Ledger, {id}: Row, known: Map<string, string>, later: Change[]): Promise<QrCheckResult> {
+  const record = id && await unlessRefused(ledger.record(`certificate/${id}`), undefined);
+  if (!record || record['printed_number']) return {asksWeight: true, below: []};
+  for (const {field} of later) record[field] = null;
+  return {below: [checklist(record, known)]};
 }
 
 /// Decodes and verifies a QR code's envelope. Returns a verdict if it is forged, or undefined if it is unreadable.
@@ -141,16 +142,11 @@ export async function checkQrCode(
   // A genuine print can have either value of a detail that changed without a new revision.
   for (const {field} of later) payload.event[field] = null;
   if (!checked['corrected'] || current > 1)
-    return {isIncomplete, copy, below: [signedValues(schema, payload, code.seed, known)]};
+    return {isIncomplete, copy, below: [signedValues(payload, code.seed, known)]};
   // Before rules version 5, a correction made no revision, so the corrected print has the same code.
   const {event, whole} = await corrected(ledger, schema, payload);
   const since = h('p', {class: 'warning'}, translate('code_corrected', {day: day(checked['corrected'])}));
-  return {
-    isIncomplete,
-    copy,
-    asksWeight: !whole,
-    below: [since, signedValues(schema, payload, code.seed, known, event)]
-  };
+  return {isIncomplete, copy, asksWeight: !whole, below: [since, signedValues(payload, code.seed, known, event)]};
 }
 
 /// Checks a QR code's signature offline, against the keys in the offline cache.
@@ -183,5 +179,5 @@ export function checkQrCodeOffline(cache: OfflineCache|undefined, code: ScannedC
               null :
               h('p', {}, translate(revision > 1 ? 'code_offline_amended' : 'code_offline_first', {revision})),
           h('p', {}, translate(expired ? 'code_left_in_time' : 'code_signed_text', {time}))),
-      signedValues(schema, payload, code.seed, known));
+      signedValues(payload, code.seed, known));
 }

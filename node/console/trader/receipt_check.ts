@@ -112,7 +112,7 @@ export async function verifyReceipt(ledger: Ledger, code: ReceiptCode): Promise<
   return [
     confirmation(checked, assessment, code, countries),
     payload && !checked['receipt_outdated'] ?
-        h('div', {class: 'card pad'}, signedValues(await ledger.schema(), payload, code.seed, countries)) :
+        h('div', {class: 'card pad'}, signedValues(payload, code.seed, countries)) :
         null
   ];
 }
