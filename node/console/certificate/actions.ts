@@ -1,4 +1,5 @@
 // The actions on a certificate's page: the events that the user may sign, and printing, copying and the proof.
+import {reportDownload} from '../api/activity';
 import {Ledger, Row} from '../api/ledger';
 import {fetchProof} from '../api/proofs';
 import {mayWriteOff, writeOffFormPage} from '../records/write_offs';
@@ -10,21 +11,28 @@ import {actionLabel, translate} from '../words/words';
 import {holdOffer} from './concerns_card';
 import {Contents} from './contents';
 import {remainingOf} from './details';
-import {recordAgain} from './record_again';
 
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
 /// A re-export's proof has no related records, because they would give its suppliers and their prices to the receiver.
 async function saveProof(ledger: Ledger, {number, basis}: Row): Promise<void> {
   const proof = await fetchProof(ledger, `certificate/${number}`, basis !== 'reexport');
-  saveFile(`${number}.kimberlite-proof`, [proof], 'application/octet-stream');
+  const name = `${number}.kimberlite-proof`;
+  await reportDownload(name);
+  saveFile(name, [proof], 'application/octet-stream');
 }
 
 /// Of a recorded certificate, only the receipt can be printed.
-function printLinks({number, printed_number: printed, received}: Row): Child[] {
+function printLinks({number, printed_number: printed, received}: Row, hasButton: boolean): Child[] {
   return [
-    printed ? null : link(`/paper/${number}`, translate('print_certificate')),
+    printed || hasButton ? null : link(`/paper/${number}`, translate('print_certificate')),
     received ? link(`/paper/${number}?receipt`, translate('print_receipt')) : null
   ];
+}
+
+/// The issuing office needs the paper until the goods have arrived, so its link is not hidden in the menu.
+function printButton({key}: Ledger, {number, state, issuing_body: office}: Row): HTMLElement|null {
+  if (key?.kind !== 'body' || key.holder !== office || !['issued', 'shipped'].includes(String(state))) return null;
+  return h('a', {href: `/paper/${number}`, class: 'btn'}, translate('print_certificate'));
 }
 
 function issuingLinks(ledger: Ledger, certificate: Row): Child[] {
@@ -68,16 +76,16 @@ export function certificateActions(
   const actions = holdOffer(contents) ? {...contents.actions, next: []} : contents.actions;
   const download = () => void saveProof(ledger, certificate);
   const canRecordAgain = actions.actions.some(({event}) => event === 'cert.void_record');
-  const again = () => void recordAgain(ledger, contents);
+  const printing = printButton(ledger, certificate);
   return actionButtons(ledger, withCorrectionLabel(withBanException(actions, contents), certificate), done, {
     addresses: {
       'receipt.acknowledge': `/my/${number}${certificate['acknowledgement_at'] ? '?form=correct' : ''}`,
       'receipt.dispute': `/my/${number}?form=dispute`
     },
-    beside: correctionLink(`certificate/${number}`, actions),
+    beside: [printing, correctionLink(`certificate/${number}`, actions)],
     others: [
-      canRecordAgain ? h('button', {type: 'button', click: again}, translate('do_record_again')) : null,
-      ...printLinks(certificate), ...issuingLinks(ledger, certificate),
+      canRecordAgain ? link(`/import?record&replace=${number}`, translate('do_record_again')) : null,
+      ...printLinks(certificate, printing !== null), ...issuingLinks(ledger, certificate),
       hasProof ? h('button', {type: 'button', click: download}, translate('download_proof')) : null
     ]
   });

@@ -11,7 +11,8 @@ import {translate} from '../words/words';
 
 /// Returns a sample certificate with every field filled in. It uses the longest participant name, to show whether the
 /// boxes are wide enough.
-function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>, participants: Row[]): Sheet {
+async function sampleSheet(
+    ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>, participants: Row[]): Promise<Sheet> {
   const longest =
       participants.reduce((one, other) => String(other['name']).length > String(one['name']).length ? other : one);
   const today = dayOnly(ledger.status.ledger_time);
@@ -36,9 +37,11 @@ function sampleSheet(ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>
     certificate,
     kinds: [goods('710210', 1_200), goods('710221', 10_000), goods('710231', 12_500)],
     companies: {exporter: company, importer: company},
-    mark: bilingualMark(() => translate('draft_mark')),
+    mark: bilingualMark(() => translate('paper_specimen')),
+    print: 1,
+    authority: {name: translate('letterhead_name'), address: '', contact: ''},
     qrFragment: certificate.number,
-    officer: officerName(ledger) || translate('form_officer'),
+    officer: await officerName(ledger) || translate('form_officer'),
     ...namesOnPaper(participants)
   };
 }
@@ -47,7 +50,7 @@ export async function showLayoutEditor(ledger: Ledger, page: HTMLElement): Promi
   const {key} = ledger;
   if (!key?.exporting)
     return replace(page, pageHead(translate('form_title')), alertBox('progress', translate('form_exporters_only')));
-  const setting = new LayoutEditor(key.party, sampleSheet(ledger, key, await ledger.query('participants')));
+  const setting = new LayoutEditor(key.party, await sampleSheet(ledger, key, await ledger.query('participants')));
   page.classList.add('form-page');
   replace(page, h('div', {class: 'noprint'}, pageHead(translate('form_title'))), setting.element);
   setting.fit();

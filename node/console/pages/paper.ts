@@ -6,22 +6,27 @@ import {Ledger, Row} from '../api/ledger';
 import {namesByCode} from '../api/participant_names';
 import {loadCheck} from '../checking/border_check';
 import {concernPanel} from '../concerns/panel';
+import {certificateSheet} from '../printing/certificate_sheet';
 import {loadContents} from '../printing/contents';
 import {fitForm} from '../printing/fitting';
 import {foreignPartyControl} from '../printing/foreign_party';
 import {loadLayout} from '../printing/form_layout';
+import {letterheadButton} from '../printing/letterhead_form';
 import {officerField, officerName, signsFor} from '../printing/officer';
+import {originalNotice, originalsForm, OriginalStatus, originalStatus} from '../printing/originals';
+import {paginate} from '../printing/pagination';
 import {drawForm} from '../printing/preprinted_sheet';
+import {receiptSheet} from '../printing/receipt_sheet';
 import {bilingualMark, fitsQrCode, namesOnPaper, revisionOnPaper, Sheet} from '../printing/sheet';
-import {certificateSheet, receiptSheet} from '../printing/standard_sheets';
 import {loadCertificate} from '../records/origins';
 import {receiptFragment, receiptToken, registeredImporter} from '../trader/receipt_code';
+import {refuseOtherParameters} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {TextKey, translate, translateSchemaText} from '../words/words';
 
-const wantsReceipt = () => location.search === '?receipt';
+const wantsReceipt = () => new URLSearchParams(location.search).has('receipt');
 
 /// Returns true if the user's key is an exporting key of the participant that issued the certificate.
 function isIssuer({key}: Ledger, {exporter}: Row): boolean {
@@ -78,7 +83,7 @@ async function drawReceipt(sheet: Sheet): Promise<Drawn> {
 /// Renders the certificate, or only its fields if the URL asks for the exporter's preprinted form.
 function drawCertificate(sheet: Sheet): Drawn {
   const {ledger, certificate, companies} = sheet;
-  const onForm = location.search === '?form';
+  const onForm = new URLSearchParams(location.search).has('form');
   const form = onForm && isIssuer(ledger, certificate) ? loadLayout(String(certificate['exporter'])) : undefined;
   if (!form) return {content: certificateSheet(sheet), notices: onForm ? ['form_unset'] : []};
   // A print without its revision counts as revision 1.
@@ -94,11 +99,30 @@ function drawCertificate(sheet: Sheet): Drawn {
 interface Paper {
   sheet?: Sheet;
   element: HTMLElement;
+  status?: OriginalStatus|undefined;
   signs: boolean;  ///< true if the user's own office signs this document
 }
 
+/// Loads what a certificate shows, and its receipt does not.
+async function certificateParts(ledger: Ledger, certificate: Row, companies: CompanyNames): Promise<Partial<Sheet>> {
+  const [key, envelope] = [String(certificate['number']), certificate['revision_envelope_id']];
+  const [seals, history] = await Promise.all(
+      [ledger.query('certificates_seals', {key}), envelope ? ledger.query('certificates_history', {key}) : []]);
+  return {
+    seals: seals.map(({value}) => String(value)),
+    amendment: history.find((line) => line['envelope_id'] === envelope && line['cause']),
+    renamed: companies.changes(certificate).filter(({kind}) => kind === 'changed')
+  };
+}
+
+/// Returns the published contact in a row of /v1/check, and what the issuing office's own node adds to it.
+function authorityOf(checked: Row, status: OriginalStatus|undefined): Sheet['authority'] {
+  const contact = ['phone', 'email', 'website'].map((kind) => checked[`issuer_${kind}`]).filter(Boolean).join(' · ');
+  return {name: String(checked['issuer_name'] ?? ''), address: '', ...status?.authority, contact};
+}
+
 /// Renders the document that the URL selects: the certificate, the receipt, or the fields for a preprinted form.
-async function paperOf(ledger: Ledger, number: string, companies: CompanyNames): Promise<Paper> {
+async function paperOf(ledger: Ledger, number: string, companies: CompanyNames, officer: string): Promise<Paper> {
   const [checked, assessment, changes] = await loadCheck(ledger, {number});
   const revision = Number(checked['revision'] ?? 0);
   // The check reads the ledger's state, which is ahead of the tables just after a correction.
@@ -124,7 +148,10 @@ async function paperOf(ledger: Ledger, number: string, companies: CompanyNames):
   const {names, who} = namesOnPaper(participants);
   const {notices, ...contents} =
       await loadContents({ledger, certificate, kinds, names, revision}, receipt ? 'receipt.confirm' : 'cert.issue');
+  const status = receipt ? undefined : await originalStatus(ledger, certificate, checked['verdict']);
   const sheet: Sheet = {
+    ...receipt ? {} : await certificateParts(ledger, certificate, companies),
+    authority: authorityOf(checked, status),
     ledger,
     ...contents,
     assessment,
@@ -133,25 +160,39 @@ async function paperOf(ledger: Ledger, number: string, companies: CompanyNames):
     companies:
         {exporter: companies.details(certificate, 'exporter'), importer: companies.details(certificate, 'importer')},
     mark: verdict?.crosses && !receipt ? bilingualMark(() => translateSchemaText(verdict.title)) : '',
-    officer: signs ? officerName(ledger) : '',
+    officer: signs ? officer : '',
     names,
     who
   };
   const drawn = receipt ? await drawReceipt(sheet) : drawCertificate(sheet);
+  const hasCode = receipt || (status && !status.obstacle);
+  const relevant = notices.filter((text) => hasCode || text === 'paper_value_missing');
   const above =
       h('div', {class: 'stack noprint'}, concernPanel(assessment, namesByCode(participants)),
-        foreignPartyControl(ledger, certificate, companies),
-        [...notices, ...drawn.notices].map((text) => alertBox('progress', translate(text))));
-  return {sheet, element: h('div', {class: 'paper stack'}, above, drawn.content), signs};
+        receipt ? null : originalNotice(sheet, status), foreignPartyControl(ledger, certificate, companies),
+        status?.authority && status.obstacle !== 'office' ? h('p', {}, letterheadButton(sheet)) : null,
+        [...relevant, ...drawn.notices].map((text) => alertBox('progress', translate(text))));
+  return {sheet, status, element: h('div', {class: 'paper stack'}, above, drawn.content), signs};
 }
 
-/// Fits the values into the boxes of a preprinted form. If they cannot fit, says so, and keeps the form from being
-/// printed. Returns true if the document can be printed.
+/// Divides a certificate into pages, or fits it into a preprinted form. Returns an error message if it cannot fit.
+function layOut(place: HTMLElement): string|undefined {
+  place.querySelectorAll<HTMLElement>('.standard').forEach(paginate);
+  const form = place.querySelector<HTMLElement>('.own-form');
+  return form ? fitForm(form) : undefined;
+}
+
+function drawOriginal(sheet: Sheet, place: HTMLElement): void {
+  place.append(drawCertificate(sheet).content);
+  const problem = layOut(place);
+  if (problem) throw new Error(problem);
+}
+
+/// Returns true if the document can be printed. Otherwise it says why, and keeps the form from being printed.
 function prepareToPrint({sheet, element}: Paper): boolean {
-  const form = element.querySelector<HTMLElement>('.own-form');
-  const problem = form && fitForm(form);
+  const problem = layOut(element);
   if (!problem) return sheet !== undefined;
-  form.classList.add('noprint');
+  element.querySelector('.own-form')?.classList.add('noprint');
   element.prepend(
       h('div', {role: 'alert'}, alertBox('blocked', h('b', {}, sheet?.certificate['number']), h('p', {}, problem))));
   return false;
@@ -159,25 +200,30 @@ function prepareToPrint({sheet, element}: Paper): boolean {
 
 /// Shows the documents of `list`, a comma-separated list of certificates. Each is printed on its own page.
 export async function showPaper(ledger: Ledger, page: HTMLElement, list: string): Promise<void> {
-  const numbers = list.split(',');
+  refuseOtherParameters(wantsReceipt() ? ['receipt'] : ['receipt', 'form']);
+  const numbers = [...new Set(list.split(','))];
   const companies = await loadCompanyNames(ledger, numbers.map((number) => ({number})));
+  const officer = await officerName(ledger);
   const papers: Paper[] = [];
   await forEachConcurrently([...numbers.entries()], async ([at, number]) => {
-    papers[at] = await paperOf(ledger, number, companies);
+    papers[at] = await paperOf(ledger, number, companies, officer);
   });
   const only = papers.length === 1 ? papers[0]?.sheet : undefined;
   const signed = papers.filter(({signs}) => signs).map(({element}) => element);
-  const button = h('button', {type: 'button', class: 'primary', click: () => print()}, translate('paper_print'));
+  const originals = papers.flatMap(({sheet, status}) => sheet && status && !status.obstacle ? [{sheet, status}] : []);
+  const asksName = (wantsReceipt() ? signed : originals).length > 0;
+  const nameField = asksName ? await officerField(ledger, ...signed) : null;
+  const button =
+      h('button', {type: 'button', class: originals.length === 0 && 'primary', click: () => print()},
+        translate(wantsReceipt() ? 'paper_print' : 'paper_print_copy'));
   const title = translate(wantsReceipt() ? 'paper_receipt_page' : 'paper_certificate_page');
   const back = ledger.key?.kind === 'trader' ? backLink('/my', translate('nav_my')) :
                                                only && backLink(`/certificate/${list}`, list);
   page.classList.add('paper-page');
-  replace(
-      page,
-      h('div', {class: 'stack noprint'}, back, pageHead(title, {actions: button}),
-        signed.length > 0 ? officerField(ledger, ...signed) : null),
-      papers.map(({element}) => element), only && otherPapers(only));
+  const head = h('div', {class: 'stack noprint'}, back, pageHead(title, {actions: button}), nameField);
+  replace(page, head, papers.map(({element}) => element), only && otherPapers(only));
   const printable = papers.map(prepareToPrint);
   const isRefused = papers.some(({sheet}, at) => sheet && !printable[at]);
   button.disabled = isRefused || !printable.includes(true);
+  if (!isRefused && originals.length > 0) head.append(originalsForm(ledger, page, originals, drawOriginal));
 }

@@ -9,7 +9,7 @@ import {territoryName} from '../records/origins';
 import {confidentialText, withFormerImporters} from '../records/vouching';
 import {TextKey} from '../words/words';
 
-import {bilingual, fitsQrCode, isAmended, Sheet} from './sheet';
+import {fitsQrCode, isAmended, Sheet} from './sheet';
 
 export interface Contents extends Pick<Sheet, 'certificate'|'kinds'|'qrFragment'|'confidential'> {
   notices: TextKey[];  ///< shown on the screen only
@@ -17,7 +17,8 @@ export interface Contents extends Pick<Sheet, 'certificate'|'kinds'|'qrFragment'
 type Rows = Pick<Sheet, 'ledger'|'certificate'|'kinds'|'names'|'revision'>;
 type DocumentEvent = 'cert.issue'|'receipt.confirm';
 
-/// The largest envelope with plaintext values, in bytes, whose URL the node can draw (QR version 25, with 997 bytes).
+/// The largest envelope with plaintext values, in bytes, whose code is legible in a form's smallest box (QR version
+/// 25).
 const plaintextEnvelopeBytesMax = 690;
 
 /// Returns the envelope whose figures the document shows, or undefined if there is none. `cert.correct` and
@@ -52,7 +53,7 @@ async function plaintextContents(rows: Rows, action: DocumentEvent): Promise<Con
   const {certificate, kinds} = await withExactDollars(rows);
   const number = String(certificate['number']);
   const signed = rows.ledger.status.public_address ? await printedEnvelope(rows, action) : undefined;
-  // An amendment is longer than the issue that it replaces, and the browser can draw a larger code than the node.
+  // An amendment is longer than the issue that it replaces, so it may have a larger code.
   const isAmendment = action === 'cert.issue' && isAmended(rows);
   const qrFragment = `${number}.${toBase64Url(signed ?? new Uint8Array())}`;
   if (signed && (isAmendment ? fitsQrCode({...rows, qrFragment}) : signed.length <= plaintextEnvelopeBytesMax))
@@ -106,7 +107,7 @@ async function confidentialContents(rows: Rows, action: DocumentEvent): Promise<
     certificate,
     kinds,
     qrFragment,
-    confidential: printedCents === undefined ? bilingual(knownTo) : undefined,
+    confidential: printedCents === undefined ? knownTo : undefined,
     notices: [...printedCents === undefined ? ['paper_value_missing' as const] : [], ...notice ? [notice] : []]
   };
 }

@@ -2,7 +2,8 @@
 import {Child, h} from '../ui/dom';
 import {translate, translateName} from '../words/words';
 
-import {companyOnPaper, dayOnly, dollars, figure, originsOnPaper, qrCodeImage, revisionOnPaper, Sheet, unbroken, wholeNumber} from './sheet';
+import {editionText, kindText} from './boxes';
+import {bilingual, companyOnPaper, dayOnly, dollars, figure, originsOnPaper, qrCodeImage, revisionOnPaper, Sheet, unbroken, wholeNumber} from './sheet';
 
 export interface Place {
   left: number;  ///< distance from the sheet's left edge; all lengths are in millimetres
@@ -63,7 +64,10 @@ export const formFields: FormField[] = [
       'importer_company', () => translate('form_importer_company'), [110, 77, 80],
       (sheet) => companyOnPaper(sheet, 'importer')),
   field('origin', () => translate('paper_origin'), [20, 90, 80], (sheet) => originsOnPaper(sheet, namedOriginsMax)),
-  field('authority', () => translate('paper_authority'), [110, 90, 80], ({certificate}) => certificate['issuing_body']),
+  field(
+      'authority_name', () => translate('paper_authority'), [20, 42, 170],
+      ({authority}) => h('bdi', {class: 'company'}, authority.name)),
+  field('authority', () => translate('paper_office_id'), [110, 90, 80], ({certificate}) => certificate['issuing_body']),
   field(
       'issued', () => translate('paper_issued'), [20, 105, 35],
       ({certificate}) => unbroken(dayOnly(certificate['issue_date']))),
@@ -79,9 +83,13 @@ export const formFields: FormField[] = [
       ({certificate}) => figure(certificate['weight_centicarats'])),
   field(
       'usd', () => `${translate('paper_total')}: ${translate('usd')}`, [110, 155, 40],
-      ({certificate, confidential}) => dollars(certificate['value_cents'], '', confidential)),
+      ({certificate, confidential}) =>
+          dollars(certificate['value_cents'], '', confidential && bilingual(confidential))),
   field('revision', () => translate('form_revision'), [20, 175, 110], revisionOnPaper),
-  field('code', () => translate('form_code'), [140, 175, 50], qrCodeImage),
+  field('code', () => translate('form_code'), [140, 175, 50], (sheet) => sheet.print ? qrCodeImage(sheet) : null),
+  field(
+      'print', () => translate('form_print_number'), [20, 25, 110],
+      (sheet) => bilingual(() => [kindText(sheet), editionText(sheet)].filter(Boolean).join(' · '))),
   field(
       'officer', () => translate('form_officer'), [20, 240, 80], ({officer}) => h('span', {class: 'officer'}, officer)),
 ];

@@ -4,7 +4,7 @@ import {h} from '../ui/dom';
 
 import {FormLayout, Range} from './form_layout';
 import {formFields, Place} from './layout_fields';
-import {Sheet} from './sheet';
+import {Sheet, watermark} from './sheet';
 
 /// The offset in millimetres that compensates for the misalignment of this computer's printer. It is not included in
 /// layout files.
@@ -47,7 +47,7 @@ export function drawForm(form: FormLayout, sheet: Sheet): HTMLElement {
   });
   // A preprinted form has no place for concerns, so a stop becomes its watermark.
   const stop = sheet.assessment?.concerns.find(({level}) => level === 'stop');
-  const mark = sheet.mark || (stop ? concernTitle(stop) : '');
+  const mark = watermark({...sheet, mark: sheet.mark || (stop ? concernTitle(stop) : '')});
   const element = h('article', {class: 'own-form', dir: 'ltr', 'data-mark': mark}, boxes);
   element.style.width = `${form.width}mm`;
   element.style.height = `${form.height}mm`;

@@ -1,10 +1,11 @@
 // Building blocks of printed certificates: bilingual texts, numbers and dates, and the QR code.
 import {Side} from '../api/company_names';
-import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
 import {ForeignParty} from '../api/office';
+import {Letterhead} from '../api/prints';
 import {Change, changedValues, changeLabel, Changes} from '../checking/changes';
-import {Assessment} from '../concerns/concern';
+import {Assessment, concernTitle} from '../concerns/concern';
+import {levelName} from '../concerns/panel';
 import {originsIn, originsText, territoryName} from '../records/origins';
 import {Child, h, svg} from '../ui/dom';
 import {count, inEnglish, TextKey, translate} from '../words/words';
@@ -16,16 +17,21 @@ export interface Sheet {
   certificate: Row;
   assessment?: Assessment;                                   ///< absent from a sample
   kinds: Row[];                                              ///< one row per kind of goods
-  mark: string;                                              ///< the watermark text; empty for none
+  mark: string;                                              ///< why it is invalid, as a watermark; may be empty
   qrFragment: string;                                        ///< the fragment (after "#") of the URL in the QR code
   qrPath?: string;                                           ///< the path of that URL, unless it is the public page's
   companies: Partial<Record<Side, ForeignParty|undefined>>;  ///< those that this node knows
-  officer: string;             ///< the name printed below the signature line; may be empty
-  names: Map<string, string>;  ///< the participants' English names, by code
-  confidential?: Child;        ///< states who knows the value; set only if the user cannot open it
-  revision: number;            ///< 0 if the certificate or the network's rules have none
-  changes?: Changes;           ///< since revision 1; absent from a sample
+  officer: string;                          ///< the name printed below the signature line; may be empty
+  names: Map<string, string>;               ///< the participants' English names, by code
+  confidential?: (() => string)|undefined;  ///< states who knows the value; set only if the user cannot open it
+  revision: number;                         ///< 0 if the certificate or the network's rules have none
+  changes?: Changes;                        ///< since revision 1; absent from a sample
   who: (code: Row[string]) => Child;
+  authority: Letterhead&{contact: string};  ///< `contact` is empty unless the authority has published one
+  print?: number|'unlogged';                ///< the node's count of this original; absent from a copy
+  seals?: string[];
+  amendment?: Row|undefined;             ///< the line of the history that made this revision
+  renamed?: {side: Side, at: string}[];  ///< the changes of the companies' names
 }
 
 export const isAmended = ({revision}: Pick<Sheet, 'revision'>) => revision > 1;
@@ -33,13 +39,44 @@ export const isAmended = ({revision}: Pick<Sheet, 'revision'>) => revision > 1;
 /// Renders a text in the user's language and in English, which every certificate must include.
 export function bilingual(words: () => string): Child {
   const [own, english] = [words(), inEnglish(words)];
-  return own === english ? own :
-                           [own, h('span', {class: 'english', lang: 'en'}, ' · ', h('span', {dir: 'ltr'}, english))];
+  return own === english ? own : [
+    own,
+    h('span', {class: 'english', lang: 'en'}, h('span', {class: 'between'}, ' · '), h('span', {dir: 'ltr'}, english))
+  ];
 }
 /// Returns a watermark's text in the user's language, and in English on a second line.
 export const bilingualMark = (words: () => string) => [...new Set([words(), inEnglish(words)])].join('\n');
 export const translateBilingual = (text: TextKey, values: Record<string, string> = {}): Child =>
     bilingual(() => translate(text, values));
+
+/// The name that cli/network/network_template.cc gives to a sandbox.
+const sandboxName = 'kimberlite.example/local';
+
+/// Returns "SPECIMEN" on a network for practice, and otherwise an empty string.
+export function specimenText({ledger: {status}}: Sheet): string {
+  return status.clock === 'replay' || status.network_name === sandboxName ? translate('paper_specimen') : '';
+}
+
+/// Returns a certificate's watermark. A valid original of a real network has none.
+export function watermark(sheet: Sheet): string {
+  const kind = bilingualMark(() => sheet.print ? specimenText(sheet) : translate('paper_copy'));
+  return [...new Set([kind, sheet.mark])].filter(Boolean).join('\n');
+}
+
+/// Renders the titles of the stops and checks that are open now, or returns null if there are none. The document leaves
+/// the office, so it omits the traders' messages, which are not on the ledger, and the numbers of the sources.
+export function concernsOnPaper({assessment}: Sheet, render: typeof bilingual): HTMLElement|null {
+  const line = (words: () => string) => h('p', {class: 'open-concerns'}, render(words));
+  if (assessment?.failed) return line(() => translate('paper_concerns_unchecked'));
+  const open = assessment?.concerns.filter(({code, level}) => level !== 'note' && code !== 'trader_message') ?? [];
+  const titles = () => open.map(({source, ...concern}) => {
+    const title = concernTitle(concern);
+    return translate(
+        'concern_chip',
+        {level: levelName(concern.level), title: source ? translate('paper_concern_of_source', {title}) : title});
+  });
+  return open.length > 0 ? line(() => translate('paper_concerns', {list: [...new Set(titles())].join('; ')})) : null;
+}
 
 /// Renders a number, a date or a code, which never wraps.
 export const unbroken = (text: string) => h('span', {class: 'figure', dir: 'ltr'}, text);
@@ -69,15 +106,18 @@ export function originsOnPaper({certificate, names}: Sheet, namedMax = Infinity)
   return bilingual(() => originsText(origins, (code) => territoryName(code, names)));
 }
 
+export const oneLine = (address: string) => address.split(/\s*\n\s*/).join(', ');
+
 /// Renders the name and address of the company on one side, or returns null if this node does not know them.
 export function companyOnPaper({companies}: Sheet, side: Side): HTMLElement|null {
   const company = companies[side];
   if (!company) return null;
-  const address = company.address.split(/\s*\n\s*/).join(', ');
+  const address = oneLine(company.address);
   return h('span', {class: 'company'}, h('bdi', {}, company.name), h('bdi', {class: 'address'}, address));
 }
 
-/// Renders the revision and the changes, or returns null if the certificate is as it was issued.
+/// Renders the revision, the changes and the replaced certificate for a preprinted form, or returns null if there are
+/// none.
 export function revisionOnPaper(sheet: Sheet): HTMLElement|null {
   const {revision, changes, names} = sheet;
   const entry = (change: Change, at: number) =>
@@ -85,10 +125,12 @@ export function revisionOnPaper(sheet: Sheet): HTMLElement|null {
   const line = (title: TextKey, list: Change[] = []) =>
       list.length > 0 ? h('p', {}, translateBilingual(title, {revision: '1'}), list.map(entry)) : null;
   const later = line('paper_later_changes', changes?.later);
-  if (!isAmended(sheet) && !later) return null;
+  const {replaces} = sheet.certificate;
+  if (!isAmended(sheet) && !later && !replaces) return null;
   return h(
-      'div', {class: 'revision'}, h('b', {}, translateBilingual('copy_revision', {revision: String(revision)})),
-      line('copy_changes', changes?.amended), later);
+      'div', {class: 'revision'}, h('b', {}, translateBilingual('copy_revision', {revision: String(revision || 1)})),
+      line('copy_changes', changes?.amended), later,
+      replaces ? h('p', {}, translateBilingual('paper_replaces'), ' ', unbroken(String(replaces))) : null);
 }
 
 type QrCode = Pick<Sheet, 'ledger'|'qrFragment'|'qrPath'>;
@@ -121,12 +163,6 @@ function drawQrCode(text: string, label: string): Element {
 /// Renders the QR code. Returns undefined if the node has no public address, because a local URL would be useless on
 /// paper.
 export function qrCodeImage(sheet: Sheet): Element|undefined {
-  const {ledger, certificate, qrFragment, qrPath} = sheet;
-  if (!ledger.status.public_address) return undefined;
-  const number = String(certificate['number']);
-  const [text, label] = [qrAddress(sheet), qrAddress({...sheet, qrFragment: number})];
-  // Such a code can contain a seed or a company's name, which must stay in the browser, and can be too long for
-  // /v1/code.
-  if (qrPath || isAmended(sheet) || (isConfidential(ledger) && qrFragment !== number)) return drawQrCode(text, label);
-  return h('img', {src: `/v1/code?text=${encodeURIComponent(text)}`, alt: label, class: 'code'});
+  if (!sheet.ledger.status.public_address) return undefined;
+  return drawQrCode(qrAddress(sheet), qrAddress({...sheet, qrFragment: String(sheet.certificate['number'])}));
 }

@@ -11,8 +11,6 @@ export const shipmentTexts = {
   a_carat: 'US dollars per carat',
   parcels: 'parcels',
   goods: 'Goods',
-  origin_unknown: 'unknown origin',
-  origin_mixed: 'mixed: {list}',
   origin_derived: 'The certificate will state the origin as “{list}”.',
   proof: 'Download proof',
   dispute_closed_title: 'The dispute is closed',

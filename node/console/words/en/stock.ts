@@ -78,7 +78,6 @@ export const stockTexts = {
   correct_allocated_hint:
       'The certificate keeps the lots that still match, and any further weight is allocated. You see the changes ' +
       'before you sign.',
-  paper_allocated: 'Sources allocated, not tracked',
   doubt_lots_left_out: 'The allocation leaves out {carats} ct that are stopped or blocked: {lots}.',
   doubt_small_lots_skipped: 'A certificate can list at most {limit} lots, so the smallest lots were skipped.',
   doubt_other_traders_lots:

@@ -1,0 +1,67 @@
+// Client for the office's record of printed originals. Every function throws Refusal.
+import {toHex} from '../proof/wire';
+
+import {Ledger, Refusal} from './ledger';
+import {ForeignParty, isOwnOfficer, isOwnTrader} from './office';
+
+/// The name and postal address of the issuing authority.
+export interface Letterhead {
+  name: string;
+  address: string;
+}
+
+export interface PrintStatus {
+  count: number;  ///< the originals printed so far, of all revisions
+  last_at?: string;
+  needs_reason: boolean;
+  obstacle?: 'office'|'state'|'companies'|'authority';  ///< why the user cannot print an original
+  authority: Letterhead;
+}
+
+/// A recorded print, with the names that the node had at that moment.
+export interface RecordedPrint {
+  print: number;
+  exporter: ForeignParty;
+  importer: ForeignParty;
+  authority: Letterhead;
+}
+
+const requestIdBytes = 16;
+const storageKeyOf = ({key}: Ledger, number: string) => `kimberlite-print ${key?.publicKey} ${number}`;
+
+/// Returns the status of an export of the user's participant. The result is "unlogged" if that participant has no node,
+/// or one of release 0.4.0, and undefined if the user is at another node.
+export async function printStatus(ledger: Ledger, number: string): Promise<PrintStatus|'unlogged'|undefined> {
+  const {status, key} = ledger;
+  if (![status, ...status.validators, ...status.peers].some(({participant}) => participant === key?.party))
+    return 'unlogged';
+  if (!isOwnOfficer(ledger) && !isOwnTrader(ledger)) return undefined;
+  const pending = localStorage.getItem(storageKeyOf(ledger, number));
+  const query = new URLSearchParams({number, ...pending ? {request_id: pending} : {}});
+  try {
+    return await ledger.request(`/v1/office/prints?${query}`) as unknown as PrintStatus;
+  } catch (error) {
+    if (error instanceof Refusal && error.reason === 'NOT_FOUND') return 'unlogged';
+    throw error;
+  }
+}
+
+/// Has the node count and log an original. Until finishPrint(), another call is a retry, also after a reload.
+export async function recordPrint(
+    ledger: Ledger, number: string, revision: number, reason: string): Promise<RecordedPrint> {
+  const storageKey = storageKeyOf(ledger, number);
+  const id = localStorage.getItem(storageKey) ?? toHex(crypto.getRandomValues(new Uint8Array(requestIdBytes)));
+  localStorage.setItem(storageKey, id);
+  const body = JSON.stringify({number, revision, reason, request_id: id});
+  return await ledger.request('/v1/office/prints', body) as unknown as RecordedPrint;
+}
+
+/// Call this before the original can reach a printer.
+export function finishPrint(ledger: Ledger, number: string): void {
+  localStorage.removeItem(storageKeyOf(ledger, number));
+}
+
+/// Stores the letterhead of the officer's own office.
+export async function saveLetterhead(ledger: Ledger, letterhead: Letterhead): Promise<void> {
+  await ledger.request('/v1/office/letterhead', JSON.stringify(letterhead));
+}
