@@ -12,6 +12,7 @@ import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole, selectKey} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
 import * as office from './support/office.mjs';
+import {fillRecord} from './support/record_form.mjs';
 import {until} from './support/wait.mjs';
 
 const number = 'BW-0000001';
@@ -193,9 +194,7 @@ test('the local console encrypts a price itself, so the page needs no warning', 
         `return [...document.querySelector('#desk-key').options].find((one) => one.text.includes('EC-AUTHORITY')).value`);
     await browser.choose('desk-key', key);
     await browser.visit(`${localConsole.origin}/import/AO-0000124`);
-    await fill({weight_centicarats: '10', value_cents: '950.50', parcels: '1'});
-    await browser.choose('hs_lines[0].code', '710231');
-    await browser.choose('issue_day', '2007-03-01');
+    await fillRecord(browser, {carats: '10', usd: '950.50', exporter_name: undefined});
     assert.match(await preview(), /950\.50[^]*The value is encrypted/);
     await sign();
     await browser.visit(`${localConsole.origin}/certificate/AO-0000124-EC`);

@@ -74,16 +74,18 @@ test('a record can be amended, and is replaced in one envelope or not at all', a
   await browser.see('non-industrial · 801.00 ct');
   await browser.visit(`http://${nodes.EC}/certificate/${number}-EC`);
   await browser.press('Replace the record');
+  await browser.type('[name=exporter_name]', 'Example Mining Lda');
   await browser.type('[name=origins]', 'Angola');
   await browser.type('[name=cause]', 'the wrong origin');
   await browser.choose('issue_day', '2007-01-01');
   await browser.press('Continue');
   await browser.find('[type=date][aria-invalid]');
+  await browser.see('do not change it. Do not release the goods, and tell the Chair');
   await browser.choose('issue_day', today);
-  await browser.type('.step [name=number]', 'AO-0000064');
+  await browser.type('main [name=number]', 'AO-0000064');
   await browser.press('Continue');
   await browser.see('Check it against the printed certificate');
-  await browser.type('.step [name=number]', number);
+  await browser.type('main [name=number]', number);
   await browser.press('Continue');
   await browser.click('.final input');
   assert.doesNotMatch(await browser.text(), /already been presented/);
@@ -97,4 +99,6 @@ test('a record can be amended, and is replaced in one envelope or not at all', a
   assert.deepEqual(records.map(({state, origin}) => [state, origin]), [['voided', 'RU'], ['arrived', 'AO']]);
   const [voiding] = await rowsAt(nodes.EC, 'events?action=cert.void_record');
   assert.equal((await rowsAt(nodes.EC, `events?log_index=${voiding.log_index}`)).length, 2);
+  await browser.visit(`http://${nodes.EC}/certificate/${number}-EC2`);
+  await browser.see('Example Mining Lda');
 });

@@ -167,21 +167,21 @@ test('the node’s refusal appears once at its field, and its own words only in 
 });
 
 test('a generated form lists all errors at once, also inside a list', async () => {
-  await openForm('/events/cert.record');
+  await openForm('/events/cert.amend_record');
   await browser.find('[name=issue_day]');
   await browser.type('[name=parcels]', 'two');
   await browser.type('[name="hs_lines[0].weight_centicarats"]', '12');
   await browser.type('[name=scan_digest]', 'abc');
   await browser.press('Continue');
   assert.deepEqual(await texts('.error-summary li'), [
-    'Fill in “Certificate number”.', 'Fill in “Weight”.', 'Fill in “Value”.',
-    'Number of parcels: two is not a whole number. Use only digits, such as 12.', 'Select an answer for “HS code”.',
-    'Fill in “Date of issue”.',
-    'Digital fingerprint of the scanned file (SHA-256): Enter exactly 64 characters, using only the digits 0 to 9 and the letters a to f.'
+    'Fill in “Certificate number”.', 'Number of parcels: two is not a whole number. Use only digits, such as 12.',
+    'Select an answer for “HS code”.',
+    'Digital fingerprint of the scanned file (SHA-256): Enter exactly 64 characters, using only the digits 0 to 9 and the letters a to f.',
+    'Fill in “Reason”.'
   ]);
   assert.equal(await browser.run('return document.activeElement.className'), 'error-summary');
-  await browser.press('Fill in “Date of issue”.');
-  assert.equal(await browser.run('return document.activeElement.name'), 'issue_day');
+  await browser.press('Fill in “Reason”.');
+  assert.equal(await browser.run('return document.activeElement.name'), 'cause');
   assert.deepEqual(await values('[name=parcels]'), ['two']);
   assert.doesNotMatch(await browser.text(), /YYYY|repeat for each/);
 });

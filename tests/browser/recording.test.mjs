@@ -9,10 +9,13 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
+import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole, selectKey} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
 import * as office from './support/office.mjs';
+import {codeFromLog} from './support/printing.mjs';
 import {signedBy} from './support/qr_code.mjs';
+import {fillRecord} from './support/record_form.mjs';
 import {assertEqualVerdicts} from './support/register_table.mjs';
 
 const number = 'AO-0000123';
@@ -60,11 +63,6 @@ async function suggestions(name) {
       'return [...document.querySelector(arguments[0]).list.options].map((one) => `${one.value} ${one.text}`)',
       `[name=${name}]`);
 }
-async function fillRecord() {
-  await fill({weight_centicarats: '300', value_cents: '27000', parcels: '1', origins: 'Angola, NA'});
-  await browser.choose('hs_lines[0].code', '710231');
-  await browser.choose('issue_day', '2007-03-01');
-}
 
 test('the public check is neutral about an unconnected exporter', async () => {
   await open(`#${number}`);
@@ -80,11 +78,17 @@ test('an importing officer goes from the check to the record, and on to the rece
   await signIn('IN');
   await open('#ao 0000123');
   await browser.press('Record printed certificate');
-  await browser.find('form.event');
-  assert.deepEqual([await valueOf('number'), await valueOf('exporter')], [number, 'AO']);
+  await browser.find('form.recording');
+  assert.equal(await valueOf('number'), number);
+  const shown = await browser.run(`return [...document.querySelectorAll('main :is(input,select,textarea)')]
+    .filter((one) => one.checkVisibility()).map((one) => one.name)`);
+  assert.ok(shown.length <= 10, `the form has at most 10 fields: ${shown}`);
+  assert.deepEqual(
+      shown.slice(0, 6), ['number', 'issue_day', 'expiry_day', 'exporter_name', 'importer_trader', 'origins']);
+  await browser.click('form.recording summary');
   assert.deepEqual(
       await suggestions('exporter'), ['AO Angola: does not use this ledger', 'NA Namibia: does not use this ledger']);
-  await fillRecord();
+  await fillRecord(browser, {origins: 'Angola, NA'});
   await fill({number: 'AO 00123'});
   assert.match(await preview(), /Record printed certificate\s+New status\s+Arrived/);
   await browser.see(number);
@@ -97,7 +101,8 @@ test('an importing officer goes from the check to the record, and on to the rece
   await browser.see('Your browser has verified the digital signatures');
   assert.match(await textOf('#vouching'), /Only the importing country has confirmed this certificate/);
   assert.match(await textOf('.log li:last-child'), /recorded this step on behalf of another participant \(Angola\)/);
-  assert.match(await browser.text(), /mixed: Angola, Namibia/);
+  assert.match(await browser.text(), /Example Mining Lda[^]*mixed: Angola, Namibia/);
+  assert.doesNotMatch(await browser.text(), /undefined/i);
 });
 
 test('the printed number finds the record, of which only the receipt can be printed', async () => {
@@ -115,7 +120,8 @@ test('the printed number finds the record, of which only the receipt can be prin
 test('a second record of the number is held, and its receipt needs a cause', async () => {
   await signIn('AE');
   await open(`import/${number}`);
-  await fillRecord();
+  await browser.see('The exporter’s name cannot be saved');
+  await fillRecord(browser, {origins: 'Angola, NA', exporter_name: undefined});
   assert.match(await preview(), new RegExp(`already been presented: ${ours}[^]*New status\\s+Held`));
   await sign();
   assert.match(await textOf('[data-concern=presented_twice]'), new RegExp(`${ours}[^]*${theirs}`));
@@ -268,17 +274,17 @@ test('a certificate with twenty origins and an unknown part fits on one page', a
       {action: 'cert.issue', number: 'IN-0000002', importer: 'BW', basis: 'reexport', sources, ...goods('80.00')});
   await certificate('IN-0000002');
   await open('paper/IN-0000002');
-  const origins = (await textOf('.sheet .origins dd')).split(', ');
-  assert.deepEqual([origins.length, origins[0], origins[20]], [21, 'mixed: Angola', 'unknown origin']);
+  const origins = (await textOf('.sheet [data-detail=origin]')).split(', ');
+  assert.deepEqual([origins.length, origins[0], origins[20]], [21, 'Mixed: Angola', 'unknown origin']);
   await browser.run('localStorage.setItem("kimberlite-language", "ru")');
   await browser.reload();
-  assert.match(await textOf('.sheet .origins dd'), /Ангола[^]*Angola/);
+  assert.match(await textOf('.sheet [data-box="7"]'), /Angola[^]*Ангола/);
   await browser.run('localStorage.removeItem("kimberlite-language")');
   assert.equal((await browser.print()).toString('latin1').match(/\/Type\s*\/Page\b/g).length, 1);
 });
 
 test('the neutral verdict does not hide a forged QR code', async () => {
-  const code = await browser.run('return new URL(document.querySelector("img.code").src).searchParams.get("text")');
+  const code = await codeFromLog(network.nodes.IN, 'IN-0000002');
   const renumber = (payload) => {
     payload.write('AO-0000999', payload.indexOf('IN-0000002'));
     return payload;
@@ -464,4 +470,95 @@ test('a short number works in commands, and the office measures goods that are a
 test('the console and the command line give every row of a register the same verdict', async () => {
   await signIn('IN');
   await assertEqualVerdicts(browser, network.nodes.IN, office.rowsAt);
+});
+
+test('no refusal advises the officer to change what the certificate states', async () => {
+  await open('events/cert.record');
+  const valid = {number: 'NA-0000700', issue_day: '2007-03-01', expiry_day: '2007-04-01', parcels: '1'};
+  const refused = [
+    ['number', 'NA/2007/12'], ['number', 'QQ-0000700'], ['number', 'IN-0000700'], ['number', 'BW-0000700'],
+    ['issue_day', '2007-03-30'], ['expiry_day', '2007-02-01'], ['expiry_day', '2027-04-01'], ['parcels', '99999999']
+  ];
+  for (const [name, value] of refused) {
+    await fillRecord(browser, {...valid, [name]: value});
+    await browser.press('Continue');
+    assert.match(await textOf('.error-summary'), /Check your typing. If it matches the certificate, do not change it/);
+    await browser.find(`[name=${name}][aria-invalid]`);
+  }
+  await fillRecord(browser, {...valid, expiry_day: '2007-03-15'});
+  await browser.press('Continue');
+  await browser.see('keep the dates and give the reason');
+  await fill({late_cause: 'delayed in transit'});
+  assert.match(await preview(), /origin will be recorded as unknown/);
+  await browser.press('Save draft for a colleague');
+  await browser.find('#notice');
+});
+
+test('a draft opens in the same form, and a certificate that does not add up leads to a hold', async () => {
+  await open('today?list=drafts');
+  await browser.click('[id^=queue_review]');
+  await browser.press('Add another HS code');
+  assert.equal(await valueOf('exporter_name'), 'Example Mining Lda');
+  await fillRecord(
+      browser, {'hs_lines[1].code': '710221', 'hs_lines[1].weight_centicarats': '20', 'hs_lines[1].value_cents': '90'});
+  await browser.click('[name=total_differs]');
+  assert.match(await preview(), /records each line as printed[^]*320\.00/);
+  await sign();
+  await fill({cause: 'the printed total is 330 ct'});
+  assert.match(await preview(), /New status\s+Held/);
+});
+
+test('a spreadsheet and a command give the same advice', async () => {
+  const file = join(network.home, 'refused-imports.csv');
+  writeFileSync(file, [
+    'Certificate number,Exporter,Date of issue,Date of receipt,Country of origin,Carats,Value in US dollars,Parcels,HS code',
+    'NA-0000701,Namibia,2007-03-30,2007-03-20,NA,100.00,9000.00,1,710231',
+    'NA-0000702,Namibia,2007-03-01,2007-03-20,NA,100.00,9000.00,1,710231:50:4000;710221:40:5000'
+  ].join('\n'));
+  await open('import');
+  await browser.chooseFile('#register', file);
+  await browser.see('The ledger cannot accept these dates. Check your typing.');
+  await browser.see('If the certificate itself does not add up');
+  const printed = {action: 'cert.record', number: 'NA-0000701', issue_date: '2007-03-01', ...goods('5.00')};
+  for (const wrong of [{issue_date: '2007-03-30'}, {number: 'ZZ-0000701', exporter: 'NA'}, {carats: '6.00'}])
+    assert.throws(
+        () => office.send('IN', {...printed, ...wrong}),
+        ({stdout, message}) => /do not change it|its lines as printed/.test(stdout + message));
+});
+
+test('a second document keeps its number and its own exporter, even if the response is lost', async (t) => {
+  const proxy = await FaultProxy.open(network.nodes.IN);
+  t.after(() => proxy.stop());
+  await browser.signIn(new URL(proxy.address).host, office.keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.visit(`${proxy.address}/traders/IN-TRADER-01`);
+  await browser.press('Add details');
+  await browser.type('.step [name=name]', 'Sample Gems NV');
+  await browser.press('Save details');
+  await browser.find('#notice');
+  await browser.visit(`${proxy.address}/import?record`);
+  await fillRecord(browser, {number: 'NA 700', exporter_name: 'Second Sample Ltd', importer_trader: 'Other Gems'});
+  await browser.press('Continue');
+  await browser.see('Other Gems is not in the list of enrolled companies');
+  await fill({importer_trader: 'sample gems nv'});
+  await browser.press('Continue');
+  await browser.see('keep the number and give the reason');
+  await fill({duplicate_cause: 'a second document'});
+  await preview();
+  proxy.intercept = (path, _, __, response) => path.startsWith('/v1/envelope') && !!response.writeHead(502).end();
+  await sign();
+  await browser.see('This action may already be recorded');
+  const third = {number: 'NA-0000700', issue_date: '2007-03-01', duplicate_cause: 'a third', ...goods('5.00')};
+  office.send('IN', {action: 'cert.record', ...third});
+  proxy.intercept = () => false;
+  await browser.reload();
+  await browser.see('PRESENTED TWICE');
+  await browser.press('NA-0000700-IN2');
+  await browser.see('Second Sample Ltd');
+  assert.equal((await certificate('NA-0000700-IN2')).importer_trader, 'IN-TRADER-01');
+});
+
+test('the importing company finds that shipment by its exporter’s name', async () => {
+  await signIn('IN', 'trader-IN-TRADER-01');
+  await browser.enter('#shipment-search input', 'second sample');
+  assert.deepEqual((await textOf('#matches')).match(/NA-[\w-]+/g), ['NA-0000700-IN2']);
 });

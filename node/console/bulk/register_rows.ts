@@ -1,9 +1,10 @@
 // Has the node fill in defaults for the rows of a register (spreadsheet) or a batch, and dry-run them. The node decides
 // what each row of a register needs, with the same code as `kimberlite import`.
 import {forEachConcurrently} from '../api/batches';
-import {isUnavailable, Ledger, Refusal, refusalMessage} from '../api/ledger';
+import {isUnavailable, Ledger, Refusal} from '../api/ledger';
 import {isOwnOfficer} from '../api/office';
 import {Assessment, Concern, concernText, notChecked} from '../concerns/concern';
+import {eventRefusalMessage} from '../forms/refusals';
 import {Fields} from '../proof/wire';
 import {refusalWith} from '../signing/allocation';
 import {complete, Completed, Difference, hasNewWarning, RowDetails, RowPlan, Warning} from '../signing/completion';
@@ -62,7 +63,7 @@ function uncheckedRow(ledger: Ledger, source: Line): Row {
     event,
     filled: [],
     toSign: undefined,
-    fault: refusalMessage(fault) || (isOthers ? translate('register_actor', {who: actor}) : ''),
+    fault: eventRefusalMessage(event['action'], fault) || (isOthers ? translate('register_actor', {who: actor}) : ''),
     field: fault?.field ?? '',
     reason: '',
     differences: [],
@@ -81,7 +82,16 @@ function uncheckedRow(ledger: Ledger, source: Line): Row {
 async function applyResult(check: EncryptionCheck, row: Row, completed: Completed): Promise<void> {
   const {event, filled, warnings, assessment, refusal, onLedger} = completed;
   const {field = '', reason = ''} = refusal ?? {};
-  Object.assign(row, {event, filled, warnings, assessment, fault: refusalMessage(refusal), field, reason, onLedger});
+  Object.assign(row, {
+    event,
+    filled,
+    warnings,
+    assessment,
+    fault: eventRefusalMessage(event['action'], refusal),
+    field,
+    reason,
+    onLedger
+  });
   if (refusal || onLedger) return;
   row.stops = completed.stops;
   try {
@@ -108,7 +118,10 @@ function obstacleTo(completed: Completed): string {
   }
   if (completed.allocation) return refusalWith(refusal, completed.allocation).message;
   if (plan?.values?.['remedy']) return translate('register_correctable', plan.values);
-  return (plan?.why && optionalText(`register_${plan.why}`, plan.values)) || refusalMessage(refusal);
+  // The node rejects a receipt's row with the refusal of the record that must precede it.
+  const {action} = completed.event;
+  const refused = action === 'receipt.confirm' && plan?.step === 'reject' && !plan.why ? 'cert.record' : action;
+  return (plan?.why && optionalText(`register_${plan.why}`, plan.values)) || eventRefusalMessage(refused, refusal);
 }
 
 /// Like applyResult(), for a row of a register. A row that must first record its certificate gets the verdict on that

@@ -2,9 +2,10 @@
 // envelope. A refused row therefore does not affect the others.
 import {forEachConcurrently} from '../api/batches';
 import {Outcome, sendEnvelopes} from '../api/envelopes';
-import {Ledger, refusalMessage} from '../api/ledger';
+import {Ledger} from '../api/ledger';
 import {isOwnOfficer} from '../api/office';
 import {waitForTablesIfReachable} from '../api/table_lag';
+import {eventRefusalMessage} from '../forms/refusals';
 import {warningId} from '../signing/completion';
 import {ResendCheck} from '../signing/resend_check';
 import {closeSignature} from '../signing/settlement';
@@ -98,7 +99,7 @@ export async function signRows(ledger: Ledger, rows: Row[], progress: Progress):
     outcomes.forEach(({outcome, log_index: logIndex = 0, refusal}, at) => {
       const row = some[at] as Row;
       row.onLedger = outcome === 'final';
-      row.fault = refusalMessage(refusal);
+      row.fault = eventRefusalMessage(row.event['action'], refusal);
       row.reason = refusal?.reason ?? '';
       last = Math.max(last, logIndex);
     });

@@ -1,8 +1,7 @@
 // Adapts the actions on a certificate's page to trade with a participant that does not use this ledger.
-import {Ledger, Row} from '../api/ledger';
+import {Row} from '../api/ledger';
 import {Fields} from '../proof/wire';
 import {Action, Actions} from '../signing/actions';
-import {navigate} from '../ui/router';
 import {TextKey, translate} from '../words/words';
 
 /// For each side of a shipment, the labels of its events when the other side signs them on its behalf.
@@ -22,7 +21,7 @@ const labelsOnBehalf: Record<'exporter'|'importer', Partial<Record<string, TextK
 };
 
 /// Leaves only the code in a single HS line, so that the form copies the corrected totals into that line.
-export function withoutLineAmounts(values: Fields): Fields {
+function withoutLineAmounts(values: Fields): Fields {
   const [line, ...others] = (values['hs'] ?? []) as Fields[];
   return line && others.length === 0 ? {...values, hs: [{hs: line['hs'] ?? ''}]} : values;
 }
@@ -56,11 +55,4 @@ export function withRecording(
     return action;
   };
   return {...rest, actions: actions.map(adapted)};
-}
-
-/// Opens the participant's newest record of a printed number, with the form that confirms its receipt.
-export async function openRecord(ledger: Ledger, number: string): Promise<void> {
-  const entries = ((await ledger.record(`recordings/${number}`))?.['entries'] ?? []) as Fields[];
-  const own = entries.filter(({importer}) => importer === ledger.key?.party).pop();
-  navigate(`/certificate/${own?.['id'] ?? number}?confirm`);
 }

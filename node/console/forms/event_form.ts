@@ -8,7 +8,7 @@ import {Attachment, AttachmentSource, distinctAttachments} from '../documents/at
 import {carriesValue, kindOf, valueField} from '../proof/prices';
 import {EventKind, Field, Fields, Json, Schema} from '../proof/wire';
 import {Child, h} from '../ui/dom';
-import {FieldError, formCard, messageOf} from '../ui/fields';
+import {FieldError, formCard} from '../ui/fields';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
@@ -141,20 +141,6 @@ export function prefilledInput(
   return {...input, read: (errors) => input.read(errors) ?? (field.kind === 'flag' ? false : '')};
 }
 
-/// This field turns an entry into a correction that needs a second key, so it is hidden until a refusal names it.
-const lateField = 'correction_cause';
-
-function offerLateEntry(error: unknown, control: HTMLElement|undefined): FieldError|undefined {
-  const isNamed = error instanceof Refusal && `${error.field} ${error.message}`.includes(lateField);
-  if (!isNamed || !(control instanceof HTMLInputElement) || control.value.trim() !== '') return undefined;
-  control.closest('.field')?.removeAttribute('hidden');
-  // The field is no longer optional.
-  const field = translate('field_correction_cause');
-  control.labels?.[0]?.replaceChildren(field);
-  const detail = messageOf(error).split('\n').pop()?.replace(` (${lateField})`, '') ?? '';
-  return {control, message: translate('correct_late_record', {field}), detail};
-}
-
 /// This field is hidden unless the certificate's page or a refusal shows that the importer's bans allow an exception.
 const exceptionField = 'ban_exception';
 
@@ -210,8 +196,8 @@ export function eventForm(
           (field): [Field, Input] => {
             const slot = {field, scope: kind.name, name: field.name, preset: values[field.json]};
             const input = inputFor(context, {...slot, isRequired: isRequired(kind, field, presets)}, partsOf);
-            input.element.hidden = [lateField, exceptionField].includes(field.json) && !slot.preset &&
-                !presets.required?.includes(field.json);
+            input.element.hidden =
+                field.json === exceptionField && !slot.preset && !presets.required?.includes(field.json);
             return [field, input];
           });
   let inputs = inputsWith(presets.values);
@@ -233,9 +219,7 @@ export function eventForm(
     const controls = Object.fromEntries(inputs.flatMap(([{json}, input]) => input.controls(json)));
     return done(form).then(
         () => [],
-        (error: unknown) =>
-            [offerLateEntry(error, controls[lateField]) ?? offerException(error, controls[exceptionField]) ??
-             fieldErrorOf(error, controls)]);
+        (error: unknown) => [offerException(error, controls[exceptionField]) ?? fieldErrorOf(error, controls)]);
   };
   const content: Child = [
     presets.notice ? alertBox('attention', presets.notice) : null, presets.info ? h('p', {}, presets.info) : null,

@@ -1,11 +1,13 @@
 // Places the ledger's refusal of an event at the form field that caused it.
 import {choicePage, OfferKind} from '../api/corrections';
-import {Ledger, Refusal} from '../api/ledger';
+import {Ledger, Refusal, RefusalJson, refusalMessage} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {EventKind, Fields, Schema} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {FieldError, messageOf} from '../ui/fields';
 import {optionalText, translate, translateRefusal} from '../words/words';
+
+import {recordingAdvice} from './recording_advice';
 
 /// Converts a refusal's field to a path of JSON names. The node uses the path in the envelope, so that
 /// "events[0].certificate_issue.hs_lines[0].weight_centicarats" becomes "hs[0].carats".
@@ -63,12 +65,18 @@ export function correctionAdvice(reason: string, field: string): string|undefine
 }
 
 /// Returns the advice for a refused event, or undefined if the reason's usual advice fits.
-function eventAdvice({name}: EventKind, reason: string, field: string): string|undefined {
+function eventAdvice(name: string, refusal: RefusalJson): string|undefined {
+  const {reason, field} = refusal;
   if (name.startsWith('correct.')) return correctionAdvice(reason, field);
+  if (name === 'cert.record') return recordingAdvice(refusal);
   // An importer cannot choose the number of the certificate that it is shown.
-  if (reason !== 'DUPLICATE_NUMBER') return undefined;
-  if (name === 'cert.record') return translate('refused_recorded_number');
-  return field === 'cause' ? translate('twice_cause') : undefined;
+  return reason === 'DUPLICATE_NUMBER' && field.endsWith('cause') ? translate('twice_cause') : undefined;
+}
+
+/// Like refusalMessage(), with the advice that fits the refused event, whose name is `action`.
+export function eventRefusalMessage(action: unknown, refusal: RefusalJson|undefined): string {
+  const advice = refusal && eventAdvice(String(action), refusal);
+  return advice ? `${advice}\n${refusal.message}` : refusalMessage(refusal);
 }
 
 /// Returns the ledger's refusal of an event in the form that fieldErrorOf() and remedyLink() take.
@@ -77,7 +85,7 @@ export function refusalOfEvent(
   const field = jsonPath(schema, kind, refusal.field);
   const [verb, ...others] = [...refusal.message.matchAll(namedCorrection)].map(([, name]) => name);
   const record = verb && key?.kind === 'body' && obstacleOf(refusal, field, kind, event);
-  const advice = eventAdvice(kind, refusal.reason, field);
+  const advice = eventAdvice(kind.name, {reason: refusal.reason, field, message: refusal.message});
   const placed = new Refusal(refusal.reason, field, refusal.message.replace(/^.*(?=\n)/, (usual) => advice ?? usual));
   if (!record) return placed;
   return new CorrectableRefusal(placed, choicePage(record, others.length === 0 ? formsByVerb[verb] : undefined));

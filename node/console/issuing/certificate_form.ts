@@ -19,6 +19,8 @@ export interface FormOptions {
   values: Fields;
   subject: Subject;  ///< of the saved input
   asksExporter: boolean;
+  /// Creates a section about the office's private records, which precedes the last one.
+  privateSection?: ((values: Fields) => Section)|undefined;
   lastSection: (values: Fields) => Section;
   footnote: string;
   /// Called with valid answers. A Refusal that it throws is shown at the field that it names.
@@ -69,7 +71,7 @@ export function controlsByPath(
 }
 
 /// Opens the folded parts of the form that have errors, and returns the errors.
-function revealed(errors: FieldError[]): FieldError[] {
+export function revealed(errors: FieldError[]): FieldError[] {
   for (const {control} of errors) control?.closest('details')?.setAttribute('open', '');
   return errors;
 }
@@ -77,7 +79,10 @@ function revealed(errors: FieldError[]): FieldError[] {
 function sectionsWith(context: FormContext, options: FormOptions, values: Fields) {
   const goods = goodsSection(values);
   const origin = originSection(context, values, goods.weight);
-  const sections = [partiesSection(context, values, options.asksExporter), goods, origin, options.lastSection(values)];
+  const sections = [
+    partiesSection(context, values, options.asksExporter), goods, origin,
+    ...options.privateSection ? [options.privateSection(values)] : [], options.lastSection(values)
+  ];
   return {sections, origin};
 }
 

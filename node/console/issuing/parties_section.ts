@@ -14,8 +14,17 @@ import {announceInput, Answers, Section, sectionOf, textInput} from './controls'
 import {countryText, FormContext, parseCountry, traderText} from './form_context';
 
 /// The node's limits for a foreign party.
-const consigneeNameLettersMax = 200;
-const consigneeAddressLettersMax = 500;
+const foreignLettersMax = {
+  name: 200,
+  address: 500
+};
+
+/// Creates the controls for the company abroad, such as `consignee_name` and `consignee_address`.
+export function foreignPartyInputs(role: 'consignee'|'exporter', values: Fields) {
+  const input = (part: 'name'|'address') =>
+      textInput(`${role}_${part}`, values[`${role}_${part}`], {maxlength: foreignLettersMax[part], dir: 'auto'});
+  return {name: input('name'), address: input('address')};
+}
 
 /// Returns the distinct values of `recent`, followed by the remaining ones of `all`.
 function recentFirst(recent: unknown[], all: string[]): string[] {
@@ -113,10 +122,9 @@ async function partyWarnings({ledger}: FormContext, parties: object, hasConsigne
 /// `asksExporter` is false for an application, whose exporter is the applicant.
 export function partiesSection(context: FormContext, values: Fields, asksExporter: boolean): Section {
   const {isTrader, storesNames} = context;
-  const input = (name: string, attributes = {}) => textInput(name, values[name], attributes);
+  const input = (name: string) => textInput(name, values[name]);
   const [exporter, destination, importer] = [input('exporter_trader'), input('importer'), input('importer_trader')];
-  const name = input('consignee_name', {maxlength: consigneeNameLettersMax, dir: 'auto'});
-  const address = input('consignee_address', {maxlength: consigneeAddressLettersMax, dir: 'auto'});
+  const {name, address} = foreignPartyInputs('consignee', values);
   const inputs = [...asksExporter ? [exporter] : [], destination, ...storesNames ? [name, address] : [], importer];
   const consignees = recentConsignees(context);
   const notice = h('small', {class: 'below', 'aria-live': 'polite'});

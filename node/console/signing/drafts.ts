@@ -3,6 +3,7 @@
 import {Ledger} from '../api/ledger';
 import {Fields} from '../proof/wire';
 import {isOwnNodeOffice, namesOf, notesOn, postNote} from '../records/notes';
+import {navigate} from '../ui/router';
 import {saveFile} from '../ui/save_file';
 
 /// Drafts are stored as office notes (records/notes.ts) under this subject.
@@ -37,4 +38,20 @@ export async function sharedDrafts(ledger: Ledger): Promise<Draft[]> {
 
 export async function dropDraft(ledger: Ledger, id: number): Promise<void> {
   await postNote(ledger, {remove: id});
+}
+
+/// A draft from a file can have a price, so it reaches its page in memory, and not in the address.
+let draftFile: Fields|undefined;
+
+/// Opens the form for a printed certificate with a draft. `id` is undefined for a draft from a file.
+export function openRecordingDraft(draft: Fields, id?: number): void {
+  draftFile = id === undefined ? draft : undefined;
+  navigate(id === undefined ? '/import?record' : `/import?record&draft=${id}`);
+}
+
+/// Returns, only once, the draft from a file that openRecordingDraft() was given.
+export function takeDraftFile(): Fields|undefined {
+  const draft = draftFile;
+  draftFile = undefined;
+  return draft;
 }

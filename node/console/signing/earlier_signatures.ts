@@ -3,8 +3,9 @@
 import {withholdSavedInput} from '../account/input_storage';
 import {correctionPage} from '../api/corrections';
 import {Outcome} from '../api/envelopes';
-import {Ledger, refusalMessage} from '../api/ledger';
+import {Ledger} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
+import {eventRefusalMessage} from '../forms/refusals';
 import {expiryMsOf} from '../proof/envelope';
 import {hundredths} from '../proof/wire';
 import {writeOffsPage} from '../records/write_offs';
@@ -63,7 +64,7 @@ function entryList(ledger: Ledger, signature: Signature, entries: [Entry, Outcom
   const item = ([entry, outcome]: [Entry, Outcome?]) => {
     const page = outcome?.outcome === 'final' ? pageOfEntry(ledger, entry) : undefined;
     const subject = h('bdi', {}, page ? link(page, entry.subject) : entry.subject);
-    const why = refusalMessage(outcome?.refusal);
+    const why = eventRefusalMessage(entry.action, outcome?.refusal);
     const goods = h('span');
     // If the node does not respond, the number still identifies the entry.
     void goodsOf(ledger, signature, entry, countries)

@@ -56,7 +56,7 @@ export async function decidedOutcomes(ledger: Ledger, {entries}: Signature): Pro
 
 /// Returns the text of any problem. The signature stays stored for as long as another attempt may succeed.
 async function followUp(ledger: Ledger, signature: Signature): Promise<string|undefined> {
-  const problem = await completeFollowUp(ledger, signature.followUp);
+  const problem = await completeFollowUp(ledger, signature.followUp, signature.id);
   if (!problem?.canRetry) {
     await dropSignature(ledger, signature);
     return problem?.text;

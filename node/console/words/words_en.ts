@@ -5,7 +5,6 @@ import {actionTexts} from './en/actions';
 import {activityTexts} from './en/activity';
 import {addressTexts} from './en/address';
 import {anomalyTexts} from './en/anomalies';
-import {attachmentTexts} from './en/attachments';
 import {auditTexts} from './en/audit';
 import {batchTexts} from './en/batches';
 import {certificateTexts} from './en/certificate';
@@ -90,7 +89,6 @@ export const english = {
   ...custodyPageTexts,
   ...flowTexts,
   ...evidenceTexts,
-  ...attachmentTexts,
   ...auditTexts,
   ...activityTexts,
   ...privacyTexts,

@@ -244,7 +244,8 @@ Result<v1::CertificateRecord> record_printed(Context& context, const v1::Certifi
   record.set_late_cause(event.late_cause());
   record.set_revision(1);
   copy_printed_fields(event, record);
-  TRY(check_printed_fields(context, record, deadline).transform_error(with_advice_for_copy));
+  if (const auto checked = check_printed_fields(context, record, deadline); !checked)
+    return std::unexpected(with_advice_for_copy(checked.error()));
   TRY(declare_value(context, record, event.number(), event.encrypted_value()));
 
   v1::RecordingsRecord recordings = recordings_of(context.transaction, event.number());

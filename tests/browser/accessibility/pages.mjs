@@ -15,11 +15,29 @@ export const ofAnybody = [
   'record/participant/IN'
 ];
 export const ofOffices = [
-  'today', 'new', 'import', 'events', 'scheme', `certificate/${shipped}`, `paper/${number}`, 'form',
-  'several/cert.ship', 'certificates', 'table/certificates', 'table/yearbook', 'stock', 'stock?list=lots',
-  'stock/write-off', 'traders', 'reports', 'indicators', `correct?record=certificate/${shipped}`
+  'today',
+  'new',
+  'import',
+  'import?record',
+  'events',
+  'scheme',
+  `certificate/${shipped}`,
+  `paper/${number}`,
+  'form',
+  'several/cert.ship',
+  'certificates',
+  'table/certificates',
+  'table/yearbook',
+  'stock',
+  'stock?list=lots',
+  'stock/write-off',
+  'traders',
+  'reports',
+  'indicators',
+  `correct?record=certificate/${shipped}`
 ];
-export const ofTraders = ['my', `my/${shipped}`, 'company', 'apply', 'application/1'];
+export const ofAdministrators = ['people', 'activity', 'privacy'];
+export const ofTraders = ['my', 'my?text=Botswana', `my/${shipped}`, 'company', 'apply', 'application/1'];
 export const reexported = 'IN-0000021';
 export const digest = 'ab'.repeat(32);
 /// The observers' pages, each with an element that appears when its data has arrived. ID stands for an envelope's id.

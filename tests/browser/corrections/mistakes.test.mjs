@@ -6,6 +6,7 @@ import {after, test} from 'node:test';
 import {Browser} from '../support/browser.mjs';
 import {startNetwork} from '../support/network.mjs';
 import {issue, keyFile, kimberlite, rowsAt, send} from '../support/office.mjs';
+import {fillRecord} from '../support/record_form.mjs';
 
 import {goods, Officer, value, weight} from './officer.mjs';
 
@@ -230,10 +231,7 @@ test('after the deadline, a printed certificate is recorded with a reason and th
   kimberlite('clock', 'advance', '2007-08-01T08:00:00Z');
   await officer.signIn('IN');
   assert.doesNotMatch(await officer.open('import/AO-0000123'), /as a correction/);
-  await officer.fill(
-      {weight_centicarats: '8000', value_cents: '27000', parcels: '1', origins: 'AO', late_cause: 'mislaid'});
-  await browser.choose('hs_lines[0].code', '710231');
-  await browser.choose('issue_day', '2007-03-06');
+  await fillRecord(browser, {carats: '8000', origins: 'AO', issue_day: '2007-03-06'});
   await browser.press('Continue');
   await browser.see('fill in “Reason for recording this as a correction”');
   assert.doesNotMatch(await browser.text(), /as a correction \(optional\)/);
@@ -243,6 +241,8 @@ test('after the deadline, a printed certificate is recorded with a reason and th
   await officer.signIn('IN', 'root');
   await officer.countersign('AO-0000123-R1');
   assert.equal((await certificate('AO-0000123-IN')).received, undefined);
+  await officer.open('certificate/AO-0000123-IN');
+  await browser.see('Example Mining Lda');
 });
 
 test('a recorded weight is corrected together with its receipt', async () => {

@@ -82,13 +82,14 @@ const pages = {
     'today', `new?source=${inStock}`, 'stock',
     ...fullRunOnly('stock?list=lots', 'stock?list=write-offs', 'stock/write-off'), `certificate/${arriving}`,
     ...fullRunOnly(
-        'certificates', 'several/receipt.confirm', 'traders', 'import', `paper/${sent}`, `custody/${inStock}`,
-        'library', 'reports', 'scheme', 'measures', 'participants', 'participant/IN', 'reviews', 'figures',
-        'indicators', 'explorer/participant?id=IN', 'contacts', 'table/certificates', '',
+        'certificates', 'several/receipt.confirm', 'traders', 'people', 'import', 'import?record', `paper/${sent}`,
+        `custody/${inStock}`, 'library', 'reports', 'scheme', 'measures', 'participants', 'participant/IN', 'reviews',
+        'figures', 'indicators', 'explorer/participant?id=IN', 'contacts', 'table/certificates', '',
         `correct?record=certificate/${arriving}`, `correct?record=certificate/${sent}&kind=details`, 'flows',
         'stones?origin=BW')
   ],
-  'trader-IN-TRADER-01': ['my', ...fullRunOnly(`my/${arriving}`, 'stock', 'apply', 'company')],
+  'trader-IN-TRADER-01': ['my', ...fullRunOnly(`my/${arriving}`, 'my?text=Botswana', 'stock', 'apply', 'company')],
+  root: fullRunOnly('privacy'),
 };
 
 for (const [key, paths] of Object.entries(pages)) {

@@ -9,6 +9,7 @@ import {findingsHere, selectLanguage, skip} from '../accessibility/checks.mjs';
 import {Browser} from '../support/browser.mjs';
 import {startNetwork} from '../support/network.mjs';
 import {issue, keyFile, send} from '../support/office.mjs';
+import {fillRecord} from '../support/record_form.mjs';
 
 const network = await startNetwork({
   validators: ['IN'],
@@ -336,10 +337,7 @@ test('the review names an import ban, and the date of a receipt that has none', 
 test('the form for one printed certificate names the ban too, and an origin that is no participant', async () => {
   await browser.visit(`${address}/#AO-0000023`);
   await browser.press('Record printed certificate');
-  const fields = {weight_centicarats: '300', value_cents: '27000', parcels: '1', origins: 'Zimbabwe, RS'};
-  for (const [name, value] of Object.entries(fields)) await browser.type(`main [name=${name}]`, value);
-  await browser.choose('hs_lines[0].code', '710231');
-  await browser.choose('issue_day', today);
+  await fillRecord(browser, {origins: 'Zimbabwe, RS', issue_day: today});
   await browser.press('Continue');
   await browser.find('.review');
   assert.match(await browser.text(), /Regulation 7[^]*Countries of origin\s+Zimbabwe\s+Serbia/);

@@ -17,9 +17,12 @@ const unsavedForms = {
   'enrolment/enrol': ['a passphrase'],
   'enrolment/own_key': ['a passphrase'],
   'enrolment/sign_in_form': ['a passphrase', 'a passphrase', 'no fields'],
-  'enrolment/trader_page': ['no fields'],
+  'enrolment/steps': ['no fields'],
   'issuing/application_form': ['no fields', 'no fields'],
   'library/document_forms': ['a file', 'a file'],
+  'people/officer_approval': ['a code, which must be heard each time'],
+  'privacy/erasure_form': ['consent', 'a name that the browser must not keep'],
+  'printing/originals': ['no fields'],
   'trader/receipt_form': ['a number to look up'],
 };
 
@@ -27,13 +30,14 @@ const unsavedForms = {
 const others = {
   'parts of a form whose saved input another file creates': [
     'documents/audience', 'enrolment/company_form', 'forms/inputs', 'issuing/controls', 'issuing/goods_section',
-    'issuing/application_form', 'trader/report_forms', 'ui/fields', 'corrections/form_parts', 'issuing/declared_origins'
+    'issuing/inspection_section', 'issuing/application_form', 'trader/report_forms', 'ui/fields',
+    'corrections/form_parts', 'issuing/declared_origins', 'recording/record_fields'
   ],
   'searches, filters and checks, which record nothing': [
     'bulk/register_overview', 'checking/public_check', 'enrolment/trader_list', 'evidence/result_view',
     'explorer/search_page', 'frame/search', 'front/check_form', 'governance/lists', 'governance/selection',
     'stock/lots', 'stock/view', 'issuing/stock_picker', 'library/library_page', 'queue/certificate_filters',
-    'queue/task_list', 'flows/flow_filters', 'trader/receipt_form'
+    'queue/task_list', 'flows/flow_filters', 'trader/search_page', 'trader/receipt_form'
   ],
   'settings, which are stored at each change':
       ['frame/header', 'printing/layout_editor', 'printing/officer', 'verifier'],
@@ -41,7 +45,10 @@ const others = {
     'bulk/register', 'documents/file_picker', 'enrolment/new_key', 'evidence/verifier_view', 'governance/event_forms',
     'signing/unpublished_texts'
   ],
-  'consent, which must be given each time': ['confidential/trade_report', 'forms/price_warning', 'signing/review_step'],
+  'consent, which must be given each time': [
+    'confidential/trade_report', 'forms/price_warning', 'privacy/erasure_form', 'people/officer_approval',
+    'signing/review_step'
+  ],
   'secrets': ['account/local_console', 'enrolment/passphrase', 'enrolment/sign_in_form'],
 };
 

@@ -131,9 +131,9 @@ CONSOLE_LAYERS = [
     {"account", "concerns", "documents", "records"},
     {"checking", "forms", "tables"},
     {"frame", "signing"},
-    {"bulk", "charts", "confidential", "custody", "front", "printing"},
+    {"activity", "bulk", "charts", "confidential", "custody", "front", "printing", "privacy"},
     {"certificate", "enrolment", "evidence", "explorer", "governance", "issuing", "library", "queue", "trader"},
-    {"corrections", "flows", "stock"},
+    {"corrections", "flows", "people", "recording", "stock"},
     {"pages"},
     {""},
 ]

@@ -120,10 +120,8 @@ export const correctionTexts = {
   correct_consignee_saved:
       'The consignee is changed in your office’s records. Names are not on the ledger, so there is nothing to sign.',
   correct_late_record:
-      'This certificate can now be recorded only as a correction. Check the dates and origins, and fill in “{field}”.',
-  refused_recorded_number:
-      'This number is already recorded. Check it against the printed certificate. If a second document has the same ' +
-      'number, enter the reason for recording it again.',
+      'This certificate can now be recorded only as a correction. Check your typing, keep the printed dates and ' +
+      'origins, and fill in “{field}”.',
   refused_drawn: 'Later records use carats from this one. Keep at least that weight, or correct those records first.',
   correct_earlier_shipment: 'Use the earlier shipment date and seals',
   note_licence_cancelled: 'The licence of this record was cancelled as a mistake.',

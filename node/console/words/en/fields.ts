@@ -285,6 +285,7 @@ export const fieldTexts = {
   field_cert_note_text: 'Note',
   field_cert_replace_number: 'Number of the new certificate',
   hint_cert_record_number: 'The ledger may write this number with more or fewer leading zeros.',
+  hint_cert_record_origins: 'Copy every origin that the certificate names.',
   hint_cert_record_expiry_date: 'Copy the date from the printed certificate, if it has one.',
   hint_cert_record_late_cause: 'Only if the certificate has recently expired.',
   field_cert_seize_cause: 'Legal basis for the seizure',

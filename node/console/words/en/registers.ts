@@ -19,7 +19,8 @@ export const registerTexts = {
   register_refused_one: '1 row was not recorded',
   register_more_faults: 'Additional rows with errors: {count}',
   register_correct_title: 'What to do',
-  register_correct_text: 'Download the rows with errors, correct them, and import that file.',
+  register_correct_text: 'Download the rows with errors, correct any typing mistakes, and import that file. ' +
+      'Never change what a printed certificate states.',
   register_line: 'Line {line}',
   register_line_subject: '{subject}, line {line}',
   register_rows: 'Rows to sign',

@@ -1,0 +1,129 @@
+// The importing officer's path from a printed certificate to its signed record.
+import {SavedInput} from '../account/saved_input';
+import {correctionPage} from '../api/corrections';
+import {Ledger, Refusal, unlessRefused} from '../api/ledger';
+import {ForeignParty} from '../api/office';
+import {afterPriceWarning} from '../forms/price_warning';
+import {recordingAdvice, wantedCause} from '../forms/recording_advice';
+import {fieldErrorOf} from '../forms/refusals';
+import {typedFacts} from '../issuing/application_summary';
+import {controlsByPath, revealed} from '../issuing/certificate_form';
+import {Answers, textOf, textsOf} from '../issuing/controls';
+import {countryText, FormContext, loadFormContext, traderText} from '../issuing/form_context';
+import {Fields} from '../proof/wire';
+import {complete} from '../signing/completion';
+import {reviewEvents, ReviewOptions} from '../signing/event_review';
+import {ownRecordIds} from '../signing/recorded_exporter';
+import {Child, h, link, replace} from '../ui/dom';
+import {FieldError, formCard} from '../ui/fields';
+import {card, pageHead} from '../ui/layout';
+import {navigate} from '../ui/router';
+import {translate} from '../words/words';
+
+import {recordSections} from './record_fields';
+import {loadStart, Start} from './record_start';
+
+/// Replaces codes and pseudonyms with names.
+function withNames(context: FormContext, values: Fields): Fields {
+  // The form splits the list of origins at commas, which some names contain.
+  const originText = (code: string) => countryText(context, 'origin', code).replace(/.*[,،、].*/, code);
+  return {
+    ...values,
+    importer_trader: traderText(context, textOf(values['importer_trader'])),
+    origins: textsOf(values['origins']).map(originText)
+  };
+}
+
+function exporterCard({name, address}: ForeignParty): Child {
+  if (name === '') return null;
+  const details =
+      typedFacts([[translate('list_exporting_company'), name], [translate('recording_exporter_address'), address]]);
+  return card(translate('exporter_company'), details, h('small', {}, translate('consignee_is_private')));
+}
+
+/// Opens the participant's newest record of a printed number, with the form for the next step.
+async function openRecord(ledger: Ledger, number: string, step: 'confirm'|'hold'): Promise<void> {
+  navigate(`/certificate/${(await ownRecordIds(ledger, number))[0] ?? number}?${step}`);
+}
+
+/// `typed` is the unparsed input, which also has the answers that are not signed. Throws Refusal.
+async function review(
+    {ledger, storesNames}: FormContext, {draftId, replaces}: Start, {cause = '', ...event}: Fields, typed: Fields,
+    options: Pick<ReviewOptions, 'saved'|'attachments'>): Promise<void> {
+  const text = (name: string) => storesNames ? textOf(typed[name]).trim() : '';
+  const exporter = {name: text('exporter_name'), address: text('exporter_address')};
+  const totalDiffers = typed['total_differs'] === true;
+  // The node decides how many leading zeros the number has. It can refuse a malformed one, which the review reports.
+  const [spelled] = await unlessRefused(complete(ledger, [{action: 'cert.record', number: event['number'] ?? ''}]), []);
+  const number = String((spelled?.event ?? event)['number']);
+  const done: ReviewOptions['done'] = (_, correction) => correction ?
+      navigate(correctionPage(correction.id)) :
+      void openRecord(ledger, number, totalDiffers ? 'hold' : 'confirm');
+  return reviewEvents(ledger, replaces ? [{action: 'cert.void_record', number: replaces, cause}, event] : [event], {
+    ...options,
+    ...replaces ? {signLabel: translate('record_again_sign')} : {},
+    done,
+    followUp: {draftId, recordedExporter: exporter.name ? {number, exporter} : undefined},
+    content: exporterCard(exporter),
+    warnings: [
+      ...totalDiffers ? [translate('recording_total_advice')] : [],
+      ...textsOf(event['origins']).length === 0 ? [translate('recording_no_origin')] : []
+    ],
+    draftFields: {exporter_name: exporter.name, exporter_address: exporter.address, total_differs: totalDiffers}
+  });
+}
+
+/// Places a refusal at its field. If the ledger asks for a reason, that field appears and gets the error.
+function refusalIn(context: FormContext, form: HTMLElement, event: Fields, error: unknown): FieldError {
+  const controls = controlsByPath(context, 'cert.record', form);
+  const placed = fieldErrorOf(error, {...controls, ...event['exporter'] ? {} : {exporter: controls['number']}});
+  if (!(error instanceof Refusal) || !recordingAdvice(error) || error.reason === 'UNKNOWN_TRADER') return placed;
+  const number = encodeURIComponent(String(event['number']));
+  const cause = wantedCause(error);
+  const control = cause && form.querySelector<HTMLElement>(`[name=${cause}]`);
+  if (!control) {
+    // An incident report needs a well-formed number too.
+    const report = link(`/events/incident.report/${number}`, translate('do_incident_report'));
+    return {...placed, spansFields: true, remedy: error.reason === 'MALFORMED_NUMBER' ? null : h('p', {}, report)};
+  }
+  control.closest('.field')?.removeAttribute('hidden');
+  const earlier = h('p', {}, link(`/certificate/${number}`, translate('recording_open_earlier')));
+  return {...placed, control, remedy: cause === 'duplicate_cause' ? earlier : null};
+}
+
+function recordForm(context: FormContext, start: Start): HTMLFormElement {
+  const values = withNames(context, start.values);
+  let fields = recordSections(context, values, !!start.replaces);
+  const typed = (): Fields => Object.assign({}, ...fields.sections.map((section) => section.typed()));
+  const restore = (earlier: Fields) => {
+    const replaced = fields.sections;
+    fields = recordSections(context, {...values, ...earlier}, !!start.replaces);
+    fields.sections.forEach(({element}, at) => replaced[at]?.element.replaceWith(element));
+  };
+  const saved = new SavedInput(context.ledger, {...start.subject, contents: {typed, restore}});
+  const submit = async () => {
+    const answers = new Answers();
+    const event: Fields = {action: 'cert.record'};
+    for (const section of fields.sections)
+      for (const [name, value] of Object.entries(await section.read(answers)))
+        if (value !== undefined) event[name] = value;
+    if (answers.errors.length > 0) return revealed(answers.errors);
+    return review(context, start, event, typed(), {saved, attachments: fields.attachments()})
+        .catch((error: unknown) => revealed([refusalIn(context, form, event, error)]));
+  };
+  const form: HTMLFormElement = formCard(
+      saved, fields.sections.map(({element}) => element), translate('go_on'), submit, translate('check_follows'));
+  form.classList.add('certificate', 'recording');
+  return form;
+}
+
+/// Shows the form as a page. `number` may be empty. Throws like loadStart().
+export async function showRecordForm(
+    ledger: Ledger, page: HTMLElement, number: string, query: URLSearchParams): Promise<void> {
+  const [context, start] = await Promise.all([loadFormContext(ledger), loadStart(ledger, number, query)]);
+  const head = start.replaces ? pageHead(translate('do_record_again'), {lead: start.replaces}) :
+                                pageHead(translate('queue_record_printed'), {lead: translate('recording_lead')});
+  const place = h('div', {class: 'stack'});
+  replace(page, h('div', {class: 'narrow stack'}, head, place));
+  await afterPriceWarning(ledger, place, () => replace(place, start.note, recordForm(context, start)));
+}
