@@ -4,11 +4,12 @@ import {mkdtempSync, writeFileSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {after, before, test} from 'node:test';
 
+import {applyWithInvoice, approveWithInspection} from './support/application.mjs';
 import {Browser} from './support/browser.mjs';
 import {startNetwork} from './support/network.mjs';
-import {keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
+import {issue, keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
 
-const {nodes} = await startNetwork({validators: ['BW']});
+const {nodes, home} = await startNetwork({validators: ['BW']});
 const issued = 1_020;
 let browser;
 
@@ -128,6 +129,52 @@ test('charts show the node’s totals', async () => {
   await browser.see(`Exported: ${shown(Math.round(centicarats / 100))} carats`);
 });
 
+test('a parameter that cannot be read is an error, and never another list', async () => {
+  await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
+  const addresses = [
+    'certificates?month=2026',
+    'certificates?exporter=BW&exporter=IN',
+    'table/keys?limit=0',
+    'table/keys?offset=-1',
+    'today?list=ship',
+    'today?scope=own',
+    'today?page=last',
+    'today?sort=value',
+    'stock?list=all',
+    'stock?trader=X',
+    'figures?year=26',
+    'figures?participant=Botswana',
+    'reviews?year=2026',
+    'reports?list=all',
+    'flows?by=trader',
+    'flows?year=2026',
+    'stones?origin=BW&year=2026',
+    'explorer/blocks?before=x',
+    'library?list=own&year=2026',
+    'several/cert.ship?number=BW-5000001',
+    'certificates?exporter=BW&month=<b>'
+  ];
+  for (const address of addresses) {
+    await browser.visit(`http://${nodes.BW}/${address}`);
+    await browser.find('#address-problem');
+    await browser.see(address.split(/[?&]/).pop());
+    assert.equal(await browser.run('return document.querySelectorAll("main :is(table, button)").length'), 0, address);
+  }
+  await browser.press('Open the page without it');
+  await browser.find('[name=exporter] [value=BW]:checked');
+  await browser.visit(`http://${nodes.BW}/certificate/BW%2`);
+  await browser.see('This web address is damaged');
+});
+
+test('the node refuses a filter that it would ignore or misread', async () => {
+  const queries = [
+    'office/applications?status=open', 'office/remarks?number.from=BW-5000001', 'office/companies?limit=1',
+    'office-notes?about=draft&about=BW-5000001', 'log?from=0&to=5', 'check?number=BW-5000001&carats.to=5',
+    'trace?number.from=BW-5000001', 'flows?quarter.from=1/2007', 'stock?received_date.from=1.2.2007'
+  ];
+  for (const query of queries) assert.equal((await fetch(`http://${nodes.BW}/v1/${query}`)).status, 400, query);
+});
+
 test('a table page shows its row range and the total', async () => {
   await browser.visit(`http://${nodes.BW}/table/certificates?exporter=BW`);
   const {rows} = await sums('certificates', 'exporter=BW');
@@ -141,4 +188,45 @@ test('the certificate list adds up all pages, and its last page ends with the la
   await browser.press('Next page');
   await browser.see(`Rows ${shown(rows - 4)} to ${shown(rows)} of ${shown(rows)}`);
   assert.doesNotMatch(await browser.text(), /Next page/);
+});
+
+test('a trader searches and downloads all of its own shipments, and no others', async () => {
+  issue('BW-6000001', 'IN', {exporter_trader: 'BW-TRADER-02'});
+  issue('AE-6000002', 'BW');
+  await browser.signIn(nodes.BW, keyFile('BW', 'trader-BW-TRADER-01'));
+  await browser.setWidth(360);
+  const download = async (button) => (await browser.savedBy(button)).trim().split('\r\n').slice(1);
+  const search = async (text) => {
+    await browser.enter('#shipment-search input', text);
+    await browser.find('#matches');
+    return browser.run('return document.querySelector("#matches tbody")?.innerText.match(/[A-Z]{2}-\\d{7}/g) ?? []');
+  };
+  const {rows: exported} = await sums('parcels', 'exporter=BW&exporter_trader=BW-TRADER-01');
+  const all = await download('Download all shipments (CSV)');
+  assert.equal(all.length, exported + 1);
+  assert.match(all.at(-1), /^BW-5\d+,.*,Botswana,BW-TRADER-01,India,IN-TRADER-01,Botswana,10\.50,5000\.00,1,/);
+  assert.deepEqual(await search('bw 5000003'), ['BW-5000003']);
+  assert.deepEqual(await search('BW-6000001'), []);
+  assert.deepEqual(await search('emirates'), ['AE-6000002']);
+  assert.equal((await search('India')).length, 50);
+  await browser.see('Only the newest 50 results');
+  assert.equal((await download('Download the results (CSV)')).length, exported);
+  assert.ok(await browser.run('return document.documentElement.scrollWidth <= innerWidth'));
+
+  await browser.type('#shipment-search input', 'unfinished');
+  issue('BW-6000003', 'IN');
+  await browser.see('BW-6000003');
+  assert.equal(await browser.run('return document.activeElement.value'), 'unfinished', 'an update keeps the typing');
+});
+
+test('a trader finds a shipment by the reference in its application', async () => {
+  await browser.setWidth(1280);
+  const application = await applyWithInvoice(browser, nodes.BW, home, {consignee_name: '=Sample Gems NV'});
+  await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
+  const number = await approveWithInspection(browser, nodes.BW, application);
+  await browser.signIn(nodes.BW, keyFile('BW', 'trader-BW-TRADER-01'));
+  await browser.enter('#shipment-search input', '2027-14');
+  await browser.see('2027/14');
+  const file = await browser.savedBy('Download the results (CSV)');
+  assert.match(file, new RegExp(`^.*\r\n${number},.*,"'=Sample Gems NV",.*2027/14\r\n$`));
 });

@@ -9,6 +9,7 @@ import {Assessments} from '../concerns/load';
 import {applicationLink, applicationTag, applicationWeight, lostRevisionNote} from '../records/applications';
 import {certificateLink, stateTag} from '../records/certificate_link';
 import {startEvent} from '../signing/event_workflow';
+import {choiceInAddress, numberInAddress} from '../ui/address';
 import {Child, h, link} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {card, countBadge, emptyState} from '../ui/layout';
@@ -18,7 +19,7 @@ import {openStep} from '../ui/step';
 import {Column, dataTable} from '../ui/table';
 import {carats, count, day, TextKey, translate, translateCount} from '../words/words';
 
-import {currentState, Excerpt, needsChanges, Part} from './shipments';
+import {awaitsConfirmation, currentState, Excerpt, needsChanges, Part} from './shipments';
 
 /// What the lists need besides their rows.
 export interface ListContext {
@@ -32,12 +33,12 @@ export interface ListContext {
 /// A list of finished items shows this many rows. If the URL's parameter `all` names it, it shows pages of `pageRows`.
 const recentRowsMax = 5;
 const pageRows = 100;
+const pagedLists = ['applications', 'received', 'sent', 'ended'];
 
-/// Returns the part to show of the list with this id.
+/// Returns the part to show of the list with this id. Throws UnreadableAddress.
 export function shownPart(id: string): Part {
-  const query = new URLSearchParams(location.search);
-  if (query.get('all') !== id) return {offset: 0, limit: recentRowsMax};
-  return {offset: Math.max(0, Math.floor(Number(query.get('offset'))) || 0), limit: pageRows};
+  const offset = numberInAddress('offset') ?? 0;
+  return choiceInAddress('all', pagedLists) === id ? {offset, limit: pageRows} : {offset: 0, limit: recentRowsMax};
 }
 
 /// Renders the links to the rest of a list of `total` rows, of which the page shows `shown`.
@@ -157,6 +158,17 @@ function plainColumns(context: ListContext, partner?: Side): Column<Row>[] {
     {label: translate('my_issued_on'), cell: (row) => day(row['issue_date'] ?? row['issued'])}, statusColumn(context),
     actionColumn(() => '')
   ];
+}
+
+/// Renders the results of a search, which can be imports and exports in any state.
+export function matchesTable(context: ListContext, rows: Row[], referencesOf: (row: Row) => string[]): HTMLElement {
+  const shipment = shipmentColumn(context);
+  const cell = (row: Row) => [shipment.cell(row), referencesOf(row).map((text) => h('small', {}, text))];
+  const action = (row: Row) => {
+    if (row['importer'] !== context.ledger.key?.party) return '';
+    return row['received'] ? receiptLink(row) : awaitsConfirmation(row) ? reportLink(row, 'my_confirm') : '';
+  };
+  return dataTable([{...shipment, cell}, ...plainColumns(context).slice(1, -1), actionColumn(action)], rows);
 }
 
 /// Lists those of `rows` for which the node reports a stop, and says so if the stock has more lots under embargo.

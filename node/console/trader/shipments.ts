@@ -65,11 +65,12 @@ export interface TraderWork {
   officeFailure: unknown;           ///< the error in the latter case
 }
 
-function shipmentsAs({key}: Ledger, side: 'exporter'|'importer'): Query {
+/// Returns the conditions that select the shipments that have the signed-in trader on this side.
+export function shipmentsAs({key}: Ledger, side: 'exporter'|'importer'): Query {
   return {[side]: key?.party ?? '', [`${side}_trader`]: key?.holder ?? ''};
 }
 
-const newestFirst = (one: Row, other: Row) => String(other['issued']).localeCompare(String(one['issued']));
+export const newestFirst = (one: Row, other: Row) => String(other['issued']).localeCompare(String(one['issued']));
 
 async function importsIn(ledger: Ledger, states: OpenState[]): Promise<Row[]> {
   const load = (state: OpenState) =>

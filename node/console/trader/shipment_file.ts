@@ -1,0 +1,47 @@
+// Downloads a trader's shipments as a CSV file.
+import {CompanyNames, loadCompanyNames} from '../api/company_names';
+import {Ledger, Row} from '../api/ledger';
+import {localizedNames} from '../api/participant_names';
+import {originsIn, originsText, territoryName} from '../records/origins';
+import {csvAmount, nameOf, saveCsv} from '../tables/table_view';
+import {capitalized, translate, translateName} from '../words/words';
+
+import {allMatches, loadReferences, referenceTexts, ShipmentSearch} from './shipment_search';
+import {currentState} from './shipments';
+
+type FileColumn = [heading: string, cell: (row: Row, companies: CompanyNames) => string];
+
+/// Every file has the same columns, so that a trader's own spreadsheets can rely on them.
+function fileColumns({ledger, countries, references}: ShipmentSearch): FileColumn[] {
+  const country = (code: unknown) => territoryName(String(code), countries);
+  const date = (time: unknown) => String(time ?? '').slice(0, 10);
+  const amount = (column: string) => (row: Row) => csvAmount(Number(row[column]) || undefined);
+  return [
+    [translate('field_number'), (row) => String(row['number'])],
+    [translate('my_status'), (row) => capitalized(translateName(currentState(ledger, row)))],
+    [translate('my_issued_on'), (row) => date(row['issue_date'] ?? row['issued'])],
+    [translate('list_exporting_country'), (row) => country(row['exporter'])],
+    [translate('list_exporting_company'), (row, companies) => companies.of(row, 'exporter')],
+    [translate('list_importing_country'), (row) => country(row['importer'])],
+    [translate('list_importing_company'), (row, companies) => companies.of(row, 'importer')],
+    [translate('field_origins'), (row) => originsText(originsIn(row), country)],
+    [translate('goods_weight'), amount('weight_centicarats')],
+    [translate('goods_value'), amount('value_cents')],
+    [translate('goods_parcels'), (row) => String(row['parcels'])],
+    [translate('field_seals'), (row) => String(row['seals'] ?? '')],
+    [translate('my_confirmed_on'), (row) => date(row['received'])],
+    [capitalized(nameOf('received_centicarats')), amount('received_centicarats')],
+    [capitalized(nameOf('received_value_cents')), amount('received_value_cents')],
+    [translate('my_references'), (row) => referenceTexts(references, row).join('; ')],
+  ];
+}
+
+/// Saves all shipments that `text` finds, or all shipments if it is empty. Throws Refusal.
+export async function saveShipments(ledger: Ledger, text: string): Promise<void> {
+  const [countries, references] = await Promise.all([localizedNames(ledger), loadReferences(ledger)]);
+  const search = {ledger, text, countries, references};
+  const [rows, columns] = [await allMatches(search), fileColumns(search)];
+  const companies = await loadCompanyNames(ledger, rows);
+  const cells = rows.map((row) => columns.map(([, cell]) => cell(row, companies)));
+  await saveCsv('shipments.csv', [columns.map(([heading]) => heading), ...cells]);
+}
