@@ -2,12 +2,15 @@
 
 #include <boost/json.hpp>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/state_key.h"
-#include "node/office/companies.h"
+#include "node/office/activity/activity.h"
+#include "node/office/applications/logged_fields.h"
 #include "node/office/invitations.h"
+#include "node/office/parties/name_changes.h"
 #include "proto/base/encoding.h"
 #include "proto/crypto/digest.h"
 
@@ -21,6 +24,10 @@ constexpr std::size_t kMarkDigits = 16;
 constexpr std::string_view kLaterRevisionApproved =
     "The office approved a later version of this application, which was lost when its records were restored from a "
     "backup. Check the details on the certificate, and the consignee.";
+
+constexpr std::string_view kSelectApplications =
+    "SELECT id, revision, state, trader, submitted_ms, reason, number, private_digest, event, consignee_name, "
+    "consignee_address, remark FROM applications ";
 
 Application application_of_row(const tables::Statement& row) {
   return {row.number(0), row.number(1),         row.text(2),
@@ -43,12 +50,32 @@ Reservation reservation_of_row(const tables::Statement& row) {
 
 /// The salt keeps the price and the consignee from being guessed from the digest, which is on the ledger.
 /// `earlier_digest` is that of any earlier revision, or empty.
-std::string content_digest(const std::string& salt, const ApplicationContent& content,
+std::string content_digest(const std::string& salt, const ApplicationContent& content, const Enclosures& enclosures,
                            std::string_view earlier_digest) {
-  const boost::json::array parts{salt, content.event, content.consignee.name, content.consignee.address,
-                                 content.remark};
+  boost::json::array parts{salt, content.event, content.consignee.name, content.consignee.address, content.remark};
+  append_to_digest(parts, enclosures);
   const std::string_view mark = earlier_digest.substr(0, kMarkDigits);
   return tagged_digest(kApplicationTag, boost::json::serialize(parts)).hex().replace(0, mark.size(), mark);
+}
+
+/// Returns the fields that the activity log compares, whoever the user is, and sets the entry's subject and trader.
+Result<boost::json::object> describe_for_log(Store& store, std::int64_t id, Activity& entry) {
+  TRY_ASSIGN(const auto found,
+             store.first_row(application_of_row, std::string(kSelectApplications) + "WHERE id = ?", {id}));
+  if (!found) return boost::json::object{};
+  entry.subject = std::to_string(id);
+  entry.trader = found->trader;
+  TRY_ASSIGN(const auto enclosures, load_enclosures(store, *found));
+  return logged_application(*found, enclosures);
+}
+
+/// Runs a statement that may change the application, and logs the difference.
+Result<void> update_and_log(Session& session, std::int64_t id, Activity entry, std::string_view sql,
+                            Parameters values) {
+  TRY_ASSIGN(entry.before, describe_for_log(session.store, id, entry));
+  TRY(session.store.execute(sql, values));
+  TRY_ASSIGN(entry.after, describe_for_log(session.store, id, entry));
+  return log_change(session, std::move(entry));
 }
 
 Result<Application> load_application(Session& session, std::int64_t id) {
@@ -97,10 +124,10 @@ Result<Application> load_changeable_application(Session& session, Revision seen)
 }
 
 Result<Application> set_application_state(Session& session, std::int64_t id, std::string_view new_state,
-                                          const std::string& reason) {
-  TRY(session.store.execute(
-      "UPDATE applications SET revision = revision + 1, state = ?, reason = ?, number = '' WHERE id = ?",
-      {new_state, reason, id}));
+                                          const Activity& entry) {
+  TRY(update_and_log(session, id, entry,
+                     "UPDATE applications SET revision = revision + 1, state = ?, reason = ?, number = '' WHERE id = ?",
+                     {new_state, entry.reason, id}));
   return load_application(session, id);
 }
 
@@ -120,6 +147,7 @@ Result<void> check_room_for_application(Session& session) {
 
 /// Returns the application that an earlier attempt of this request created or changed, if there is one.
 Result<std::optional<Application>> find_earlier_attempt(Session& session, const ApplicationContent& content,
+                                                        const EnclosureChange& enclosed,
                                                         const std::string& request_id) {
   TRY_ASSIGN(
       const auto found,
@@ -128,7 +156,8 @@ Result<std::optional<Application>> find_earlier_attempt(Session& session, const 
                               {session.user.code, request_id}));
   if (!found) return std::nullopt;
   TRY_ASSIGN(auto application, load_application(session, found->first));
-  if (application.private_digest == content_digest(found->second, content, application.private_digest))
+  TRY_ASSIGN(const auto enclosures, load_enclosures(session.store, application, enclosed));
+  if (application.private_digest == content_digest(found->second, content, enclosures, application.private_digest))
     return application;
   return fail(Reason::WRONG_STATE, "request_id",
               "you have already submitted this form, with different answers, as application " +
@@ -157,19 +186,21 @@ Result<void> check_reservation(Session& session, const Application& application,
 }
 
 /// Restores the revision that the officer signed, which the trader may have changed since.
-Result<void> approve_reserved(Store& store, const Reservation& reservation) {
-  TRY(store.execute(
+Result<void> approve_reserved(Session& session, const Reservation& reservation) {
+  TRY(update_and_log(
+      session, reservation.application, {.action = "application.approve"},
       "UPDATE applications SET revision = revision + 1, state = 'approved', reason = '', "
       "(number, private_digest, salt, event, consignee_name, consignee_address, remark) = "
       "(SELECT number, private_digest, salt, event, consignee_name, consignee_address, remark FROM reservations "
       "WHERE rowid = ?) WHERE id = ? AND state != 'approved'",
       {reservation.row_id, reservation.application}));
-  return put_foreign_party(store, reservation.number, reservation.consignee);
+  return fix_consignee(session, reservation.number, reservation.consignee);
 }
 
-Result<void> release_reserved(Store& store, const Reservation& reservation) {
-  return store.execute("UPDATE applications SET number = '' WHERE id = ? AND number = ? AND state != 'approved'",
-                       {reservation.application, reservation.number});
+Result<void> release_reserved(Session& session, const Reservation& reservation) {
+  return update_and_log(session, reservation.application, {.action = "application.release"},
+                        "UPDATE applications SET number = '' WHERE id = ? AND number = ? AND state != 'approved'",
+                        {reservation.application, reservation.number});
 }
 
 Result<std::vector<Reservation>> all_reservations(Store& store) {
@@ -186,22 +217,23 @@ Result<void> settle_reservations(Session& session) {
     if (!certificate && reservation.reserved.value > session.now.value - kLateSignatureMs) continue;
     const bool is_issued = certificate && certificate->exporter() == session.participant &&
                            to_hex(certificate->private_digest()) == reservation.private_digest;
-    TRY(is_issued ? approve_reserved(store, reservation) : release_reserved(store, reservation));
+    TRY(is_issued ? approve_reserved(session, reservation) : release_reserved(session, reservation));
     TRY(store.execute("DELETE FROM reservations WHERE rowid = ?", {reservation.row_id}));
   }
   return {};
 }
 
 /// Approves an application as a certificate for which the store has no reservation.
-Result<void> approve_unreserved(Store& store, std::int64_t id, const v1::CertificateRecord& certificate) {
-  TRY_ASSIGN(const auto consignee,
-             store.first_row(+[](const tables::Statement& row) { return ForeignParty{row.text(0), row.text(1)}; },
-                             "UPDATE applications SET revision = revision + 1, state = 'approved', number = ?, "
-                             "reason = iif(private_digest = ?, '', ?) WHERE id = ? AND state != 'approved' "
-                             "RETURNING consignee_name, consignee_address",
-                             {certificate.number(), to_hex(certificate.private_digest()), kLaterRevisionApproved, id}));
-  TRY_ASSIGN(const auto known, find_foreign_party(store, certificate.number()));
-  return consignee && !known ? put_foreign_party(store, certificate.number(), *consignee) : Result<void>();
+Result<void> approve_unreserved(Session& session, std::int64_t id, const v1::CertificateRecord& certificate) {
+  TRY_ASSIGN(const auto open,
+             session.store.first_row(application_of_row,
+                                     std::string(kSelectApplications) + "WHERE id = ? AND state != 'approved'", {id}));
+  if (!open) return {};
+  TRY(update_and_log(session, id, {.action = "application.approve"},
+                     "UPDATE applications SET revision = revision + 1, state = 'approved', number = ?, "
+                     "reason = iif(private_digest = ?, '', ?) WHERE id = ?",
+                     {certificate.number(), to_hex(certificate.private_digest()), kLaterRevisionApproved, id}));
+  return fix_consignee(session, certificate.number(), open->content.consignee);
 }
 
 /// Finds the certificates of open applications whose reservations were lost in a restore, or were never made.
@@ -217,7 +249,7 @@ Result<void> match_certificates(Session& session) {
                            !certificate.private_digest().empty();
     const auto found =
         may_match ? ids_by_mark.find(to_hex(certificate.private_digest()).substr(0, kMarkDigits)) : ids_by_mark.end();
-    return found == ids_by_mark.end() ? Result<void>() : approve_unreserved(session.store, found->second, certificate);
+    return found == ids_by_mark.end() ? Result<void>() : approve_unreserved(session, found->second, certificate);
   });
 }
 
@@ -229,9 +261,9 @@ Result<std::vector<Application>> list_applications(Session& session, const Appli
       std::string(filter.id == 0 ? "?1 = 0" : "id = ?1") + " AND (?2 = '' OR state = ?2) AND (?3 OR trader = ?4)";
   return session.store.rows(
       application_of_row,
-      "SELECT id, revision, state, trader, submitted_ms, reason, number, private_digest, event, consignee_name, "
-      "consignee_address, remark FROM applications WHERE id IN ("
-      "SELECT id FROM applications WHERE state IN ('submitted', 'changes_needed') AND " +
+      std::string(kSelectApplications) +
+          "WHERE id IN ("
+          "SELECT id FROM applications WHERE state IN ('submitted', 'changes_needed') AND " +
           matches +
           " UNION ALL SELECT id FROM (SELECT id FROM applications WHERE state NOT IN ('submitted', 'changes_needed') "
           "AND " +
@@ -239,40 +271,65 @@ Result<std::vector<Application>> list_applications(Session& session, const Appli
       {filter.id, filter.state, std::int64_t{session.user.is_officer()}, session.user.code, kClosedRowsMax});
 }
 
+Result<std::optional<Application>> find_approved_application(Session& session, std::string number) {
+  for (std::set<std::string> seen; !number.empty() && seen.insert(number).second;) {
+    TRY_ASSIGN(auto found,
+               session.store.first_row(
+                   application_of_row,
+                   std::string(kSelectApplications) + "WHERE number = ? AND state = 'approved' AND (? OR trader = ?)",
+                   {number, std::int64_t{session.user.is_officer()}, session.user.code}));
+    if (found) return found;
+    const auto certificate = find_certificate(session, number);
+    number = certificate ? certificate->replaces() : "";
+  }
+  return std::nullopt;
+}
+
 Result<Application> submit_application(Session& session, const ApplicationContent& content,
-                                       const std::optional<Revision>& earlier, const std::string& request_id) {
+                                       const EnclosureChange& enclosed, const std::optional<Revision>& earlier,
+                                       const std::string& request_id) {
   TRY(require_trader(session, "apply for a certificate"));
-  TRY_ASSIGN(auto repeated, find_earlier_attempt(session, content, request_id));
+  TRY_ASSIGN(auto repeated, find_earlier_attempt(session, content, enclosed, request_id));
   if (repeated) return std::move(*repeated);
   if (!earlier) TRY(check_room_for_application(session));
   TRY_ASSIGN(const auto replaced, earlier ? load_changeable_application(session, *earlier) : Application{});
   TRY(count_daily_use(session, "applications", kSubmissionsPerDayMax));
+  TRY_ASSIGN(const auto enclosures, load_enclosures(session.store, replaced, enclosed));
+  TRY(check_attached_files(session, enclosures.attachments));
+  Activity entry = earlier ? Activity{.action = "application.revise"} : Activity{.action = "application.submit"};
+  TRY_ASSIGN(entry.before, describe_for_log(session.store, replaced.id, entry));
   const std::string salt = random_hex(kSaltBytes);
   TRY_ASSIGN(const auto id,
              session.store.number(
                  "REPLACE INTO applications VALUES (nullif(?, 0), ?, 'submitted', ?, ?, '', '', ?, ?, ?, ?, ?, ?, ?) "
                  "RETURNING id",
                  {replaced.id, replaced.revision + 1, session.user.code, session.now.value,
-                  content_digest(salt, content, replaced.private_digest), salt, content.event, content.consignee.name,
-                  content.consignee.address, content.remark, request_id}));
+                  content_digest(salt, content, enclosures, replaced.private_digest), salt, content.event,
+                  content.consignee.name, content.consignee.address, content.remark, request_id}));
   TRY(add_notice(session, Notice::Kind::kApplicationSubmitted, session.user.code, id));
-  return load_application(session, id);
+  TRY_ASSIGN(auto application, load_application(session, id));
+  TRY(store_enclosures(session.store, application, enclosures));
+  TRY_ASSIGN(entry.after, describe_for_log(session.store, id, entry));
+  TRY(log_change(session, std::move(entry)));
+  return application;
 }
 
 Result<Application> withdraw_application(Session& session, Revision seen) {
   TRY(require_trader(session, "withdraw an application"));
   TRY(load_changeable_application(session, seen));
-  return set_application_state(session, seen.id, state::kWithdrawn, "");
+  return set_application_state(session, seen.id, state::kWithdrawn, {.action = "application.withdraw"});
 }
 
 Result<Application> decline_application(Session& session, Revision seen, std::string_view new_state,
                                         const std::string& reason) {
   TRY(require_officer(session, "reject an application or ask for changes"));
   TRY_ASSIGN(const auto application, load_changeable_application(session, seen));
-  const auto kind =
-      new_state == state::kRejected ? Notice::Kind::kApplicationRejected : Notice::Kind::kChangesRequested;
+  const bool is_rejected = new_state == state::kRejected;
+  const auto kind = is_rejected ? Notice::Kind::kApplicationRejected : Notice::Kind::kChangesRequested;
   TRY(add_notice(session, kind, application.trader, application.id));
-  return set_application_state(session, seen.id, new_state, reason);
+  return set_application_state(session, seen.id, new_state,
+                               is_rejected ? Activity{.action = "application.reject", .reason = reason}
+                                           : Activity{.action = "application.request_changes", .reason = reason});
 }
 
 Result<Application> reserve_number(Session& session, Revision seen, const std::string& number,
@@ -284,7 +341,8 @@ Result<Application> reserve_number(Session& session, Revision seen, const std::s
       "REPLACE INTO reservations SELECT id, ?, ?, private_digest, salt, event, ?, ?, remark FROM applications "
       "WHERE id = ?",
       {number, session.now.value, consignee.name, consignee.address, seen.id}));
-  TRY(session.store.execute("UPDATE applications SET number = ? WHERE id = ?", {number, seen.id}));
+  TRY(update_and_log(session, seen.id, {.action = "application.reserve"},
+                     "UPDATE applications SET number = ? WHERE id = ?", {number, seen.id}));
   return load_application(session, seen.id);
 }
 

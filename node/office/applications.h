@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "node/office/applications/enclosures.h"
 #include "node/office/session.h"
 
 namespace kimberlite::office {
@@ -46,12 +47,16 @@ struct ApplicationFilter {
 
 /// Returns the open and the newest closed applications that match, newest first. A trader gets only its own.
 Result<std::vector<Application>> list_applications(Session& session, const ApplicationFilter& filter);
+/// Returns the application that became this certificate or one that it replaces, if the user can see it.
+Result<std::optional<Application>> find_approved_application(Session& session, std::string number);
 
 /// Submits a new application, or a new revision of an open one. Only for traders. Fails with RECORD_FULL at a limit.
 /// If the latest submission of one of the trader's applications had the same `request_id`, nothing changes: the call
 /// returns that application, or fails with WRONG_STATE if the content differs. An empty `request_id` matches none.
+/// Also fails like check_attached_files().
 Result<Application> submit_application(Session& session, const ApplicationContent& content,
-                                       const std::optional<Revision>& earlier, const std::string& request_id);
+                                       const EnclosureChange& enclosed, const std::optional<Revision>& earlier,
+                                       const std::string& request_id);
 /// Only for traders.
 Result<Application> withdraw_application(Session& session, Revision seen);
 /// Sets the state to kRejected or kChangesNeeded. Only for officers.

@@ -2,6 +2,7 @@
 #include <absl/strings/numbers.h>
 #include <utility>
 #include "node/office/applications.h"
+#include "node/office/routes/application_details.h"
 #include "node/office/routes/routes.h"
 #include "proto/base/json_object.h"
 
@@ -25,6 +26,11 @@ Response to_json(const Application& application) {
   return object;
 }
 
+Response to_detailed_json(Session& session, const Application& application) {
+  TRY_ASSIGN(auto object, to_json(application));
+  return with_application_details(session, application, std::move(object));
+}
+
 bool is_application_state(std::string_view text) {
   return text == state::kSubmitted || text == state::kChangesNeeded || text == state::kApproved ||
          text == state::kRejected || text == state::kWithdrawn;
@@ -42,10 +48,25 @@ Response get_applications(Session& session, const RequestFields& fields) {
   TRY_ASSIGN(const auto applications, list_applications(session, filter));
   json::array list;
   for (const Application& application : applications) {
-    TRY_ASSIGN(auto object, to_json(application));
+    TRY_ASSIGN(auto object, filter.id == 0 ? to_json(application) : to_detailed_json(session, application));
     list.push_back(std::move(object));
   }
   return json::object{{"applications", std::move(list)}};
+}
+
+Response get_approved_application(Session& session, const RequestFields& fields) {
+  TRY_ASSIGN(const auto number, fields.certificate_id());
+  TRY_ASSIGN(const auto application, find_approved_application(session, number));
+  if (!application) return json::object{};
+  TRY_ASSIGN(auto object, to_detailed_json(session, *application));
+  return json::object{{"application", std::move(object)}};
+}
+
+Response get_references(Session& session, const RequestFields& /*fields*/) {
+  TRY_ASSIGN(const auto found, references_by_certificate(session));
+  json::object by_number;
+  for (const auto& [number, references] : found) by_number[number] = references_to_json(references);
+  return json::object{{"references", std::move(by_number)}};
 }
 
 Result<Revision> read_revision(const RequestFields& fields) {
@@ -66,16 +87,21 @@ Result<Application> change_application(Session& session, const RequestFields& fi
     TRY_ASSIGN(const auto content, fields.application(session.user.code));
     TRY_ASSIGN(const auto request_id,
                fields.has("request_id") ? fields.hex("request_id", kRequestIdBytes) : Result<std::string>());
-    if (!fields.has("id")) return submit_application(session, content, std::nullopt, request_id);
+    TRY_ASSIGN(const auto enclosed, read_enclosures(session, fields));
+    if (!fields.has("id")) return submit_application(session, content, enclosed, std::nullopt, request_id);
     TRY_ASSIGN(const auto earlier, read_revision(fields));
-    return submit_application(session, content, earlier, request_id);
+    return submit_application(session, content, enclosed, earlier, request_id);
   }
   TRY_ASSIGN(const auto seen, read_revision(fields));
   if (action == "withdraw") return withdraw_application(session, seen);
   if (action == "reserve") {
     TRY_ASSIGN(const auto number, fields.certificate_id());
     TRY_ASSIGN(const auto consignee, fields.consignee());
-    return reserve_number(session, seen, number, consignee);
+    TRY_ASSIGN(auto reserved, reserve_number(session, seen, number, consignee));
+    if (!fields.has("inspection")) return reserved;
+    TRY_ASSIGN(const auto inspection, read_inspection(fields));
+    TRY(record_inspection(session, reserved, inspection));
+    return reserved;
   }
   TRY_ASSIGN(const auto reason, fields.required_text("reason", kMessageRule));
   return decline_application(session, seen, action == "reject" ? state::kRejected : state::kChangesNeeded, reason);
@@ -83,14 +109,17 @@ Result<Application> change_application(Session& session, const RequestFields& fi
 
 Response post_application(Session& session, const RequestFields& fields) {
   TRY_ASSIGN(const auto application, change_application(session, fields));
-  TRY_ASSIGN(auto object, to_json(application));
+  TRY_ASSIGN(auto object, to_detailed_json(session, application));
   return json::object{{"application", std::move(object)}};
 }
 
 }  // namespace
 
 Routes application_routes() {
-  return {{"applications", false, get_applications}, {"applications", true, post_application}};
+  return {{"applications", false, get_applications},
+          {"applications", true, post_application},
+          {"approved-application", false, get_approved_application},
+          {"references", false, get_references}};
 }
 
 }  // namespace kimberlite::office

@@ -5,9 +5,9 @@
 namespace kimberlite::office {
 
 const Route* find_route(std::string_view resource, bool is_post) {
-  static const std::array subjects{activity_routes(), application_routes(), company_routes(),
-                                   erasure_routes(),  invitation_routes(),  party_routes(),
-                                   people_routes(),   print_routes(),       remark_routes()};
+  static const std::array subjects{activity_routes(), application_routes(), attachment_routes(), company_routes(),
+                                   erasure_routes(),  invitation_routes(),  party_routes(),      people_routes(),
+                                   print_routes(),    remark_routes()};
   for (const Routes& routes : subjects)
     for (const Route& route : routes)
       if (route.resource == resource && route.is_post == is_post) return &route;

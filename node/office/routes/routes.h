@@ -27,6 +27,7 @@ using Routes = std::vector<Route>;
 
 Routes activity_routes();
 Routes application_routes();
+Routes attachment_routes();
 Routes company_routes();
 Routes erasure_routes();
 Routes invitation_routes();

@@ -1,0 +1,55 @@
+#include "node/office/applications/logged_fields.h"
+
+#include <absl/strings/str_join.h>
+
+#include <boost/json.hpp>
+#include <string>
+#include <vector>
+
+#include "proto/base/json_object.h"
+
+namespace kimberlite::office {
+namespace {
+
+/// This much of its id tells a file from another with the same name.
+constexpr std::size_t kLoggedIdDigits = 8;
+
+/// Returns a field of an event as one line. Of a line of goods or a source, it takes only what cannot be a price.
+std::string line_without_prices(const boost::json::value& value) {
+  if (value.is_string()) return std::string(value.get_string());
+  if (value.is_primitive()) return boost::json::serialize(value);
+  std::vector<std::string> parts;
+  if (value.is_array()) {
+    for (const boost::json::value& entry : value.get_array()) parts.push_back(line_without_prices(entry));
+    return absl::StrJoin(parts, ", ");
+  }
+  for (const char* name : {"hs", "number", "carats"})
+    if (const auto* part = value.get_object().if_contains(name)) parts.push_back(line_without_prices(*part));
+  return absl::StrJoin(parts, ": ");
+}
+
+}  // namespace
+
+boost::json::object logged_application(const Application& application, const Enclosures& enclosures) {
+  std::vector<std::string> references;
+  for (const Reference& reference : enclosures.references) references.push_back(reference.text);
+  std::vector<std::string> files;
+  for (const auto& [kind, file] : enclosures.attachments)
+    files.push_back(file.name + " (" + file.id.substr(0, kLoggedIdDigits) + ")");
+  const ApplicationContent& content = application.content;
+  boost::json::object fields{{"revision", application.revision},
+                             {"state", application.state},
+                             {"number", application.number},
+                             {"consignee_name", content.consignee.name},
+                             {"consignee_address", content.consignee.address},
+                             {"text", content.remark},
+                             {"references", absl::StrJoin(references, ", ")},
+                             {"attachments", absl::StrJoin(files, ", ")}};
+  const auto event = parse_object(content.event, "event").value_or(boost::json::object{});
+  for (const char* name :
+       {"importer", "importer_trader", "carats", "parcels", "hs", "basis", "origin", "origins", "zone", "sources"})
+    if (const auto* value = event.if_contains(name)) fields[name] = line_without_prices(*value);
+  return fields;
+}
+
+}  // namespace kimberlite::office

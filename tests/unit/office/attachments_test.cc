@@ -1,0 +1,224 @@
+// Tests the attachments, references and inspections of applications, and their entries in the activity log.
+#include "node/office/applications/attachments.h"
+
+#include "node/office/applications.h"
+#include "proto/base/encoding.h"
+#include "proto/crypto/digest.h"
+#include "proto/text/message_json.h"
+#include "tests/unit/office/office_fixture.h"
+
+namespace kimberlite::office {
+namespace {
+
+class Attachments : public OfficeFixture {
+ protected:
+  static constexpr auto kPart = static_cast<std::size_t>(kAttachmentPartBytes);
+
+  Result<json::object> begin(const std::string& bytes, const json::object& changes = {}, const User& user = kTrader) {
+    const json::object body{
+        {"action", "begin"}, {"name", "invoice.pdf"}, {"size", bytes.size()}, {"sha256", sha256(bytes).hex()}};
+    return post(user, "attachments", changed(body, changes));
+  }
+  Result<json::object> send(const std::string& id, std::size_t part, const std::string& bytes,
+                            const User& user = kTrader) {
+    const std::string data = to_base64(bytes.substr((part - 1) * kPart, kPart));
+    return post(user, "attachments", {{"action", "upload"}, {"id", id}, {"part", part}, {"data", data}});
+  }
+  std::string upload(const std::string& bytes) {
+    std::string id = text_at(accepted(begin(bytes)), "id");
+    for (std::size_t sent = 0; sent * kPart < bytes.size(); ++sent) accepted(send(id, sent + 1, bytes));
+    return id;
+  }
+  Result<json::object> download(const std::string& id, int part = 1, const User& user = kOfficer) {
+    return post(user, "attachments", {{"action", "download"}, {"id", id}, {"part", part}});
+  }
+  static json::object enclosing(const std::vector<std::string>& ids, const std::string& waybill = "176-12345675") {
+    json::array files;
+    for (const std::string& id : ids) files.push_back(json::object{{"id", id}, {"kind", "invoice"}});
+    json::array references;
+    references.push_back(json::object{{"kind", "air_waybill"}, {"text", waybill}});
+    return {{"attachments", files}, {"references", references}};
+  }
+  Result<json::object> submit(const json::object& fields, const User& user = kTrader) {
+    const json::value event = json::parse(
+        R"({"importer": "IN", "carats": "10", "usd": "2577.31", "hs": [{"hs": "710231", "carats": "10", "usd": "2577.31"}]})");
+    return post(user, "applications", changed({{"action", "submit"}, {"event", event}}, fields));
+  }
+  json::object current(const User& user = kOfficer) { return list(user, "applications?id=1").at(0).as_object(); }
+  std::string act(const User& user, const char* action, const json::object& fields = {}) {
+    const json::object seen{{"action", action},
+                            {"id", 1},
+                            {"revision", current().at("revision")},
+                            {"reason", "Unreadable"},
+                            {"number", "BW-0000001"}};
+    return outcome(submit(changed(seen, fields), user));
+  }
+  std::string inspect(const char* inspection, const User& user = kOfficer) {
+    return act(user, "reserve", {{"inspection", json::parse(inspection)}});
+  }
+  void issue(const json::object& application) {
+    test::accept(world_, test::office_key("BW"),
+                 test::with(test::production(world_, "BW-0000001", "IN"),
+                            {{"private_digest", application.at("private_digest")}}));
+  }
+  std::string select(const std::string& query) {
+    return store_.first_row(+[](const tables::Statement& row) { return row.text(0); }, "SELECT " + query, {})
+        .value()
+        .value_or("");
+  }
+  std::string problem() { return text_at(current().at("attachments").at(0).as_object(), "problem"); }
+
+  const std::string scan_ = std::string(kPart, '\0') + "\xff end";
+};
+
+TEST_F(Attachments, ContinueAfterAnInterruptionAndCannotBeOverwritten) {
+  const std::string id = text_at(accepted(begin(scan_)), "id");
+  EXPECT_EQ(accepted(send(id, 2, scan_)).at("parts_stored"), 0);
+  accepted(send(id, 1, scan_));
+  EXPECT_EQ(outcome(submit(enclosing({id}))), "WRONG_STATE attachments[0].id");
+  EXPECT_EQ(accepted(begin(scan_)), (json::object{{"id", id}, {"parts_stored", 1}}));
+  EXPECT_EQ(outcome(send(id, 2, scan_ + "x")), "BAD_REQUEST data");
+  const std::string other(scan_.size(), 'x');
+  EXPECT_EQ(outcome(send(id, 2, other)), "BAD_REQUEST sha256");
+  EXPECT_EQ(upload(scan_), id);
+  accepted(submit(enclosing({id})));
+  accepted(send(id, 2, other));
+  EXPECT_EQ(text_at(accepted(download(id, 2)), "data"), to_base64("\xff end"));
+  EXPECT_EQ(outcome(download(id, 3)), "BAD_REQUEST part");
+}
+
+TEST_F(Attachments, AreReadOnlyByTheApplicantAndOfficersAndEachDownloadIsLogged) {
+  const std::string id = upload(scan_);
+  EXPECT_EQ(outcome(download(id)), "NOT_FOUND id") << "the trader has not submitted it";
+  EXPECT_EQ(outcome(begin(scan_, {}, kOfficer)), "NOT_A_PARTICIPANT key");
+  EXPECT_EQ(outcome(send(id, 1, scan_, kOtherTrader)), "NOT_FOUND id");
+  EXPECT_EQ(outcome(submit(enclosing({id}), kOtherTrader)), "NOT_FOUND attachments[0].id");
+  EXPECT_EQ(accepted(begin(scan_, {}, kOtherTrader)).at("parts_stored"), 0);
+  accepted(submit(enclosing({id})));
+  EXPECT_EQ(outcome(download(id, 1, kOtherTrader)), "NOT_FOUND id");
+  EXPECT_EQ(outcome(download(id, 1, kAdministrator)), "NOT_A_PARTICIPANT key");
+  EXPECT_EQ(outcome(download(id, 1, kAnonymous)), "NOT_A_PARTICIPANT office");
+  accepted(download(id, 2));
+  for (const int part : {1, 2}) accepted(download(id, part, kTrader));
+  EXPECT_EQ(select("group_concat(actor_role) FROM activity WHERE action = 'attachment.download'"), "officer,trader");
+}
+
+TEST_F(Attachments, HaveLimits) {
+  for (const char* name : {"../invoice.pdf", "C:\\invoice.pdf", ".profile"})
+    EXPECT_EQ(outcome(begin("x", {{"name", name}})), "BAD_REQUEST name");
+  EXPECT_EQ(outcome(begin("x", {{"name", "a\r\nb.pdf"}})), "FIELD_OUT_OF_RANGE name");
+  EXPECT_EQ(outcome(begin("")), "BAD_REQUEST size");
+  EXPECT_EQ(outcome(begin("x", {{"size", kAttachmentBytesMax + 1}})), "RECORD_FULL size");
+  EXPECT_EQ(outcome(submit(enclosing({upload("x"), upload("x")}))), "BAD_REQUEST attachments[1].id");
+  EXPECT_EQ(outcome(submit(enclosing({}, std::string(101, '1')))), "TEXT_TOO_LONG references[0].text");
+
+  const json::object largest{{"size", kAttachmentBytesMax}};
+  std::vector<std::string> ids;
+  for (std::int64_t i = 0; i < kUploadBytesPerDayMax / kAttachmentBytesMax; ++i)
+    ids.push_back(text_at(accepted(begin(std::to_string(i), largest)), "id"));
+  EXPECT_EQ(outcome(begin("y", largest)), "RECORD_FULL uploads");
+  EXPECT_EQ(outcome(submit(enclosing(ids))), "BAD_REQUEST attachments");
+  ids.resize(4);
+  EXPECT_EQ(outcome(submit(enclosing(ids))), "RECORD_FULL attachments");
+  advance_ms(kDayMs);
+  EXPECT_EQ(outcome(begin("y", largest)), "ok");
+  ASSERT_TRUE(store_.execute("UPDATE attachments SET size = ? WHERE size = 1", {kAttachmentBytesPerNodeMax}));
+  EXPECT_EQ(outcome(begin("z", {}, kOtherTrader)), "RECORD_FULL attachments");
+}
+
+TEST_F(Attachments, AreRemovedIfNoApplicationHasThem) {
+  const std::string abandoned = upload(scan_);
+  accepted(submit(enclosing({upload("replaced")})));
+  const std::string kept = upload("kept");
+  EXPECT_EQ(act(kTrader, "submit", enclosing({kept})), "ok");
+  advance_ms(kUnusedAttachmentMs);
+  accepted(begin("next"));
+  EXPECT_EQ(notes_.number("SELECT count(*) FROM attachment_parts").value(), 1);
+  EXPECT_EQ(outcome(download(kept)), "ok");
+  EXPECT_EQ(outcome(submit(enclosing({abandoned}))), "NOT_FOUND attachments[0].id");
+  EXPECT_EQ(select("count(*) FROM activity WHERE action = 'attachment.discard' AND actor_role = 'node'"), "2");
+}
+
+TEST_F(Attachments, AreReportedIfLostAndRepairedByAnotherUpload) {
+  const std::string id = upload(scan_);
+  accepted(submit(enclosing({id})));
+  ASSERT_TRUE(notes_.execute("DELETE FROM attachment_parts WHERE part = 1"));
+  EXPECT_EQ(problem(), "missing");
+  EXPECT_EQ(outcome(download(id)), "NOT_FOUND part");
+  upload(scan_);
+  EXPECT_EQ(problem(), "");
+  ASSERT_TRUE(notes_.execute("UPDATE attachment_parts SET data = 'AAAA' WHERE part = 2"));
+  upload(scan_);
+  EXPECT_EQ(text_at(accepted(download(id, 2)), "data"), to_base64("\xff end"));
+  ASSERT_TRUE(notes_.execute("DROP TABLE attachment_parts"));
+  EXPECT_EQ(problem(), "unavailable");
+  EXPECT_EQ(outcome(download(id)), "UNAVAILABLE notes");
+}
+
+TEST_F(Attachments, BelongToTheRevisionThatTheOfficerSigned) {
+  const json::object request = changed(enclosing({upload("first")}), {{"request_id", std::string(32, 'a')}});
+  EXPECT_EQ(accepted(submit(request)), accepted(submit(request)));
+  EXPECT_EQ(outcome(submit(changed(request, enclosing({upload("second")})))), "WRONG_STATE request_id");
+  const json::object first = current();
+  EXPECT_EQ(act(kOfficer, "request_changes"), "ok");
+  EXPECT_EQ(act(kTrader, "submit"), "ok") << "a client that omits the lists keeps them";
+  EXPECT_EQ(inspect(R"({"carats": "10", "parcels": 1})"), "ok");
+  const json::object reviewed = current();
+  advance_ms(kSigningTimeMs);
+  EXPECT_EQ(act(kTrader, "submit", enclosing({upload("second")}, "other")), "ok");
+  EXPECT_FALSE(current().contains("inspections"));
+  issue(reviewed);
+
+  insert_rows(kClosedRowsMax, "applications SELECT NULL, 1, 'rejected', 'T', 0, '', '', '', '', '{}', '', '', '', ''");
+  const std::string target = "approved-application?number=BW-0000001";
+  const json::value approved = accepted(get(kOfficer, target)).at("application");
+  EXPECT_EQ(approved.at("attachments"), first.at("attachments"));
+  EXPECT_EQ(approved.at("inspections"), reviewed.at("inspections"));
+  EXPECT_EQ(accepted(get(kTrader, "references")).at("references").at("BW-0000001"), first.at("references"));
+  EXPECT_TRUE(accepted(get(kOtherTrader, target)).empty());
+  EXPECT_TRUE(accepted(get(kOtherTrader, "references")).at("references").as_object().empty());
+}
+
+TEST_F(Attachments, DoNotChangeTheDigestOfAnApplicationWithoutAny) {
+  accepted(submit({}));
+  const std::string parts = select("json_array(salt, event, '', '', '') FROM applications");
+  EXPECT_EQ(text_at(current(), "private_digest"), tagged_digest("kimberlite/v1/application", parts).hex());
+}
+
+using Inspections = Attachments;
+
+TEST_F(Inspections, AreKeptForEachOfficerAndFixedAtIssue) {
+  accepted(submit({}));
+  EXPECT_EQ(inspect(R"({"carats": "10"})"), "MISSING_FIELD inspection.finding");
+  EXPECT_EQ(inspect(R"({"carats": "0", "parcels": 1})"), "BAD_REQUEST inspection.carats");
+  EXPECT_EQ(inspect("[]"), "BAD_REQUEST inspection");
+  EXPECT_FALSE(current().contains("number"));
+  EXPECT_EQ(inspect(R"({"carats": "9.5", "parcels": 2})"), "ok");
+  EXPECT_EQ(inspect(R"({"finding": "Not opened"})", {User::Role::kOfficer, "BW-AIRPORT", "ab"}), "ok");
+  issue(current());
+  EXPECT_EQ(inspect(R"({"carats": "10", "parcels": 1})"), "WRONG_STATE id");
+  const json::value inspections = current().at("inspections");
+  EXPECT_EQ(inspections.at(0).at("carats"), "9.50");
+  EXPECT_FALSE(inspections.at(1).as_object().contains("carats"));
+  EXPECT_FALSE(current(kTrader).contains("inspections"));
+}
+
+TEST_F(Inspections, AreLoggedOnceLikeEveryOtherStepAndWithoutPrices) {
+  accepted(submit({}));
+  act(kOfficer, "request_changes");
+  act(kTrader, "submit", enclosing({upload("x")}));
+  for (int attempt = 0; attempt < 2; ++attempt)
+    inspect(R"({"carats": "10", "parcels": 1, "usd": "2577.31", "finding": "Worth 2577.31"})");
+  issue(current());
+  current();
+  EXPECT_EQ(select("group_concat(substr(action, 13) || ' by ' || actor_role, ', ') FROM activity "
+                   "WHERE action LIKE 'application.%' AND subject = '1' AND trader = 'BW-TRADER-01'"),
+            "submit by trader, request_changes by officer, revise by trader, reserve by officer, "
+            "inspect by officer, approve by node");
+  const std::string values = select("group_concat(old_values || new_values) FROM activity");
+  EXPECT_TRUE(values.contains("176-12345675") && values.contains("710231: 10.00")) << values;
+  EXPECT_FALSE(values.contains("2577.31")) << values;
+}
+
+}  // namespace
+}  // namespace kimberlite::office
