@@ -2,6 +2,7 @@
 // public page has a smaller entry point, public.ts.
 import {cleanUpSavedInput} from './account/input_storage';
 import {openAccount} from './account/sign_in';
+import {reportActivityTo} from './api/activity';
 import {isUnavailable, Ledger, openLedger, Refusal} from './api/ledger';
 import {followLog, longerPause, pause} from './api/log_stream';
 import {knownGaps} from './api/office';
@@ -9,8 +10,10 @@ import {onFileDrop} from './documents/file_digest';
 import {showSignInForm} from './enrolment/sign_in_form';
 import {addFrame, beginPage} from './frame/header';
 import {navigationOf, showPendingCount} from './frame/navigation';
+import {checkParameterNames} from './frame/page_parameters';
 import {searchBox} from './frame/search';
 import {showFront} from './front/front_page';
+import {showActivity} from './pages/activity';
 import {showApplication} from './pages/application';
 import {showApply} from './pages/apply';
 import {showAudit} from './pages/audit';
@@ -40,6 +43,8 @@ import {showNode} from './pages/node';
 import {showPaper} from './pages/paper';
 import {showParticipant} from './pages/participant';
 import {showParticipants} from './pages/participants';
+import {showPeople} from './pages/people';
+import {showPrivacy} from './pages/privacy';
 import {showReceipt} from './pages/receipt';
 import {showRecord} from './pages/record';
 import {showReports} from './pages/reports';
@@ -53,10 +58,12 @@ import {showTable} from './pages/table';
 import {showToday} from './pages/today';
 import {showTraders} from './pages/traders';
 import {showVerify} from './pages/verify';
+import {approvalCount} from './people/officer_approval';
 import {pendingCount} from './queue/work';
 import {showGaps} from './records/gaps';
 import {clearEarlierSignatures, reportEarlierSignatures} from './signing/earlier_signatures';
 import {pollForTrader, traderTaskCount} from './trader/shipments';
+import {addressProblem, UnreadableAddress} from './ui/address';
 import {append, h, replace} from './ui/dom';
 import {clearIncomplete, onPageRetry, retryButton, updatePage} from './ui/failures';
 import {followLinks, navigationSignal, redraw, startRouter} from './ui/router';
@@ -87,8 +94,8 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   figures: {show: showFigures, title: 'nav_figures'},
   flows: {show: showFlows, title: 'flows_title'},
   stones: {show: showStones, title: 'stones_follow', under: 'flows'},
-  reviews: {show: showReviews, under: 'participants'},
-  contacts: {show: showContacts, under: 'participants'},
+  reviews: {show: showReviews, title: 'nav_reviews', under: 'participants'},
+  contacts: {show: showContacts, title: 'nav_contacts', under: 'participants'},
   library: {show: showLibrary, title: 'nav_library'},
   document: {show: showDocument, title: 'kind_document', under: 'library'},
   explorer: {show: showExplorer, title: 'nav_explorer'},
@@ -110,6 +117,9 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   enrol: {show: showEnrolment, title: 'enrol_title'},
   traders: {show: showTraders, title: 'nav_traders', needsKey: true},
   company: {show: showCompany, title: 'nav_company', needsKey: true},
+  people: {show: showPeople, title: 'nav_people', needsKey: true},
+  privacy: {show: showPrivacy, title: 'nav_privacy', needsKey: true},
+  activity: {show: showActivity, title: 'nav_activity', needsKey: true},
   record: {show: showRecord},
   certificates: {show: showCertificateList, title: 'nav_certificates'},
   table: {show: showTable},
@@ -140,16 +150,22 @@ function redrawWithoutLoss(): boolean {
   return true;
 }
 
-function pageOf(path: string): {here: string, subject: string} {
+/// `isDamaged` is set if the path has an invalid percent escape.
+function pageOf(path: string): {here: string, subject: string, isDamaged?: true} {
   if (path.startsWith('/%23')) return {here: '', subject: ''};
   const [here = '', ...rest] = path.split('/').slice(1);
-  return {here, subject: decodeURIComponent(rest.join('/'))};
+  try {
+    return {here, subject: decodeURIComponent(rest.join('/'))};
+  } catch {
+    return {here, subject: rest.join('/'), isDamaged: true};
+  }
 }
 
 /// Never throws.
 async function showDuties(ledger: Ledger, signal: AbortSignal): Promise<void> {
   if (!ledger.key) return;
-  const counted = await (ledger.key.kind === 'trader' ? traderTaskCount : pendingCount)(ledger).catch(() => undefined);
+  const countTasks = {trader: traderTaskCount, administrator: approvalCount}[ledger.key.kind] ?? pendingCount;
+  const counted = await countTasks(ledger).catch(() => undefined);
   if (!signal.aborted) showPendingCount(counted);
 }
 
@@ -176,21 +192,26 @@ async function start(): Promise<void> {
   showGaps([]);
   onPageRetry(redrawWithoutLoss);
   const page = await beginPage('public', 'checks', 'concerns', 'evidence', 'console', 'schema');
-  const {here, subject} = pageOf(location.pathname);
+  const {here, subject, isDamaged} = pageOf(location.pathname);
   const chosen = pages[here];
   const title = h('h1', {}, chosen?.title ? translate(chosen.title) : subject);
   try {
     const ledger = await openLedger();
     const account = await openAccount(ledger);
-    if (!signal.aborted) shownLedger = ledger;
+    if (!signal.aborted) {
+      shownLedger = ledger;
+      reportActivityTo(ledger);
+    }
     const {key} = ledger;
     // if this fails, errors show only the node's own message, without advice on a fix
     if (key) void loadRemedies().catch(() => undefined);
-    const search = key && key.kind !== 'trader' ? searchBox(ledger) : null;
+    const search = key && !['trader', 'administrator'].includes(key.kind) ? searchBox(ledger) : null;
     addFrame(ledger, page, {navigation: navigationOf(key), here: chosen?.under ?? here, account, search});
     await cleanUpSavedInput(ledger.key).catch(() => undefined);
     // A form must not be offered again before it is known whether its signature was recorded.
     if (key && (await reportEarlierSignatures(ledger, () => !signal.aborted)).hasLeftPage) return;
+    if (isDamaged) return replace(page, title, h('p', {class: 'error', role: 'alert'}, translate('address_damaged')));
+    if (here) checkParameterNames(here);
     if (chosen?.needsKey && !key) return await showSignInForm(ledger, page, redraw);
     const draw = async () => {
       await chosen?.show(ledger, page, subject);
@@ -198,7 +219,7 @@ async function start(): Promise<void> {
       void showDuties(ledger, signal);
     };
     // Skip the redraw while a step, form or menu is open, so that the user's input is not lost.
-    const isInUse = () => page.querySelector('.step,form:not([role=search]),.menu[open]') !== null;
+    const isInUse = () => page.querySelector('.step,form:not([role=search]),.menu[open],.in-use') !== null;
     const again = async () => isInUse() ? undefined : updatePage(draw);
     // An update of a live page keeps its filters and ticked rows. If it fails, the notice stays.
     const retryLive = () => {
@@ -221,6 +242,7 @@ async function start(): Promise<void> {
     };
     await followLog(ledger, subject, signal, again, ended);
   } catch (error) {
+    if (error instanceof UnreadableAddress) return replace(page, title, addressProblem(error));
     const why = error instanceof Error ? error.message : String(error);
     const forbidden = error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
     const problem = forbidden ?

@@ -1,9 +1,12 @@
 // Tests an exporter's day on a members-only network with confidential values: applications from a phone, the office's
 // decisions on them, stock, re-exports, copies and drafts.
 import assert from 'node:assert/strict';
-import {readFileSync} from 'node:fs';
+import {randomBytes} from 'node:crypto';
+import {mkdirSync, readFileSync} from 'node:fs';
+import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
+import {attach, fillInspection} from './support/application.mjs';
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
@@ -157,7 +160,10 @@ test('an officer issues the certificate from the queue in at most four clicks', 
   officer.clicks = 0;
   await officer.click('.tabs a[href*="list=applications"]');
   await officer.press('Review');
-  await officer.press('Approve');
+  await fillInspection(officer, {carats: '120'});
+  await officer.pressKeys(':focus', 'Tab');
+  await officer.command('Input.insertText', {text: '2'});
+  await officer.pressKeys(':focus', 'Enter');
   assert.ok((await textOf(officer, '.review')).includes(exporter));
   await assertNoMarkup(officer);
   const issued = await signCertificate('IN-0000001');
@@ -222,6 +228,7 @@ test('a trader re-exports from its own stock, and the officer corrects what the 
       /did not pass the automatic checks[^]*not registered the trader EC-NOBODY/);
   assert.deepEqual(await textsOf(officer, '.acts > *'), ['Edit', 'Ask for changes', 'Reject']);
   await officer.press('Edit');
+  await fillInspection(officer, {carats: '120', parcels: '1'});
   await officer.press('Continue');
   await errorAt(officer, 'importer_trader');
   await officer.type('[name=importer_trader]', 'EC-TRADER-02');
@@ -394,6 +401,105 @@ test('an application shows that its certificate was revived, amended and given t
   amend({exporter_trader: 'IN-TRADER-02'});
   await open(phone, 'application/4');
   await phone.see('no longer names the applicant');
+});
+
+const scan = Buffer.concat([Buffer.from('%PDF-1.4\n'), randomBytes(200_000)]);
+const scripts = {
+  'list.html': '<html><script>document.title = "ran"</script>',
+  'licence.svg': '<svg xmlns="http://www.w3.org/2000/svg" onload="document.title = \'ran\'"/>'
+};
+
+test('attachments and references survive lost responses, a reload and a request for changes', async (context) => {
+  const {intercept} = proxy;
+  context.after(() => proxy.intercept = intercept);
+  const folder = join(network.home, 'phone');
+  mkdirSync(folder);
+  const attachScan = () => attach(phone, 'invoice', join(folder, '\u200finvoice\u202f7.pdf'), scan);
+  await open(phone, 'apply');
+  await fillCertificate(phone, {...shipment, carats: '80', reference_air_waybill: '176-<img src=x>'});
+  for (const [name, text] of Object.entries(scripts)) await attach(phone, 'other', join(folder, name), text);
+  const parts = [];
+  const refusal = JSON.stringify({reason: 'RECORD_FULL', field: 'attachments', message: 'the disk is nearly full'});
+  proxy.intercept = (_, body, __, response) => {
+    if (!body.includes('"upload"')) return false;
+    parts.push(JSON.parse(body).part);
+    return parts.length === 1 ? response.writeHead(502).end() :
+                                parts.length === 4 && response.writeHead(400).end(refusal);
+  };
+  await attachScan();
+  await phone.see('the disk is nearly full');
+  await phone.reload();
+  await phone.press('Resume');
+  await phone.press('Continue');
+  await phone.see('invoice 7.pdf has not been uploaded.');
+  await assertFitsPhone();
+  await attachScan();
+  assert.deepEqual(parts, [1, 1, 2, 3, 4, 5]);
+  await submitApplication(6);
+
+  await open(officer, 'application/6');
+  await officer.press('Ask for changes');
+  await officer.type('[name=reason]', 'Add the invoice number.');
+  await officer.press('Return to the trader');
+  await officer.see('has been returned');
+  await open(phone, 'application/6');
+  await phone.press('Edit');
+  await phone.type('[name=reference_invoice]', '2027/7');
+  await submitApplication(6);
+  assert.deepEqual(
+      await textsOf(phone, '.enclosures :is(dd, b)'),
+      ['2027/7', '176-<img src=x>', ...Object.keys(scripts), 'invoice 7.pdf']);
+});
+
+test('an inspection starts empty, and figures that differ from it are signed only after a confirmation', async () => {
+  await open(officer, 'application/6');
+  await officer.press('Approve');
+  assert.match(await errorAt(officer, 'inspected_carats'), /^Enter the measured weight/);
+  await fillInspection(officer, {carats: '79,5', parcels: '1', finding: 'Weighed <b>Stones</b> twice'});
+  await officer.press('Edit');
+  assert.deepEqual(await valuesOf(officer, 'inspected_carats', 'inspected_usd'), ['79,5', '']);
+  await officer.press('Continue');
+  await officer.click('.review button.primary');
+  await officer.see('tick the box under Inspection');
+  assert.equal(await certificate('IN-0000005'), undefined);
+  await officer.click('[name=despite_inspection]');
+  await signCertificate('IN-0000005');
+  assert.match(
+      await textOf(officer, '.cols .inspection'),
+      /Differs\s+80\.00\s+79\.50[^]*7,200\.00\s+Not reported\s+Weighed <b>Stones/);
+});
+
+test(
+    'a certificate’s page saves the attachments under harmless names, and reports a damaged or lost one',
+    async (context) => {
+      context.after(() => proxy.change = () => undefined);
+      const download = (name) => officer.click(`[aria-label="Download: ${name}"]`);
+      for (const [name, text] of Object.entries(scripts)) {
+        await download(name);
+        assert.equal(readFileSync(await officer.downloaded(`${name}.txt`), 'utf8'), text);
+      }
+      assert.match(await officer.run('return document.title'), /IN-0000005/);
+      await download('invoice 7.pdf');
+      assert.ok(readFileSync(await officer.downloaded('invoice 7.pdf')).equals(scan));
+      proxy.change = (path, content) => path.startsWith('/v1/office/') ?
+          String(content).replace(/"data":"./, '"data":"A').replace('"sha256"', '"problem":"missing",$&') :
+          undefined;
+      await download('invoice 7.pdf');
+      await officer.see('The file invoice 7.pdf is damaged');
+      await officer.reload();
+      await officer.see('The file list.html is missing');
+    });
+
+test('a node that keeps no attachments is offered none, and no inspection', async (context) => {
+  const {intercept} = proxy;
+  context.after(() => proxy.intercept = intercept);
+  const unknown = JSON.stringify({reason: 'NOT_FOUND', field: 'path', message: 'this path does not exist'});
+  proxy.intercept = (path, _, __, response) => path.includes('/attachment') && response.writeHead(404).end(unknown);
+  await open(phone, 'apply');
+  assert.deepEqual(await valuesOf(phone, 'reference_invoice', 'attach_invoice'), [null, null]);
+  await open(officer, 'application/5');
+  await officer.press('Approve');
+  assert.doesNotMatch(await textOf(officer, '.review'), /Inspection/);
 });
 
 test('another trader cannot open the application, and another node takes none', async () => {

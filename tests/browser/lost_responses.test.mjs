@@ -6,6 +6,7 @@ import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, afterEach, before, test} from 'node:test';
 
+import {fillInspection} from './support/application.mjs';
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
@@ -285,6 +286,7 @@ test('an approval is sent again only after the office has reserved its number ag
   await browser.see('Application 1 has been sent');
   await browser.signIn(node, officeKey);
   await browser.visit(`${proxy.address}/application/1`);
+  await fillInspection(browser, {carats: '18', finding: 'The parcel stayed sealed.'});
   await browser.press('Approve');
   await signAndLose({arrives: false});
 

@@ -1,6 +1,6 @@
 // The officer's side of an application: its check against the ledger, and the steps to approve, edit or decline it.
 import {SavedInput} from '../account/saved_input';
-import {Application, ApplicationContent, declineApplication} from '../api/office';
+import {Application, ApplicationContent, declineApplication, Inspection} from '../api/office';
 import {Assessment, notChecked} from '../concerns/concern';
 import {fieldErrorOf} from '../forms/refusals';
 import {Fields} from '../proof/wire';
@@ -17,8 +17,11 @@ import {translate} from '../words/words';
 import {messageLettersMax} from './application_form';
 import {changesCard} from './application_summary';
 import {certificateForm, formValues} from './certificate_form';
-import {entriesOf, textOf} from './controls';
+import {Answers, entriesOf, textOf} from './controls';
+import {attachmentWarnings} from './enclosures_card';
 import {FormContext} from './form_context';
+import {inspectionCard, inspectionDiffers} from './inspection_card';
+import {InspectionSection, inspectionSection} from './inspection_section';
 import {consigneeCard, openIssued} from './new_certificate';
 import {nextNumber, numberAndDates, numberSection} from './number_section';
 
@@ -76,38 +79,84 @@ export async function checkApplication(context: FormContext, application: Applic
   };
 }
 
+/// Returns the review's card for an inspection. If that differs from `event`, the officer must confirm it to sign.
+function inspectionReview(inspection: Inspection, event: Fields) {
+  const differs = inspectionDiffers(inspection, event);
+  const box = h('input', {type: 'checkbox', name: 'despite_inspection'});
+  const consent = differs ? h('label', {class: 'choice'}, box, translate('inspection_consent')) : null;
+  return {
+    card: inspectionCard(inspection, event, 'inspection_certified', consent),
+    warnings: differs ? [translate('inspection_warning')] : [],
+    check: () => {
+      if (differs && !box.checked) throw new Error(translate('inspection_consent_missing'));
+    }
+  };
+}
+
 /// Opens the review of the certificate in `content`. Throws Refusal.
 function reviewApproval(
-    context: FormContext, application: Application, content: ApplicationContent, saved?: SavedInput): Promise<void> {
+    context: FormContext, application: Application, content: ApplicationContent, inspection?: Inspection,
+    saved?: {ids: string[]}): Promise<void> {
   const {event, consignee} = content;
   const {id, revision} = application;
   const applied = {...application, event: issueFor(application, application.event)};
+  const inspected = inspection && inspectionReview(inspection, event);
   return reviewEvent(context.ledger, event, {
     done: openIssued,
-    followUp: {certificate: {number: String(event['number']), consignee, application: {id, revision}}},
+    followUp: {certificate: {number: String(event['number']), consignee, application: {id, revision, inspection}}},
     saved,
-    content: [changesCard(context, applied, content), consigneeCard(consignee)],
+    warnings: [...inspected?.warnings ?? [], ...attachmentWarnings(application)],
+    beforeSigning: async () => inspected?.check(),
+    content: [inspected?.card, changesCard(context, applied, content), consigneeCard(consignee)],
     hasConsigneeName: consignee.name !== '',
     hasNoDraft: true
   });
 }
 
 /// Opens the review of the certificate as it was applied for. Throws Refusal.
-export async function approveApplication(context: FormContext, application: Application): Promise<void> {
-  await reviewApproval(context, application, {...application, event: await issueAsApplied(context, application)});
+export async function approveApplication(
+    context: FormContext, application: Application, inspection?: Inspection, saved?: SavedInput): Promise<void> {
+  await reviewApproval(
+      context, application, {...application, event: await issueAsApplied(context, application)}, inspection, saved);
 }
 
-/// Opens the certificate form with the application's answers. Throws Refusal.
-export async function editApplication(context: FormContext, application: Application): Promise<void> {
+export interface InspectionForm {
+  element: HTMLElement;
+  saved: SavedInput;
+  typed(): Fields;
+}
+
+/// Creates the form in which the officer enters the inspection, and goes on to the review.
+export function inspectionForm(context: FormContext, application: Application): InspectionForm {
+  const section = inspectionSection({});
+  const saved =
+      new SavedInput(context.ledger, {form: 'application.inspect', about: `${application.id}.${application.revision}`});
+  const approve = async () => {
+    const answers = new Answers();
+    const inspection = section.inspection(answers);
+    return answers.errors.length > 0 ? answers.errors : approveApplication(context, application, inspection, saved);
+  };
+  const element = formCard(
+      saved, section.element, translate('application_approve'), approve, translate('certificate_form_footnote'));
+  return {element, saved, typed: section.typed};
+}
+
+/// Opens the certificate form with the application's answers, and with the input of the `begun` inspection, which is
+/// undefined if the node keeps none. Throws Refusal.
+export async function editApplication(
+    context: FormContext, application: Application, begun: InspectionForm|undefined): Promise<void> {
   const [defaults, number] = await Promise.all([numberAndDates(context), numberFor(context, application)]);
+  let inspected: InspectionSection|undefined;
   const form = certificateForm(context, {
-    values: {...formValues(application), number},
+    values: {...formValues(application), ...begun?.typed(), number},
     subject: {form: 'application.edit', about: `${application.id}.${application.revision}`},
     asksExporter: false,
+    privateSection: begun && ((values) => inspected = inspectionSection(values)),
     lastSection: (values) => numberSection(context, defaults, values),
     footnote: translate('certificate_form_footnote'),
-    submit: (edited, saved) =>
-        reviewApproval(context, application, {...edited, event: issueFor(application, edited.event)}, saved)
+    submit: (edited, saved) => reviewApproval(
+        context, application, {...edited, event: issueFor(application, edited.event)}, inspected?.inspection(),
+        {ids: [...saved.ids, ...begun?.saved.ids ?? []]})
   });
   const step = openStep();
   const title = translate('application_edit_title', {id: application.id});

@@ -1,6 +1,7 @@
 // The trader's side of an application: the form, the check of the answers, and the withdrawal.
 import {SavedInput} from '../account/saved_input';
-import {Ledger} from '../api/ledger';
+import {AttachmentLimits} from '../api/attachments';
+import {Ledger, Refusal} from '../api/ledger';
 import {Application, ApplicationContent, isOwnOfficer, isOwnTrader, submitApplication, withdrawApplication} from '../api/office';
 import {optional} from '../api/optional_data';
 import {localizedNames} from '../api/participant_names';
@@ -17,6 +18,8 @@ import {translate} from '../words/words';
 import {applicationSummary} from './application_summary';
 import {certificateForm, formValues} from './certificate_form';
 import {Section, textOf} from './controls';
+import {enclosuresCard} from './enclosures_card';
+import {EnclosuresSection, enclosuresSection} from './enclosures_section';
 import {FormContext, hasOfficeRecords} from './form_context';
 
 /// The node's limit for a remark or a reason.
@@ -49,6 +52,14 @@ function remarkSection(values: Fields, requestId: () => string): Section {
   };
 }
 
+/// Names the file or the reference that the node has refused, because the step has no field for it.
+function namedRefusal(error: unknown, {attachments, references}: ApplicationContent): unknown {
+  if (!(error instanceof Refusal)) return error;
+  const [, list, at] = /^(attachments|references)\[(\d+)\]/.exec(error.field) ?? [];
+  const name = list === 'attachments' ? attachments?.[Number(at)]?.name : references?.[Number(at)]?.text;
+  return name ? new Error(`${name}: ${error.message}`) : error;
+}
+
 /// Opens the step in which the trader checks the answers and submits them.
 async function checkAnswers(
     context: FormContext, content: ApplicationContent,
@@ -56,7 +67,9 @@ async function checkAnswers(
     Promise<void> {
   const {ledger} = context;
   const submit = async () => {
-    const {id} = await submitApplication(ledger, content, requestId, earlier);
+    const {id} = await submitApplication(ledger, content, requestId, earlier).catch((error: unknown) => {
+      throw namedRefusal(error, content);
+    });
     saved.discard();
     showNotice(translate('application_sent', {id}));
     navigate(`/application/${id}`);
@@ -71,17 +84,18 @@ async function checkAnswers(
       place,
       h('div', {class: 'narrow stack check-answers'},
         pageHead(translate('application_check'), {lead: translate('application_check_lead')}),
-        warnings.map((text) => alertBox('attention', text)), summary,
+        warnings.map((text) => alertBox('attention', text)), summary, content.attachments && enclosuresCard(content),
         formCard(unsaved, h('p', {}, translate('application_declaration')), translate('application_submit'), submit)));
   place.querySelector('h1')?.focus();
 }
 
 /// Shows the form in `place`, below `note`. `values` come from the page's address.
-/// `earlier` is the application that the form revises.
+/// `earlier` is the application that the form revises. Without `limits`, the node takes no attachments or references.
 export function showApplicationForm(
-    context: FormContext, place: HTMLElement,
+    context: FormContext, limits: AttachmentLimits|undefined, place: HTMLElement,
     {values, note, earlier}: {values?: Fields, note?: Child, earlier?: Application}): void {
   let requestId = '';
+  let enclosed: EnclosuresSection|undefined;
   const lastSection = (given: Fields) => {
     requestId = textOf(given['request_id']);
     return remarkSection(given, () => requestId);
@@ -89,13 +103,15 @@ export function showApplicationForm(
   const submit = async (content: ApplicationContent, saved: SavedInput) => {
     requestId ||= toHex(crypto.getRandomValues(new Uint8Array(requestIdBytes)));
     await saved.save();
-    await checkAnswers(context, content, {saved, requestId, earlier});
+    await checkAnswers(context, {...content, ...enclosed?.enclosures()}, {saved, requestId, earlier});
   };
   const about = earlier ? `${earlier.id}.${earlier.revision}` : '';
+  const {references = [], attachments = []} = earlier ?? {};
   const form = certificateForm(context, {
-    values: values ?? (earlier ? {...formValues(earlier), remark: earlier.remark} : {}),
+    values: values ?? (earlier ? {...formValues(earlier), remark: earlier.remark, references, attachments} : {}),
     subject: {form: 'application', about, link: values ? location.search : ''},
     asksExporter: false,
+    privateSection: limits && ((given) => enclosed = enclosuresSection(context.ledger, limits, given)),
     lastSection,
     footnote: translate('application_form_footnote'),
     submit
@@ -104,13 +120,14 @@ export function showApplicationForm(
 }
 
 /// Opens the step in which the trader revises an application. `reason` repeats what the office asked for.
-export function reviseApplication(context: FormContext, earlier: Application, reason: Child): void {
+export function reviseApplication(
+    context: FormContext, limits: AttachmentLimits|undefined, earlier: Application, reason: Child): void {
   const place = h('div', {class: 'stack'});
   const step = openStep();
   replace(
       step, h('div', {class: 'narrow stack'}, pageHead(translate('application_edit_title', {id: earlier.id})), place));
   step.querySelector('h1')?.focus();
-  showApplicationForm(context, place, {earlier, note: reason});
+  showApplicationForm(context, limits, place, {earlier, note: reason});
 }
 
 /// Opens the step in which the trader confirms the withdrawal of an application.

@@ -47,7 +47,7 @@ function readLines(answers: Answers, lines: GoodsLine[], hasPrices: boolean): Fi
       }));
 }
 
-function parseParcels(text: string): string {
+export function parseParcels(text: string): string {
   const parcels = plainCount(text);
   if (Number(parcels) === 0) throw new Error(translate('goods_parcels_zero'));
   return parcels;

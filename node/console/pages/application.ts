@@ -1,12 +1,15 @@
 // The page of one application. The trader follows, revises or withdraws it, and an officer decides on it.
+import {AttachmentLimits, attachmentLimits} from '../api/attachments';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {Application, applications} from '../api/office';
 import {isClear} from '../concerns/concern';
 import {concernPanel} from '../concerns/panel';
-import {ApplicationCheck, approveApplication, askReason, checkApplication, editApplication, withImpliedAllocation} from '../issuing/application_decision';
+import {ApplicationCheck, approveApplication, askReason, checkApplication, editApplication, InspectionForm, inspectionForm, withImpliedAllocation} from '../issuing/application_decision';
 import {confirmWithdrawal, reviseApplication, whyNoApplications} from '../issuing/application_form';
 import {applicationSummary} from '../issuing/application_summary';
+import {attachmentWarnings, enclosuresCard} from '../issuing/enclosures_card';
 import {FormContext, loadFormContext} from '../issuing/form_context';
+import {recordedInspections} from '../issuing/inspection_card';
 import {applicationTag, isOutOfUse, lostRevisionNote} from '../records/applications';
 import {certificateLink, stateTag} from '../records/certificate_link';
 import {allocationCard} from '../signing/allocation';
@@ -97,26 +100,33 @@ function stepButtons(problem: HTMLElement): StepButton {
   };
 }
 
-function traderActions(context: FormContext, application: Application, button: StepButton): Child {
+function traderActions(
+    context: FormContext, limits: AttachmentLimits|undefined, application: Application, button: StepButton): Child {
   if (!isOpen(application))
     return h('a', {class: 'btn', href: `/apply?application=${application.id}`}, translate('application_copy'));
   const isReturned = application.state === 'changes_needed';
-  const revise = () => reviseApplication(context, application, isReturned ? stateNote(application, true) : null);
+  const revise = () =>
+      reviseApplication(context, limits, application, isReturned ? stateNote(application, true) : null);
   return [
     button('application_edit', revise, isReturned),
     button('application_withdraw', () => confirmWithdrawal(context.ledger, application))
   ];
 }
 
-/// `check` is undefined if the key cannot issue certificates.
+/// `check` is undefined if the key cannot issue certificates. If there is an `inspection`, it has the Approve button.
 function officerActions(
-    context: FormContext, application: Application, check: ApplicationCheck|undefined, button: StepButton): Child {
+    context: FormContext, application: Application, check: ApplicationCheck|undefined,
+    inspection: InspectionForm|undefined, button: StepButton): Child {
   if (!isOpen(application)) return null;
   const isWaiting = application.state === 'submitted';
   return [
-    check && !check.problem ? button('application_approve', () => approveApplication(context, application), true) :
-                              null,
-    check ? button('application_edit', () => editApplication(context, application), check.problem !== undefined) : null,
+    check && !check.problem && !inspection ?
+        button('application_approve', () => approveApplication(context, application), true) :
+        null,
+    check ?
+        button(
+            'application_edit', () => editApplication(context, application, inspection), check.problem !== undefined) :
+        null,
     isWaiting ? button('application_request_changes', () => askReason(context, application, 'request_changes')) : null,
     button('application_reject', () => askReason(context, application, 'reject'))
   ];
@@ -129,7 +139,8 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
   const title = translate('application_title', {id});
   const unavailable = await whyNoApplications(ledger);
   if (unavailable) return replace(page, back, pageHead(title), unavailable);
-  const [context, found] = await Promise.all([loadFormContext(ledger), findApplication(ledger, id)]);
+  const [context, found, limits] =
+      await Promise.all([loadFormContext(ledger), findApplication(ledger, id), attachmentLimits(ledger)]);
   const application = found && withImpliedAllocation(context, found);
   if (!application)
     return replace(
@@ -140,8 +151,9 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
   const certificateState = (await certificateStates(ledger, [application])).get(application.id);
   const problem = h('div', {role: 'alert'});
   const button = stepButtons(problem);
-  const actions =
-      isTrader ? traderActions(context, application, button) : officerActions(context, application, check, button);
+  const inspection = check && limits && inspectionForm(context, application);
+  const actions = isTrader ? traderActions(context, limits, application, button) :
+                             officerActions(context, application, check, inspection, button);
   const lead = [
     h('bdi', {}, context.names.ofTrader(application.trader)), ' · ',
     translate('application_submitted_at', {time: moment(application.submitted)})
@@ -150,9 +162,13 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
   replace(
       page, back, pageHead(title, {status: applicationTag(application.state, certificateState), lead, actions}),
       problem, stateNote(application, isTrader, certificateState), await amendmentNote(ledger, application),
-      lostRevisionNote(application), check && checkNotes(context, check),
+      lostRevisionNote(application),
+      check && checkNotes(context, {...check, warnings: [...check.warnings, ...attachmentWarnings(application)]}),
       isToDecide && !check ? alertBox('progress', translate('new_needs_exporting_office')) : null,
       await applicationSummary(context, {...application, event}, isOpen(application)),
       check?.allocation &&
-          allocationCard(check.allocation, {participants: context.countries, companies: context.names}));
+          allocationCard(check.allocation, {participants: context.countries, companies: context.names}),
+      limits && enclosuresCard(application, ledger),
+      recordedInspections(application, application.event, 'application_as_applied'),
+      check?.problem ? null : inspection?.element);
 }

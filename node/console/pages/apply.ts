@@ -1,11 +1,13 @@
 // The page on which a trader applies for a certificate. `?application=ID` copies an application. `?copy=` and
 // `?source=` work as on /new.
+import {attachmentLimits} from '../api/attachments';
 import {Ledger} from '../api/ledger';
 import {Application, applications} from '../api/office';
 import {showApplicationForm, whyNoApplications} from '../issuing/application_form';
 import {copiesMax, copyOf} from '../issuing/copies';
 import {FormContext, loadFormContext} from '../issuing/form_context';
 import {startFromLink} from '../issuing/new_certificate';
+import {numberInAddress, UnreadableAddress} from '../ui/address';
 import {h, link, replace} from '../ui/dom';
 import {backLink, menu, pageHead} from '../ui/layout';
 import {redirect} from '../ui/router';
@@ -31,14 +33,17 @@ export async function showApply(ledger: Ledger, page: HTMLElement): Promise<void
     replace(place, problem);
     return show(pageHead(title));
   }
-  const [context, earlier] = await Promise.all([loadFormContext(ledger), applications(ledger)]);
+  const [context, earlier, limits] =
+      await Promise.all([loadFormContext(ledger), applications(ledger), attachmentLimits(ledger)]);
   const query = new URLSearchParams(location.search);
-  const copied = earlier.find(({id}) => String(id) === query.get('application'));
+  const wanted = numberInAddress('application');
+  const copied = earlier.find(({id}) => id === wanted);
+  if (wanted !== undefined && !copied) throw new UnreadableAddress('application', 'address_application');
   const start = copied ? {
     values: await copyOf(context, copied),
     note: alertBox('progress', translate('copied_from_application', {id: copied.id}))
   } :
                          await startFromLink(context, query);
   show(pageHead(title, {lead: translate('apply_lead'), actions: copyMenu(context, earlier)}));
-  showApplicationForm(context, place, start ?? {});
+  showApplicationForm(context, limits, place, start ?? {});
 }

@@ -81,7 +81,7 @@ async function showPublicCheck(ledger: Ledger, page: HTMLElement, number: string
 /// Shows the page of a certificate. A user who may not read the certificate sees only whether it is genuine.
 export async function showCertificate(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
   const draw = async(): Promise<void> => {
-    const inUse = () => page.querySelector('.step,form,.menu[open]');
+    const inUse = () => page.querySelector('.step,form,.menu[open],.in-use');
     const inUseBefore = inUse();
     const contents = await loadContents(ledger, number);
     const {stored, values} = contents;

@@ -155,7 +155,8 @@ test('notes, companies and a consignee are restored, and deleted once the node h
   await browser.press('Save note');
   await assertRestored(['paper/IN-0000001', 'Edit the consignee'], {party_name: 'Gems', party_address: 'Quay\n1'});
   await browser.press('Save');
-  await assertRestored(['traders', 'Invite a trader'], {name: 'New Cutters', email: 'desk@example.org'});
+  await assertRestored(
+      ['traders', 'Invite a trader'], {name: 'New Cutters', email: 'desk@example.org', person_name: 'Person A'});
   await browser.press('Create link');
   await browser.find('#enrolment-link');
   await assertRestored([await browser.run('return location.pathname.slice(1)'), 'Edit details'], {phone: '+91 22'});
@@ -186,6 +187,7 @@ test('a trader’s forms of release 0.4.0 open whole, and the office’s answers
   await assertRestored(['application/1', 'Edit'], {parcels: '3'});
   assert.deepEqual(await values('hs_lines[0].weight_centicarats'), ['120.00']);
   await assertRestored(['application/1', 'Reject'], {reason: 'No licence'}, ['application/1', 'Ask for changes']);
+  await assertRestored(['application/1'], {inspected_carats: '119,5', inspected_finding: 'Weighed twice'});
   await assertRestored([`certificate/${third}`, 'Respond and close'], {response: 'We are searching'});
   await browser.press('Send response');
   assert.ok(!await hasSaved(' remark.response '));

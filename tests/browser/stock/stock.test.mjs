@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import {after, test} from 'node:test';
 
 import {goods, Officer, weight} from '../corrections/officer.mjs';
+import {fillInspection} from '../support/application.mjs';
 import {Browser} from '../support/browser.mjs';
 import {fillCertificate} from '../support/certificate_form.mjs';
 import {startNetwork} from '../support/network.mjs';
@@ -200,10 +201,13 @@ test('a trader sees only its own stock, and the office allocates the sources of 
   assert.match(await officer.open('application/1'), /20\.00 ct come from lots that other traders imported/);
   await browser.press('Edit');
   await browser.see('The certificate will state');
+  const found = {carats: '70', parcels: shipment.parcels};
+  await fillInspection(browser, found);
   await browser.press('Continue');
   await browser.find('.review .allocation');
   assert.deepEqual(await textsOf('#application-changes'), []);
   await officer.open('application/1');
+  await fillInspection(browser, found);
   await browser.press('Approve');
   await sign('Certificate details');
   assert.deepEqual(

@@ -17,6 +17,7 @@ const documentLeft =
 const keys = {
   Enter: {windowsVirtualKeyCode: 13, text: '\r'},
   ' ': {windowsVirtualKeyCode: 32, text: ' '},
+  Tab: {windowsVirtualKeyCode: 9},
   ArrowRight: {windowsVirtualKeyCode: 39},
   ArrowDown: {windowsVirtualKeyCode: 40},
 };
