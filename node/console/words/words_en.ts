@@ -30,7 +30,6 @@ import {issuingTexts} from './en/issuing';
 import {keyTexts} from './en/keys';
 import {nameTexts} from './en/names';
 import {peopleTexts} from './en/people';
-import {peopleActivityTexts} from './en/people_activity';
 import {printingTexts} from './en/printing';
 import {privacyTexts} from './en/privacy';
 import {processTexts} from './en/process';
@@ -59,7 +58,6 @@ export const english = {
   ...concernKindTexts,
   ...concernTexts,
   ...registerTexts,
-  ...peopleActivityTexts,
   ...printingTexts,
   ...keyTexts,
   ...peopleTexts,
