@@ -54,6 +54,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"indicators", kPublic, "indicator name unit watch ask urgent minimum benign_cause not_here computed_by"},
     {"issuing_keys", kPublic, "participant body public_key from to revoked"},
     {"key_status", kKeys, "public_key participant kind holder status revoked recovery_key recovery_from"},
+    {"last_signatures", kKeys, "public_key participant holder at"},
     {"latest_totals", kAssessment,
      "year issued issued_centicarats in_transit in_transit_centicarats imports imported_centicarats"},
     {"library", kPublic,

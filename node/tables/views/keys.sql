@@ -26,6 +26,13 @@ FROM (
   )
 );
 
+-- When each key of an office or administrator last signed. Administrators cannot read the events themselves.
+CREATE VIEW last_signatures AS
+SELECT k.public_key, k.party AS participant, k.holder,
+       (SELECT at FROM events e WHERE substr(e.public_key, 1, 8) = substr(k.key, 1, 8) AND e.public_key <> ''
+          AND e.public_key = k.key ORDER BY log_index DESC, position DESC LIMIT 1) AS at
+FROM keys k WHERE kind IN ('body', 'administrator');
+
 -- The events that each root key signed in the last 30 days. A participant that keeps its root key offline can detect
 -- theft here. Events about certificates are omitted, because they appear in `history`.
 CREATE VIEW root_key_uses AS

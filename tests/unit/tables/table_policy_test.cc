@@ -174,7 +174,7 @@ TEST_F(TablePolicyTest, AnAdministratorReadsOnlyKeysBeyondThePublicTables) {
   for (const SchemaObject& object : expected_schema())
     EXPECT_THAT(query_as(administrator, object.name), testing::Not(testing::ContainsRegex("SECRET|BW-0000001")))
         << object.name;
-  for (const char* table : {"keys", "key_status"})
+  for (const char* table : {"keys", "key_status", "last_signatures"})
     EXPECT_THAT(query_as(administrator, table), testing::HasSubstr("PORT"));
   EXPECT_THAT(query_as(administrator, "today?office=PORT"), testing::HasSubstr("BAD_REQUEST"));
 }
