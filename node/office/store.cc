@@ -32,6 +32,7 @@ Result<Store> Store::connect(const std::filesystem::path& file, StoreKind kind, 
   Store store(std::move(database), kind);
   // With a rollback journal, a commit is durable only if the journal's removal is synced too.
   TRY(store.execute("PRAGMA synchronous = EXTRA"));
+  TRY(store.execute("PRAGMA secure_delete = ON"));
   TRY_ASSIGN(const auto format, store.number("PRAGMA user_version"));
   if (format <= kStoreFormat) return store;
   return fail(Reason::STORE_NEWER_FORMAT, file.string(),

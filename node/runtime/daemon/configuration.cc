@@ -9,6 +9,7 @@
 #include <sstream>
 #include <utility>
 
+#include "node/office/erasure/retention.h"
 #include "node/office/texts.h"
 #include "proto/base/assert.h"
 #include "proto/base/encoding.h"
@@ -80,6 +81,9 @@ const std::vector<Setting>& settings() {
        "`mail.sendmail`. Messages contain links, and invitations are sent, only if `listen.public_address` is set."},
       {"mail.office", "none",
        "Address at which the office is notified of new enrolments and applications, and of problems with shipments."},
+      {"office.retention_years", "none",
+       "Years after which the node erases closed office records, former companies and people, and entries of the "
+       "activity log, from 3 to 100. Without it, the node keeps everything."},
       {"documents.kilobytes_per_second", "`256`",
        "Maximum rate at which the node fetches documents from other nodes, and separately at which it sends them, from "
        "32 to 1000000. Keep it well below the speed of the node's connection. It does not limit clients."},
@@ -176,7 +180,7 @@ class SettingsReader {
 
   std::size_t number(std::string_view key, std::int64_t least, std::int64_t most) {
     const auto* node = find(key);
-    if (node == nullptr) return std::stoul(default_of(key));
+    if (node == nullptr) return default_of(key).empty() ? 0 : std::stoul(default_of(key));
     const auto value = node->value_exact<std::int64_t>();
     if (!value || *value < least || *value > most) {
       fault(node, key, "expected a whole number from " + std::to_string(least) + " to " + std::to_string(most));
@@ -419,6 +423,7 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
   out.documents = {
       1'000 * reader.number("documents.kilobytes_per_second", kDocumentKilobytesLeast, kDocumentKilobytesLimit),
       reader.number("documents.free_megabytes_min", 0, kFreeMegabytesLimit) << 20, reader.digests("documents.refuse")};
+  out.retention_years = reader.number("office.retention_years", office::kRetentionYearsMin, office::kRetentionYearsMax);
   out.log_level = reader.text("log.level", {"debug", "info", "warn", "error"});
   out.log_format = reader.text("log.format", {"text", "json"});
   out.pool_envelopes_max = reader.number("limits.pool_envelopes_max", 1, kPoolEnvelopesLimit);

@@ -43,6 +43,7 @@ struct Configuration {
   std::size_t snapshot_every_blocks{};  ///< 0 disables snapshots
   mail::Settings mail = {};
   documents::Settings documents = {};
+  std::size_t retention_years{};                    ///< 0 keeps the office's records for ever
   std::map<std::string, std::string> written = {};  ///< the settings in the file, each as its key and its TOML value
 };
 

@@ -31,6 +31,7 @@
 #include "node/runtime/daemon/table_writer.h"
 #include "node/runtime/documents/document_service.h"
 #include "node/runtime/documents/peer_channel.h"
+#include "node/runtime/mail/waiting_mail.h"
 #include "node/runtime/peers/fair_queue.h"
 #include "node/runtime/platform/clock.h"
 #include "node/runtime/platform/log.h"
@@ -312,14 +313,16 @@ class RunningNode final : public Node {
     const PublicKey key = startup_.key.public_key();
     std::vector<std::filesystem::path> startup_files{configuration_.key_file};
     if (startup_.journal) startup_files.push_back(journal_path(configuration_.data_dir, key));
-    keeper_ = std::make_unique<private_data::Keeper>(
-        private_data::Keeper::Parts{.places = places,
-                                    .participant = configuration_.participant,
-                                    .node_key = key,
-                                    .startup_files = std::move(startup_files),
-                                    .snapshot = [this] { return snapshot(); },
-                                    .keyring = [this] { return keyring(); },
-                                    .is_key_retired = [this, key] { return startup_.store->key_retired(key); }});
+    keeper_ = std::make_unique<private_data::Keeper>(private_data::Keeper::Parts{
+        .places = places,
+        .participant = configuration_.participant,
+        .node_key = key,
+        .startup_files = std::move(startup_files),
+        .snapshot = [this] { return snapshot(); },
+        .keyring = [this] { return keyring(); },
+        .is_key_retired = [this, key] { return startup_.store->key_retired(key); },
+        .retention_years = static_cast<std::int64_t>(configuration_.retention_years),
+        .has_waiting_mail = std::bind_front(mail::has_waiting_mail, configuration_.data_dir)});
   }
 
   void pass_on_blocks(const std::vector<ExecutedPtr>& blocks) {

@@ -11,8 +11,11 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/transaction.h"
 #include "node/ledger/voting_set.h"
+#include "node/office/erasure/purge.h"
+#include "node/office/erasure/retention.h"
 #include "node/office/ownership.h"
 #include "node/runtime/platform/clock.h"
+#include "node/runtime/platform/log.h"
 #include "node/runtime/private_data/ledger_position.h"
 #include "node/runtime/private_data/new_records.h"
 #include "proto/base/encoding.h"
@@ -25,6 +28,10 @@ namespace {
 constexpr int kPauseFactor = 20;
 /// How long a request to a new validator waits for it to start voting.
 constexpr std::chrono::seconds kFirstVoteWait{3};
+constexpr std::chrono::seconds kErasureRetryInterval{30};
+/// Attachments make the notes file too large to read after each change. Above this size, it is read only when it has
+/// been replaced or has caused an error, and after kRereadInterval.
+constexpr off_t kLargeNotesBytes = 64L * 1024 * 1024;
 
 std::chrono::nanoseconds thread_processor_time() {
   timespec time{};
@@ -52,6 +59,8 @@ bool Keeper::Reread::is_due(const std::filesystem::path& file) {
   const int result = ::stat(file.c_str(), &status);
   std::string seen = absl::StrCat(result, " ", status.st_ino, " ", status.st_size, " ", status.st_ctim.tv_sec, " ",
                                   status.st_ctim.tv_nsec);
+  if (status.st_size > kLargeNotesBytes && file.filename() == office::kNotesFileName)
+    seen = absl::StrCat(status.st_ino);
   const auto now = std::chrono::steady_clock::now();
   if (seen == stamp && now < at) return false;
   stamp = std::move(seen);
@@ -163,6 +172,7 @@ Result<void> Keeper::use_office(bool is_write, const std::function<Result<void>(
                             .is_ledger_current = is_current,
                             .use_notes = std::bind_front(&Keeper::use_store, this, office::StoreKind::kNotes)};
     session.visit_all_records = records_changed_since(*state, std::nullopt);
+    session.retention_years = parts_.retention_years;
     TRY(work(session));
     lock.lock();
     if (followed_ == since) followed_ = state->tip().height;
@@ -209,6 +219,7 @@ void Keeper::look() {
   }
   for (const office::StoreKind kind : kStoreKinds) look_at_store(kind);
   follow_ledger();
+  erase_due_data();
 }
 
 Result<void> Keeper::create_if_new(office::StoreKind kind) {
@@ -300,6 +311,34 @@ void Keeper::follow_ledger() {
   static_cast<void>(use_office(false, [](office::Session& session) {
     return session.store.read([&] { return office::follow_ledger(session); });
   }));
+}
+
+void Keeper::erase_due_data() {
+  {
+    const std::lock_guard lock(mutex_);
+    if (std::ranges::any_of(stores_, [](const StoreState& store) { return store.error.has_value(); })) return;
+  }
+  if (std::chrono::steady_clock::now() < erasure_retry_at_ || !check_ownership(office::StoreKind::kOffice)) return;
+  const std::int32_t today = day_of(wall_now_ms());
+  const bool is_retention_due = is_progressing_ && retention_day_ != today;
+  if (!erasures_reread_.is_due(places().file(office::StoreKind::kOffice)) && !is_retention_due) return;
+  const auto done = use_office(true, [&](office::Session& session) -> Result<void> {
+    TRY(session.store.read([&] { return office::follow_ledger(session); }));
+    // A failure of the retention period must not hold up an administrator's erasure.
+    Result<void> retained = is_retention_due ? office::apply_retention(session) : Result<void>();
+    if (is_retention_due && retained) retention_day_ = today;
+    TRY_ASSIGN(const auto erasures, office::finish_erasures(session, {places().data_dir, parts_.has_waiting_mail}));
+    for (const office::Erasure& erasure : erasures)
+      if (erasure.state == "complete")
+        log_event(Level::kInfo, "erasure_completed", {{"kind", erasure.kind}, {"subject", erasure.subject}});
+      else
+        erasures_reread_ = {};
+    return retained;
+  });
+  if (done) return;
+  log_event(Level::kWarn, "erasure_delayed", {{"part", done.error().field}, {"why", done.error().message}});
+  erasures_reread_ = {};
+  erasure_retry_at_ = std::chrono::steady_clock::now() + kErasureRetryInterval;
 }
 
 }  // namespace kimberlite::runtime::private_data

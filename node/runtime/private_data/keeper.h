@@ -1,6 +1,6 @@
 // Looks after a running node's private data. It creates the stores on a new node, records what exists, and checks it on
 // its own thread, so that a slow or locked file delays nothing else. Requests reach the stores through it, and it
-// refuses those that would build on lost data. Thread-safe.
+// refuses those that would build on lost data. The thread also finishes erasures. Thread-safe.
 #pragma once
 
 #include <array>
@@ -42,6 +42,9 @@ class Keeper {
     std::function<std::shared_ptr<const Keyring>()> keyring;
     /// Returns true if the key has cast votes that are missing from this machine's journal.
     std::function<bool()> is_key_retired;
+    std::int64_t retention_years = 0;  ///< see office::Session
+    /// See office::OtherCopies.
+    std::function<bool(const std::string& trader, TimeMs until)> has_waiting_mail = {};
   };
   /// Creates the stores that the node has never had, and starts the thread.
   explicit Keeper(Parts parts);
@@ -98,6 +101,7 @@ class Keeper {
   void look_at_refusals();
   std::string look_at_viewing_keys() const;
   void follow_ledger();
+  void erase_due_data();
   void record_write_count(office::StoreKind kind, office::Store& store);
 
   const Parts parts_;
@@ -105,8 +109,11 @@ class Keeper {
   std::atomic<bool> has_progressed_{};
   std::atomic<bool> has_voted_{};
   std::atomic<bool> began_empty_{};
-  Reread refusals_reread_;  // like the next member, only for the keeper's thread
+  Reread refusals_reread_;  // like the next four members, only for the keeper's thread
   std::string refusals_problem_;
+  Reread erasures_reread_;
+  std::chrono::steady_clock::time_point erasure_retry_at_;
+  std::int32_t retention_day_{};  // the last day on which the retention period was applied
   mutable std::mutex mutex_;
   std::array<StoreState, kStoreKinds.size()> stores_;
   std::vector<std::string> other_warnings_;  // guarded by mutex_, like the next two members

@@ -3,10 +3,33 @@
 #include <atomic>
 #include <filesystem>
 #include <latch>
+#include <map>
+#include <set>
 #include <stdexcept>
 #include <thread>
 
 namespace kimberlite::office {
+namespace {
+
+/// Returns the newest rows of each table of records. Counters and unfinished uploads are not records.
+std::map<std::string, std::multiset<std::string>> newest_rows(Store& store) {
+  std::map<std::string, std::multiset<std::string>> rows;
+  const auto name_of = +[](const tables::Statement& row) { return row.text(0); };
+  const auto names = store.rows(name_of,
+                                "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN "
+                                "('sqlite_sequence', 'write_count', 'daily_uses', 'attachments')");
+  for (const std::string& table : names.value_or(std::vector<std::string>()))
+    static_cast<void>(store.for_each_row("SELECT * FROM " + table + " ORDER BY rowid DESC LIMIT 20", {},
+                                         [&](const tables::Statement& row) {
+                                           std::string text;
+                                           for (int column = 0; column < row.columns(); ++column)
+                                             if (!row.name(column).ends_with("_ms")) text += row.text(column) + "|";
+                                           rows[table].insert(text);
+                                         }));
+  return rows;
+}
+
+}  // namespace
 
 json::object changed(json::object object, const json::object& changes) {
   for (const auto& change : changes) object[change.key()] = change.value();
@@ -28,7 +51,7 @@ OfficeFixture::OfficeFixture() {
   notes_.execute("PRAGMA synchronous = OFF").value();
 }
 
-Result<json::object> OfficeFixture::request(Store& store, const User& user, const Request& sent) {
+Session OfficeFixture::session_of(Store& store, const User& user) {
   Session session{store, world_.state(), "BW", now_, user, std::string(test::world_chain_id().view())};
   session.position.block_time = world_.now();
   session.is_ledger_current = is_ledger_current_;
@@ -39,6 +62,11 @@ Result<json::object> OfficeFixture::request(Store& store, const User& user, cons
     return {};
   };
   session.visit_all_records = session.visit_new_records;
+  return session;
+}
+
+Result<json::object> OfficeFixture::request(Store& store, const User& user, const Request& sent) {
+  Session session = session_of(store, user);
   return respond(session, sent, send_notice_);
 }
 
@@ -47,7 +75,12 @@ Result<json::object> OfficeFixture::get(const User& user, const std::string& tar
 }
 
 Result<json::object> OfficeFixture::post(const User& user, const std::string& resource, const json::object& body) {
-  return request(store_, user, {resource, true, json::serialize(body)});
+  auto before = newest_rows(store_);
+  auto response = request(store_, user, {resource, true, json::serialize(body)});
+  auto after = newest_rows(store_);
+  EXPECT_TRUE(before["activity"] != after["activity"] || before == after)
+      << "an unlogged change of " << resource << ": " << body;
+  return response;
 }
 
 json::array OfficeFixture::list(const User& user, const std::string& target) {

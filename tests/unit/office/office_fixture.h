@@ -44,9 +44,11 @@ class OfficeFixture : public testing::Test {
   OfficeFixture();
 
   [[nodiscard]] std::filesystem::path file() const { return folder_.path() / kStoreFileName; }
+  Session session_of(Store& store, const User& user);
   /// Answers a request with the given store. Thread-safe if each thread has its own store and `send_notice_` is null.
   Result<json::object> request(Store& store, const User& user, const Request& sent);
   Result<json::object> get(const User& user, const std::string& target);
+  /// Fails the test if the request changes a record without an entry in the activity log.
   Result<json::object> post(const User& user, const std::string& resource, const json::object& body);
   /// Returns the array that a GET of `target` returns under the resource's name.
   json::array list(const User& user, const std::string& target);
