@@ -68,7 +68,7 @@ test('a browser without Ed25519 gets a list of supported browsers', async () => 
       return known(format, key, algorithm, ...rest);
     };`);
   await browser.go(`http://${nodes.EC}/today`);
-  await browser.see('Firefox 129');
+  await browser.see('a current version of Chrome or Firefox');
   await browser.see('kimberlite console');
 });
 

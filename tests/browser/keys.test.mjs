@@ -232,7 +232,7 @@ test('without shared workers, a reload signs out', async () => {
   await browser.press('New certificate');
   await browser.find('[name=importer]');
   await browser.reload();
-  await browser.see('You were signed out automatically');
+  await browser.see('your browser did not keep your key when it loaded this page');
   await isClosed();
   await browser.command('Page.removeScriptToEvaluateOnNewDocument', {identifier});
 });

@@ -1,6 +1,7 @@
 // The sign-in form: a key that is saved in this browser, a key file, or a key of the local console.
 import {codeForm, hasLocalConsoleSession, isLocalConsole, keySelector} from '../account/local_console';
 import {hasLostAccess, holderName, holderOf, keyPage, localConsoleAccount, whyBrowserCannotSign, withPerson} from '../account/sign_in';
+import {signOutCause} from '../account/sign_out_cause';
 import {noteSignIn} from '../api/activity';
 import {isRevoked} from '../api/key_status';
 import {Ledger} from '../api/ledger';
@@ -8,9 +9,9 @@ import {optional} from '../api/optional_data';
 import {readTextFile} from '../formats/text_file';
 import {Locked} from '../keys/encrypted';
 import {readKeyFile, unlockKeyFile} from '../keys/key_file';
-import {idleMinutesMax} from '../keys/key_session';
+import {KeyPair} from '../keys/key_pair';
 import {KeyStore, SavedKey} from '../keys/key_store';
-import {Holder, KeyPair} from '../keys/keys';
+import {Holder} from '../keys/keys';
 import {clearSignInMarker} from '../keys/sign_in_marker';
 import {Child, h, link, replace} from '../ui/dom';
 import {field, formCard, messageOf, showErrors, unsaved} from '../ui/fields';
@@ -150,7 +151,7 @@ async function browserForms(ledger: Ledger, done: Continuation): Promise<Child> 
   const isEnrolling = saved.some(({enrolment}) => enrolment);
   return [
     hasLostAccess() ? alertBox('blocked', translate('signed_out_revoked')) : null,
-    hasEnded && !hasLostAccess() ? alertBox('attention', translate('session_ended', {minutes: idleMinutesMax})) : null,
+    hasEnded && !hasLostAccess() ? alertBox('attention', signOutCause()) : null,
     isEnrolling ?
         alertBox('progress', translate('enrolment_started'), ' ', link('/enrol', translate('view_enrolment'))) :
         null,

@@ -3,7 +3,7 @@
 import {translate} from '../words/words';
 
 import {lock, Locked, nonceBytes, saltBytes, unlock} from './encrypted';
-import {KeyPair, pairOf, seedBytes} from './keys';
+import {KeyPair, pairOf, seedBytes} from './key_pair';
 
 const inClear = 'kimberlite-key-v1';
 const underPassphrase = 'kimberlite-key-passphrase-v1';

@@ -1,12 +1,13 @@
 // The signed-in key, shared by all tabs of this browser. It is held only in memory. The session expires after a period
 // without user input, or shortly after the last tab closes.
 import {lock, Locked} from './encrypted';
-import {draftSecretOf, Holder, KeyPair, signWith} from './keys';
+import {draftSecretOf, KeyPair, signWith} from './key_pair';
+import {Holder} from './keys';
 
 /// The session expires after this many minutes without typing or clicking.
 export const idleMinutesMax = 30;
 /// The session expires this long after the last page has closed, unless another page connects.
-const noPagesMsMax = 10_000;
+export const noPagesMsMax = 10_000;
 export const expiryCheckIntervalMs = 5_000;
 
 export interface SignedInKey extends Holder {
@@ -17,6 +18,13 @@ interface Secret extends SignedInKey {
   /// The secret key. It is a non-exportable CryptoKey if an earlier release stored the key, and PKCS #8 bytes
   /// otherwise.
   secret: KeyPair['secret']|CryptoKey;
+}
+
+/// What the next key worker needs to continue a session (standby.ts).
+export interface SessionCopy {
+  key: Secret;
+  usedMs: number;
+  pageSeenMs: number;  ///< the last time at which a page was open
 }
 
 /// A page's request to the key worker (key_worker.ts), normally a call of a KeySession method. The response has the
@@ -52,6 +60,17 @@ export class KeySession {
     if (!this.key) return;
     this.key = undefined;
     this.onClosed();
+  }
+
+  /// Returns undefined if no user is signed in. A CryptoKey needs no copy, because each page finds it in IndexedDB.
+  copy(): SessionCopy|undefined {
+    const {key, usedMs, noPagesSinceMs: pageSeenMs = Date.now()} = this;
+    return !key || key.secret instanceof CryptoKey ? undefined : {key, usedMs, pageSeenMs};
+  }
+  /// Continues a session, unless it has expired. Neither timeout restarts.
+  resume({key, usedMs, pageSeenMs}: SessionCopy): void {
+    [this.key, this.usedMs, this.noPagesSinceMs] = [key, usedMs, pageSeenMs];
+    this.checkExpiry();
   }
 
   /// Returns the public data of the key that is signed in on the network `chainId`. If there is none, returns "ended"

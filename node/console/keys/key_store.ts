@@ -4,8 +4,9 @@ import {translate} from '../words/words';
 
 import {inDatabase} from './database';
 import {Locked, unlock} from './encrypted';
+import {KeyPair} from './key_pair';
 import {callKeySession, isConnected} from './key_session_client';
-import {Holder, Key, KeyPair} from './keys';
+import {Holder, Key} from './keys';
 import {clearSignInMarker, hasSignInMarker, setSignInMarker} from './sign_in_marker';
 
 export const passphraseCharactersMin = 10;

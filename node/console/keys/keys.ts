@@ -38,7 +38,7 @@ export function canSign(): boolean {
 
 /// Returns true if this browser supports Ed25519, which older versions of all browsers do not.
 export async function supportsEd25519(): Promise<boolean> {
-  return pairOf(new Uint8Array(seedBytes)).then(() => true, () => false);
+  return pairOf(new Uint8Array(seedBytes).fill(1)).then(() => true, () => false);
 }
 
 /// A secret key in PKCS #8 format for WebCrypto, and its public key in hex.

@@ -22,7 +22,7 @@ async function submit(events) {
   globalThis.localStorage ??= {getItem: () => null};
   globalThis.navigator ??= {languages: ['en']};
   const {encodeEnvelope, readKeyFile, signEnvelope, signWith} =
-      await importConsole(['keys/keys', 'keys/key_file', 'proof/wire']);
+      await importConsole(['keys/keys', 'keys/key_pair', 'keys/key_file', 'proof/wire']);
   const call = async (path, request) => (await fetch(`http://${network.nodes.BW}/v1/${path}`, request)).json();
   const {publicKey, secret} = await readKeyFile(readFileSync(office.keyFile('BW', 'body-BW-AUTHORITY'), 'utf8'));
   const payload = encodeEnvelope(await call('schema'), {

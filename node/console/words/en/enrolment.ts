@@ -27,9 +27,8 @@ export const enrolmentTexts = {
   connection_insecure:
       'You cannot sign in, because the connection is not secure. Use a web address that starts with https://, or ' +
       'use a browser on the computer that hosts this website.',
-  browser_unsupported:
-      'This browser cannot create digital signatures. Use Chrome 137, Edge 137, Firefox 129, Safari 17 or a newer ' +
-      'version. If you cannot update your browser, ask your administrator for the “kimberlite console” program, ' +
+  browser_unsupported: 'This browser cannot create digital signatures. Use a current version of Chrome or Firefox. ' +
+      'If you cannot update your browser, ask your administrator for the “kimberlite console” program, ' +
       'which can create the signatures instead.',
   approval_pending: 'Your office has not approved your key yet. Try again later, or contact the office.',
   enrolment_started: 'You created a key in this browser. You can sign in once your office has approved it.',

@@ -3,6 +3,9 @@ export const keyTexts = {
   news_ended: 'This page no longer updates, because you have lost access. Sign in again.',
   key_file_other: 'This is not a key file. Choose the file whose name ends in .key.',
   key_file_damaged: 'This key file is damaged. Use a backup copy.',
+  session_lost:
+      'You were signed out automatically, because your browser did not keep your key when it loaded this page. ' +
+      'This can happen after a reload or in a new tab.',
   key_lost: 'You were signed out, and nothing was signed. Sign in again.',
   key_unknown: 'This key is not registered. Ask your Kimberley Process authority to register it.',
   key_revoked: 'This key was revoked. Ask your Kimberley Process authority for a new one.',
