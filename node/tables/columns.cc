@@ -31,6 +31,12 @@ constexpr std::string_view kTimes[] = {"at", "due", "ended", "since", "until", "
 constexpr std::string_view kParties[] = {"participant", "exporter", "importer", "partner"};
 constexpr std::string_view kAmounts[] = {"centicarats", "cents"};
 
+/// Computed columns with dates or times, besides those named *_date. Unlike kTimes, they may hold an empty text.
+constexpr std::string_view kComputedTimes[] = {"added",         "awaited_since", "changed", "closes", "day",
+                                               "ends",          "issued",        "lapses",  "opened", "removed",
+                                               "recovery_from", "revoked",       "updated"};
+constexpr std::string_view kPeriodColumns[] = {"year", "quarter", "month", "period"};
+
 /// In the view `summary`, the row with the totals of all participants has this value in the column `participant`.
 constexpr std::string_view kAll = "all";
 
@@ -128,6 +134,27 @@ std::unexpected<Error> impossible_value(const Condition& condition, const std::s
               quoted_excerpt(condition.value) + " is not a valid value, because " + allowed);
 }
 
+/// Returns true if the condition sets one end of a range of computed times. A few views use such a name for a number.
+bool limits_computed_time(const TableColumn& column, const Condition& condition) {
+  return column.value_kind == ValueKind::kTexts && !column.typed && condition.kind != Condition::Kind::kEquals &&
+         (column.name.ends_with("_date") || is_listed(kComputedTimes, column.name)) && !condition.value.empty() &&
+         !is_whole_number(condition.value);
+}
+
+/// Periods are compared as texts, so a range that begins at "1/2007" would otherwise select every row.
+Result<void> check_period_condition(const TableColumn& column, const Condition& condition) {
+  constexpr std::size_t kYearDigits = 4;
+  constexpr std::string_view kParts[] = {"", "Q1", "Q2", "Q3", "Q4", "H1", "H2"};
+  const std::string_view text = condition.value;
+  if (column.value_kind != ValueKind::kTexts || !is_listed(kPeriodColumns, column.name) || text.empty()) return {};
+  if (text.size() >= kYearDigits && is_whole_number(text.substr(0, kYearDigits)) &&
+      is_listed(kParts, text.substr(kYearDigits)))
+    return {};
+  if (column.name != "quarter" && !time_prefix(text).empty()) return {};
+  const char* example = column.name == "year" ? "2007" : column.name == "month" ? "2007-01" : "2007Q1";
+  return impossible_value(condition, "it is not a " + column.name + ". Write one like " + example + ".");
+}
+
 }  // namespace
 
 bool has_parties(std::string_view column) {
@@ -179,7 +206,8 @@ Result<Comparison> compare(const TableColumn& column, const Condition& condition
   const std::string value = "?" + std::to_string(parameter);
   const std::string_view sign = condition.kind == Kind::kFrom ? " >= " : condition.kind == Kind::kTo ? " <= " : " = ";
   const std::string compared = name + std::string(sign);
-  if (column.value_kind == ValueKind::kTimes) {
+  TRY(check_period_condition(column, condition));
+  if (column.value_kind == ValueKind::kTimes || limits_computed_time(column, condition)) {
     const std::string_view begins = time_prefix(condition.value);
     if (begins.empty())
       return impossible_value(

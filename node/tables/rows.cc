@@ -416,7 +416,8 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   if (query.table == kSearch) return rows(search_rows(database, query, names));
   if (query.table == kLookup) return rows(lookup_rows(database, query));
   if (is_virtual) {
-    if (query.conditions.size() != 1 || query.conditions[0].column != "number" || !query.order.empty())
+    if (query.conditions.size() != 1 || query.conditions[0].column != "number" ||
+        query.conditions[0].kind != Condition::Kind::kEquals || !query.order.empty())
       return fail(Reason::BAD_REQUEST, "number",
                   "the table " + query.table +
                       " requires exactly one condition and cannot be sorted. Remove any sorting and any other "

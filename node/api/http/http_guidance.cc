@@ -44,6 +44,10 @@ struct CheckRequest {
 Result<CheckRequest> parse_check_request(const tables::Query& query) {
   CheckRequest check;
   for (const tables::Condition& condition : query.conditions) {
+    if (condition.kind != tables::Condition::Kind::kEquals ||
+        std::ranges::count(query.conditions, condition.column, &tables::Condition::column) > 1)
+      return fail(Reason::BAD_REQUEST, condition.column,
+                  "a check takes one value for each parameter. Give it once, without .from or .to.");
     if (condition.column == "number") {
       check.number = parse_typed_id(condition.value).number;
       if (check.number.empty() && !condition.value.empty())

@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 #include <charconv>
 
+#include "node/api/openapi/openapi.h"
 #include "node/tables/query.h"
 #include "proto/text/leaf_json.h"
 
@@ -31,10 +32,10 @@ Result<LogEvents> LogEvents::from_request(const ApiRequest& request, LogSize now
     const auto last = index_in(request.last_event_id);
     return last ? Result<LogEvents>(LogEvents(*last + 1)) : std::unexpected(last.error());
   }
+  TRY(check_documented_parameters(request.target));
   TRY_ASSIGN(const auto query, tables::parse_query(request.target));
   if (query.conditions.empty()) return LogEvents(now.value);
-  const tables::Condition& condition = query.conditions.front();
-  const auto from = index_in(condition.column == "from" ? condition.value : "");
+  const auto from = index_in(query.conditions.front().value);
   return from ? Result<LogEvents>(LogEvents(*from)) : std::unexpected(from.error());
 }
 

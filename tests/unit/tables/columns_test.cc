@@ -54,6 +54,9 @@ TEST_F(Columns, RejectImpossibleValues) {
   EXPECT_THAT(refusal("certificates?state=sent"), HasSubstr("must be one of pending_coapproval, issued,"));
   EXPECT_THAT(refusal("certificates?issued.from=23.12.2007"), HasSubstr("2007-01-31"));
   EXPECT_THAT(refusal("certificates?issued.from=2007-13-45"), HasSubstr("2007-01-31"));
+  EXPECT_THAT(refusal("flows?quarter.from=1/2007"), HasSubstr("2007Q1"));
+  EXPECT_THAT(refusal("flows?year.to=last"), HasSubstr("not a year"));
+  EXPECT_THAT(refusal("stock?received_date.from=1.2.2007"), HasSubstr("2007-01-31"));
   EXPECT_THAT(refusal("today?due.to=tomorrow"), HasSubstr("2007-01-31"));
   EXPECT_THAT(refusal("certificates?weight_centicarats.from=10.50"), HasSubstr("1050 for 10.50"));
   EXPECT_THAT(refusal("today?days_late.from=abc"), HasSubstr("contains numbers"));
