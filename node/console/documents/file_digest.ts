@@ -1,5 +1,5 @@
 // Hashes files in the browser, and receives the files that users drop on a page. The public page bundles this file.
-import {canSign} from '../keys/keys';
+import {canSign} from '../keys/key_pair';
 import {sha256} from '../proof/sha2';
 import {toHex} from '../proof/wire';
 

@@ -1,11 +1,12 @@
 // The page of one block: /block/HEIGHT or /block/DIGEST.
 import {isDigest} from '../frame/search';
+import {numberInAddress} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {count, translate} from '../words/words';
 
-import {absenceNote, Context, digest, epochLink, explanation, forbiddenNote, numberInAddress, partyLink, timeLabel, timeOf, wholeNumber} from './context';
+import {absenceNote, Context, digest, epochLink, explanation, forbiddenNote, partyLink, timeLabel, timeOf, wholeNumber} from './context';
 import {Block, isAbsent, loadBlock, loadEvents} from './data';
 import {eventList, eventPaging, neighbours, rowsPerPage} from './tables';
 

@@ -73,8 +73,3 @@ export function absenceNote(context: Context, absence: Absence, missing: string)
 export function wholeNumber(text: string|null): number|undefined {
   return text !== null && /^\d{1,15}$/.test(text) ? Number(text) : undefined;
 }
-
-/// Returns a whole number from the query of the page's address.
-export function numberInAddress(name: string): number|undefined {
-  return wholeNumber(new URLSearchParams(location.search).get(name));
-}

@@ -9,13 +9,14 @@ import {Schema} from '../proof/wire';
 import {eventTable} from '../records/event_table';
 import {eventName} from '../records/labels';
 import {withOriginNames} from '../records/origins';
+import {numberInAddress} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, pageHead} from '../ui/layout';
 import {navigationSignal, redraw} from '../ui/router';
 import {alertBox, tag, Tone} from '../ui/status';
 import {count, optionalText, translate} from '../words/words';
 
-import {blockLink, Context, digest, forbiddenNote, numberInAddress, partyLink, timeLabel, timeOf} from './context';
+import {blockLink, Context, digest, forbiddenNote, partyLink, timeLabel, timeOf} from './context';
 import {isAbsent, orAbsence} from './data';
 import {loadStoredEvents, StoredEvent} from './event_fields';
 import {recordKeysOf} from './event_records';

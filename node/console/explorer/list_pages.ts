@@ -1,10 +1,11 @@
 // The paged lists of all blocks, events and epochs. A page's address names its first row, so that it shows the same
 // rows after the ledger has grown.
+import {numberInAddress} from '../ui/address';
 import {Child, h, replace} from '../ui/dom';
 import {backLink, pageHead} from '../ui/layout';
 import {TextKey, translate} from '../words/words';
 
-import {Context, forbiddenNote, numberInAddress} from './context';
+import {Context, forbiddenNote} from './context';
 import {isAbsent, loadBlocks, loadEpochs, loadEvents} from './data';
 import {blockTable, epochTable, eventList, eventPaging, neighbours, rowsPerPage} from './tables';
 

@@ -2,12 +2,13 @@
 // /explorer/KIND?participant=CODE&id=NAME.
 import {searchPage, SubjectKind, subjectLabels, subjectPage} from '../frame/search';
 import {stonesLink} from '../records/flow_links';
+import {numberInAddress} from '../ui/address';
 import {Child, link, replace} from '../ui/dom';
 import {backLink, card, pageHead} from '../ui/layout';
 import {redirect} from '../ui/router';
 import {translate} from '../words/words';
 
-import {absenceNote, Context, explanation, numberInAddress, partyLink} from './context';
+import {absenceNote, Context, explanation, partyLink} from './context';
 import {isAbsent, loadEventsOf} from './data';
 import {eventList, eventPaging, rowsPerPage} from './tables';
 

@@ -4,6 +4,7 @@ import {namesByCode} from '../api/participant_names';
 import {PagedQuery, pagedQuery, pagingFooter} from '../queue/paging';
 import {addressWith, flowsPath, stonesLink} from '../records/flow_links';
 import {isOriginGroup} from '../records/origins';
+import {choiceInAddress} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
 import {card, pageHead, tabs} from '../ui/layout';
@@ -31,8 +32,7 @@ class FlowResults {
 
   constructor(private readonly ledger: Ledger, private readonly participants: Row[]) {
     this.names = namesByCode(participants);
-    this.by = dimensions.find((name) => name === this.paging.conditions['by']) ??
-        dimensions.find((name) => !this.filters[name]) ?? 'period';
+    this.by = choiceInAddress('by', dimensions) ?? dimensions.find((name) => !this.filters[name]) ?? 'period';
   }
 
   /// Throws Refusal.

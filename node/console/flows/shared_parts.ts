@@ -2,6 +2,7 @@
 import {Ledger, Query, Refusal, Row, sheetToDownload} from '../api/ledger';
 import {hasPartialTotals} from '../api/unconnected';
 import {downloadButton} from '../tables/table_view';
+import {addressProblem, UnreadableAddress} from '../ui/address';
 import {Child, h, link} from '../ui/dom';
 import {card, emptyState} from '../ui/layout';
 import {saveFile} from '../ui/save_file';
@@ -44,6 +45,7 @@ export function emptyCard(text: string, next?: Child): HTMLElement {
 
 /// Explains why the node refused a query. Throws any other error again.
 export function whyRefused({key}: Ledger, error: unknown): HTMLElement {
+  if (error instanceof UnreadableAddress) return addressProblem(error);
   if (!(error instanceof Refusal) || error.isFailure) throw error;
   if (error.reason === 'NOT_A_PARTICIPANT') {
     const published = link('/figures?list=published', translate('front_published'));

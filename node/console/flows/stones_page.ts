@@ -9,6 +9,7 @@ import {conditionText, pagedQuery, pagingFooter} from '../queue/paging';
 import {certificateLink, stateTag} from '../records/certificate_link';
 import {addressWith, flowsPath, StoneSource, stoneSources} from '../records/flow_links';
 import {originName, typedOrigin} from '../records/origins';
+import {refuseOtherParameters} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
 import {backLink, card, emptyState, pageHead, tabs} from '../ui/layout';
@@ -215,8 +216,10 @@ class StonesPage {
 export async function showStones(ledger: Ledger, page: HTMLElement): Promise<void> {
   // The table `holdings` calls a zone `area`.
   const {area, ...parameters} = Object.fromEntries(new URLSearchParams(location.search));
-  if (area) return redirect(addressWith('/stones', {...parameters, zone: area}));
+  if (area && !parameters['zone']) return redirect(addressWith('/stones', {...parameters, zone: area}));
   const source = stoneSources.find((name) => parameters[name]);
+  refuseOtherParameters(
+      source ? [source, ...source === 'zone' ? ['mined_in'] : [], ...listColumns, 'limit', 'offset'] : stoneSources);
   if (!source) return redirect('/flows');
   await new StonesPage(ledger, await ledger.query('participants'), source).show(page);
 }

@@ -51,7 +51,7 @@ async function publishedSource(context: Context, readsRecords: boolean): Promise
 export async function showStatistics(context: Context, page: HTMLElement): Promise<void> {
   const [ledgerYears, isOwnTrade] =
       await Promise.all([unlessForbidden(tradeYears(context)), seesOnlyOwnTrade(context)]);
-  const tabs = ledgerYears ? [ledgerTab, publishedTab] : [publishedTab];
+  const tabs = [ledgerTab, publishedTab];
   const tab = tabOf(tabs);
   const source = ledgerYears && tab === ledgerTab ?
       ledgerSource(context, ledgerYears, isOwnTrade) :

@@ -3,6 +3,7 @@ import {SmallTable} from '../api/bounded_queries';
 import {Query, Row, Table, tablePage} from '../api/ledger';
 import {navigationOf} from '../frame/navigation';
 import {csvButton} from '../tables/table_view';
+import {choiceInAddress} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
 import {loadFailure} from '../ui/failures';
 import {card, emptyState, tabs} from '../ui/layout';
@@ -118,8 +119,9 @@ export function listCards(context: Context, lists: List[], party?: string): Prom
   return Promise.all(lists.map((list) => new ListCard(context, list, party).render()));
 }
 
-/// Returns the tab with this id, or else the first one. The default id comes from the URL.
-export function tabOf(all: ListTab[], id = new URLSearchParams(location.search).get('list')): ListTab {
+/// Returns the tab with this id, or else the first one. The default id comes from the URL, and throws
+/// UnreadableAddress if no tab has it.
+export function tabOf(all: ListTab[], id = choiceInAddress('list', all.map((tab) => tab.id))): ListTab {
   return all.find((tab) => tab.id === id) ?? all[0] as ListTab;
 }
 

@@ -1,5 +1,6 @@
 // The selection of a participant and a year, which the pages Statistics, Indicators and Reviews keep in their URL.
 import {Query} from '../api/ledger';
+import {choiceInAddress, textInAddress} from '../ui/address';
 import {h} from '../ui/dom';
 import {field} from '../ui/fields';
 import {redraw} from '../ui/router';
@@ -44,9 +45,11 @@ function selector(name: string, options: Option[]): HTMLElement {
 }
 
 /// Renders the selectors; without `years`, only that of the participant. A change calls only `draw`, so that the
-/// keyboard focus is kept.
+/// keyboard focus is kept. Throws UnreadableAddress if the URL's participant or year is invalid.
 export function selectionForm(
     {participants, nameOf}: Context, years: string[]|undefined, draw: () => Promise<void>): HTMLElement {
+  choiceInAddress('participant', participants.map(({code}) => String(code)));
+  textInAddress('year', /^\d{4}$/, 'address_year');
   const names = participants.map(({code}): Option => [String(code), nameOf(String(code))])
                     .sort(([, one], [, other]) => one.localeCompare(other, language));
   // The year in the URL may have figures only on another tab.

@@ -3,12 +3,15 @@
 import {Query, Row} from '../api/ledger';
 import {fileButton} from '../documents/file_picker';
 import {documentAddress, documentRows, formatAndSize, mayAddDocuments} from '../documents/records';
+import {showSignInForm} from '../enrolment/sign_in_form';
 import {isDigest} from '../frame/search';
+import {choiceInAddress, numberInAddress, refuseOtherParameters, textInAddress} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
 import {field} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {backLink, card, emptyState, pageHead, tabs} from '../ui/layout';
+import {redraw} from '../ui/router';
 import {tag} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
 import {actionLabel, count, day, language, optionalText, TextKey, translate} from '../words/words';
@@ -91,7 +94,7 @@ async function publishedList(context: Context): Promise<Child> {
 /// Renders one page of the party's own documents, or of all that it may read, newest first.
 async function partyList(context: Context, list: 'own'|'readable'): Promise<Child> {
   const {ledger} = context;
-  const skip = Math.max(0, Math.floor(Number(parameter('skip'))) || 0);
+  const skip = numberInAddress('skip') ?? 0;
   const own = list === 'own' ? {party: ledger.key?.party ?? ''} : {};
   const {rows, more} = await ledger.table('documents', {...own, order: '-added', limit: rowsPerPage, offset: skip});
   if (rows.length === 0) return h('div', {class: 'card'}, emptyState(translate('library_none')));
@@ -134,12 +137,16 @@ export async function showLibraryPage(context: Context, page: HTMLElement, subje
   if (!ledger.hasDocuments)
     return replace(page, pageHead(title), h('div', {class: 'card'}, emptyState(translate('library_unsupported'))));
   const digest = isDigest(subject) ? subject.toLowerCase() : undefined;
+  if (subject && !digest) return replace(page, pageHead(title), emptyState(translate('address_damaged')));
   const mayAdd = await mayAddDocuments(ledger);
   if (digest) {
     replace(page, backLink('/library', title), await digestReport(context, digest));
   } else {
     const isParty = ledger.key !== undefined && ledger.key.kind !== 'trader';
-    const list = isParty && lists.find((one) => one === parameter('list')) || 'published';
+    const list = choiceInAddress('list', isParty || !ledger.key ? lists : ['published'] as const) ?? 'published';
+    if (list !== 'published' && !ledger.key) return showSignInForm(ledger, page, redraw);
+    refuseOtherParameters(['list', 'add', ...list === 'published' ? ['participant', 'year'] : ['skip']]);
+    textInAddress('year', /^\d{4}$/, 'address_year');
     const tab = (one: typeof lists[number]) =>
         ({address: `/library?list=${one}`, text: translate(`library_${one}`), isCurrent: one === list});
     const add =

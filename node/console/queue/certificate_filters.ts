@@ -4,6 +4,7 @@ import {certificatesPage} from '../frame/search';
 import {originChoices} from '../records/origins';
 import {h, link} from '../ui/dom';
 import {field} from '../ui/fields';
+import {monthField} from '../ui/month_field';
 import {navigate} from '../ui/router';
 import {language, TextKey, translate} from '../words/words';
 
@@ -35,9 +36,10 @@ export function choiceFilter(label: TextKey, name: string, choices: [string, str
   return field(translate(label), select(name, [['', translate('find_all')], ...choices], value));
 }
 
-/// Renders the filters. `countries` and `states` map codes to localised names.
+/// Renders the filters. `countries` and `states` map codes to localised names. `dates` limit the months.
 export function certificateFilters(
-    {conditions, order}: PagedQuery, countries: Map<string, string>, states: Map<string, string>): HTMLElement {
+    {conditions, order}: PagedQuery, countries: Map<string, string>, states: Map<string, string>,
+    dates: [first: string, last: string]): HTMLElement {
   const others = Object.entries(conditions).filter(([name]) => !controlled.includes(name));
   const apply = (control: string) => {
     const chosen = [...new FormData(form)].filter(([, value]) => String(value).trim() !== '');
@@ -56,10 +58,9 @@ export function certificateFilters(
     event.preventDefault();
     apply('text');
   };
-  // A month changes with each digit of its year, so it applies only when the year is complete.
   const change = ({target}: Event) => {
-    const {name, value} = target as HTMLInputElement;
-    if (name !== 'text' && !(name === 'month' && value.startsWith('0'))) apply(name);
+    const {name} = target as HTMLInputElement;
+    if (name !== 'text') apply(name);
   };
   const text =
       h('input', {type: 'search', name: 'text', value: conditions['text'], placeholder: translate('list_search_hint')});
@@ -71,7 +72,7 @@ export function certificateFilters(
       choice('shares_origin', 'mined_in', originChoices(countries)),
       choice('list_exporting_country', 'exporter', countries), choice('list_importing_country', 'importer', countries),
       choice('list_status', 'state', states),
-      field(translate('list_month'), h('input', {type: 'month', name: 'month', value: conditions['month']})),
+      monthField(translate('list_month'), 'month', ...dates, conditions['month']),
       field(translate('list_sort'), sorting), others.length > 0 ? h('ul', {class: 'row'}, others.map(removal)) : null);
   return form;
 }

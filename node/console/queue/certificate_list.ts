@@ -17,7 +17,7 @@ import {Column, dataTable} from '../ui/table';
 import {amount, capitalized, carats, count, day, dollars, translate, translateCount, translateName} from '../words/words';
 
 import {certificateFilters, focusLastFilter} from './certificate_filters';
-import {matchesMax, selectCertificates, Selection} from './certificate_query';
+import {issueDates, matchesMax, selectCertificates, Selection} from './certificate_query';
 import {omittedGoods} from './omitted_goods';
 import {describeQuery, PagedQuery, pagedQuery, pagingFooter} from './paging';
 
@@ -37,7 +37,7 @@ async function saveList(ledger: Ledger, list: Selection): Promise<void> {
     ...table.rows.map((row) => sides.map((side) => companies.details(row, side)?.name ?? ''))
   ];
   const rows = csvRows(ledger, 'parcels', table).map((cells, at) => [...cells, ...names[at] ?? []]);
-  saveCsv(`${location.pathname.split('/').pop()}.csv`, rows);
+  await saveCsv(`${location.pathname.split('/').pop()}.csv`, rows);
 }
 
 /// Below the number, names a one-sided voucher, and the seals if the search text `text` is part of them.
@@ -104,7 +104,8 @@ async function certificateStates(ledger: Ledger): Promise<Map<string, string>> {
 export async function showCertificateList(ledger: Ledger, page: HTMLElement): Promise<void> {
   const query = pagedQuery();
   const {conditions, order, limit, offset} = query;
-  const [countries, states] = await Promise.all([localizedNames(ledger), certificateStates(ledger)]);
+  const [countries, states, dates] =
+      await Promise.all([localizedNames(ledger), certificateStates(ledger), issueDates(ledger)]);
   const list = await selectCertificates(ledger, conditions, order, {party: countries, state: states});
   const table = await ledger.table('parcels', {...list.query, limit, offset});
   const {rows} = table;
@@ -129,7 +130,7 @@ export async function showCertificateList(ledger: Ledger, page: HTMLElement): Pr
       h('p', {class: 'printed-conditions'}, describeQuery(ledger, conditions, countries)),
       isCutShort ? alertBox('attention', translate('list_cut_short', {count: count(matchesMax)})) : null,
       omittedGoods(table, conditions),
-      h('section', {class: 'card'}, certificateFilters(query, countries, states), results),
+      h('section', {class: 'card'}, certificateFilters(query, countries, states, dates), results),
       hasUnknown ? h('p', {class: 'soft'}, translate('confidential_cells')) : null);
   focusLastFilter(page);
 }

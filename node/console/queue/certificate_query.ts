@@ -1,7 +1,8 @@
 // Turns the URL of the certificate list into a query of the view `parcels`. The node searches numbers, seals and
 // companies. This module resolves the names of countries and states in the user's language.
-import {Ledger, Query, Row} from '../api/ledger';
+import {Ledger, Query, Row, unlessRefused} from '../api/ledger';
 import {searchKey} from '../frame/search';
+import {monthInAddress} from '../ui/month_field';
 
 /// The node's limit on the certificates of each kind of match (kSearchCandidatesMax in node/tables/search.h).
 export const matchesMax = 20_000;
@@ -17,10 +18,10 @@ export interface Selection {
   meaning?: string;  ///< the country or state that the search text was taken for
 }
 
-/// Returns the conditions for the first and last day of a month such as "2026-12", or none for any other text.
-async function issuedIn(ledger: Ledger, month: string): Promise<Query> {
+/// Returns the conditions for the first and last day of a month such as "2026-12", or none without a month.
+async function issuedIn(ledger: Ledger, month: string|undefined): Promise<Query> {
+  if (!month) return {};
   const last = new Date(`${month}-01T00:00:00Z`);
-  if (Number.isNaN(last.getTime())) return {};
   last.setUTCMonth(last.getUTCMonth() + 1, 0);
   // The local console may relay to a node of release 0.4.0, which lists only the time of entry.
   const [sample] = await ledger.query('parcels', {limit: 1});
@@ -28,14 +29,25 @@ async function issuedIn(ledger: Ledger, month: string): Promise<Query> {
   return {[`${column}.from`]: `${month}-01`, [`${column}.to`]: last.toISOString().slice(0, 10)};
 }
 
+/// Returns the first and last date of issue of all certificates, or empty texts if there are none. Throws Refusal.
+export async function issueDates(ledger: Ledger): Promise<[first: string, last: string]> {
+  const dateAt = async (direction: string) => {
+    const firstBy = async (column: string) =>
+        (await ledger.query('parcels', {order: direction + column, limit: 1}))[0]?.[column];
+    // A node of release 0.4.0 lists only the time of entry.
+    return String(await unlessRefused(firstBy('issue_date'), undefined) ?? await firstBy('issued') ?? '');
+  };
+  return Promise.all([dateAt(''), dateAt('-')]);
+}
+
 /// Returns the query for the list's conditions, and its totals. Besides the columns of `parcels`, the conditions may be
 /// `text` and `month`. A whole name of a country or state takes precedence over the node's search, and the beginning of
-/// a word in such a name counts only if that search finds nothing. Throws Refusal.
+/// a word in such a name counts only if that search finds nothing. Throws Refusal or UnreadableAddress.
 export async function selectCertificates(
     ledger: Ledger, conditions: Record<string, string>, order: Query, names: NamedCodes): Promise<Selection> {
-  const {text: typed = '', month = '', ...others} = conditions;
+  const {text: typed = '', month: _, ...others} = conditions;
   const [text, key] = [typed.trim(), searchKey(typed)];
-  const filters = {...others, ...await issuedIn(ledger, month)};
+  const filters = {...others, ...await issuedIn(ledger, monthInAddress('month'))};
   const select = async(more: Query): Promise<Selection> => ({
     query: {...filters, ...more, order: '-issued', ...order},
     totals: await ledger.sums('parcels', {...filters, ...more})

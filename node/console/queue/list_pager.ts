@@ -1,5 +1,6 @@
 // The part of a long queue that the work queue shows: one page of one list, and what the filter finds on other pages.
 import {Ledger, Row} from '../api/ledger';
+import {countInAddress} from '../ui/address';
 import {Child, h} from '../ui/dom';
 import {navigate} from '../ui/router';
 import {alertBox} from '../ui/status';
@@ -40,10 +41,11 @@ export class ListPager {
   async rows(long: LongQueue|undefined, names: FilterNames, isSelected: (about: string) => boolean): Promise<Row[]> {
     const {ledger, list} = this;
     const chosen = new URLSearchParams(location.search);
+    const wanted = countInAddress('page') ?? 1;
     const pages = long ? pageCount(long, list) : 0;
     if (long !== this.long) {
       // The list may have become shorter since the page was chosen.
-      this.page = Math.max(0, Math.min(Math.floor(Number(chosen.get('page'))) || 1, pages) - 1);
+      this.page = Math.max(0, Math.min(wanted, pages) - 1);
       this.pageRows = long ? await loadPage(ledger, long, list, this.page) : [];
       [this.long, this.search] = [long, undefined];
     }

@@ -1,6 +1,7 @@
 // What the certificate list and the pages of other tables share: their paging, and the description of their conditions.
 import {Ledger, Query} from '../api/ledger';
 import {nameOf} from '../tables/table_view';
+import {countInAddress, numberInAddress} from '../ui/address';
 import {Child, h} from '../ui/dom';
 import {capitalized, count, day, moment, translate, translateName} from '../words/words';
 
@@ -14,11 +15,15 @@ export interface PagedQuery {
   offset: number;
 }
 
-/// Reads the page's URL. A limit or offset that is not a valid number gets its default.
+/// Reads the page's URL. Throws UnreadableAddress for an invalid limit or offset. The node checks the rest.
 export function pagedQuery(pageRows = defaultPageRows): PagedQuery {
   const {order, limit, offset, ...conditions} = Object.fromEntries(new URLSearchParams(location.search));
-  const whole = (text = '') => /^\d+$/.test(text) ? Number(text) : 0;
-  return {conditions, order: order ? {order} : {}, limit: whole(limit) || pageRows, offset: whole(offset)};
+  return {
+    conditions,
+    order: order ? {order} : {},
+    limit: countInAddress('limit') ?? pageRows,
+    offset: numberInAddress('offset') ?? 0
+  };
 }
 
 /// Renders the footer of a list that shows `shown` of `total` rows, with links to the neighbouring pages.

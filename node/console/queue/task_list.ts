@@ -1,6 +1,7 @@
 // One list of the work queue, with its filters, its selection and its batch actions. The filters are kept in the URL.
 // New rows can be shown at any time without disturbing the filters, the selection or the keyboard focus.
 import {hasStop} from '../concerns/concern';
+import {choiceInAddress} from '../ui/address';
 import {Child, h, replace} from '../ui/dom';
 import {loadFailure} from '../ui/failures';
 import {icon} from '../ui/icons';
@@ -75,6 +76,7 @@ export class TaskList {
       private readonly next: Child, private readonly otherPages: OtherPages) {
     this.layout = layouts[name];
     const chosen = new URLSearchParams(location.search);
+    const sort = choiceInAddress('sort', Object.keys(orders));
     const filter = () => this.applyFilters();
     const label = translate('queue_filter');
     this.text = h('input', {
@@ -90,7 +92,7 @@ export class TaskList {
     this.order =
         h('select', {name: 'sort', 'aria-label': translate('list_sort'), change: filter},
           Object.entries(orders).map(
-              ([value, [text]]) => h('option', {value, selected: value === chosen.get('sort')}, translate(text))));
+              ([value, [text]]) => h('option', {value, selected: value === sort}, translate(text))));
     const save = async () =>
         saveTasks(name, this.matching(this.total > this.tasks.length ? await otherPages.allTasks() : this.tasks));
     this.toolbar =

@@ -5,6 +5,7 @@ import {localizedNames} from '../api/participant_names';
 import {concernTitle, hasStop} from '../concerns/concern';
 import {Lot, Stock} from '../issuing/stock';
 import {hasWriteOffs, mayWriteOff, writeOffFormPage} from '../records/write_offs';
+import {choiceInAddress, refuseOtherParameters} from '../ui/address';
 import {Child, h, link, replace, withWholeIds} from '../ui/dom';
 import {pageHead, Tab, tabs} from '../ui/layout';
 import {alertBox} from '../ui/status';
@@ -67,7 +68,7 @@ function upperBoundNote(ledger: Ledger): Child {
 
 /// Throws Refusal.
 export async function showStockPage(ledger: Ledger, page: HTMLElement): Promise<void> {
-  const [input, wanted] = [keptInput(ledger), new URLSearchParams(location.search).get('list')];
+  const input = keptInput(ledger);
   const view = await loadView(ledger);
   // A node of release 0.4.0 has no balances, and the local console may relay to one.
   const [total, oldest] = await Promise.all(
@@ -85,6 +86,8 @@ export async function showStockPage(ledger: Ledger, page: HTMLElement): Promise<
   };
   const writeOffs = {id: 'write-offs', text: translate('stock_write_offs'), load: () => writeOffList(view, input)};
   const lists = [balances, lots, ...hasWriteOffs(ledger) ? [writeOffs] : []];
+  const wanted = choiceInAddress('list', lists.map(({id}) => id));
+  refuseOtherParameters(['list', 'owner', ...wanted === writeOffs.id ? [] : ['origins']]);
   const current = total ? lists.find(({id}) => id === wanted) ?? balances : lots;
   const links = lists.map((list): Tab => ({...list, address: `/stock?list=${list.id}`, isCurrent: list === current}));
   replace(

@@ -13,6 +13,7 @@ import {comparison, statedByOffice} from '../records/comparison';
 import {appliedCard, openCorrections} from '../records/correction_status';
 import {confidentialText, withFormerImporters} from '../records/vouching';
 import {actionsOn} from '../signing/actions';
+import {choiceInAddress} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, pageHead} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';
@@ -115,7 +116,7 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
   const forms = availableForms(shipment, actions.map(({event}) => event));
   const sender = partnerText({companies, countries}, certificate, 'exporter');
   const discrepancies = (written ?? []).filter(({kind, response}) => kind === 'discrepancy' && response === undefined);
-  const wanted = new URLSearchParams(location.search).get('form');
+  const wanted = choiceInAddress('form', ['confirm', 'correct', 'discrepancy', 'dispute']);
   const startsWithForm = awaitsConfirmation(certificate) && !written?.some(({kind}) => kind === 'discrepancy');
   const form = forms.find(({name}) => name === (wanted ?? (startsWithForm ? 'confirm' : '')));
   const names = {participants: countries, companies};
