@@ -225,7 +225,8 @@ test('every field of every event has a label, and no hint repeats its label', ()
 });
 
 test('every label and hint belongs to a field', () => {
-  const used = new Set(formFields().flat());
+  // signing/exporter_name.ts adds two fields to generated forms, which the schema does not have.
+  const used = new Set([...formFields().flat(), 'consignor_name', 'consignor_address']);
   const suffixes = Object.keys(english).flatMap((key) => /^(?:field|hint)_(.*)/.exec(key)?.[1] ?? []);
   assert.deepEqual(suffixes.filter((suffix) => !used.has(suffix)), []);
 });

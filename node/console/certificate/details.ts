@@ -22,8 +22,8 @@ function party(ledger: Ledger, {certificate, companies, participants}: Contents,
   const edit = button && h('small', {}, button);
   if (!company) return [country, trader ? h('small', {}, trader) : null, edit];
   return [
-    h('bdi', {}, company.name), h('small', {}, [country, trader].filter(Boolean).join(' · ')),
-    company.address ? h('small', {class: 'remark'}, h('bdi', {}, company.address)) : null, edit
+    h('bdi', {}, company.name), company.address ? h('small', {class: 'remark'}, h('bdi', {}, company.address)) : null,
+    h('small', {}, [country, trader].filter(Boolean).join(' · ')), edit
   ];
 }
 

@@ -16,10 +16,16 @@ function signer({participants, officers, companies, certificate}: Contents, step
   const {by, holder, public_key: key} = step;
   const side = (['exporter', 'importer'] as const)
                    .find((one) => holder && by === certificate[one] && holder === certificate[`${one}_trader`]);
+  // A later change of the name must not rewrite who took the step.
+  const nameThen = companies.changes(certificate)
+                       .find(
+                           (one) => one.side === side && one.kind === 'changed' &&
+                               Date.parse(one.at) > Date.parse(String(step['at'])))
+                       ?.before?.name;
   const officer = step['officer'] || officers.get(String(key));
   return [
     territoryName(String(by), participants),
-    holder && holder !== by ? [' · ', h('bdi', {}, side ? companies.of(certificate, side) : holder)] : null,
+    holder && holder !== by ? [' · ', h('bdi', {}, side ? nameThen || companies.of(certificate, side) : holder)] : null,
     officer && !side ? [' · ', link(`/record/key/${key}`, officer)] : null
   ];
 }

@@ -78,10 +78,15 @@ test('the importing officer copies the seller from the paper, for the importer a
   await browser.press('Sign');
   await browser.see('Exporter’s details entered');
   send('IN', {action: 'receipt.confirm', number: imports[0], carats: '1500.00'});
+  send('IN', {action: 'receipt.acknowledge', number: imports[1], carats: '1500.00', parcels: 2, seals_intact: true});
   rename('Third Name');
 
   await browser.signIn(node, keyFile('IN', 'trader-IN-TRADER-01'));
   await browser.see('Second Mines');
+  postAsIndia('certificate-companies', {number: imports[1], name: 'Amended Name', reason: 'As on the paper'});
+  await open(`certificate/${imports[1]}`);
+  await browser.see('After: Amended Name');
+  await browser.see('India · Renamed Exports');
   await open(`paper/${imports[0]}?receipt`);
   await browser.see('Sample Mines');
   await browser.see('Renamed Exports');
