@@ -136,9 +136,10 @@ std::unexpected<Error> impossible_value(const Condition& condition, const std::s
 
 /// Returns true if the condition sets one end of a range of computed times. A few views use such a name for a number.
 bool limits_computed_time(const TableColumn& column, const Condition& condition) {
-  return column.value_kind == ValueKind::kTexts && !column.typed && condition.kind != Condition::Kind::kEquals &&
-         (column.name.ends_with("_date") || is_listed(kComputedTimes, column.name)) && !condition.value.empty() &&
-         !is_whole_number(condition.value);
+  if (column.value_kind != ValueKind::kTexts || condition.kind == Condition::Kind::kEquals || condition.value.empty())
+    return false;
+  return column.name.ends_with("_date") ||
+         (is_listed(kComputedTimes, column.name) && !is_whole_number(condition.value));
 }
 
 /// Periods are compared as texts, so a range that begins at "1/2007" would otherwise select every row.
