@@ -47,21 +47,6 @@ inline constexpr std::string_view kRejected = "rejected";
 inline constexpr std::string_view kWithdrawn = "withdrawn";
 }  // namespace state
 
-/// An invitation to a company to create a key. Keys, salts and proofs are in hex.
-struct Invitation {
-  std::int64_t id{};
-  std::string state;
-  std::string office;
-  std::string trader;
-  std::string name;  ///< the company's name when it was invited
-  std::string salt;
-  std::string replaces;  ///< the lost key, or empty
-  TimeMs created;
-  TimeMs expires;
-  std::string public_key;  ///< empty until the trader submits a key
-  std::string proof;
-};
-
 /// The part of an application that the trader writes.
 struct ApplicationContent {
   std::string event;  ///< a JSON object with fields of `cert.issue`. It contains the price.
@@ -107,6 +92,8 @@ struct Notice {
     kKeySubmitted,    ///< This kind and the following ones are for the office.
     kApplicationSubmitted,
     kDiscrepancyReported,
+    kOfficerKeySubmitted,
+    kStaffChanged,
   };
   Kind kind{};
   Company company;               ///< If the office has saved no company for the trader, only `trader` is set.
@@ -114,6 +101,7 @@ struct Notice {
   std::string number = {};       ///< the certificate of a discrepancy
   std::string token = {};        ///< the secret of an invitation's link, /enrol#TOKEN. Never log or store it.
   std::string new_address = {};  ///< replaces a retired address; empty if the company gets no more mail
+  bool is_personal = false;  ///< true if `company.email` is a person's address. For staff, `company` has nothing else.
 };
 
 }  // namespace kimberlite::office

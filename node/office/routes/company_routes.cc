@@ -5,6 +5,7 @@
 #include "node/office/gaps.h"
 #include "node/office/imported_names.h"
 #include "node/office/invitations.h"
+#include "node/office/people/recipients.h"
 #include "node/office/routes/routes.h"
 
 namespace kimberlite::office {
@@ -24,7 +25,7 @@ Response get_companies(Session& session, const RequestFields& /*fields*/) {
         json::object{{"public_key", name.public_key}, {"name", name.name}, {"salt", name.salt}});
   TRY_ASSIGN(const auto companies, visible_companies(session));
   json::array list;
-  for (const Company& company : companies)
+  for (const Company& company : companies) {
     list.push_back(with_mail_state(session, company.trader,
                                    {{"trader", company.trader},
                                     {"name", company.name},
@@ -33,6 +34,10 @@ Response get_companies(Session& session, const RequestFields& /*fields*/) {
                                     {"phone", company.phone},
                                     {"wants_mail", company.wants_mail},
                                     {"registered_names", std::move(names_by_trader[company.trader])}}));
+    TRY_ASSIGN(const bool is_stopped,
+               is_mail_stopped(session.store, key_statuses(session), company.trader, company.email));
+    if (is_stopped) list.back().as_object()["mail_stopped"] = true;
+  }
   json::object response{{"companies", std::move(list)}, {"sends_mail", false}};
   TRY_ASSIGN(const auto gaps, recent_gaps(session.store, session.now));
   json::array periods;
