@@ -16,6 +16,7 @@ import {clearNotice} from '../ui/step';
 import {translate} from '../words/words';
 
 import {chosenKey, draftSecret, isLocalConsole, keySelector, LocalConsoleKey, localConsoleKeys, signWithLocalConsole} from './local_console';
+import {noteSignedIn} from './sign_out_cause';
 
 /// The page that shows the signed-in key, and saves it in the browser.
 export const keyPage = '/signin/key';
@@ -116,7 +117,7 @@ function holderLink(ledger: Ledger, key: Key): HTMLElement {
     if (company !== key.holder) headerName = {publicKey: key.publicKey, name};
     replace(element, name);
   };
-  if (!known) void optional(showName(), undefined);
+  if (!known && key.kind !== 'root') void optional(showName(), undefined);
   return element;
 }
 
@@ -126,10 +127,10 @@ export const hasLostAccess = () => wasRevoked;
 
 /// Throws if the key is revoked, and signs out if the browser holds it. The node's own refusal does not tell a revoked
 /// key from a wrong clock.
-async function leaveIfRevoked(ledger: Ledger): Promise<void> {
+export async function leaveIfRevoked(ledger: Ledger): Promise<void> {
   const {key, status} = ledger;
   if (!key || !await isRevoked(ledger, key.publicKey).catch(() => false)) return;
-  if (displayedKey?.publicKey === key.publicKey) {
+  if (displayedKey?.publicKey === key.publicKey && !wasRevoked) {
     wasRevoked = true;
     // The user may be enrolling the key that has replaced this one.
     if (location.pathname !== '/enrol') history.replaceState(null, '', '/signin');
@@ -174,6 +175,7 @@ export async function openAccount(ledger: Ledger): Promise<Child> {
   const key = await browserKey(store);
   setKey(ledger, key);
   displayedKey = key && {chainId, publicKey: key.publicKey};
+  noteSignedIn(key !== undefined);
   warnOfUnprotectedKey(key !== undefined && await store.unprotected() !== undefined);
   if (!key) return signInLink;
   wasRevoked = false;

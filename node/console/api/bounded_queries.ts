@@ -5,8 +5,8 @@ export type Query = Record<string, string|number>;
 
 /// The tables with a few rows for each party, office, trader or sanction, or one for each participant and year.
 export type SmallTable = 'applications'|'chair'|'contacts_offices'|'groups'|'indicators'|'issuing_keys'|'keys'|
-    'latest_totals'|'measures'|'network'|'observers'|'parameters_now'|'participants'|'presidency'|'published'|
-    'review_round'|'summary'|'tables'|'territories_holders'|'traders'|'visits';
+    'last_signatures'|'latest_totals'|'measures'|'network'|'observers'|'parameters_now'|'participants'|'presidency'|
+    'published'|'review_round'|'summary'|'tables'|'territories_holders'|'traders'|'visits';
 
 /// The states of a certificate that still need an action.
 export const openStates =

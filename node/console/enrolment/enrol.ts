@@ -1,7 +1,7 @@
 // The invited person's side of an enrolment. Each draw derives its step from the invitation and from the keys that are
 // saved in this browser, so the user can reload the page, lose the connection or come back later at any point.
 import {isLocalConsole} from '../account/local_console';
-import {keyPage, whyBrowserCannotSign} from '../account/sign_in';
+import {keyPage, leaveIfRevoked, whyBrowserCannotSign} from '../account/sign_in';
 import {Ledger, Refusal} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {enrolment, Invitation} from '../api/office';
@@ -134,6 +134,8 @@ async function finish(ledger: Ledger, page: HTMLElement, key: SavedKey): Promise
         translate('enrol_complete'), ' ',
         link(holder.kind === 'trader' ? '/company' : keyPage, translate('back_up_key')));
   };
+  // The user may still be signed in with the key that this one has replaced. Signing out draws the page again.
+  await leaveIfRevoked(ledger);
   const pair = takeCreatedKey(key.publicKey);
   if (pair) return welcome(await signInWithSavedKey(ledger, key, pair));
   show(page, 'enrol_approved_title', translate('enrol_approved_lead'), savedKeyForm(ledger, [key], welcome));

@@ -44,7 +44,7 @@ export async function reviewRemoval(ledger: Ledger, person: Person): Promise<voi
     hidesFields: true,
     hasNoDraft: true,
     warnings: [...new Set(warnings.flat())],
-    meaning: translate('removal_meaning'),
+    meaning: translate('removal_meaning', {name}),
     signLabel: translate('sign_removal'),
     beforeSigning: () => cancelLink(ledger, person),
     recover: explainDailyLimit,

@@ -92,8 +92,8 @@ function keyActions(view: View, key: Row): Child {
   const name = person && displayName(person);
   const isLive = ['active', 'not_yet_valid'].includes(keyStatus(ledger, key));
   const replaceKey = () => invitePerson(ledger, directory, trader, {lostKey: String(key['public_key'])});
-  const remove = person ? button('remove', () => reviewRemoval(ledger, person), 'link removal', name) :
-                          button('revoke_trader_key', () => reviewRevocation(ledger, trader, key), 'link removal');
+  const remove = person ? button('remove', () => reviewRemoval(ledger, person), 'link destructive', name) :
+                          button('revoke_trader_key', () => reviewRevocation(ledger, trader, key), 'link destructive');
   return h(
       'div', {class: 'row key-actions noprint'}, editButton(ledger, person, button),
       isLive && directory.hasOfficeRecords ? button('replace_lost_key', replaceKey, 'link', name) : null,

@@ -3,7 +3,6 @@ import {recentActivity} from '../activity/recent';
 import {Ledger} from '../api/ledger';
 import {keptPeople} from '../api/person_names';
 import {managesOfficers, showStaff} from '../people/people_page';
-import {refuseOtherParameters} from '../ui/address';
 import {h, link, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
 import {redirect} from '../ui/router';
@@ -11,13 +10,12 @@ import {translate} from '../words/words';
 
 export async function showPeople(ledger: Ledger, page: HTMLElement): Promise<void> {
   if (ledger.key?.kind === 'trader') return redirect('/company');
-  refuseOtherParameters(['list']);
   const staff = await keptPeople(ledger);
   if (!staff) {
     const explanation = emptyState(translate('people_elsewhere'), link('/today', translate('nav_queue')));
     return replace(page, pageHead(translate('nav_people')), h('div', {class: 'card'}, explanation));
   }
   const activity = h('div');
-  showStaff(ledger, page, staff, activity);
+  await showStaff(ledger, page, staff, activity);
   if (managesOfficers(ledger)) replace(activity, await recentActivity(ledger));
 }

@@ -7,7 +7,7 @@ import {addressWarning, adoptLink} from '../enrolment/links';
 import {inviteeFields, liveKeys} from '../enrolment/person';
 import {openForm} from '../enrolment/steps';
 import {capitals} from '../formats/codes';
-import {h} from '../ui/dom';
+import {h, withWholeIds} from '../ui/dom';
 import {field, formCard} from '../ui/fields';
 import {redirect} from '../ui/router';
 import {alertBox} from '../ui/status';
@@ -41,7 +41,7 @@ function roleFields({people}: People, known?: Person): CompanyFields<OfficerRole
     fields: [
       field(
           translate('officer_office_label'), office,
-          {hint: translate('officer_office_hint', {offices: offices.join(', ') || '–'})}),
+          {hint: withWholeIds(translate('officer_office_hint', {offices: offices.join(', ') || '–'}))}),
       h('datalist', {id: 'offices'}, offices.map((value) => h('option', {value}))), roles
     ],
     controls: {office, exporting: roles},

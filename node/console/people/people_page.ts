@@ -1,7 +1,9 @@
 // The list of a government's officers and administrators, below the enrolments that are in progress.
-import {Ledger} from '../api/ledger';
+import {Ledger, Row} from '../api/ledger';
 import {pause} from '../api/log_stream';
+import {optional} from '../api/optional_data';
 import {People, people, Person, PersonStatus} from '../api/people';
+import {personWithKey} from '../api/person_names';
 import {roleName, statusTag, traderStatuses} from '../enrolment/directory';
 import {invitationPollMs} from '../enrolment/enrol';
 import {isFresh, linkDetails} from '../enrolment/links';
@@ -15,7 +17,7 @@ import {emptyState, pageHead, tabs} from '../ui/layout';
 import {navigationSignal, redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
-import {day, TextKey, translate} from '../words/words';
+import {day, moment, TextKey, translate} from '../words/words';
 
 import {canApprove, KeyRequest, openRequest, requestsOf, requestState} from './officer_approval';
 import {openInvitation, roleOf} from './officer_invitation';
@@ -23,6 +25,7 @@ import {openInvitation, roleOf} from './officer_invitation';
 interface View {
   ledger: Ledger;
   staff: People;
+  signatures: Row[]|undefined;  ///< the last one of each key; undefined if they could not be loaded
   button: ActionButton;
 }
 
@@ -54,7 +57,7 @@ function actionsOf({ledger, staff, button}: View, person: Person): Child {
   const {invitation, kind} = person;
   const [request] = requestsOf(person);
   const hasKey = liveKeys(person).some(({status}) => status !== 'needs_second_approval');
-  const remove = hasKey ? action('remove', () => reviewRemoval(ledger, person), 'link removal') : null;
+  const remove = hasKey ? action('remove', () => reviewRemoval(ledger, person), 'link destructive') : null;
   if (kind === 'administrator') return ledger.key?.kind === 'root' ? remove : null;
   if (request) return [action('review_enrolment', () => openRequest(ledger, staff, request)), remove];
   const isInvited = invitation?.state === 'open' || person.status === 'link_expired';
@@ -73,6 +76,12 @@ function statusCell(person: Person): Child {
   return [statusTag(status), h('small', {}, note)];
 }
 
+function lastSignature({signatures}: View, person: Person): Child {
+  if (!signatures) return '?';
+  const times = signatures.filter((row) => personWithKey([person], row['public_key'])).flatMap(({at}) => at ?? []);
+  return times.length > 0 ? moment(times.sort().pop()) : h('span', {class: 'soft'}, translate('person_no_signature'));
+}
+
 function peopleTable(view: View, rows: Person[]): HTMLElement {
   const {ledger, button} = view;
   const role = (person: Person) =>
@@ -85,6 +94,7 @@ function peopleTable(view: View, rows: Person[]): HTMLElement {
   const columns: Column<Person>[] = [
     {label: translate('person_column'), cell: (person) => personCell(ledger, person), isUnlabelled: true},
     {label: translate('person_role'), cell: role},
+    {label: translate('person_last_signature'), cell: (person) => lastSignature(view, person)},
     {label: translate('trader_status_label'), cell: statusCell},
     {label, header: h('span', {class: 'sr'}, label), cell: actions, isUnlabelled: true},
   ];
@@ -126,9 +136,11 @@ async function redrawOnChange({ledger, staff}: View, page: HTMLElement, signal: 
 }
 
 /// Shows the page, with `below` at its end.
-export function showStaff(ledger: Ledger, page: HTMLElement, staff: People, below: Child): void {
+export async function showStaff(ledger: Ledger, page: HTMLElement, staff: People, below: Child): Promise<void> {
+  const signatures =
+      await optional(ledger.query('last_signatures', {participant: ledger.status.participant}), undefined);
   const problems = h('div');
-  const view = {ledger, staff, button: actionButtons(problems)};
+  const view = {ledger, staff, signatures, button: actionButtons(problems)};
   const requests = staff.people.flatMap(requestsOf).filter((request) => canApprove(ledger, staff, request));
   const links = staff.people.flatMap((person) => linkCard(view, person) ?? []);
   const click = () => openInvitation(ledger, staff);

@@ -9,6 +9,8 @@ export const peopleTexts = {
   person_unnamed: 'No name recorded',
   person_you: '(you)',
   person_role: 'Role',
+  person_last_signature: 'Last signature',
+  person_no_signature: 'None',
   person_signs_for: 'Signs for',
   person_administrator: 'Administrator',
   person_status_removed: 'Removed',
@@ -98,7 +100,7 @@ export const peopleTexts = {
   // Removing a person
   removal_title: 'Remove {name}',
   removal_meaning:
-      'This person loses access at once, and gets no more e-mail. Everything that they signed stays valid and ' +
+      '{name} loses access at once, and gets no more e-mail. Everything that they signed stays valid and ' +
       'keeps their name. To return, they need a new invitation.',
   removal_limit:
       'An administrator can revoke at most two keys in 24 hours, so that one stolen key cannot lock out a whole ' +
