@@ -6,7 +6,7 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {approve, enrol, invite, samplePassphrase, saveBackup, shownLink, sign} from './support/enrolment.mjs';
+import {approve, enrol, invite, samplePassphrase, saveBackup, seeSoon, shownLink, sign} from './support/enrolment.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {startNetwork} from './support/network.mjs';
 import {keyFile, kimberlite, rowsAt} from './support/office.mjs';
@@ -40,11 +40,6 @@ const signInAs = (office, at = node) => officer.signIn(at, keyFile('AE', `body-A
 const keysOf = (holder) => rowsAt(node, `keys?party=AE&holder=${holder}`);
 const has = (browser, selector) => browser.run('return document.querySelector(arguments[0]) !== null', selector);
 const fitsPhone = async () => assert.ok(await phone.run('return document.documentElement.scrollWidth <= innerWidth'));
-/// Waits for `text` on a page that polls, without waiting for its timer.
-const seeSoon = (browser, text) => until(
-    `"${text}" on the page`,
-    () =>
-        browser.run('dispatchEvent(new Event("online")); return document.body.innerText.includes(arguments[0])', text));
 /// Makes the proxy change the JSON responses to `path`.
 function changeResponses(context, path, change) {
   proxy.change = (requested, content) => {
@@ -122,7 +117,7 @@ test('after the approval, the waiting page signs in by itself', async (context) 
   await officer.see('The key is approved. The company can now sign in.');
   await officer.see('Replace a lost key');
   await seeSoon(phone, 'Your office approved your key');
-  await phone.seeHolder(company.name);
+  await phone.seeHolder(`Person A, ${company.name}`);
   assert.equal(await phone.run('return location.pathname'), '/my');
   assert.equal(phone.clicks, 5);
 
@@ -148,7 +143,7 @@ test('the name is in no envelope, and at no other node', async () => {
   };
   await until('another node has the key', async () => (await rowsAt(nodes.IN, `keys?holder=${trader}`)).length > 0);
   assert.notDeepEqual(filesWith('IN', trader), []);
-  for (const text of [company.name, company.email]) {
+  for (const text of [company.name, company.email, 'Person A']) {
     assert.deepEqual(filesWith('IN', text), []);
     const files = filesWith('AE', text);
     assert.ok(files.length > 0 && files.every((name) => name.startsWith('office.sqlite')), files.join(' '));
@@ -225,7 +220,7 @@ test('replacing a lost key revokes it, and needs two officers', async () => {
   assert.throws(
       () => kimberlite('key', 'approve', fresh.public_key, '--as', 'AE', '--office', 'AE-AUTHORITY', '--yes'),
       /cannot also approve/);
-  await seeSoon(phone, 'when a second officer has also approved it');
+  await seeSoon(phone, 'the first of two approvals');
 
   await signInAs('PORT');
   await officer.press('Traders');
@@ -236,19 +231,31 @@ test('replacing a lost key revokes it, and needs two officers', async () => {
   await phone.see('Your key is approved');
   await phone.type('#passphrase', 'another four unrelated words');
   await phone.press('Sign in');
-  await phone.seeHolder(company.name);
+  await phone.seeHolder(`Person A, ${company.name}`);
   assert.deepEqual(
       (await keysOf(trader)).filter((key) => !key.revoked).map((key) => [key.public_key, key.awaits_approval]),
       [[fresh.public_key, 0]]);
 });
 
-test('an officer revokes a key', async () => {
-  await officer.press('Revoke key');
+test('a second person leaves the company’s address alone, and the company sees its people', async () => {
+  await officer.press('Invite a person');
+  await officer.type('[name=person_name]', 'Person B');
+  await officer.enter('[name=person_email]', 'person.b@gems.example.org');
+  await officer.see('Send this link to Person B');
+  await officer.see(company.email);
+  await phone.visit(`http://${node}/company`);
+  await phone.find('#people');
+  assert.match(await phone.text(), /Person A \(you\)[^]*Active\s+Person B\s+person.b@gems.example.org\s+Invited/);
+  await fitsPhone();
+});
+
+test('an officer removes a person, who is signed out and told why', async () => {
+  await officer.press('Remove');
+  await officer.see('Remove Person A');
   await officer.see('This is the company’s only valid key');
   await sign(officer);
-  await officer.see('Create a new link');
   assert.deepEqual((await keysOf(trader)).filter((key) => !key.revoked), []);
-  await phone.signOut();
+  await seeSoon(phone, 'You were signed out, because your key was revoked');
 });
 
 test('a lost response does not use up the link, and a rejected key is deleted', async (context) => {
@@ -282,7 +289,8 @@ test('a lost response does not use up the link, and a rejected key is deleted', 
 });
 
 test('an expired or cancelled link says so, and a browser without storage leaves the link unused', async (context) => {
-  await officer.press('Create a new link');
+  await officer.press('Invite a person');
+  await officer.type('[name=person_name]', 'Person A');
   await officer.press('Create link');
   const address = await shownLink(officer, node);
   changeResponses(context, '/v1/office/enrolment', ({invitation}) => invitation.state = 'expired');
@@ -296,7 +304,7 @@ test('an expired or cancelled link says so, and a browser without storage leaves
   await phone.see('Your link is still valid');
 
   await officer.reload();
-  await officer.see('The company has not used its link yet');
+  await officer.see('The link has not been used yet');
   await officer.press('Cancel invitation');
   await officer.press('Cancel invitation');
   await officer.see('The invitation is cancelled');
@@ -321,7 +329,7 @@ test('a key is submitted only with a backup, unless the browser promises to keep
   await phone.reload();
   await phone.see('Save a backup of your key');
   await officer.reload();
-  await officer.see('The company has not used its link yet');
+  await officer.see('The link has not been used yet');
   await saveBackup(phone);
   await phone.see('Waiting for approval');
 

@@ -7,7 +7,7 @@ import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
-import {approve, enrol, invite, shownLink} from './support/enrolment.mjs';
+import {approve, approveOfficer, enrol, invite, inviteOfficer, seeSoon, shownLink} from './support/enrolment.mjs';
 import {startNetwork} from './support/network.mjs';
 import * as office from './support/office.mjs';
 import {until} from './support/wait.mjs';
@@ -35,15 +35,16 @@ const signIn = (key) => officer.signIn(node, office.keyFile('AE', key));
 
 test('under old rules, an office invites and the root key approves', async () => {
   await signIn('body-AE-AUTHORITY');
-  const {link, trader} = await invite(officer, node, {name: 'Sample Gems FZE', email: 'office@gems.example.org'});
-  await officer.see('This link is being e-mailed to the company');
+  const {link, trader} = await invite(
+      officer, node, {name: 'Sample Gems FZE', email: 'office@gems.example.org', person_email: 'a@gems.example.org'});
+  await officer.see('This link is being e-mailed to a@gems.example.org');
   await enrol(phone, link);
   await officer.reload();
   await officer.see('approved only with your authority’s root key (its main key)');
   assert.ok(!(await officer.text()).includes('Approve key'));
   await signIn('root');
   await approve(officer, node, trader);
-  await phone.seeHolder('Sample Gems FZE');
+  await phone.seeHolder('Person A, Sample Gems FZE');
 });
 
 test('a trader turns its e-mail notifications off', async () => {
@@ -56,25 +57,40 @@ test('a trader turns its e-mail notifications off', async () => {
   await officer.see('E-mail notifications\nOff');
 });
 
+test('under old rules, the root key alone approves an officer', async () => {
+  const link =
+      await inviteOfficer(officer, node, {person_name: 'Officer A', person_email: 'a@example.org', office: 'ae-port'});
+  await officer.see('This link is being e-mailed to a@example.org');
+  await officer.see('once the network uses rules version 5');
+  await approveOfficer(officer, node, await enrol(phone, link));
+  await seeSoon(phone, 'Your office approved your key');
+  await phone.seeHolder('Officer A, AE-PORT');
+});
+
 test('without a trader registry, even a first key needs two officers', async () => {
   office.kimberlite('rules', 'begin', '4', '--yes');
   await until(
       'the node has the new rules', async () => (await (await fetch(`http://${node}/v1/status`)).json()).rules === 4);
   await signIn('body-AE-AUTHORITY');
   const {link, trader} = await invite(officer, node, {name: 'Placeholder Trading LLC'});
-  await officer.see('Send this link to the company');
+  await officer.see('Send this link to Person A');
   await enrol(phone, link);
   await approve(officer, node, trader);
   await officer.see('A second officer must approve it');
   await signIn('body-AE-PORT');
   await approve(officer, node, trader);
-  await phone.seeHolder('Placeholder Trading LLC');
+  await phone.seeHolder('Person A, Placeholder Trading LLC');
 });
 
 test('correcting an address ends the failing e-mail, the old link and its key, and offers a new link', async () => {
-  const {link, trader} = await invite(officer, node, {name: 'Mistyped Stones LLC', email: 'typo@example.org'});
+  // A link goes to the company's address if the node keeps no people, like one of release 0.4.0.
+  await officer.run(() => {
+    const fetchReally = fetch;
+    window.fetch = (path, options) => fetchReally(path.replace('/office/people', '/office/unknown'), options);
+  });
+  const {link, trader} = await invite(officer, node, {name: 'Mistyped Stones LLC', email: 'typo@example.org'}, {});
   await until('the page reports the failure', async () => (await officer.text()).includes('is not getting through'));
-  await officer.see('Send this link to the company');
+  await officer.see('Send this link to Mistyped Stones LLC');
   const correctTo = async (email) => {
     await officer.press('Edit details');
     await officer.see('If you change the e-mail address, the company’s link stops working');
@@ -86,7 +102,7 @@ test('correcting an address ends the failing e-mail, the old link and its key, a
   assert.doesNotMatch(await officer.text(), /is not getting through|Enrolment link/);
   await officer.click('#notice button');
   await officer.press('Create link');
-  await officer.see('This link is being e-mailed to the company');
+  await officer.see('This link is being e-mailed to Mistyped Stones LLC');
   const second = await shownLink(officer, node);
   assert.notEqual(second, link);
 

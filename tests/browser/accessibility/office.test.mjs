@@ -9,7 +9,7 @@ import {startNetwork} from '../support/network.mjs';
 import {keyFile} from '../support/office.mjs';
 
 import {assertAccessible, findingsHere, skip} from './checks.mjs';
-import {issueCertificates, ofOffices} from './pages.mjs';
+import {issueCertificates, ofAdministrators, ofOffices} from './pages.mjs';
 
 const network = await startNetwork({validators: ['IN']});
 const {nodes} = network;
@@ -24,6 +24,14 @@ after(() => browser?.close());
 test('office pages have no violations', {skip}, async () => {
   await browser.signIn(nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
   await assertAccessible(browser, nodes.IN, ofOffices);
+});
+
+test('the administrators’ pages have no violations', {skip}, async () => {
+  await browser.signIn(nodes.IN, keyFile('IN', 'root'));
+  await assertAccessible(browser, nodes.IN, ofAdministrators);
+  await browser.visit(`http://${nodes.IN}/people`);
+  await browser.press('Invite an officer');
+  assert.deepEqual(await findingsHere(browser, 'an officer’s invitation', 'en'), []);
 });
 
 test('the spreadsheet import, saved keys and enrolment have no violations', {skip}, async () => {

@@ -7,7 +7,7 @@ import {Browser} from '../support/browser.mjs';
 import {startNetwork} from '../support/network.mjs';
 
 import {assertAccessible, findingsHere, skip, violations} from './checks.mjs';
-import {aliases, issueCertificates, number, ofAnybody, ofObservers, ofOffices, ofTraders} from './pages.mjs';
+import {aliases, issueCertificates, number, ofAdministrators, ofAnybody, ofObservers, ofOffices, ofTraders} from './pages.mjs';
 
 const network = await startNetwork({validators: ['AE']});
 const {nodes} = network;
@@ -20,7 +20,7 @@ before(async () => {
 after(() => browser?.close());
 
 test('the list of checked pages is complete', () => {
-  const looked = [...ofAnybody, ...ofObservers.keys(), ...ofOffices, ...ofTraders, ...aliases].map(
+  const looked = [...ofAnybody, ...ofObservers.keys(), ...ofOffices, ...ofAdministrators, ...ofTraders, ...aliases].map(
       (page) => page.split(/[/?]/)[0]);
   const folder = new URL('../../../node/console/pages/', import.meta.url);
   assert.deepEqual(readdirSync(folder).filter((file) => !looked.includes(file.replace('.ts', ''))), []);
