@@ -162,7 +162,7 @@ Result<void> CompanyColumns::add_to(tables::QueryResult& result) {
         TRY_ASSIGN(name, own_name(session, number, cell_or_condition(result, row, column.trader)));
       } else if (has_foreign_parties_ && !party.empty() && !number.empty()) {
         const std::string other = cell_or_condition(result, row, column.other_party);
-        if (other.empty() || other == participant_) TRY_ASSIGN(name, foreign_name_on(session, number));
+        TRY_ASSIGN(name, other.empty() || other == participant_ ? foreign_name_on(session, number) : name);
       }
       result.rows[row].push_back({name, name.empty(), false});
     }

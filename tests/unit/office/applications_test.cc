@@ -2,6 +2,7 @@
 #include "node/office/applications.h"
 
 #include "node/office/companies.h"
+#include "node/office/parties/certificate_names.h"
 #include "proto/text/message_json.h"
 #include "tests/unit/office/office_fixture.h"
 
