@@ -27,7 +27,7 @@ export function printedDetails(fields: Fields, known: Map<string, string>): Reco
   const nameOf = (code: Json) => known.get(String(code)) ?? regionName(String(code));
   const details: Record<string, Detail> = {};
   const add = (name: string, box: number, label: TextKey, show: (value: string) => string = String) => {
-    details[name] = {box, label: translate(label), text: fields[name] ? show(String(fields[name])) : ''};
+    details[name] = {box, label: capitalized(translate(label)), text: fields[name] ? show(String(fields[name])) : ''};
   };
   const addGoods = (suffix: string, title: string, {carats, usd}: Fields) => {
     details[`carats${suffix}`] = {box: 15, label: `${title} · ${translate('paper_weight')}`, text: grouped(carats)};
@@ -43,7 +43,7 @@ export function printedDetails(fields: Fields, known: Map<string, string>): Reco
   add('allocated', 7, 'paper_origin', () => translate('paper_allocated'));
   add('exporter', 8, 'paper_from', nameOf);
   add('importer', 9, 'paper_destination', nameOf);
-  add('parcels', 10, 'paper_parcels', grouped);
+  add('parcels', 10, 'parcels', grouped);
   add('replaces', 12, 'paper_replaces');
   for (const line of (fields['hs'] ?? []) as Fields[]) addGoods(`_${line['hs']}`, hsCode(line['hs']), line);
   addGoods('', translate('paper_total'), fields);

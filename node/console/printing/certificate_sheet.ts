@@ -70,12 +70,17 @@ function checkBox(sheet: Sheet): HTMLElement {
       site ? h('small', {}, phrase(sheet.print ? 'paper_check_scan' : 'paper_check_number'), h('b', {}, site)) : null);
 }
 
+/// A company with a longer name and address gets a row of its own.
+const narrowCompanyLettersMax = 200;
+
 function identification(sheet: Sheet, details: Details): HTMLElement {
   const {name, address, contact} = sheet.authority;
   const unnamed = () => sheet.print ? h('small', {class: 'by-hand'}, phrase('paper_name_by_hand')) :
                                       h('p', {}, phrase('paper_name_unknown'));
-  const party = (number: number, side: Side) =>
-      box(6, number, phrase(`paper_${side}`), companyOnPaper(sheet, side) ?? unnamed(), details.id(`${side}_trader`));
+  const isLong = Object.values(sheet.companies)
+                     .some((one) => one && one.name.length + one.address.length > narrowCompanyLettersMax);
+  const party = (width: Width, number: number, side: Side) => box(
+      width, number, phrase(`paper_${side}`), companyOnPaper(sheet, side) ?? unnamed(), details.id(`${side}_trader`));
   const authority = [
     name ? h('p', {class: 'stated'}, h('bdi', {}, name)) : unnamed(), h('p', {}, h('bdi', {}, oneLine(address))),
     h('p', {}, contact), details.id('issuing_body')
@@ -83,7 +88,8 @@ function identification(sheet: Sheet, details: Details): HTMLElement {
   return boxes(
       'identification', h('p', {class: 'box span-all statement'}, phrase('paper_text')), details.box(6, 'number'),
       details.box(3, 'issue_date'), details.box(3, 'expiry_date'), checkBox(sheet),
-      box(12, 4, phrase('paper_authority'), authority), party(5, 'exporter'), party(6, 'importer'));
+      box(12, 4, phrase('paper_authority'), authority), party(isLong ? 12 : 6, 5, 'exporter'),
+      party(isLong ? 'all' : 6, 6, 'importer'));
 }
 
 /// A longer list of origins gets the sheet's whole width.

@@ -2,7 +2,7 @@
 import {Side} from '../api/company_names';
 import {hsCode} from '../checking/printed_details';
 import {h} from '../ui/dom';
-import {inEnglish, translate} from '../words/words';
+import {capitalized, inEnglish, translate} from '../words/words';
 
 import {box, boxes, editionText, phrase} from './boxes';
 import {dollars, figure, oneLine, Sheet, specimenText, unbroken} from './sheet';
@@ -15,7 +15,8 @@ export function importSlip(sheet: Sheet): HTMLElement {
   const declared = inEnglish(() => {
     const amounts = [figure(certificate['weight_centicarats']), ' ct, ', dollars(certificate['value_cents'], 'US$ ')];
     const codes = `HS ${kinds.map(({hs}) => hsCode(hs)).join(', ')}`;
-    return [`${translate('paper_parcels')}: ${certificate['parcels']}`, codes, amounts].map((line) => h('p', {}, line));
+    return [`${capitalized(translate('parcels'))}: ${certificate['parcels']}`, codes, amounts].map(
+        (line) => h('p', {}, line));
   });
   const edition = inEnglish(() => [specimenText(sheet), editionText(sheet)].filter(Boolean).join(' · '));
   const ticks = (['yes', 'no'] as const).map((answer) => h('p', {class: 'tick-box'}, phrase(answer)));

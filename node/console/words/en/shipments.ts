@@ -9,7 +9,6 @@ export const shipmentTexts = {
   notes_picture: 'photo',
   notes_no_picture: '{name} is not an image that this browser can read.',
   a_carat: 'US dollars per carat',
-  parcels: 'parcels',
   goods: 'Goods',
   origin_derived: 'The certificate will state the origin as “{list}”.',
   proof: 'Download proof',
