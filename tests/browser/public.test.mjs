@@ -8,6 +8,7 @@ import {Browser} from './support/browser.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {startNetwork} from './support/network.mjs';
 import {issue, keyFile, send} from './support/office.mjs';
+import {codeFromLog} from './support/printing.mjs';
 import {rawPublicKey, signedBy} from './support/qr_code.mjs';
 import {until} from './support/wait.mjs';
 
@@ -151,9 +152,7 @@ test('offline, the page verifies who signed a QR code', async () => {
   const newcomer = newOffice('IN-SURAT');
   const revoked = newOffice('IN-DELHI');
   send('IN', {action: 'key.revoke', public_key: revoked.publicKey});
-  await browser.go(`${proxy.address}/paper/${number}`);
-  await browser.find('.code');
-  const code = await browser.run('return new URL(document.querySelector(".code").src).searchParams.get("text")');
+  const code = await codeFromLog(nodes.IN, number);
   [, sealed] = code.split(`#${number}.`);
   await visit('Measures in force');
   await proxy.stop();

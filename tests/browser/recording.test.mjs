@@ -13,7 +13,7 @@ import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole, selectKey} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
 import * as office from './support/office.mjs';
-import {codeFromLog} from './support/printing.mjs';
+import {codeFromLog, printPages} from './support/printing.mjs';
 import {signedBy} from './support/qr_code.mjs';
 import {fillRecord} from './support/record_form.mjs';
 import {assertEqualVerdicts} from './support/register_table.mjs';
@@ -263,7 +263,7 @@ test('the exporter records what an unconnected importer did', async () => {
   await browser.see('This receipt cannot be printed');
 });
 
-test('a certificate with twenty origins and an unknown part fits on one page', async () => {
+test('a certificate with twenty origins and an unknown part is printed on numbered pages', async () => {
   const source = 'NA-0000020';
   const record = {number: source, issue_date: '2007-03-01', origins: manyOrigins, unknown_origin: true};
   office.send('IN', {action: 'cert.record', ...record, ...goods('80.00')});
@@ -280,7 +280,9 @@ test('a certificate with twenty origins and an unknown part fits on one page', a
   await browser.reload();
   assert.match(await textOf('.sheet [data-box="7"]'), /Angola[^]*Ангола/);
   await browser.run('localStorage.removeItem("kimberlite-language")');
-  assert.equal((await browser.print()).toString('latin1').match(/\/Type\s*\/Page\b/g).length, 1);
+  const {pages} = await printPages(browser);
+  pages.forEach((page, at) => assert.ok(page.includes(`Page ${at + 1}/${pages.length}`), page));
+  assert.match(pages[0], /unknown\s+origin/);
 });
 
 test('the neutral verdict does not hide a forged QR code', async () => {

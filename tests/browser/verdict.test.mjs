@@ -7,6 +7,7 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {startNetwork} from './support/network.mjs';
 import {issue, kimberlite, rowsAt, send} from './support/office.mjs';
+import {codeFromLog} from './support/printing.mjs';
 import {scanPage} from './support/qr_code.mjs';
 import {until} from './support/wait.mjs';
 
@@ -123,9 +124,7 @@ test('the QR code of a corrected certificate is not reported as forged', async (
   const number = certificateIn('held');
   const hs = [{hs: '710231', carats: '1490.00', usd: '88000.00'}];
   send('IN', {action: 'cert.correct', number, carats: '1490.00', usd: '88000.00', hs, cause: 'TYPING ERROR'});
-  await browser.go(`http://${nodes.IN}/paper/${number}`);
-  await browser.find('img.code');
-  const code = await browser.run('return new URL(document.querySelector(".code").src).searchParams.get("text")');
+  const code = await codeFromLog(nodes.IN, number);
   await browser.go('about:blank');
   await browser.go(code);
   await browser.see('corrected the certificate on');
@@ -141,9 +140,7 @@ test('an answered report of a duplicate is a warning, which does not hide a forg
   await type(number);
   await browser.see('VALID, BUT A DUPLICATE WAS REPORTED');
   assert.equal(await verdictShown(), 'verdict amber');
-  await browser.go(`http://${nodes.IN}/paper/${other}`);
-  await browser.find('img.code');
-  const code = await browser.run('return new URL(document.querySelector(".code").src).searchParams.get("text")');
+  const code = await codeFromLog(nodes.IN, other);
   await browser.go('about:blank');
   await browser.go(code.replace(other, number));
   await browser.see(`The QR code belongs to another certificate, ${other}.`);
@@ -153,8 +150,7 @@ test('an answered report of a duplicate is a warning, which does not hide a forg
 test('a truncated QR code is not green', async () => {
   const number = certificateIn('shipped');
   await rowsAt(nodes.IN, `certificates?number=${number}`);
-  await browser.go(`http://${nodes.IN}/paper/${number}`);
-  await open((await scan()).slice(0, -20));
+  await open((await codeFromLog(nodes.IN, number)).slice(0, -20));
   assert.equal(await verdictShown(), 'verdict amber');
   assert.match(await verdictText(), /^NOT FULLY CHECKED[^]*Scan it again/);
 });
@@ -216,8 +212,7 @@ test('the QR code of a receipt shows the total after a supplement', async () => 
 test('the QR code of a certificate is not accepted as a receipt', async () => {
   const number = certificateIn('confirmed');
   await receiptCode(number, 150_000);
-  await browser.go(`http://${nodes.IN}/paper/${number}`);
-  await open((await scan()).replace('/#', '/receipt/#'));
+  await open((await codeFromLog(nodes.IN, number)).replace('/#', '/receipt/#'));
   assert.match(await verdictText(), /^Not a receipt/);
 });
 

@@ -8,7 +8,8 @@ import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {startNetwork} from './support/network.mjs';
-import {keyFile, kimberlite} from './support/office.mjs';
+import {keyFile, kimberlite, rowsAt} from './support/office.mjs';
+import {codeFromLog} from './support/printing.mjs';
 import {until} from './support/wait.mjs';
 
 const network = await startNetwork();
@@ -180,15 +181,10 @@ test('an anonymous user sees the verdicts for a used and an unknown certificate'
 
 test('the QR code shows the signed values, and a modified code is reported as forged', async () => {
   await signIn('BW', 'body-BW-AUTHORITY');
-  const codeOf = async (certificate) => {
-    await browser.go(`http://${nodes.BW}/paper/${certificate}`);
-    await browser.find('.code');
-    const text = await browser.run('return new URL(document.querySelector(".code").src).searchParams.get("text")');
-    return text.split('/#');
-  };
-  // A certificate from a register also has its own envelope in its QR code.
-  assert.match((await codeOf('BW-0000103'))[1], /^BW-0000103\../);
-  const [node, sealed] = await codeOf(number);
+  // A certificate from a register also has its own envelope, which its QR code needs.
+  const [{envelope_id: id}] = await rowsAt(nodes.BW, 'events?number=BW-0000103&action=cert.issue');
+  assert.equal((await rowsAt(nodes.BW, `events?envelope_id=${id}`)).length, 1);
+  const [node, sealed] = (await codeFromLog(nodes.BW, number)).split('/#');
   await browser.go(`${node}/#${sealed}`);
   await browser.see('What the printed certificate must show');
   await browser.see('1,250.50');

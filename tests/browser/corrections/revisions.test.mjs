@@ -1,7 +1,5 @@
 // Tests the prints of amended certificates and corrected receipts, and their checks on the page and the command line.
 import assert from 'node:assert/strict';
-import {execFileSync} from 'node:child_process';
-import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, test} from 'node:test';
 
@@ -9,7 +7,7 @@ import {Browser} from '../support/browser.mjs';
 import {FaultProxy} from '../support/fault_proxy.mjs';
 import {network, request, startNetwork} from '../support/network.mjs';
 import {issue, keyFile, kimberlite, rowsAt, send} from '../support/office.mjs';
-import {readQrCode} from '../support/qr_code.mjs';
+import {codeFromLog, enterConsignees, enterOwnNames, openOriginals, printPages} from '../support/printing.mjs';
 import {until} from '../support/wait.mjs';
 
 const browser = await Browser.open();
@@ -36,37 +34,36 @@ async function open(address, ...expected) {
   return browser.text();
 }
 
-/// Prints a document, which must fit on one page, and returns the fragment of its QR code.
+/// Prints a receipt or an original as India's officer, and returns the fragment of its QR code.
 async function print(path, ...expected) {
-  await browser.go(`${site()}/paper/${path}`);
-  await browser.waitFor('the code is drawn', 'return document.querySelector(".code").complete !== false');
+  const isReceipt = path.endsWith('?receipt');
+  if (!isReceipt) await enterConsignees(path.split('?')[0]);
+  await browser.signIn(network.nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.visit(`${site()}/paper/${path}`);
+  await browser.find('.sheet');
   for (const text of expected) await browser.see(text);
-  const file = join(network.home, 'print');
-  writeFileSync(`${file}.pdf`, await browser.print());
-  assert.match(execFileSync('pdfinfo', [`${file}.pdf`], {encoding: 'utf8'}), /^Pages: +1$/m);
-  execFileSync('pdftoppm', ['-r', '150', '-gray', '-singlefile', `${file}.pdf`, file]);
-  return readQrCode(`${file}.pgm`).split('#')[1];
+  if (!isReceipt) await openOriginals(browser);
+  const count = await browser.run('return document.querySelectorAll(".originals .leaf, .receipt-sheet").length');
+  const {pages, scan} = await printPages(browser);
+  assert.equal(pages.length, count);
+  if (!isReceipt) await browser.see('Print the original again');
+  return scan().split('#')[1];
 }
 
 const scan = (code, ...expected) => open(`${site()}/#${code}`, ...expected);
 
 /// Returns the code that an office could make from the envelope of its latest proposal.
 async function codeOfProposal(number) {
-  const [{log_index: index}] =
-      await rowsAt(network.nodes.IN, `events?number=${number}&action=correct.certificate&order=-log_index`);
-  const bundle = Buffer.from(await (await fetch(`${site()}/tile/entries/000.p/${index + 1}`)).arrayBuffer());
-  let at = 0;
-  for (let skipped = 0; skipped < index; ++skipped) at += 2 + bundle.readUInt16BE(at);
-  // The entry's length, and the envelope's tag and length, take five bytes.
-  return `${number}.${bundle.subarray(at + 5).toString('base64url')}`;
+  return (await codeFromLog(network.nodes.IN, number, 'correct.certificate')).split('#')[1];
 }
 
 test('with a public log', async (context) => {
   await startNetwork({validators: ['IN']});
+  enterOwnNames();
   const redirected = shipped(1);
   const first = await print(redirected);
   amend(redirected, {importer: 'BW', importer_trader: 'BW-TRADER-01'});
-  const second = await print(redirected, 'Revision 2', 'Importer: European Community → Botswana');
+  const second = await print(redirected, 'Revision 2', 'Importer: European Community → Botswana', 'TYPING ERROR');
 
   // The new destination is a concern of every revision.
   await context.test('only the latest revision scans as genuine', async () => {
@@ -145,7 +142,7 @@ test('with a public log', async (context) => {
     await verify(current, 'Receipt withdrawn');
     correct('EC', 'trader', number, {importer_trader: ''});
     await verify(old, 'Receipt withdrawn', 'now names another importer');
-    assert.equal(await print(number, 'not in the QR code: Importing trader: EC-TRADER-01 → —'), certificate);
+    assert.equal(await print(number, 'not in the QR code:', 'Importing trader: EC-TRADER-01 → —'), certificate);
     const scanned = await scan(certificate, 'GENUINE', 'a genuine copy may show either');
     for (const text of [scanned, kimberlite('check', certificate)]) {
       assert.match(text, /EC-TRADER-01[^]*must show[^]*IN-TRADER-01/);
@@ -161,8 +158,8 @@ test('with confidential values and a members-only log, a scan only names the cha
     change: (toml) =>
         toml.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = true')
   });
+  enterOwnNames();
   const number = shipped(4);
-  await browser.signIn(network.nodes.IN, keyFile('IN', 'body-IN-AUTHORITY'));
   amend(number, {parcels: 3});
   const second = await print(number, 'Parcels: 2 → 3', 'US$ 88,000.00');
   assert.match(kimberlite('check', second), /88,?000\.00/);

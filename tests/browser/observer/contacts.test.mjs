@@ -1,13 +1,12 @@
 // Tests published contact details: an officer publishes them, and the directory, the public check and the command line
 // show them.
 import assert from 'node:assert/strict';
-import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
 import {startNetwork} from '../support/network.mjs';
 import * as office from '../support/office.mjs';
-import {scanPage} from '../support/qr_code.mjs';
+import {codeFromLog} from '../support/printing.mjs';
 
 const number = 'BW-0000001';
 const angola = '\n[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n';
@@ -16,7 +15,7 @@ let browser;
 const network = await startNetwork({validators: ['IN'], change: (template) => template + angola});
 
 before(async () => {
-  browser = await Browser.open({paints: true});
+  browser = await Browser.open();
 });
 after(() => browser?.close());
 
@@ -75,9 +74,7 @@ test('the Chair enters the contact of a participant that is not connected', asyn
 
 test('a verdict gives the issuing office, and the office to call', async () => {
   office.issue(number, 'EC');
-  await office.rowsAt(network.nodes.IN, 'certificates');
-  await open(`paper/${number}`);
-  const code = await scanPage(browser, join(network.home, 'contacts.png'));
+  const code = await codeFromLog(network.nodes.IN, number);
   office.kimberlite(
       'contact', 'publish', 'EC', '--as', 'EC', '--office', 'EC-AUTHORITY', '--name', 'Customs', '--phone',
       '+32 3 555-0100');

@@ -13,6 +13,8 @@ namespace {
 
 class Originals : public OfficeFixture {
  protected:
+  Originals() { now_ = world_.now(); }
+
   void enter_names() {
     save_sample_company(kTrader.code);
     accepted(post(kOfficer, "foreign-parties", {{"number", number_}, {"name", "Sample Buyer"}}));
@@ -80,6 +82,12 @@ TEST_F(Originals, EvenARetryNeedsAValidCertificateAndACurrentLedger) {
   EXPECT_EQ(print('a'), "UNAVAILABLE node");
   is_ledger_current_ = true;
   test::accept(world_, test::office_key("BW"), test::void_certificate(number_));
+  EXPECT_EQ(print('a'), "WRONG_STATE state");
+}
+
+TEST_F(Originals, EndWhenTheCertificateExpiresUnshipped) {
+  enter_names();
+  advance_ms(365 * kDayMs);
   EXPECT_EQ(print('a'), "WRONG_STATE state");
 }
 

@@ -6,12 +6,13 @@ import {mkdtempSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './support/browser.mjs';
-import {languages} from './support/full_run.mjs';
-import {startNetwork} from './support/network.mjs';
-import {issue, keyFile, rowsAt, send} from './support/office.mjs';
-import {readQrCode} from './support/qr_code.mjs';
-import {until} from './support/wait.mjs';
+import {Browser} from '../support/browser.mjs';
+import {languages} from '../support/full_run.mjs';
+import {startNetwork} from '../support/network.mjs';
+import {issue, keyFile, rowsAt, send} from '../support/office.mjs';
+import {enterConsignees, enterOwnNames, openOriginals, printPages} from '../support/printing.mjs';
+import {readQrCode} from '../support/qr_code.mjs';
+import {until} from '../support/wait.mjs';
 
 const network = await startNetwork({validators: ['EC', 'IN']});
 const {nodes} = network;
@@ -21,6 +22,7 @@ const voided = 'IN-0000802';
 const received = 'IN-0000803';
 const long = 'IN-0000804';
 const largest = 'IN-0000805';
+const unnamed = 'IN-0000806';
 const savedForm = join(folder, 'IN.form.json');
 /// The later tests need English.
 const englishLast = languages.toReversed();
@@ -28,7 +30,9 @@ const mmPerPoint = 25.4 / 72;
 let browser;
 
 before(async () => {
-  for (const one of [number, voided, received]) issue(one, 'EC');
+  enterOwnNames();
+  for (const one of [number, voided, received, unnamed]) issue(one, 'EC');
+  await enterConsignees(number);
   send('IN', {action: 'cert.void', number: voided, cause: 'SALE_CANCELLED'});
   send('IN', {action: 'cert.ship', number: received, seals: ['S-803']});
   send('EC', {action: 'receipt.confirm', number: received, carats: '1400.00', cause: 'AT THE COUNTER'});
@@ -38,9 +42,9 @@ before(async () => {
 after(async () => browser?.close());
 
 /// Prints the page, which must fit one sheet. Returns the sheet's size and each word's position, in millimetres.
-async function printed({usesPageSize = true} = {}) {
+async function printed() {
   const file = join(folder, 'sheet.pdf');
-  writeFileSync(file, await browser.print({usesPageSize}));
+  writeFileSync(file, await browser.print({usesPageSize: true}));
   assert.match(execFileSync('pdfinfo', [file], {encoding: 'utf8'}), /^Pages: +1$/m);
   const text = execFileSync('pdftotext', ['-bbox', file, '-'], {encoding: 'utf8'});
   const [, width, height] = text.match(/<page width="([\d.]+)" height="([\d.]+)"/).map((value) => value * mmPerPoint);
@@ -100,11 +104,12 @@ test('fields are printed where they were put by typing, by keys and by the point
   assertNear(draggedLeft, left + 2.1 - 100 * 25.4 / 96, 'dragged to the left');
   assertNear(draggedTop, top + 1 + 200 * 25.4 / 96, 'dragged down');
 
-  for (const name of ['parcels', 'exporter_company', 'importer_company'])
+  for (const name of ['parcels', 'exporter_company', 'importer_company', 'authority_name', 'print'])
     await browser.click(`[data-row=${name}] input[type=checkbox]`);
   await browser.visit(`http://${nodes.IN}/paper/${number}`);
   await browser.press('Print on a pre-printed form');
-  await browser.find('.own-form');
+  await browser.find('.own-form[data-mark=COPY]:not(:has(.code))');
+  await openOriginals(browser);
   const sheet = await printed();
   assertNear(sheet.width, 210, 'width of the sheet');
   assertNear(sheet.height, 297, 'height of the sheet');
@@ -205,8 +210,9 @@ test('a phone reads the longest code at the smallest size that the page allows',
   issue(long, 'EC', {basis: 'reexport', origin: '', sources});
   await openSetting();
   await put('QR code: width', 30);
+  await enterConsignees(long);
   await openOnForm(long);
-  await browser.waitFor('the code is drawn', 'return document.querySelector(".code").naturalWidth > 0');
+  await openOriginals(browser);
   await printed();
   const picture = join(folder, 'sheet');
   execFileSync('pdftoppm', ['-r', '300', '-png', '-singlefile', join(folder, 'sheet.pdf'), picture]);
@@ -216,19 +222,14 @@ test('a phone reads the longest code at the smallest size that the page allows',
 
 test('a void certificate is watermarked', async () => {
   await openOnForm(voided);
-  assert.equal(await browser.run('return document.querySelector(".own-form").dataset.mark'), 'VOID');
+  assert.equal(await browser.run('return document.querySelector(".own-form").dataset.mark'), 'COPY\nVOID');
 });
 
-test('the officer’s name is printed on the office’s documents, which fit one page in every language', async () => {
+test('the officer’s name is printed on the office’s documents', async () => {
   await browser.visit(`http://${nodes.IN}/paper/${number}`);
   await browser.type('[name=officer]', 'Asha');
-  for (const tag of englishLast) {
-    await browser.run('localStorage.setItem("kimberlite-language", arguments[0])', tag);
-    await browser.reload();
-    await browser.waitFor('the code is drawn', 'return document.querySelector(".code").naturalWidth > 0');
-    const {words} = await printed({usesPageSize: false});
-    assert.ok(words.some(({word}) => word === 'Asha'), tag);
-  }
+  await openOriginals(browser);
+  assert.match((await printPages(browser)).pages[0], /Asha\s+Name of officer/);
   for (const [participant, name] of [['IN', 'Asha'], ['EC', '']]) {
     await browser.visit(
         `http://${nodes.IN}/table/yearbook?participant=${participant}&year=${new Date().getUTCFullYear()}`);
@@ -258,7 +259,7 @@ function layoutOf(boxes, size = {}) {
 }
 
 test('an officer enters the consignee, whom both kinds of form then name', async () => {
-  await browser.visit(`http://${nodes.IN}/paper/${number}`);
+  await browser.visit(`http://${nodes.IN}/paper/${unnamed}`);
   await browser.see('The consignee’s name is missing');
   await browser.press('Edit the consignee');
   await browser.type('[name=party_name]', consignee.name);
@@ -267,7 +268,7 @@ test('an officer enters the consignee, whom both kinds of form then name', async
   await browser.see(`${consignee.name}\n12 Sample Street, 2018 Antwerp`);
 
   await useLayout(layoutOf({importer_company: [20, 40, 50], number: [20, 50, 50]}));
-  await openOnForm(number);
+  await openOnForm(unnamed);
   const sheet = await printed();
   assertAt(sheet, 'Example', 20, 40);
   assert.ok(sheet.words.find(({word}) => word === 'Antwerp').bottom < 50.5, 'the address ends above the next field');
@@ -279,6 +280,7 @@ test('a small layout without the company fields opens unchanged, also after an e
   await put('number: distance from top', 14);
   await openOnForm(number);
   await browser.see('Your layout does not print company names');
+  await openOriginals(browser);
   const sheet = await printed();
   assert.equal(sheet.words.length, 1);
   assertAt(sheet, number, 10, 14);

@@ -1,17 +1,14 @@
 // Tests printed certificates and their verification on a network with confidential values. Codes are scanned from A4
 // prints with an independent program (zbarimg).
 import assert from 'node:assert/strict';
-import {execFileSync} from 'node:child_process';
-import {writeFileSync} from 'node:fs';
-import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
-import {Browser} from './support/browser.mjs';
-import {FaultProxy} from './support/fault_proxy.mjs';
-import {startNetwork} from './support/network.mjs';
-import * as office from './support/office.mjs';
-import {readQrCode} from './support/qr_code.mjs';
-import {until} from './support/wait.mjs';
+import {Browser} from '../support/browser.mjs';
+import {FaultProxy} from '../support/fault_proxy.mjs';
+import {startNetwork} from '../support/network.mjs';
+import * as office from '../support/office.mjs';
+import {enterConsignees, enterOwnNames, openOriginals, printPages} from '../support/printing.mjs';
+import {until} from '../support/wait.mjs';
 
 const [reexport, longest, tooLong, corrected, lost, replacement] =
     [1, 2, 3, 4, 5, 6].map((serial) => `IN-000000${serial}`);
@@ -44,6 +41,7 @@ const network = await startNetwork({
 });
 
 before(async () => {
+  enterOwnNames();
   issueReexport(reexport, 4);
   browser = await Browser.open();
   proxy = await FaultProxy.open(network.nodes.IN);
@@ -61,17 +59,18 @@ const waitFor = (node, number, state = 'issued') => until(
     async () => (await office.rowsAt(node, `certificates?number=${number}`))[0]?.state === state);
 
 async function openPaper(address, path) {
+  if (!path.endsWith('?receipt')) await enterConsignees(path);
   await browser.go(`${address}/paper/${path}`);
-  await browser.waitFor('the code is drawn', 'return document.querySelector(".code").complete !== false');
+  await browser.find('.sheet');
 }
 
-/// Prints the page on one A4 sheet, scans it at 150 dots per inch, and returns the parts of the code's fragment.
+/// Prints the receipt or the original, scans it, and returns the parts of the code's fragment.
 async function scanPrint() {
-  const file = join(network.home, 'print');
-  writeFileSync(`${file}.pdf`, await browser.print());
-  assert.match(execFileSync('pdfinfo', [`${file}.pdf`], {encoding: 'utf8'}), /^Pages: +1$/m);
-  execFileSync('pdftoppm', ['-r', '150', '-gray', '-singlefile', `${file}.pdf`, file]);
-  return readQrCode(`${file}.pgm`).split('#')[1].split('.');
+  if (!await browser.run('return document.querySelector(".code") !== null')) await openOriginals(browser);
+  const count = await browser.run('return document.querySelectorAll(".originals .leaf, .receipt-sheet").length');
+  const {pages, scan} = await printPages(browser);
+  assert.equal(pages.length, count);
+  return scan().split('#')[1].split('.');
 }
 
 async function check(parts, expected, path = '/') {
@@ -86,7 +85,7 @@ test('a party prints the dollars, and a code with the seed', async () => {
   await openPaper(proxy.address, reexport);
   for (const figure of dollars) await browser.see(`US$ ${figure}`);
   await browser.see('The QR code reveals the value to anyone who scans it');
-  await browser.see('mixed: Angola, Botswana');
+  await browser.see('Mixed: Angola, Botswana');
   code = await scanPrint();
   assert.match(code.join('.'), new RegExp(`^${reexport}\\.[\\w-]{800,}\\.[\\w-]{43}$`));
 });
@@ -113,13 +112,14 @@ test('the longest code can be scanned, and a longer one has only the number', as
   issueReexport(tooLong, sourcesMax);
   await waitFor(network.nodes.IN, tooLong);
   await openPaper(proxy.address, longest);
+  await openOriginals(browser);
   assert.equal(
       await browser.run('return document.querySelector(".code").viewBox.baseVal.width'), 17 + 4 * 30 + 8, 'version 30');
   await check(await scanPrint(), dollars);
   await openPaper(proxy.address, tooLong);
   await browser.see('its QR code contains only the certificate number');
   await browser.see('US$ 88,000.00');
-  assert.ok((await browser.run('return document.querySelector(".code").src')).endsWith(`%23${tooLong}`));
+  assert.deepEqual(await scanPrint(), [tooLong]);
 });
 
 test('the code of a corrected certificate does not reveal the earlier value', async () => {
@@ -167,15 +167,22 @@ test('a receipt and its code show the value at import', async () => {
   receiptCode = [number, envelope, seed, ...rest];
 });
 
-test('a third party prints neither the dollars nor the seed, and its page verifies', async () => {
+test('a third party prints neither the dollars nor a code, and its page verifies', async () => {
   const address = `http://${network.nodes.BW}`;
   await waitFor(network.nodes.BW, reexport);
   await openPaper(address, reexport);
   await browser.see(knownTo);
-  assert.doesNotMatch(await browser.text(), /US\$|The QR code reveals/);
-  assert.deepEqual(await scanPrint(), code.slice(0, 2));
+  assert.doesNotMatch(await browser.text(), /US\$ \d|The QR code reveals/);
+  await browser.see('A copy has no QR code');
   await browser.go(`${address}/certificate/${reexport}`);
   await browser.see('Your browser has verified the digital signatures');
+});
+
+test('the issuing office gets no original at another government’s node', async () => {
+  await browser.signIn(network.nodes.BW, office.keyFile('IN', 'body-IN-AUTHORITY'));
+  await browser.visit(`http://${network.nodes.BW}/paper/${reexport}`);
+  await browser.see('This server cannot log your print');
+  await browser.signIn(new URL(proxy.address).host, office.keyFile('IN', 'body-IN-AUTHORITY'));
 });
 
 test('offline, a code with three lines and four sources shows its value, and a wrong seed is detected', async () => {
@@ -187,7 +194,8 @@ test('offline, a code with three lines and four sources shows its value, and a w
   await proxy.stop();
 
   const offline = ['the ledger cannot be reached', 'SIGNED'];
-  assert.doesNotMatch(await check(code, [...offline, ...dollars, lot(3)]), /Confidential|[0-9a-f]{32}/);
+  assert.doesNotMatch(
+      await check(code, [...offline, ...dollars, 'Mixed: Angola, Botswana']), /Confidential|[0-9a-f]{32}/);
   assert.doesNotMatch(await check(receiptCode, [...offline, '87,500.25'], '/receipt/'), /\bhold\b/i);
   const [number, envelope, seed] = code;
   for (const [other, message] of [
