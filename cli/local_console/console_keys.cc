@@ -29,11 +29,11 @@ bool is_root_key_file(const std::string& file) {
   return file == "root.key" || file == "sanctions.key";
 }
 
-/// Returns the office or trader that a key file belongs to, or "" for the party's own key. Returns nullopt for keys
-/// that the console does not use.
+/// Returns the office, trader or administrator that a key file belongs to, or "" for the party's own key. Returns
+/// nullopt for keys that the console does not use.
 std::optional<std::string> holder_of_key_file(const std::string& file) {
   if (is_root_key_file(file) || file == "observer.key") return "";
-  for (const std::string_view prefix : {"body-", "trader-"})
+  for (const std::string_view prefix : {"body-", "trader-", "administrator-"})
     if (file.starts_with(prefix) && file.ends_with(".key"))
       return file.substr(prefix.size(), file.size() - prefix.size() - std::string_view(".key").size());
   return std::nullopt;
