@@ -70,11 +70,11 @@ class MailNews : public testing::Test {
     const std::string key = office_key("BW", mailbox).public_key().hex();
     const office::Person person{0, kind, holder, "Sample", mailbox + "@example.org"};
     office::link_key(store_, key, office::find_or_add_person(store_, person).value()).value();
-    return event_from({{"action", "key.register"},
-                       {"public_key", key},
-                       {"kind", kind == "officer" ? "body" : kind},
-                       {"holder", holder},
-                       {"exporting", kind == "officer"}});
+    return ledger::event_from({{"action", "key.register"},
+                               {"public_key", key},
+                               {"kind", kind == "officer" ? "body" : kind},
+                               {"holder", holder},
+                               {"exporting", kind == "officer"}});
   }
   std::uint64_t log_size() { return std::stoull(played_.rows("SELECT log_size FROM tables").at(0)); }
 
@@ -295,7 +295,7 @@ TEST_F(MailNews, PeopleHearOfKeysUntilTheirOwnIsRevoked) {
   sign_as(office_key("BW", "ONE"), new_person("officer", "BW-AUTHORITY", "D"));
   EXPECT_THAT(sent(), ElementsAre("TWO: An officer's key needs a second approval"));
   sign_as(office_key("BW", "TWO"),
-          event_from({{"action", "key.approve"}, {"public_key", office_key("BW", "D").public_key().hex()}}));
+          ledger::event_from({{"action", "key.approve"}, {"public_key", office_key("BW", "D").public_key().hex()}}));
   // The first employee's address is also the company's.
   sign_as(root("BW"), new_person("trader", "BW-TRADER-01", "A"));
   EXPECT_THAT(sent(), ElementsAre("D: Your key has been approved", "A: Your key has been approved"));
