@@ -79,7 +79,11 @@ Result<void> end_invitation(Session& session, const Invitation& invitation, std:
 }
 
 Result<void> mark_cancelled(Session& session, const Invitation& invitation) {
-  return end_invitation(session, invitation, state::kCancelled, {.action = "invitation.cancel"});
+  // The address tells this invitation from the one that corrects it, which is logged just before.
+  TRY_ASSIGN(const auto person, find_person(session.store, invitation.person));
+  Activity step{.action = "invitation.cancel"};
+  if (person && !person->email.empty()) step.before["email"] = person->email;
+  return end_invitation(session, invitation, state::kCancelled, step);
 }
 
 Result<std::int64_t> cancel_pending(Session& session, const std::string& conditions, Parameters parameters) {
