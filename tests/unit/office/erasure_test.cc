@@ -71,7 +71,8 @@ class Erasures : public OfficeFixture {
     return accepted(post(kTrader, "applications", body)).at("application").as_object();
   }
   void reject(int id) {
-    accepted(post(kOfficer, "applications", {{"action", "reject"}, {"id", id}, {"revision", 1}, {"reason", "Late"}}));
+    accepted(post(kOfficer, "applications",
+                  {{"action", "reject"}, {"id", id}, {"revision", 1}, {"reason", "Sent too late"}}));
   }
   /// Adds a row about the company "1" or the person 1, and returns the texts that only its personal columns have.
   std::set<std::string> plant_row(const TableDeclaration& declared) {
