@@ -88,8 +88,10 @@ Result<ConsoleKeys> ConsoleKeys::open(const std::filesystem::path& keys, bool ro
         continue;
       }
       const bool is_trader = file.filename().string().starts_with("trader-");
+      const bool is_administrator = file.filename().string().starts_with("administrator-");
       TRY_ASSIGN(auto key, load_key(file, warnings));
-      console_keys.entries_.push_back({{party.filename().string(), *holder, is_trader}, std::move(key)});
+      console_keys.entries_.push_back(
+          {{party.filename().string(), *holder, is_trader, is_administrator}, std::move(key)});
     }
   }
   if (!console_keys.entries_.empty()) return console_keys;

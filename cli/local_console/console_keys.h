@@ -20,18 +20,22 @@ namespace kimberlite::cli {
 /// The holder of one of the console's keys.
 struct ConsoleUser {
   std::string party;
-  std::string holder;  ///< the office or trader; empty for the party's own key
+  std::string holder;  ///< the office, trader or administrator; empty for the party's own key
   bool is_trader{};
+  bool is_administrator{};
 
+  /// Returns true if the user may not read all of the party's certificates and prices.
+  [[nodiscard]] bool is_restricted() const { return is_trader || is_administrator; }
   /// Returns the value of --read-as that selects this user's key.
   [[nodiscard]] std::string key_name() const { return holder.empty() ? party : party + "/" + holder; }
 };
 
 class ConsoleKeys {
  public:
-  /// Loads the keys of offices, traders and observers. With `root_keys`, also loads the root keys of participants and
-  /// of the UN Security Council. Never loads node keys or recovery keys. If `chain_id` is set, only envelopes for that
-  /// network are signed. Fails with BAD_REQUEST if there is no usable key, or with the errors of load_key.
+  /// Loads the keys of offices, traders, administrators and observers. With `root_keys`, also loads the root keys of
+  /// participants and of the UN Security Council. Never loads node keys or recovery keys. If `chain_id` is set, only
+  /// envelopes for that network are signed. Fails with BAD_REQUEST if there is no usable key, or with the errors of
+  /// load_key.
   static Result<ConsoleKeys> open(const std::filesystem::path& keys, bool root_keys, std::optional<Digest> chain_id,
                                   std::ostream& warnings);
 

@@ -61,6 +61,7 @@ bool is_confidential_state(const StateReader& state) {
 }
 
 bool is_named_trader(const ConsoleUser& user, const v1::CertificateRecord& certificate) {
+  if (!user.is_trader) return false;
   return (certificate.exporter() == user.party && certificate.exporter_trader() == user.holder) ||
          (certificate.importer() == user.party && certificate.importer_trader() == user.holder);
 }
@@ -146,7 +147,7 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
   const auto own = own_node(user).transform([&](std::size_t at) { return session.config.nodes[at]; });
   // A trader may not read all records that the rules read, so a node must assess and dry-run its events.
   guidance::CompletionRequest local = request;
-  if (user.is_trader && request.dry_run_key) {
+  if (user.is_restricted() && request.dry_run_key) {
     local.dry_run_key.reset();
     for (const guidance::TypedEvent& one : local.events) TRY(one.event);
   }
@@ -172,18 +173,18 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
       guidance::CompletionContext context{.state = state,
                                           .status = status,
                                           .genesis_time = TimeMs{genesis_.genesis->genesis_time_ms()},
-                                          .usual = usual_figures_at(user.is_trader ? std::nullopt : own),
+                                          .usual = usual_figures_at(user.is_restricted() ? std::nullopt : own),
                                           .tables = completion_tables_at(node.address(), timeout_ms),
                                           .open = values.opener(),
                                           .proven_state = &verified,
                                           .messages = office_audience(session.config, timeout_ms).messages};
       context.list_records = record_lister(session.config, timeout_ms);
-      if (user.is_trader)
+      if (user.is_restricted())
         context.may_open = [&](const v1::CertificateRecord& certificate) { return is_named_trader(user, certificate); };
       return guidance::complete_events(context, local);
     };
     TRY_ASSIGN(auto response, read_both(records, proven, answer));
-    if (user.is_trader) TRY(add_verdicts(node.address(), status.participant(), timeout_ms, request, response));
+    if (user.is_restricted()) TRY(add_verdicts(node.address(), status.participant(), timeout_ms, request, response));
     return response;
   });
 }
@@ -192,7 +193,7 @@ Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const 
   TRY_ASSIGN(const auto session, session_of(user));
   TRY_ASSIGN(auto values, ValueReader::create(session.options, session.config, &genesis_));
   const std::string typed = parse_typed_id(number).number;
-  const bool is_correction = !user.is_trader && guidance::is_certificate_correction_id(number);
+  const bool is_correction = !user.is_restricted() && guidance::is_certificate_correction_id(number);
   std::vector<v1::CorrectionRecord> corrections;
   const auto find = [&](const StateReader& state) -> std::optional<v1::CertificateRecord> {
     if (is_correction) {
@@ -203,7 +204,7 @@ Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const 
     }
     const std::vector<std::string> ids = guidance::resolve_number(state, typed, user.party);
     auto found = ids.size() == 1 ? ledger::Transaction(state).find<v1::CertificateRecord>(ids.front()) : std::nullopt;
-    if (found && !user.is_trader) corrections = guidance::corrections_to_open(state, *found);
+    if (found && !user.is_restricted()) corrections = guidance::corrections_to_open(state, *found);
     return found;
   };
   std::optional<v1::CertificateRecord> certificate;
@@ -211,7 +212,7 @@ Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const 
     TRY_ASSIGN(certificate, call_any_node(session.config, selector_.nodes().timeout_ms,
                                           [&](NodeClient& node) { return state_of_node(node).read(find); }));
   }
-  if (certificate && (!user.is_trader || is_named_trader(user, *certificate))) {
+  if (certificate && (!user.is_restricted() || is_named_trader(user, *certificate))) {
     std::set<ValueAccess> accesses;
     const auto add_accesses = [&](const auto& record) {
       for (const v1::ConfidentialValue* value : values_of(record)) accesses.insert(values.access_to(record, *value));

@@ -21,7 +21,7 @@ std::string with_known_traders(const std::string& body, GlobalOptions options, c
   options.timeout_s = std::min(options.timeout_s, kOwnRequestTimeoutSeconds);
   if (const auto config = load_client_config(options))
     guidance::add_traders_to_request(record_lister(*config, options.timeout_s * 1000), *header);
-  if (!user->is_trader)
+  if (!user->is_restricted())
     if (auto office = OfficeClient::connect(options, user->party))
       if (const auto names = office->company_names()) (*header)["companies"] = boost::json::value_from(*names);
   return boost::json::serialize(*header).append(body, line.size());

@@ -154,6 +154,16 @@ def make_home(party):
     return home
 
 
+def appoint_administrator(home, holder):
+    def run(*arguments):
+        return subprocess.check_output([kimberlite, "--home", home, *arguments], text=True).strip()
+
+    file = home / f"keys/BW/administrator-{holder}.key"
+    key = re.search("[0-9a-f]{64}", run("keys", "new", file))[0]
+    proof = run("keys", "prove", file, "--party", "BW", "--for", holder)
+    run("key", "register", key, "--proof", proof, "--as", "BW", "--kind", "administrator", "--holder", holder, "--yes")
+
+
 def issue(usd):
     goods = {"carats": "10.00", "usd": usd}
     traders = {"exporter_trader": "BW-TRADER-01", "importer_trader": "IN-TRADER-01"}
@@ -165,8 +175,13 @@ nodes = tomllib.loads((folder / "net/client.toml").read_text())["nodes"]
 proxies = {address: recording_proxy(address) for node in nodes.values() for address in (node["grpc"], node["http"])}
 with contextlib.ExitStack() as consoles:
     botswana = make_home("BW")
+    appoint_administrator(botswana, "BW-ADMIN")
     officer = Console(consoles, botswana, "BW-OFFICE")
     with_keys = Console(consoles, botswana, "BW-OFFICE", "--viewing-keys", folder / "net/viewing-keys")
+    administrator = Console(consoles, botswana, "BW-ADMIN", "--viewing-keys", folder / "net/viewing-keys")
+    expect(administrator.call("/v1/office/activity")[0], 200)
+    assert "values" not in administrator.call("/v1/opening/BW-0000002")[1]
+    expect(administrator.complete({"action": "key.revoke", "public_key": officer.key})[0].get("refusal"), None)
     trader = Console(consoles, make_home("IN"), "IN-TRADER-01")
     assert 'name="kimberlite-local-completion"' in request(officer.url + "/today")[1]
     expect(officer.call("/v1/opening/BW-0000002")[1]["values"][0]["usd"], "777.31")
