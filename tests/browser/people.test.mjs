@@ -145,6 +145,18 @@ test('the activity log names each step and who took it', async () => {
   }
 });
 
+test('an administrator searches and downloads the log, which logs the download', async () => {
+  await administrator.enter('[name=text]', number);
+  await administrator.see('Name, address or number');
+  const csv = String(await administrator.savedBy('Download CSV'));
+  assert.ok(csv.includes(`Issued certificate ${number}`) && !csv.includes('Invited'), csv);
+  await administrator.visit(`http://${node}/activity?kind=downloads`);
+  await administrator.see('Downloaded activity.csv');
+  await administrator.visit(`http://${node}/activity?from=11/2026`);
+  await administrator.see('expected a date');
+  assert.ok(!(await administrator.text()).includes('Signed in'));
+});
+
 test('a key from the command line can be rejected, and a third revocation explains the daily limit', async () => {
   const publicKey = register('body', 'BW-AIRPORT', '--importing', '--office', 'BW-ADMIN-A');
   await administrator.press('People');

@@ -197,6 +197,18 @@ test('no two files define the same text', () => {
   assert.deepEqual([...englishFiles.flatMap(keysIn), ...checkKeys, ...concernKeys].sort(), Object.keys(english).sort());
 });
 
+test('every action of the activity log has a text', () => {
+  const sources = readdirSync('node', {recursive: true})
+                      .filter((path) => path.endsWith('.cc'))
+                      .map((path) => readFileSync(`node/${path}`, 'utf8'))
+                      .filter((text) => /#include ".*\/activity[/_]/.test(text));
+  const actions = sources.flatMap((text) => [...text.matchAll(/"([a-z]+)\.([a-z_]+)"/g)])
+                      .map(([, area, verb]) => `activity_${area}_${verb}`);
+  assert.ok(actions.includes('activity_company_change'));
+  // The name of a request's field has the same form.
+  assert.deepEqual(actions.filter((key) => !(key in english) && key !== 'activity_person_id'), []);
+});
+
 test('every reason code has an advice text', () => {
   const known = JSON.parse(execFileSync(process.env.KIMBERLITE, ['help', 'reasons', '--json'], {encoding: 'utf8'}));
   assert.deepEqual(Object.keys(reasons).sort(), known.map(({reason}) => reason).sort());

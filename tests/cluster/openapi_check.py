@@ -330,6 +330,8 @@ def check_erasure() -> None:
     assert call("/v1/office/erasure-review", body=party, by=root)["counts"]
     call("/v1/office/erasures", body={"request_id": "ab" * 16, **party}, by=root)
     assert call("/v1/office/erasures", by=root)["erasures"]
+    call("/v1/office/activity", body={"action": "download", "file": "activity.csv"}, by=root)
+    assert call("/v1/office/activity", by=root)["activity"]
 
 
 def check_confidential_values() -> None:

@@ -31,7 +31,7 @@ function filterForm(filter: Filter): HTMLElement {
     navigate(addressOf(Object.fromEntries(entered.filter(([, value]) => value)) as Filter));
   };
   const form: HTMLFormElement =
-      h('form', {class: 'pad certificate-filters noprint', submit},
+      h('form', {class: 'pad certificate-filters activity noprint', submit},
         field(translate('activity_search'), input('search', 'text')),
         field(
             translate('activity_kind'),

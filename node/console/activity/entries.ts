@@ -7,7 +7,7 @@ import {moment, optionalText, TextKey, translate} from '../words/words';
 const shownKeyDigits = 8;
 
 function shortened(subject = ''): string {
-  return /^[0-9a-f]{64}$/.test(subject) ? subject.slice(0, shownKeyDigits) : subject;
+  return /^[0-9a-f]{32,64}$/.test(subject) ? subject.slice(0, shownKeyDigits) : subject;
 }
 
 function roleOf({role, public_key: key}: ActivityEntry): string {
@@ -37,15 +37,22 @@ function valuesCell(values?: ActivityValues): Child {
       ([label, value]) => h('div', {}, h('small', {}, label), ' ', h('bdi', {}, shortened(value))));
 }
 
+/// Keeps codes such as BW-0000001 from breaking at their hyphens.
+function withWholeCodes(text: string): Child {
+  return text.split(/([A-Z]{2}-[A-Z\d-]{1,20})/).map((part, at) => at % 2 ? h('span', {class: 'whole'}, part) : part);
+}
+
 function personCell(entry: ActivityEntry): Child {
   const details = [entry.name && roleOf(entry), entry.holder, !entry.name && shortened(entry.public_key)];
-  return [h('bdi', {}, entry.name ?? roleOf(entry)), h('small', {}, details.filter(Boolean).join(' · '))];
+  return [
+    h('bdi', {}, entry.name ?? roleOf(entry)), h('small', {}, withWholeCodes(details.filter(Boolean).join(' · ')))
+  ];
 }
 
 function actionCell(entry: ActivityEntry): Child {
   const isolate = document.dir === 'rtl' ? (text: string) => `\u2068${text}\u2069` : undefined;
   return [
-    actionOf(entry, isolate),
+    withWholeCodes(actionOf(entry, isolate)),
     entry.reason ? h('small', {}, translate('activity_reason'), ': ', h('bdi', {}, entry.reason)) : null,
     entry.erased ? h('small', {}, translate('activity_erased')) : null
   ];

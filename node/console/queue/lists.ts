@@ -183,8 +183,8 @@ const csvColumns: [TextKey, (task: Task) => string | undefined][] = [
 ];
 
 /// Downloads the tasks as a CSV file, without the columns that are empty in all rows.
-export function saveTasks(list: ListName, tasks: Task[]): void {
+export function saveTasks(list: ListName, tasks: Task[]): Promise<void> {
   const used = csvColumns.filter(([, text]) => tasks.some(text));
   const rows = tasks.map((task) => used.map(([, text]) => text(task) ?? ''));
-  saveCsv(`${list}.csv`, [used.map(([label]) => translate(label)), ...rows]);
+  return saveCsv(`${list}.csv`, [used.map(([label]) => translate(label)), ...rows]);
 }

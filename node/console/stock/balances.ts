@@ -128,7 +128,7 @@ async function download(view: StockView, filter: StockFilter): Promise<void> {
       [ownerName(view, row), originsOfRow(row, view.names),
        ...figures.map(([, column]) => decimalText(BigInt(row[column] ?? 0))), String(row['lots'] ?? 0)];
   const heading = [translate('stock_owner'), translate('stock_origin'), ...labels, translate('stock_lots')];
-  saveCsv('stock-balances.csv', [heading, ...rows.map(line)]);
+  await saveCsv('stock-balances.csv', [heading, ...rows.map(line)]);
 }
 
 function originFilter(value: string): StockFilter {

@@ -72,7 +72,7 @@ async function download({ledger, stock, showsOwner, nowMs}: StockView, filter: S
   ];
   if (!hasWriteOffs(ledger)) columns.push([translate('stock_is_upper_bound'), () => translate('yes')]);
   const shown = columns.filter(([label]) => showsOwner || label !== translate('stock_owner'));
-  saveCsv('stock.csv', [shown.map(([label]) => label), ...lots.map((lot) => shown.map(([, cell]) => cell(lot)))]);
+  await saveCsv('stock.csv', [shown.map(([label]) => label), ...lots.map((lot) => shown.map(([, cell]) => cell(lot)))]);
 }
 
 /// The lots that the user has ticked. They stay selected when a filter hides them.

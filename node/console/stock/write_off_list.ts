@@ -96,7 +96,7 @@ async function download({ledger, names}: StockView, conditions: Query): Promise<
     [translate('write_off_undone'), flag('cancelled')],
     [translate('field_stock_write_off_cause'), text('cause')],
   ];
-  saveCsv(
+  await saveCsv(
       'write-offs.csv',
       [columns.map(([label]) => label), ...newestFirst(rows).map((row) => columns.map(([, cell]) => cell(row)))]);
 }

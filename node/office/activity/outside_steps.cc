@@ -26,7 +26,7 @@ std::optional<Activity> activity_of_event(const v1::Event& event) {
     return Activity{.action = "key.revoke", .subject = to_hex(revoked->public_key())};
   // It ends the keys of all administrators.
   if (event_name(event) == "key.replace") return Activity{.action = "key.replace"};
-  const auto* issued = dynamic_cast<const v1::CertIssue*>(content->message);
+  const auto* issued = dynamic_cast<const v1::CertificateIssue*>(content->message);
   if (issued == nullptr || issued->private_digest().empty()) return std::nullopt;
   return Activity{.action = "certificate.issue", .subject = issued->number()};
 }

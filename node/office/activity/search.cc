@@ -27,12 +27,8 @@ std::string_view kind_of_action(std::string_view action) {
   return std::ranges::find_if(kKindsOfActions, [&](const auto& kind) { return action.contains(kind.first); })->second;
 }
 
-// A key that had no person at the time appears under the name that it was given later.
 constexpr std::string_view kSelectActivity =
-    "WITH names AS NOT MATERIALIZED (SELECT person_keys.public_key, name FROM person_keys JOIN people ON person = id) "
-    "SELECT id, at_ms, actor_key, actor_role, actor_code, "
-    "coalesce(nullif(actor_name, ''), (SELECT name FROM names WHERE public_key = actor_key), ''), action, subject, "
-    "coalesce(nullif(subject_name, ''), (SELECT name FROM names WHERE public_key = subject), ''), "
+    "SELECT id, at_ms, actor_key, actor_role, actor_code, actor_name, action, subject, subject_name, "
     "trader, old_values, new_values, reason, erased_by, (SELECT name FROM companies WHERE trader = activity.trader) "
     "FROM activity WHERE at_ms >= ? AND (at_ms, id) < (?, ?) ORDER BY at_ms DESC, id DESC LIMIT ?";
 constexpr int kCompanyNameColumn = 14;

@@ -89,7 +89,7 @@ const pages = {
         'stones?origin=BW')
   ],
   'trader-IN-TRADER-01': ['my', ...fullRunOnly(`my/${arriving}`, 'my?text=Botswana', 'stock', 'apply', 'company')],
-  root: fullRunOnly('privacy'),
+  root: fullRunOnly('privacy', 'activity'),
 };
 
 for (const [key, paths] of Object.entries(pages)) {

@@ -50,12 +50,14 @@ TEST_F(ActivityLog, OnlyAdministratorsReadItAndTheyReadNoTrade) {
 }
 
 TEST_F(ActivityLog, RenamingAPersonDoesNotRewriteWhoActed) {
+  add("2026-12-31T00:00:00Z", {.action = "user.sign_in"}, {User::Role::kOfficer, "BW-AUTHORITY", "ab"});
   store_.execute("INSERT INTO people (id, kind, holder, name, email) VALUES (7, 'officer', '', 'Officer A', '')")
       .value();
   store_.execute("INSERT INTO person_keys (public_key, person) VALUES ('ab', 7)").value();
   add("2027-01-01T00:00:00Z", {.action = "user.sign_in"}, {User::Role::kOfficer, "BW-AUTHORITY", "ab"});
   store_.execute("UPDATE people SET name = 'Officer B'").value();
-  EXPECT_THAT(found("", "name"), testing::ElementsAre("Officer A"));
+  EXPECT_THAT(found("from=2027-01-01", "name"), testing::ElementsAre("Officer A"));
+  EXPECT_FALSE(list(kAdministrator, "activity").back().as_object().contains("name")) << "the key had no name then";
 }
 
 TEST_F(ActivityLog, TheStoreRefusesChangesUnlessItsTriggersAreGone) {

@@ -75,6 +75,8 @@ Result<json::object> OfficeFixture::get(const User& user, const std::string& tar
 }
 
 Result<json::object> OfficeFixture::post(const User& user, const std::string& resource, const json::object& body) {
+  // Opening a link only follows the ledger, whose steps are logged with their signatures.
+  if (body.size() == 1 && body.contains("token")) return request(store_, user, {resource, true, json::serialize(body)});
   auto before = newest_rows(store_);
   auto response = request(store_, user, {resource, true, json::serialize(body)});
   auto after = newest_rows(store_);

@@ -128,7 +128,7 @@ TEST_F(OfficeStore, ReportsAndKeepsADamagedFile) {
 }
 
 TEST_F(OfficeStore, LeavesTheNotesAndDraftsOfEarlierReleasesUnchanged) {
-  const fs::path notes_file = folder_.path() / "notes.sqlite";
+  const fs::path notes_file = folder_.path() / "earlier-notes.sqlite";
   // These are the statements with which the first release that had notes wrote them.
   tables::Database::open(notes_file, tables::Database::Mode::kWrite)
       ->run(R"(PRAGMA journal_mode = WAL;

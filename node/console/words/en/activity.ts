@@ -2,7 +2,7 @@
 export const activityTexts = {
   nav_activity: 'Activity log',
   activity_lead:
-      'Who changed the office’s records, signed in or downloaded a list. Nobody can edit these entries in Kimberlite. Other signed steps are in each certificate’s history.',
+      'Who changed the office’s records, signed in or downloaded a list. In Kimberlite, only a logged erasure can change these entries. Other signed steps are in each certificate’s history.',
   activity_forbidden: 'Only your government’s administrators can read the activity log.',
   activity_view_all: 'View the full activity log',
   activity_search: 'Name, address or number',
