@@ -29,7 +29,8 @@ std::string_view reason_remedy(Reason reason) {
       return "Send between 1 and 256 events in each envelope.";
     case Reason::MALFORMED_NUMBER:
       return "Check the number. A certificate number looks like BW-0002601, and a technical certificate number like "
-             "IN-T000017.";
+             "IN-T000017. If a printed number has only digits, put the exporter's code before it. If it has another "
+             "form, do not change it or release the goods, and contact the exporting authority and the Chair.";
     case Reason::WRONG_NETWORK:
       return "Check that the node, the genesis file and any signed data all belong to the same network.";
     case Reason::ENVELOPE_EXPIRED:

@@ -21,6 +21,7 @@
 #include "node/guidance/warnings/trade_warnings.h"
 #include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/transaction.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/messages/event.h"
 
@@ -34,6 +35,18 @@ constexpr std::int64_t kPriceFactor = 5;
 /// A weight causes a warning if it is at least this many times the median. A forgotten decimal point multiplies a
 /// weight by 10 or 100.
 constexpr std::int64_t kWeightFactor = 10;
+
+/// The ledger accepts an expired certificate with a reason for the late entry, but cannot know when its goods left.
+void add_expired_record_warning(const v1::Event& event, TimeMs now, std::vector<EventWarning>& warnings) {
+  v1::CertificateRecordPrinted record;
+  if (!event.other().UnpackTo(&record) || record.expiry_day() <= 0 || record.expiry_day() >= day_of(now)) return;
+  const std::string date = format_date(record.expiry_day());
+  warnings.push_back({"expired_record",
+                      {{"date", date}},
+                      "This certificate expired on " + date +
+                          ". Check that the goods left by that date. If they did not, do not release them, and contact "
+                          "the exporting authority."});
+}
 
 struct Figures {
   std::int64_t weight_centicarats{};
@@ -124,6 +137,7 @@ void add_proposal_warnings(const StateReader& state, const std::string& id, cons
     proposal = make_event(receipt);
   }
   add_receipt_warnings(state, now, proposal, warnings);
+  add_expired_record_warning(proposal, now, warnings);
   add_trade_warnings(state, proposal, {correction->participant(), now}, warnings);
   add_territory_warnings(state, proposal, correction->participant(), warnings);
 }
@@ -172,6 +186,7 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
   if (v1::CorrectSign signature; event.other().UnpackTo(&signature))
     add_proposal_warnings(state, signature.id(), lookup_usual, signer->ledger_time, warnings);
   add_side_effect_warnings(state, event, *signer, warnings);
+  add_expired_record_warning(event, signer->ledger_time, warnings);
   add_trade_warnings(state, event, *signer, warnings);
   add_stock_warnings(state, event, signer->party, warnings);
   add_territory_warnings(state, event, signer->party, warnings);

@@ -108,6 +108,9 @@ export const warningTexts = {
   doubt_undated_shipment:
       'No date was given, so the goods will count as shipped today. The entry that was undone was dated {date}. If ' +
       'today is wrong, give the true date and the reason for the delay.',
+  doubt_expired_record:
+      'This certificate expired on {date}. Check that the goods left by that date. If they did not, do not release ' +
+      'them, and contact the exporting authority.',
   doubt_undated_late_record:
       'No date was given, so the goods will count as received today. The certificate was issued on {date}, and was ' +
       'recorded late. If today is wrong, give the true date and the reason for the delay.',
