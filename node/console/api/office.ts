@@ -21,7 +21,7 @@ export interface RegisteredName {
   salt: string;  ///< in hex
 }
 
-interface MailState {
+export interface MailState {
   mail_failing?: true;  ///< set while e-mail to the company is waiting after a failure
   mail_stopped?: true;  ///< set on a company that gets no e-mail, because its address is that of a removed person
 }
@@ -266,8 +266,10 @@ export async function invitations(ledger: Ledger): Promise<Invitation[]> {
 
 /// Invites a person of a saved company to create a key, and cancels that person's other invitations whose keys are not
 /// on the ledger. Without `person`, and on a node of release 0.4.0, the link goes to the company. Only for officers.
-export function invite(ledger: Ledger, trader: string, replaces?: string, person?: Invitee): Promise<NewInvitation> {
-  return post(ledger, 'invitations', {trader, replaces, person});
+/// It also cancels the invitation `corrects`.
+export function invite(
+    ledger: Ledger, trader: string, replaces?: string, person?: Invitee, corrects?: number): Promise<NewInvitation> {
+  return post(ledger, 'invitations', {trader, replaces, person, corrects});
 }
 
 /// Cancels an invitation, or rejects the key that was submitted for it. A key that is already on the ledger must be

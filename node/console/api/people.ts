@@ -68,9 +68,8 @@ export interface OfficerRole {
   importing: boolean;
 }
 
-/// Invites an officer, and cancels that person's other invitations whose keys are not on the ledger. `replaces` is a
-/// lost key. Only for administrators and the root key, who can also use cancelInvitation() on it.
+/// Like invite(), for an officer. Only for administrators and the root key, who can also use cancelInvitation() on it.
 export function inviteOfficer(
-    ledger: Ledger, person: Invitee, role: OfficerRole, replaces?: string): Promise<NewInvitation> {
-  return post(ledger, 'invitations', {kind: 'officer', person, ...role, replaces});
+    ledger: Ledger, person: Invitee, role: OfficerRole, replaces?: string, corrects?: number): Promise<NewInvitation> {
+  return post(ledger, 'invitations', {kind: 'officer', person, ...role, replaces, corrects});
 }

@@ -14,7 +14,7 @@ import {TextKey, translate} from '../words/words';
 
 import {CompanyFields, contactFields, nameFields, saveIfValid} from './company_form';
 import {Directory, pendingInvitations, Trader, traderName, traderPage} from './directory';
-import {addressWarning, adoptLink, isPending} from './links';
+import {addressWarning, adoptLink, correctedId, isPending} from './links';
 import {inviteeFields} from './person';
 import {openForm} from './steps';
 
@@ -62,7 +62,7 @@ export function inviteNewTrader(ledger: Ledger, directory: Directory): void {
     const trader = id.read();
     await saveCompany(ledger, {trader, ...names.read(), ...contacts.read()}, {isNew: trader !== savedId});
     savedId = trader;
-    await adoptLink(ledger, await invite(ledger, trader, undefined, invitee.read()));
+    adoptLink(ledger, await invite(ledger, trader, undefined, invitee.read()));
     saved.discard();
     navigate(traderPage(trader));
   };
@@ -119,7 +119,7 @@ export function invitePerson(
       new SavedInput(ledger, {form: 'person.invite', about: `${trader.id} ${known?.id ?? lostKey ?? ''}`.trim()});
   const save = async () => {
     if (needsCompany) await saveCompany(ledger, {trader: trader.id, ...names.read(), ...contacts.read()});
-    await adoptLink(ledger, await invite(ledger, trader.id, lostKey, invitee.read()), earlier);
+    adoptLink(ledger, await invite(ledger, trader.id, lostKey, invitee.read(), correctedId(earlier)));
     saved.discard();
     redirect(traderPage(trader.id));
   };

@@ -1,6 +1,6 @@
 // The link that an invitation produces, as the person who invited sees it.
 import {Ledger} from '../api/ledger';
-import {cancelInvitation, Invitation, NewInvitation} from '../api/office';
+import {Invitation, NewInvitation} from '../api/office';
 import {Child, h} from '../ui/dom';
 import {alertBox} from '../ui/status';
 import {moment, translate} from '../words/words';
@@ -13,13 +13,13 @@ let lastLink: {inviter: string|undefined, id: number, token: string, mailed: boo
 /// Returns true if the invitation's key can still be created or approved, and is not on the ledger yet.
 export const isPending = ({state}: Invitation) => state === 'open' || state === 'submitted';
 
-/// Keeps a new link for linkDetails(), and ends the `earlier` link that it supersedes. The node does that only for the
-/// same person, but a corrected name or address makes another person. Throws Refusal.
-export async function adoptLink(
-    ledger: Ledger, {invitation, token, mailed}: NewInvitation, earlier?: Invitation): Promise<void> {
+/// Returns the id of the `earlier` invitation if a new link must end it. The node cannot always tell by itself, because
+/// a corrected name or address makes another person.
+export const correctedId = (earlier?: Invitation) => earlier && isPending(earlier) ? earlier.id : undefined;
+
+/// Keeps a new link for linkDetails().
+export function adoptLink(ledger: Ledger, {invitation, token, mailed}: NewInvitation): void {
   lastLink = {inviter: ledger.key?.publicKey, id: invitation.id, token, mailed};
-  if (earlier && isPending(earlier) && earlier.person?.id !== invitation.person?.id)
-    await cancelInvitation(ledger, earlier.id);
 }
 
 /// Returns true if the signed-in user has just created the invitation's link.

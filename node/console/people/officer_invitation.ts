@@ -3,7 +3,7 @@ import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
 import {inviteOfficer, OfficerRole, People, Person} from '../api/people';
 import {CompanyFields, saveIfValid} from '../enrolment/company_form';
-import {addressWarning, adoptLink} from '../enrolment/links';
+import {addressWarning, adoptLink, correctedId} from '../enrolment/links';
 import {inviteeFields, liveKeys} from '../enrolment/person';
 import {openForm} from '../enrolment/steps';
 import {capitals} from '../formats/codes';
@@ -60,7 +60,8 @@ export function openInvitation(ledger: Ledger, staff: People, known?: Person): v
   const [invitee, role] = [inviteeFields(known), roleFields(staff, known)];
   const saved = new SavedInput(ledger, {form: 'officer.invite', about: String(known?.id ?? lostKey ?? '')});
   const save = async () => {
-    await adoptLink(ledger, await inviteOfficer(ledger, invitee.read(), role.read(), lostKey), known?.invitation);
+    adoptLink(
+        ledger, await inviteOfficer(ledger, invitee.read(), role.read(), lostKey, correctedId(known?.invitation)));
     saved.discard();
     redirect('/people');
   };

@@ -52,6 +52,14 @@ Response post_invitation(Session& session, const RequestFields& fields) {
     TRY(cancel_invitation(session, id));
     return json::object{};
   }
+  if (fields.has("corrects")) {
+    TRY_ASSIGN(const auto id, fields.id("corrects"));
+    if (const auto cancelled = cancel_invitation(session, id); !cancelled) {
+      Error error = cancelled.error();
+      if (error.field == "cancel") error.field = "corrects";
+      return std::unexpected(error);
+    }
+  }
   TRY_ASSIGN(const auto created, invite_as_requested(session, fields));
   TRY_ASSIGN(auto invitation, invitation_to_json(session, created.invitation));
   return json::object{{"invitation", std::move(invitation)}, {"token", created.token}, {"mailed", false}};
