@@ -1,6 +1,6 @@
-// What an officer found when inspecting the goods of an application. It belongs to the reserved number and the reviewed
-// revision, and cannot be changed once the certificate is issued. Every function fails with the store's errors. Not
-// thread-safe, like the session.
+// What officers found when inspecting the goods of an application, and the changes that they asked for. An inspection
+// belongs to the reviewed revision and any reserved number, and cannot be changed once the certificate is issued. Every
+// function fails with the store's errors. Not thread-safe, like the session.
 #pragma once
 
 #include <cstdint>
@@ -26,14 +26,24 @@ struct RecordedInspection {
   TimeMs at;
   std::string officer_key;   ///< in hex
   std::string officer_name;  ///< empty if the office has no name for the key
+  bool is_earlier{};         ///< true if it belongs to another revision or number than the application has now
 };
 
-/// Stores the user's inspection in place of that user's earlier one. Fails with MISSING_FIELD if it lacks the weight or
-/// the parcels, and has no finding. REQUIRES: reserve_number() has returned `reserved` in this transaction.
-Result<void> record_inspection(Session& session, const Application& reserved, const Inspection& inspection);
+struct RequestedChange {
+  TimeMs at;
+  std::string reason;
+};
 
-/// Returns the inspections for the application's number and revision, oldest first. There is one for each officer who
-/// began to sign. A trader gets none.
+/// Stores the user's inspection in place of that user's one for the same revision and number. If a number is reserved,
+/// fails with MISSING_FIELD if the inspection lacks the weight or the parcels, and has no finding.
+/// REQUIRES: reserve_number() or decline_application() has returned `decided` in this transaction.
+Result<void> record_inspection(Session& session, const Application& decided, const Inspection& inspection);
+
+/// Returns the inspections of all revisions, oldest first. A trader gets none.
 Result<std::vector<RecordedInspection>> list_inspections(Session& session, const Application& application);
+
+/// Returns the office's requests for changes that precede the application's present state, oldest first. A trader gets
+/// none.
+Result<std::vector<RequestedChange>> list_earlier_requests(Session& session, const Application& application);
 
 }  // namespace kimberlite::office

@@ -52,11 +52,11 @@ Result<PrintStatus> status_of_original(Session& session, const v1::CertificateRe
                                        const std::string& request_id) {
   PrintStatus status;
   TRY(session.store.for_each_row(
-      "SELECT print, at_ms, revision, request_id FROM original_prints WHERE number = ? ORDER BY print DESC LIMIT 1",
+      "SELECT print, at_ms, revision, request_id FROM original_prints WHERE number = ? ORDER BY print",
       {certificate.number()}, [&](const tables::Statement& row) {
         const bool is_current = row.number(2) == std::int64_t{guidance::printed_revision(certificate)};
         status.count = row.number(0);
-        status.last_at = TimeMs{row.number(1)};
+        status.printed_at.push_back(TimeMs{row.number(1)});
         status.is_retry = is_current && row.text(3) == request_id;
         status.needs_reason = is_current && !status.is_retry;
       }));

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "node/office/printing/letterhead.h"
 #include "node/office/records.h"
@@ -14,10 +15,10 @@ namespace kimberlite::office {
 inline constexpr std::int64_t kOriginalsPerCertificateMax = 100;
 
 struct PrintStatus {
-  std::int64_t count = 0;  ///< the originals printed so far, of all revisions
-  TimeMs last_at = {};
-  bool is_retry = false;      ///< true if the request has already made the latest print
-  bool needs_reason = false;  ///< true if another request has printed the current revision
+  std::int64_t count = 0;               ///< the originals printed so far, of all revisions
+  std::vector<TimeMs> printed_at = {};  ///< of the originals before this call, oldest first
+  bool is_retry = false;                ///< true if the request has already made the latest print
+  bool needs_reason = false;            ///< true if another request has printed the current revision
   /// Why the user cannot print an original. Its field is "office", "state", "companies" or "authority".
   std::optional<Error> obstacle = {};
   Letterhead authority = {};

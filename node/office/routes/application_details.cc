@@ -111,9 +111,13 @@ Response with_application_details(Session& session, const Application& applicati
   for (const AttachedFile& attached : enclosures.attachments) files.push_back(attached_file_to_json(session, attached));
   if (!files.empty()) object["attachments"] = std::move(files);
   TRY_ASSIGN(const auto recorded, list_inspections(session, application));
-  json::array inspections;
-  for (const RecordedInspection& inspection : recorded) inspections.push_back(inspection_to_json(inspection));
-  if (!inspections.empty()) object["inspections"] = std::move(inspections);
+  const auto append = [&](std::string_view list, json::object entry) {
+    object.emplace(list, json::array()).first->value().as_array().push_back(std::move(entry));
+  };
+  for (const RecordedInspection& inspection : recorded)
+    append(inspection.is_earlier ? "earlier_inspections" : "inspections", inspection_to_json(inspection));
+  TRY_ASSIGN(const auto requests, list_earlier_requests(session, application));
+  for (const auto& [at, reason] : requests) append("earlier_requests", {{"at", format_time(at)}, {"reason", reason}});
   return object;
 }
 

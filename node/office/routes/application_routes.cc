@@ -80,6 +80,17 @@ bool is_application_action(std::string_view text) {
   return text == "submit" || text == "withdraw" || text == "reject" || text == "request_changes" || text == "reserve";
 }
 
+Result<Application> decide_application(Session& session, const RequestFields& fields, std::string_view action,
+                                       Revision seen) {
+  if (action == "reserve") {
+    TRY_ASSIGN(const auto number, fields.certificate_id());
+    TRY_ASSIGN(const auto consignee, fields.consignee());
+    return reserve_number(session, seen, number, consignee);
+  }
+  TRY_ASSIGN(const auto reason, fields.required_text("reason", kMessageRule));
+  return decline_application(session, seen, action == "reject" ? state::kRejected : state::kChangesNeeded, reason);
+}
+
 Result<Application> change_application(Session& session, const RequestFields& fields) {
   TRY_ASSIGN(const auto action,
              fields.code("action", is_application_action, "submit, withdraw, reject, request_changes or reserve"));
@@ -94,17 +105,11 @@ Result<Application> change_application(Session& session, const RequestFields& fi
   }
   TRY_ASSIGN(const auto seen, read_revision(fields));
   if (action == "withdraw") return withdraw_application(session, seen);
-  if (action == "reserve") {
-    TRY_ASSIGN(const auto number, fields.certificate_id());
-    TRY_ASSIGN(const auto consignee, fields.consignee());
-    TRY_ASSIGN(auto reserved, reserve_number(session, seen, number, consignee));
-    if (!fields.has("inspection")) return reserved;
-    TRY_ASSIGN(const auto inspection, read_inspection(fields));
-    TRY(record_inspection(session, reserved, inspection));
-    return reserved;
-  }
-  TRY_ASSIGN(const auto reason, fields.required_text("reason", kMessageRule));
-  return decline_application(session, seen, action == "reject" ? state::kRejected : state::kChangesNeeded, reason);
+  TRY_ASSIGN(auto decided, decide_application(session, fields, action, seen));
+  if (!fields.has("inspection")) return decided;
+  TRY_ASSIGN(const auto inspection, read_inspection(fields));
+  TRY(record_inspection(session, decided, inspection));
+  return decided;
 }
 
 Response post_application(Session& session, const RequestFields& fields) {

@@ -21,7 +21,8 @@ Response get_prints(Session& session, const RequestFields& fields) {
   json::object response{{"count", status.count},
                         {"needs_reason", status.needs_reason},
                         {"authority", letterhead_to_json(status.authority)}};
-  if (status.count > 0) response["last_at"] = format_time(status.last_at);
+  json::array& times = response["printed_at"].emplace_array();
+  for (const TimeMs at : status.printed_at) times.emplace_back(format_time(at));
   if (status.obstacle) response["obstacle"] = status.obstacle->field;
   return response;
 }

@@ -203,6 +203,24 @@ TEST_F(Inspections, AreKeptForEachOfficerAndFixedAtIssue) {
   EXPECT_FALSE(current(kTrader).contains("inspections"));
 }
 
+TEST_F(Inspections, OutlastARequestForChangesAndARejection) {
+  accepted(submit({}));
+  const auto weighed = [](const char* carats) {
+    return json::object{{"inspection", json::object{{"carats", carats}}}};
+  };
+  EXPECT_EQ(act(kOfficer, "request_changes", weighed("0")), "BAD_REQUEST inspection.carats");
+  EXPECT_EQ(current().at("state"), "submitted");
+  EXPECT_EQ(act(kOfficer, "request_changes", weighed("8")), "ok");
+  EXPECT_FALSE(current().contains("earlier_requests"));
+  EXPECT_EQ(act(kTrader, "submit"), "ok");
+  EXPECT_EQ(current().at("earlier_requests").at(0).at("reason"), "Unreadable");
+  EXPECT_EQ(act(kOfficer, "reject", weighed("8")), "ok");
+  for (const char* name : {"inspections", "earlier_inspections"}) {
+    EXPECT_EQ(current().at(name).at(0).at("carats"), "8.00");
+    EXPECT_FALSE(current(kTrader).contains(name));
+  }
+}
+
 TEST_F(Inspections, AreLoggedOnceLikeEveryOtherStepAndWithoutPrices) {
   accepted(submit({}));
   act(kOfficer, "request_changes");

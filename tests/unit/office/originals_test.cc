@@ -61,6 +61,7 @@ TEST_F(Originals, AReprintNeedsAReasonAndARetryCountsOnce) {
   EXPECT_EQ(print('b', {{"reason", " "}}), "MISSING_FIELD reason");
   EXPECT_EQ(print('b', {{"reason", "Paper jam"}}), "2");
   EXPECT_EQ(print('a'), "MISSING_FIELD reason");
+  EXPECT_EQ(status().at("printed_at").as_array().size(), 2U);
   EXPECT_EQ(logged("action LIKE 'print.%'"), 2);
   EXPECT_EQ(logged("action = 'print.again' AND reason = 'Paper jam'"), 1);
   ASSERT_TRUE(store_.execute("UPDATE original_prints SET print = ? WHERE print = 2", {kOriginalsPerCertificateMax}));
