@@ -3,7 +3,6 @@
 import {Query, Row} from '../api/ledger';
 import {fileButton} from '../documents/file_picker';
 import {documentAddress, documentRows, formatAndSize, mayAddDocuments} from '../documents/records';
-import {showSignInForm} from '../enrolment/sign_in_form';
 import {isDigest} from '../frame/search';
 import {choiceInAddress, numberInAddress, refuseOtherParameters, textInAddress} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
@@ -11,7 +10,6 @@ import {showLoaded} from '../ui/failures';
 import {field} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {backLink, card, emptyState, pageHead, tabs} from '../ui/layout';
-import {redraw} from '../ui/router';
 import {tag} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
 import {actionLabel, count, day, language, optionalText, TextKey, translate} from '../words/words';
@@ -127,7 +125,7 @@ function checkCard(context: Context): HTMLElement {
       h('div', {class: 'acts row'}, chooser));
 }
 
-const lists = ['published', 'own', 'readable'] as const;
+export const lists = ['published', 'own', 'readable'] as const;
 
 /// Shows the library, or the report on the digest `subject`. The parameter `add` in the address opens the form that
 /// adds a document.
@@ -143,8 +141,7 @@ export async function showLibraryPage(context: Context, page: HTMLElement, subje
     replace(page, backLink('/library', title), await digestReport(context, digest));
   } else {
     const isParty = ledger.key !== undefined && ledger.key.kind !== 'trader';
-    const list = choiceInAddress('list', isParty || !ledger.key ? lists : ['published'] as const) ?? 'published';
-    if (list !== 'published' && !ledger.key) return showSignInForm(ledger, page, redraw);
+    const list = choiceInAddress('list', isParty ? lists : ['published'] as const) ?? 'published';
     refuseOtherParameters(['list', 'add', ...list === 'published' ? ['participant', 'year'] : ['skip']]);
     textInAddress('year', /^\d{4}$/, 'address_year');
     const tab = (one: typeof lists[number]) =>

@@ -1,10 +1,15 @@
 // The library of documents: /library, and /library/DIGEST for what the ledger has on one file.
 import {Ledger} from '../api/ledger';
+import {showSignInForm} from '../enrolment/sign_in_form';
 import {contextOf} from '../governance/context';
 import {checkFile} from '../library/file_check';
-import {showLibraryPage} from '../library/library_page';
+import {lists, showLibraryPage} from '../library/library_page';
+import {choiceInAddress} from '../ui/address';
+import {redraw} from '../ui/router';
 
 export async function showLibrary(ledger: Ledger, page: HTMLElement, digest: string): Promise<void> {
+  const needsKey = (choiceInAddress('list', lists) ?? 'published') !== 'published';
+  if (needsKey && !ledger.key) return showSignInForm(ledger, page, redraw);
   await showLibraryPage(await contextOf(ledger), page, digest);
 }
 

@@ -34,10 +34,26 @@ const others = {
     'corrections/form_parts', 'issuing/declared_origins', 'recording/record_fields'
   ],
   'searches, filters and checks, which record nothing': [
-    'bulk/register_overview', 'checking/public_check', 'enrolment/trader_list', 'evidence/result_view',
-    'explorer/search_page', 'frame/search', 'front/check_form', 'governance/lists', 'governance/selection',
-    'stock/lots', 'stock/view', 'issuing/stock_picker', 'library/library_page', 'queue/certificate_filters',
-    'queue/task_list', 'flows/flow_filters', 'trader/search_page', 'trader/receipt_form'
+    'activity/activity_page',
+    'bulk/register_overview',
+    'checking/public_check',
+    'enrolment/trader_list',
+    'evidence/result_view',
+    'explorer/search_page',
+    'frame/search',
+    'front/check_form',
+    'governance/lists',
+    'governance/selection',
+    'stock/lots',
+    'stock/view',
+    'issuing/stock_picker',
+    'library/library_page',
+    'queue/certificate_filters',
+    'queue/task_list',
+    'flows/flow_filters',
+    'ui/month_field',
+    'trader/search_page',
+    'trader/receipt_form'
   ],
   'settings, which are stored at each change':
       ['frame/header', 'printing/layout_editor', 'printing/officer', 'verifier'],
