@@ -4,7 +4,7 @@ import {Invitation} from '../api/office';
 import {readTextFile} from '../formats/text_file';
 import {lock} from '../keys/encrypted';
 import {formatKeyFile} from '../keys/key_file';
-import {KeyPair, pairOf, proveOwnership, seedBytes} from '../keys/key_pair';
+import {KeyPair, newPair, proveOwnership} from '../keys/key_pair';
 import {idleMinutesMax} from '../keys/key_session';
 import {isStoragePersistent, KeyStore, SavedKey} from '../keys/key_store';
 import {h} from '../ui/dom';
@@ -22,7 +22,7 @@ let created: {pair: KeyPair, untilMs: number, timer: number}|undefined;
 /// browser cannot store the key.
 export async function createKey(
     {status}: Ledger, invitation: Invitation, token: string, passphrase: string): Promise<void> {
-  const pair = await pairOf(crypto.getRandomValues(new Uint8Array(seedBytes)));
+  const pair = await newPair();
   const {participant: party, office, trader, name, person, exporting = false, importing = false} = invitation;
   const owner =
       invitation.kind === 'officer' ? {holder: office, kind: 'body'} : {holder: trader, kind: 'trader', company: name};

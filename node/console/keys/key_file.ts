@@ -9,6 +9,11 @@ const inClear = 'kimberlite-key-v1';
 const underPassphrase = 'kimberlite-key-passphrase-v1';
 const tagBytes = 16;
 
+/// A key from another program can have a seed that newPair() avoids.
+function pairInFile(seed: Uint8Array): Promise<KeyPair> {
+  return pairOf(seed).catch(() => Promise.reject(new Error(translate('key_file_refused'))));
+}
+
 function bytesOf(base64: string, size: number): Uint8Array {
   let text = '';
   try {
@@ -28,7 +33,7 @@ export async function readKeyFile(file: string): Promise<KeyPair|Locked> {
   // An e-mail program may have wrapped the key, so its value continues until the padding that ends it.
   const [form, ...parts] = first < 0 ? [] : lines.slice(first).join(' ').split(/\s+/);
   const value = /^[A-Za-z0-9+/]*={0,2}/.exec(parts.join(''))?.[0] ?? '';
-  if (form === inClear) return pairOf(bytesOf(value, seedBytes));
+  if (form === inClear) return pairInFile(bytesOf(value, seedBytes));
   if (form !== underPassphrase) throw new Error(translate('key_file_other'));
   const bytes = bytesOf(value, saltBytes + nonceBytes + seedBytes + tagBytes);
   const boxed = bytes.subarray(saltBytes);
@@ -41,7 +46,7 @@ export async function readKeyFile(file: string): Promise<KeyPair|Locked> {
 /// Decrypts a key file's key. Returns undefined if the passphrase is wrong.
 export async function unlockKeyFile(file: Locked, passphrase: string): Promise<KeyPair|undefined> {
   const seed = await unlock(file, passphrase);
-  return seed && pairOf(seed);
+  return seed && pairInFile(seed);
 }
 
 /// Returns the text of a key file that is encrypted with `passphrase`. `comment` must be a single line.

@@ -1,6 +1,4 @@
 // The operations that need a secret key itself. The public page does not include them.
-import {base, inverse, littleEndian, mod, times} from '../proof/ed25519';
-import {sha512} from '../proof/sha2';
 import {fromHex, toHex} from '../proof/wire';
 
 import {Holder} from './keys';
@@ -30,26 +28,15 @@ export interface KeyPair {
   secret: Uint8Array;
 }
 
-/// Derives the public key as in RFC 8032, section 5.1.5. It does not run in constant time, so WebCrypto comes first.
-function publicKeyOf(seed: Uint8Array): Uint8Array {
-  const scalar = (littleEndian(sha512(seed).subarray(0, seedBytes)) & (2n ** 254n - 8n)) | 2n ** 254n;
-  const {x, y, z} = times(scalar, base);
-  const scale = inverse(z);
-  const encoded = mod(y * scale) | (mod(x * scale) & 1n) << 255n;
-  return fromHex(encoded.toString(16).padStart(2 * seedBytes, '0')).reverse();
+function importSecret(secret: Uint8Array, isExportable: boolean): Promise<CryptoKey> {
+  return crypto.subtle.importKey('pkcs8', secret, algorithm, isExportable, ['sign']);
 }
 
-const base64Url = (bytes: Uint8Array) =>
-    btoa(String.fromCharCode(...bytes)).replace(/\+/g, '-').replace(/\//g, '_').replace(/=/g, '');
-
-function importSecret(secret: Uint8Array, isExportable: boolean): Promise<CryptoKey> {
-  return crypto.subtle.importKey('pkcs8', secret, algorithm, isExportable, ['sign']).catch((error: unknown) => {
-    // WebKitGTK accepts a seed that begins with a zero byte only as a JSON Web Key, which includes the public key.
-    const seed = secret.slice(-seedBytes);
-    if (seed[0] !== 0) throw error;
-    const key = {kty: 'OKP', crv: algorithm.name, d: base64Url(seed), x: base64Url(publicKeyOf(seed))};
-    return crypto.subtle.importKey('jwk', key, algorithm, isExportable, ['sign']);
-  });
+/// Creates a random key. WebKitGTK cannot import a seed that begins with a zero byte, so none does.
+export function newPair(): Promise<KeyPair> {
+  const seed = crypto.getRandomValues(new Uint8Array(seedBytes));
+  seed[0] ||= 1;
+  return pairOf(seed);
 }
 
 export async function pairOf(seed: Uint8Array): Promise<KeyPair> {

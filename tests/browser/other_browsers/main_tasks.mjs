@@ -80,8 +80,16 @@ const tasks = {
     await browser.see('when you close all of this website’s tabs');
   },
 
+  async 'a key whose seed begins with zero signs in, or is refused with a way out'() {
+    await open('/signin');
+    await browser.chooseFile(signedOut, await keyWithLeadingZero());
+    await browser.see(
+        await browser.run('return /Firefox/.test(navigator.userAgent)') ? 'Sign out' :
+                                                                          'Sign in with Chrome or Firefox');
+  },
+
   async 'an officer signs a certificate after a reload'() {
-    await browser.signIn(node, await keyWithLeadingZero());
+    await browser.signIn(node, officerKey());
     await browser.press('New certificate');
     await browser.reload();
     const traders = {exporter_trader: 'BW-TRADER-01', importer_trader: 'IN-TRADER-01'};

@@ -19,4 +19,5 @@ export const keyTexts = {
   key_not_kept:
       'This browser cannot remember your key, perhaps because this is a private window. Sign in with your key ' +
       'file each time.',
+  key_file_refused: 'This browser cannot open this particular key. Sign in with Chrome or Firefox.',
 };
