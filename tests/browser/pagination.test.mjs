@@ -133,6 +133,10 @@ test('a parameter that cannot be read is an error, and never another list', asyn
   await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   const addresses = [
     'certificates?month=2026',
+    'certificates?state=foo',
+    'certificates?exporter=ZZ',
+    'certificates?colour=red',
+    'table/certificates?state=foo',
     'certificates?exporter=BW&exporter=IN',
     'table/keys?limit=0',
     'table/keys?offset=-1',
@@ -168,7 +172,7 @@ test('a parameter that cannot be read is an error, and never another list', asyn
 
 test('the node refuses a filter that it would ignore or misread', async () => {
   const queries = [
-    'office/applications?status=open', 'office/remarks?number.from=BW-5000001', 'office/companies?limit=1',
+    'office/applications?status=open', 'office/remarks?number.from=BW-5000001', 'office/companies?name=Sample',
     'office-notes?about=draft&about=BW-5000001', 'log?from=0&to=5', 'check?number=BW-5000001&carats.to=5',
     'trace?number.from=BW-5000001', 'flows?quarter.from=1/2007', 'stock?received_date.from=1.2.2007'
   ];

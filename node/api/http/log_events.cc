@@ -35,7 +35,8 @@ Result<LogEvents> LogEvents::from_request(const ApiRequest& request, LogSize now
   TRY(check_documented_parameters(request.target));
   TRY_ASSIGN(const auto query, tables::parse_query(request.target));
   if (query.conditions.empty()) return LogEvents(now.value);
-  const auto from = index_in(query.conditions.front().value);
+  const tables::Condition& condition = query.conditions.front();
+  const auto from = index_in(condition.column == "from" ? condition.value : "");
   return from ? Result<LogEvents>(LogEvents(*from)) : std::unexpected(from.error());
 }
 

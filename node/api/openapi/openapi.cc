@@ -348,7 +348,9 @@ Result<void> check_documented_parameters(std::string_view target) {
   for (const auto part : std::views::split(target.substr(mark + 1), '&')) {
     if (part.empty()) continue;
     const std::string name(part.begin(), std::ranges::find(part, '='));
-    if (std::ranges::find(known, name) == known.end())
+    // Programs for release 0.4.0 may send these. None is a filter, and the first only defeats caches.
+    constexpr std::string_view kIgnored[] = {"_", "format", "limit", "offset", "order", "wait_for"};
+    if (std::ranges::count(known, name) + std::ranges::count(kIgnored, name) == 0)
       return fail(Reason::BAD_REQUEST, name,
                   known.empty() ? std::string("this path has no parameters. Remove the text after the question mark.")
                                 : "unknown parameter. Use only these: " + absl::StrJoin(known, ", ") + ".");
