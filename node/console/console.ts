@@ -63,7 +63,7 @@ import {pendingCount} from './queue/work';
 import {showGaps} from './records/gaps';
 import {clearEarlierSignatures, reportEarlierSignatures} from './signing/earlier_signatures';
 import {pollForTrader, traderTaskCount} from './trader/shipments';
-import {addressProblem, UnreadableAddress} from './ui/address';
+import {addressProblem, refusedParameter, UnreadableAddress} from './ui/address';
 import {append, h, replace} from './ui/dom';
 import {clearIncomplete, onPageRetry, retryButton, updatePage} from './ui/failures';
 import {followLinks, navigationSignal, redraw, startRouter} from './ui/router';
@@ -244,6 +244,9 @@ async function start(): Promise<void> {
   } catch (error) {
     if (error instanceof UnreadableAddress) return replace(page, title, addressProblem(error));
     const why = error instanceof Error ? error.message : String(error);
+    const refused = error instanceof Refusal && error.reason === 'BAD_REQUEST' && refusedParameter(error);
+    // Only the raw tables use the node's own names for columns and values.
+    if (refused) return replace(page, title, addressProblem(refused), here === 'table' ? h('p', {}, why) : null);
     const forbidden = error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
     const problem = forbidden ?
         h('p', {class: 'warning', role: 'alert'}, why) :

@@ -59,6 +59,14 @@ export function choiceInAddress<Choice extends string>(name: string, choices: re
   return chosen;
 }
 
+/// Returns the error for a query that the node refused because of `field`, if the address has that parameter.
+export function refusedParameter({field, message}: {field: string, message: string}): UnreadableAddress|undefined {
+  // Only the message names an unknown column.
+  const column = field === 'column' ? /no column '([^']*)'/.exec(message)?.[1] ?? field : field;
+  const name = [column, `${column}.from`, `${column}.to`].find((one) => currentParameters().has(one));
+  return name ? new UnreadableAddress(name, 'address_refused') : undefined;
+}
+
 /// Renders the error, with a link to the same address without that parameter.
 export function addressProblem({parameter, message}: UnreadableAddress): HTMLElement {
   const rest = new URL(location.href);

@@ -7,6 +7,7 @@ export const addressTexts = {
   address_unknown: 'This page accepts only these filters: {allowed}.',
   address_no_filters: 'This page accepts no filters in its address.',
   address_choice: 'Use one of these values: {allowed}.',
+  address_refused: 'This page cannot use this filter or its value. Check the spelling.',
   address_number: 'Use a whole number, such as 20.',
   address_count: 'Use a whole number above 0.',
   address_year: 'Use a year with four digits, such as 2026.',
