@@ -491,9 +491,11 @@ test('no refusal advises the officer to change what the certificate states', asy
   await browser.press('Continue');
   await browser.see('keep the dates and give the reason');
   await fill({late_cause: 'delayed in transit'});
-  assert.match(await preview(), /origin will be recorded as unknown/);
+  const review = await preview();
   await browser.press('Save draft for a colleague');
   await browser.find('#notice');
+  assert.match(review, /origin will be recorded as unknown/);
+  assert.match(review, /This certificate expired on/);
 });
 
 test('a draft opens in the same form, and a certificate that does not add up leads to a hold', async () => {
@@ -508,6 +510,22 @@ test('a draft opens in the same form, and a certificate that does not add up lea
   await sign();
   await fill({cause: 'the printed total is 330 ct'});
   assert.match(await preview(), /New status\s+Held/);
+});
+
+test('a certificate with an unusual number, origin or weight has a next step', async () => {
+  await open('events/cert.record/004512');
+  await fillRecord(browser, {number: '004512', origins: 'Mixed', carats: '8.123'});
+  await browser.press('Continue');
+  assert.match(await textOf('.error-summary'), /code before the digits[^]*If it names none[^]*round it to two/);
+  await browser.click('form.recording summary');
+  await fillRecord(browser, {origins: 'Namibia', exporter: 'Namibia'});
+  assert.match(await preview(), /NA-0004512/);
+  await sign();
+  await browser.find('[name=receipt_day]');
+  await open('events/incident.report');
+  await fill({number: 'AO-12A/26', kind: 'forged certificate'});
+  await browser.press('Continue');
+  await browser.see('send a copy of the certificate to the exporting authority');
 });
 
 test('a spreadsheet and a command give the same advice', async () => {

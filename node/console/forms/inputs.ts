@@ -2,7 +2,7 @@
 import {isConfidential} from '../api/confidentiality';
 import {isUnconnected} from '../api/unconnected';
 import {certificateNumber} from '../formats/codes';
-import {countryField, countryName} from '../formats/countries';
+import {countryField, countryName, countryOf} from '../formats/countries';
 import {plainAmount, plainCode, plainCount, typedList} from '../formats/values';
 import {isUnset} from '../proof/prices';
 import {Field, Json} from '../proof/wire';
@@ -57,6 +57,8 @@ function valueOf(context: FormContext, field: Field, typed: string): Json {
   if (field.kind === 'hundredths') return plainAmount(typed, field.name);
   if (field.kind === 'count') return plainCount(typed);
   if (field.kind === 'time') return new Date(typed).toISOString();
+  if (context.event === 'cert.record' && field.name === 'origins' && !countryOf(typed, namesOf(context)))
+    throw new Error(translate('recording_origin_unknown', {text: typed}));
   if (isCountry(field)) return countryField(field.name, typed, namesOf(context)).code;
   if ((field.form === 'digest' || field.form === 'public_key') && !/^[\da-f]{64}$/i.test(typed))
     throw new Error(translate('hexadecimal_wanted'));

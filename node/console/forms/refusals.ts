@@ -69,6 +69,7 @@ function eventAdvice(name: string, refusal: RefusalJson): string|undefined {
   const {reason, field} = refusal;
   if (name.startsWith('correct.')) return correctionAdvice(reason, field);
   if (name === 'cert.record') return recordingAdvice(refusal);
+  if (name === 'incident.report' && reason === 'MALFORMED_NUMBER') return translate('incident_refused_number');
   // An importer cannot choose the number of the certificate that it is shown.
   return reason === 'DUPLICATE_NUMBER' && field.endsWith('cause') ? translate('twice_cause') : undefined;
 }

@@ -3,6 +3,7 @@ import {SavedInput} from '../account/saved_input';
 import {correctionPage} from '../api/corrections';
 import {Ledger, Refusal, unlessRefused} from '../api/ledger';
 import {ForeignParty} from '../api/office';
+import {certificateNumber, plainSigns} from '../formats/codes';
 import {afterPriceWarning} from '../forms/price_warning';
 import {recordingAdvice, wantedCause} from '../forms/recording_advice';
 import {fieldErrorOf} from '../forms/refusals';
@@ -91,6 +92,19 @@ function refusalIn(context: FormContext, form: HTMLElement, event: Fields, error
   return {...placed, control, remedy: cause === 'duplicate_cause' ? earlier : null};
 }
 
+/// Some governments print only digits, but the ledger's numbers start with a country's code.
+function addCountryCode(form: HTMLElement, event: Fields, {errors}: Answers): void {
+  const digits = plainSigns(textOf(event['number']));
+  if (!/^\d+$/.test(digits)) return;
+  if (event['exporter']) {
+    const {number, meant} = certificateNumber(`${event['exporter']}-${digits}`);
+    event['number'] = number ?? meant ?? digits;
+  } else {
+    const control = form.querySelector<HTMLElement>('[name=number]') ?? undefined;
+    errors.unshift({control, message: translate('recording_code_missing')});
+  }
+}
+
 function recordForm(context: FormContext, start: Start): HTMLFormElement {
   const values = withNames(context, start.values);
   let fields = recordSections(context, values, !!start.replaces);
@@ -107,6 +121,7 @@ function recordForm(context: FormContext, start: Start): HTMLFormElement {
     for (const section of fields.sections)
       for (const [name, value] of Object.entries(await section.read(answers)))
         if (value !== undefined) event[name] = value;
+    addCountryCode(form, event, answers);
     if (answers.errors.length > 0) return revealed(answers.errors);
     return review(context, start, event, typed(), {saved, attachments: fields.attachments()})
         .catch((error: unknown) => revealed([refusalIn(context, form, event, error)]));

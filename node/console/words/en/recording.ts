@@ -10,6 +10,10 @@ export const recordingTexts = {
   recording_importer_unknown:
       '{text} is not in the list of enrolled companies. Check your typing. If the company is not enrolled, enrol it ' +
       'or leave this empty.',
+  recording_origin_unknown:
+      '{text} is not a known country. Check your typing. If the certificate says “mixed” or “unknown”, enter only ' +
+      'the countries that it names. If it names none, leave this empty, and the origin will be recorded as unknown.',
+  recording_code_missing: 'Put the exporting country’s two-letter code before the digits, as in AO-004512.',
   recording_no_origin: 'You entered no country of origin, so the origin will be recorded as unknown.',
   recording_more: 'Seals, scan and other details',
   recording_total_differs: 'The total on the certificate differs from the sum of its lines',
@@ -41,5 +45,9 @@ export const recordingTexts = {
       'for the late entry. Otherwise, do not release the goods.',
   recording_refused_trader:
       'The importing company is not enrolled, or has no valid key. Enrol it, or record the certificate without it.',
+  incident_refused_number:
+      'The ledger stores only numbers such as BW-0002601. You may add a missing country code or leading zeros. If ' +
+      'the printed number has another form, do not change it. Do not release the goods, and send a copy of the ' +
+      'certificate to the exporting authority and the Chair.',
   recording_open_earlier: 'View the earlier record',
 };

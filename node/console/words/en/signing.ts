@@ -16,8 +16,10 @@ export const signingTexts = {
   remove: 'Remove',
   sent: 'Signed and recorded.',
   amount_unclear: '{text} is not a valid amount. Use only digits and a decimal point, such as 1234.50.',
-  amount_either: '{text} could mean {one} or {other}. Enter the amount again with two decimal places, such as 1234.00.',
-  amount_decimals: '{text} has {count} decimal places. Enter at most two.',
+  amount_either:
+      '{text} could mean {one} or {other}. For the first, enter {one}. For the second, round it to two decimal ' +
+      'places, because the ledger stores only two.',
+  amount_decimals: '{text} has {count} decimal places. Round it to two, because the ledger stores only two.',
   count_unclear: '{text} is not a whole number. Use only digits, such as 12.',
   country_unknown: '{text} is not a known country. Enter its two-letter code, such as IN.',
   country_signs: 'This country ({country}) is represented in the Kimberley Process by another participant ({who}).',
