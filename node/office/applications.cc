@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/concat.h"
 #include "node/ledger/state_key.h"
 #include "node/office/activity/activity.h"
 #include "node/office/applications/logged_fields.h"
@@ -75,7 +76,7 @@ Result<void> update_and_log(Session& session, std::int64_t id, Activity entry, s
   TRY_ASSIGN(entry.before, describe_for_log(session.store, id, entry));
   TRY(session.store.execute(sql, values));
   TRY_ASSIGN(entry.after, describe_for_log(session.store, id, entry));
-  return log_change(session, std::move(entry));
+  return log_application_change(session, std::move(entry));
 }
 
 Result<Application> load_application(Session& session, std::int64_t id) {
@@ -273,11 +274,12 @@ Result<std::vector<Application>> list_applications(Session& session, const Appli
 
 Result<std::optional<Application>> find_approved_application(Session& session, std::string number) {
   for (std::set<std::string> seen; !number.empty() && seen.insert(number).second;) {
-    TRY_ASSIGN(auto found,
-               session.store.first_row(
-                   application_of_row,
-                   std::string(kSelectApplications) + "WHERE number = ? AND state = 'approved' AND (? OR trader = ?)",
-                   {number, std::int64_t{session.user.is_officer()}, session.user.code}));
+    TRY_ASSIGN(
+        auto found,
+        session.store.first_row(
+            application_of_row,
+            ledger::concat({kSelectApplications, "WHERE number = ? AND state = 'approved' AND (? OR trader = ?)"}),
+            {number, std::int64_t{session.user.is_officer()}, session.user.code}));
     if (found) return found;
     const auto certificate = find_certificate(session, number);
     number = certificate ? certificate->replaces() : "";
@@ -310,7 +312,7 @@ Result<Application> submit_application(Session& session, const ApplicationConten
   TRY_ASSIGN(auto application, load_application(session, id));
   TRY(store_enclosures(session.store, application, enclosures));
   TRY_ASSIGN(entry.after, describe_for_log(session.store, id, entry));
-  TRY(log_change(session, std::move(entry)));
+  TRY(log_application_change(session, std::move(entry)));
   return application;
 }
 

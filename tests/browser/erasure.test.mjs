@@ -52,9 +52,19 @@ async function eraseCompany() {
   await browser.press('Review the erasure');
   await browser.see('Records that will be deleted');
   assert.ok((await browser.text()).includes(company.name));
+  await browser.see(person.person_email);
   await browser.press('Erase permanently');
   await browser.see('Tick the box');
   await browser.click('[name=confirmed]');
+  await browser.run(`const send = fetch;
+    window.fetch = async (path, request) => {
+      const response = await send(path, request);
+      if (!path.endsWith('/erasures') || !request.body) return response;
+      window.fetch = send;
+      throw new TypeError('the response was lost');
+    }`);
+  await browser.press('Erase permanently');
+  await browser.see('may already have been erased');
   await browser.press('Erase permanently');
 }
 

@@ -101,6 +101,7 @@ export type AttachedFile = {
 export interface Enclosures {
   references?: Reference[];
   attachments?: AttachedFile[];
+  consignee_erased?: boolean;
 }
 
 /// What an officer found. It has only the figures that the officer stated.
@@ -110,6 +111,8 @@ export interface Inspection {
   parcels?: number|undefined;
   finding: string;
 }
+
+export type RecordedInspection = Inspection&{at: string, officer_key: string, officer_name?: string};
 
 /// The part of an application that the trader writes.
 export interface ApplicationContent extends Enclosures {
@@ -128,8 +131,10 @@ export interface Application extends ApplicationContent {
   number?: string;  ///< the number that an officer has reserved, or that the certificate has
   /// For `cert.issue`, in hex. The application is approved once the certificate `number` has this digest.
   private_digest: string;
-  /// One for each officer who began to sign `number`. Only officers get them, and not in a list of applications.
-  inspections?: (Inspection&{at: string, officer_key: string, officer_name?: string})[];
+  /// Those of the present decision, one for each officer. Only officers get inspections, and not in a list.
+  inspections?: RecordedInspection[];
+  earlier_inspections?: RecordedInspection[];         ///< oldest first
+  earlier_requests?: {at: string, reason: string}[];  ///< for changes, oldest first
 }
 
 /// A trader's message to the office about one shipment. A discrepancy stays in the work queue until it is closed.
@@ -311,9 +316,9 @@ export function withdrawApplication(ledger: Ledger, {id, revision}: Application)
 
 /// Rejects an application, or returns it to the trader for changes. Only for officers.
 export function declineApplication(
-    ledger: Ledger, {id, revision}: Application, action: 'reject'|'request_changes',
-    reason: string): Promise<Application> {
-  return changeApplication(ledger, {action, id, revision, reason});
+    ledger: Ledger, {id, revision}: Application, action: 'reject'|'request_changes', reason: string,
+    inspection?: Inspection): Promise<Application> {
+  return changeApplication(ledger, {action, id, revision, reason, inspection});
 }
 
 /// The revision that an officer approves, and what that officer found.

@@ -18,7 +18,9 @@ export interface ErasureReview {
   has_valid_key: boolean;
   open_applications: string[];
   open_discrepancies: string[];
+  needs_other_administrator: boolean;
   counts: Record<string, number>;
+  searched: string[];   ///< details that are removed from free texts
   too_short: string[];  ///< details that stay in free texts
   shared: string[];     ///< details that stay where they belong to another party
 }

@@ -57,10 +57,15 @@ function downloadControls(ledger: Ledger, file: AttachedFile): Child {
 
 /// The files can be downloaded if there is a `ledger`. `aside` appears beside the heading.
 export function enclosuresCard(
-    {references = [], attachments = []}: Enclosures, ledger?: Ledger, aside?: Child): HTMLElement {
+    {references = [], attachments = [], consignee_erased: isErased}: Enclosures, ledger?: Ledger,
+    aside?: Child): HTMLElement {
   const item = (file: AttachedFile) => h('li', {}, fileTitle(file), ledger && downloadControls(ledger, file));
-  const files = attachments.length > 0 ? h('ul', {class: 'attached-files'}, attachments.map(item)) :
-                                         h('p', {class: 'soft'}, translate('attachments_none'));
+  const files = [
+    attachments.length > 0 ? h('ul', {class: 'attached-files'}, attachments.map(item)) : null,
+    isErased || attachments.length === 0 ?
+        h('p', {class: 'soft'}, translate(isErased ? 'attachments_erased' : 'attachments_none')) :
+        null,
+  ];
   const numbers = references.length > 0 ?
       typedFacts(references.map(({kind, text}) => [translate(`reference_${kind}`), text])) :
       null;

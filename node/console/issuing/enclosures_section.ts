@@ -15,7 +15,7 @@ const referenceKinds = ['invoice', 'air_waybill', 'licence', 'other'] as const;
 const referenceLettersMax = 100;
 
 export interface EnclosuresSection extends Section {
-  enclosures(): Required<Enclosures>;
+  enclosures(): Required<Omit<Enclosures, 'consignee_erased'>>;
 }
 
 /// Returns one control for each kind. An application that a program submitted can have more.

@@ -1,6 +1,6 @@
 // Chooses a company or a person, shows the node's review, and erases. Nothing is saved in the browser, which would keep
 // the name.
-import {Ledger, Refusal} from '../api/ledger';
+import {Ledger, noResponse, Refusal} from '../api/ledger';
 import {erase, ErasureReview, Party, Privacy, reviewErasure} from '../api/privacy';
 import {toHex} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
@@ -28,7 +28,12 @@ function confirmation(ledger: Ledger, party: Party): HTMLElement {
       [h('p', {}, translate('erasure_limits')), h('label', {class: 'choice'}, box, translate('erasure_consent'))];
   return formCard(unsaved, content, translate('erasure_confirm'), async () => {
     if (!box.checked) return [{control: box, message: translate('erasure_consent_missing')}];
-    await erase(ledger, party, requestId);
+    try {
+      await erase(ledger, party, requestId);
+    } catch (error) {
+      if (error instanceof Refusal && error.message !== noResponse().message) throw error;
+      return [{message: translate('erasure_outcome_unknown')}];
+    }
     redraw();
     scrollTo(0, 0);
     return [];
@@ -38,11 +43,13 @@ function confirmation(ledger: Ledger, party: Party): HTMLElement {
 function openReview(ledger: Ledger, party: Party, label: string, review: ErasureReview): void {
   const obstacles = [
     review.has_valid_key ? translate('erasure_needs_revocation') : null,
+    review.needs_other_administrator ? translate('erasure_needs_other') : null,
     listed('erasure_open_discrepancies', review.open_discrepancies),
     listed('erasure_open_applications', review.open_applications),
   ].filter(Boolean);
   const warnings = [
     ['company', 'foreign'].includes(party.kind) ? translate('erasure_three_years') : null,
+    listed('erasure_searched', review.searched),
     listed('erasure_too_short', review.too_short),
     listed('erasure_shared', review.shared),
   ].filter(Boolean);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "node/office/activity/activity.h"
+#include "node/office/gaps.h"
 
 namespace kimberlite::office {
 namespace {
@@ -84,7 +85,8 @@ Result<Upload> begin_upload(Session& session, Attachment file) {
   TRY(count_daily_use(session, "uploads", kUploadsPerDayMax));
   TRY(session.store.execute("REPLACE INTO attachments VALUES (?, ?, ?, ?, ?, ?)",
                             {file.id, trader, file.name, file.size, file.sha256, session.now.value}));
-  TRY(log_activity(session, {.action = "attachment.upload", .trader = trader, .after = logged_attachment(file)}));
+  // The name is logged only with an application, where the erasure of the consignee finds it.
+  TRY(log_activity(session, {.action = "attachment.upload", .trader = trader, .after = {{"attachment_id", file.id}}}));
   TRY_ASSIGN(const auto stored, discard_damaged_parts(session, file));
   return Upload{file.id, stored};
 }
@@ -136,6 +138,12 @@ Result<void> remove_unused_attachments(Session& session) {
     TRY(log_activity(
         session.store, User{}, session.now,
         {.action = "attachment.discard", .trader = owned.trader, .before = {{"attachment_id", owned.file.id}}}));
+  // A restore may yet be undone, and the newer records list more files. But any of those may be an erased party's.
+  TRY_ASSIGN(const auto gaps, recent_gaps(session.store, session.now));
+  TRY_ASSIGN(
+      const auto erasures,
+      session.store.number("SELECT count(*) FROM erasures WHERE state = 'pending' AND kind IN ('company', 'foreign')"));
+  if (!gaps.empty() && erasures == 0) return {};
   return remove_unlisted_parts(session);
 }
 

@@ -45,11 +45,13 @@ Result<void> record_inspection(Session& session, const Application& decided, con
       "REPLACE INTO inspections VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
       {decided.id, decided.number, decided.private_digest, session.user.public_key, session.now.value,
        inspection.weight.value, inspection.value.value, inspection.parcels, inspection.finding}));
+  boost::json::object after = logged_inspection(inspection);
+  if (inspection.finding != earlier.finding) after["finding_changed"] = true;
   TRY(log_activity(session, {.action = "application.inspect",
                              .subject = std::to_string(decided.id),
                              .trader = decided.trader,
                              .before = logged_inspection(earlier),
-                             .after = logged_inspection(inspection)}));
+                             .after = after}));
   return {};
 }
 

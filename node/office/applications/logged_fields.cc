@@ -4,9 +4,11 @@
 
 #include <boost/json.hpp>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "proto/base/json_object.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::office {
 namespace {
@@ -42,7 +44,7 @@ boost::json::object logged_application(const Application& application, const Enc
                              {"number", application.number},
                              {"consignee_name", content.consignee.name},
                              {"consignee_address", content.consignee.address},
-                             {"text", content.remark},
+                             {"remark", content.remark},
                              {"references", absl::StrJoin(references, ", ")},
                              {"attachments", absl::StrJoin(files, ", ")}};
   const auto event = parse_object(content.event, "event").value_or(boost::json::object{});
@@ -50,6 +52,13 @@ boost::json::object logged_application(const Application& application, const Enc
        {"importer", "importer_trader", "carats", "parcels", "hs", "basis", "origin", "origins", "zone", "sources"})
     if (const auto* value = event.if_contains(name)) fields[name] = line_without_prices(*value);
   return fields;
+}
+
+Result<void> log_application_change(Session& session, Activity entry) {
+  if (text_at(entry.before, "remark") != text_at(entry.after, "remark")) entry.after["remark_changed"] = true;
+  entry.before.stable_erase("remark");
+  entry.after.stable_erase("remark");
+  return log_change(session, std::move(entry));
 }
 
 }  // namespace kimberlite::office

@@ -1,5 +1,9 @@
 #include "node/office/erasure/erasure.h"
 
+#include <absl/strings/str_join.h>
+
+#include <boost/json.hpp>
+#include <iterator>
 #include <utility>
 
 #include "node/office/activity/activity.h"
@@ -7,6 +11,8 @@
 
 namespace kimberlite::office {
 namespace {
+
+constexpr std::size_t kLoggedPlacesMax = 50;
 
 // In these steps, ?1 is the party's subject, ?2 the erasure's entry, and ?3 the list of the party's keys.
 constexpr RemovalStep kCompanyErasure[] = {
@@ -41,6 +47,25 @@ constexpr RemovalStep kPersonErasure[] = {
     {"invitations",
      "DELETE FROM invitations WHERE NOT is_name_registered "
      "AND id IN (SELECT invitation FROM invited_people WHERE person = ?1)"},
+};
+
+constexpr std::string_view kApplicationsOfConsignee = R"(
+SELECT CAST(id AS TEXT) FROM applications WHERE search_key(consignee_name) = search_key(?1)
+UNION SELECT subject FROM activity WHERE action GLOB 'application.*'
+  AND search_key(coalesce(nullif(old_values, '') ->> 'consignee_name', '')) = search_key(?1))";
+
+// A file's name often has a part of the consignee's. ?1 is the list of the applications that have or had the consignee,
+// and ?2 the erasure's entry.
+constexpr RemovalStep kFileNamesErasure[] = {
+    // Only the log still links a replaced file to its application.
+    {"attachments",
+     "DELETE FROM attachments WHERE id NOT IN (SELECT attachment FROM application_attachments) "
+     "AND EXISTS (SELECT 1 FROM activity WHERE subject IN (SELECT value FROM json_each(?1)) "
+     "AND activity.trader = attachments.trader AND instr(old_values, '(' || substr(attachments.id, 1, 8)))"},
+    {"",
+     "UPDATE activity SET old_values = '', new_values = '', erased_by = ?2 "
+     "WHERE subject IN (SELECT value FROM json_each(?1)) "
+     "AND (action = 'attachment.download' OR instr(old_values || new_values, '\"attachments\":'))"},
 };
 
 constexpr RemovalStep kForeignErasure[] = {
@@ -84,6 +109,24 @@ Activity erasure_entry(const Party& party) {
   return {.action = "erasure.person", .subject = party.subject};
 }
 
+std::string logged_places(const std::set<std::string>& places) {
+  if (places.size() <= kLoggedPlacesMax) return absl::StrJoin(places, ", ");
+  return absl::StrJoin(places.begin(), std::next(places.begin(), kLoggedPlacesMax), ", ") + ", ...";
+}
+
+boost::json::object logged_mentions(const ErasedMentions& mentions) {
+  return {{"masked_texts", mentions.texts},
+          {"masked_certificates", logged_places(mentions.certificates)},
+          {"masked_applications", logged_places(mentions.applications)}};
+}
+
+Result<void> remove_file_names(Removal& removal, const Party& consignee) {
+  std::set<std::string> applications;
+  TRY(removal.session.store.for_each_row(kApplicationsOfConsignee, {consignee.subject},
+                                         [&](const tables::Statement& row) { applications.insert(row.text(0)); }));
+  return removal.run(kFileNamesErasure, {sql_list(applications), removal.entry});
+}
+
 /// Returns pairs of a company, which is empty for the staff, and an e-mail address.
 Result<std::set<std::pair<std::string, std::string>>> stored_recipients(Store& store) {
   std::set<std::pair<std::string, std::string>> recipients;
@@ -94,31 +137,40 @@ Result<std::set<std::pair<std::string, std::string>>> stored_recipients(Store& s
   return recipients;
 }
 
-Result<ErasureEffect> remove_party(Session& session, const Party& party, const std::string& request_id) {
-  TRY_ASSIGN(const auto details, details_of(session, party));
+struct ErasurePlan {
+  PartyDetails details = {};  ///< what to search other records for
+  std::string request_id = {};
+  ErasedMentions expected = {};  ///< for the log's entry, which comes first and cannot be changed
+};
+
+Result<ErasureEffect> remove_party(Session& session, const Party& party, const ErasurePlan& plan) {
+  const PartyDetails& details = plan.details;
   if (party.kind == party_kind::kForeign && details.own.empty())
     return fail(Reason::NOT_FOUND, "subject",
                 "no certificate or application has a consignee or consignor of this name. Type the whole name, as a "
                 "certificate shows it.");
   const Mentions mentions(details.own, details.others);
-  const Activity activity = erasure_entry(party);
+  Activity activity = erasure_entry(party);
+  if (plan.expected.texts > 0) activity.after = logged_mentions(plan.expected);
   TRY_ASSIGN(const auto entry, log_activity(session, activity));
   TRY(session.store.execute(
       "INSERT INTO erasures (entry, at_ms, kind, subject, trader, request_id) VALUES (?, ?, ?, ?, ?, ?)",
       {entry, session.now.value, party.kind, activity.subject,
-       party.kind == party_kind::kCompany ? party.subject : party.holder, request_id}));
+       party.kind == party_kind::kCompany ? party.subject : party.holder, plan.request_id}));
   Removal removal{session, entry};
   const std::string keys = sql_list(party.keys);
   const Parameters parameters{party.subject, entry, keys};
   if (party.kind == party_kind::kCompany) TRY(removal.run(kCompanyErasure, parameters));
   if (party.kind == party_kind::kPerson) TRY(removal.run(kPersonErasure, parameters));
+  if (party.kind == party_kind::kForeign) TRY(remove_file_names(removal, party));
   TRY(party.kind == party_kind::kForeign ? removal.run(kForeignErasure, parameters)
                                          : removal.run(kKeysErasure, parameters));
   TRY(removal.remove_dependent_rows());
-  TRY(erase_mentions(removal, party, mentions));
+  TRY_ASSIGN(auto erased, erase_mentions(removal, party, mentions, Mentions(details.self_entered, details.others)));
   TRY_ASSIGN(const auto blanked, session.store.number("SELECT count(*) FROM activity WHERE erased_by = ?", {entry}));
   removal.count("activity", blanked);
-  return ErasureEffect{std::move(removal.counts), mentions.too_short(), mentions.shared()};
+  return ErasureEffect{std::move(removal.counts), std::move(erased), mentions.searched(), mentions.too_short(),
+                       mentions.shared()};
 }
 
 Result<void> check_erasable(Session& session, const Party& party) {
@@ -140,6 +192,25 @@ Result<void> check_erasable(Session& session, const Party& party) {
                   " names this company and is still open. Ask an officer to decide it first.");
 }
 
+// The review runs the erasure and undoes it, so that the two cannot disagree.
+Result<ErasureEffect> rehearse_erasure(Session& session, const Party& party, const ErasurePlan& plan) {
+  TRY(session.store.execute("SAVEPOINT review"));
+  TRY_ASSIGN(auto effect, remove_party(session, party, plan));
+  TRY(session.store.execute("ROLLBACK TO review"));
+  return effect;
+}
+
+Result<void> carry_out_erasure(Session& session, const Party& party, const ErasurePlan& plan) {
+  TRY_ASSIGN(const auto before, stored_recipients(session.store));
+  TRY(remove_party(session, party, plan));
+  TRY_ASSIGN(const auto after, stored_recipients(session.store));
+  for (const auto& recipient : before)
+    if (!after.contains(recipient))
+      session.notices.push_back({.kind = Notice::Kind::kAddressRetired,
+                                 .company = {.trader = recipient.first, .name = {}, .email = recipient.second}});
+  return {};
+}
+
 }  // namespace
 
 Result<ErasureObstacles> obstacles_to_erasure(Session& session, const Party& party) {
@@ -155,24 +226,28 @@ Result<ErasureObstacles> obstacles_to_erasure(Session& session, const Party& par
   return obstacles;
 }
 
-// The review runs the erasure and undoes it, so that the two cannot disagree.
 Result<ErasureEffect> review_erasure(Session& session, const Party& party) {
-  TRY(session.store.execute("SAVEPOINT review"));
-  TRY_ASSIGN(auto effect, remove_party(session, party, ""));
-  TRY(session.store.execute("ROLLBACK TO review"));
-  return effect;
+  TRY_ASSIGN(auto details, details_of(session, party));
+  return rehearse_erasure(session, party, {std::move(details)});
 }
 
 Result<void> erase_party(Session& session, const Party& party, const std::string& request_id) {
   TRY(check_erasable(session, party));
-  TRY_ASSIGN(const auto before, stored_recipients(session.store));
-  TRY(remove_party(session, party, request_id));
-  TRY_ASSIGN(const auto after, stored_recipients(session.store));
-  for (const auto& recipient : before)
-    if (!after.contains(recipient))
-      session.notices.push_back({.kind = Notice::Kind::kAddressRetired,
-                                 .company = {.trader = recipient.first, .name = {}, .email = recipient.second}});
-  return {};
+  ErasurePlan plan{.request_id = request_id};
+  TRY_ASSIGN(plan.details, details_of(session, party));
+  TRY_ASSIGN(const auto effect, rehearse_erasure(session, party, plan));
+  // One administrator could otherwise give a person any words as a name, and so remove them from others' texts.
+  if (effect.mentions.has_self_entered)
+    return fail(Reason::WRONG_STATE, "subject",
+                "other records mention a name or address that you entered, so you cannot erase it yourself. Ask "
+                "another administrator or the holder of the root key.");
+  plan.expected = effect.mentions;
+  return carry_out_erasure(session, party, plan);
+}
+
+Result<void> erase_expired_party(Session& session, const Party& party) {
+  TRY(check_erasable(session, party));
+  return carry_out_erasure(session, party, {});
 }
 
 }  // namespace kimberlite::office

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "node/office/erasure/free_texts.h"
 #include "node/office/erasure/party.h"
 #include "node/office/erasure/removal.h"
 
@@ -21,15 +22,19 @@ Result<ErasureObstacles> obstacles_to_erasure(Session& session, const Party& par
 
 struct ErasureEffect {
   RemovalCounts counts;
-  std::set<std::string> too_short;  ///< see Mentions, like the next member
+  ErasedMentions mentions;
+  std::set<std::string> searched;  ///< see Mentions, like the next two members
+  std::set<std::string> too_short;
   std::set<std::string> shared;
 };
 
 /// Returns what erase_party() would do if nothing were in its way, and changes nothing. Fails with NOT_FOUND if no
 /// record has a foreign party of that name.
 Result<ErasureEffect> review_erasure(Session& session, const Party& party);
-/// Fails like review_erasure(), with WRONG_STATE if there is an obstacle, and with UNAVAILABLE if the ledger may be
-/// behind.
+/// Fails like review_erasure(), with WRONG_STATE if there is an obstacle or ErasedMentions::has_self_entered, and
+/// with UNAVAILABLE if the ledger may be behind.
 Result<void> erase_party(Session& session, const Party& party, const std::string& request_id);
+/// Like erase_party(), but leaves the mentions in other records to expire with those, because nobody reviews them.
+Result<void> erase_expired_party(Session& session, const Party& party);
 
 }  // namespace kimberlite::office

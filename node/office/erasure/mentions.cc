@@ -75,6 +75,7 @@ Mentions::Mentions(const std::set<std::string>& own, const std::set<std::string>
       continue;
     }
     searched_.insert(words.key);
+    searched_details_.insert(detail);
     details_by_key.emplace(words.key, detail);
   }
   for (const std::string& other : others) {

@@ -23,6 +23,8 @@ class Mentions {
 
   /// The spans may overlap.
   [[nodiscard]] std::vector<TextSpan> find(std::string_view text) const;
+  /// Returns the party's details that find() looks for.
+  [[nodiscard]] const std::set<std::string>& searched() const { return searched_details_; }
   /// Returns the party's details that are too short to search for.
   [[nodiscard]] const std::set<std::string>& too_short() const { return too_short_; }
   /// Returns the party's details that are also, or are part of, those of another party.
@@ -31,6 +33,7 @@ class Mentions {
  private:
   std::set<std::string> searched_;  // search keys, like the next member
   std::set<std::string> spared_;
+  std::set<std::string> searched_details_;
   std::set<std::string> too_short_;
   std::set<std::string> shared_;
 };

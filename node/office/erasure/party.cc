@@ -38,17 +38,49 @@ UNION ALL SELECT iif(action GLOB '*_own', trader, ''), 0, v ->> 'name', v ->> 'a
 UNION ALL SELECT trader, person, v ->> 'name', v ->> 'address', v ->> 'email', v ->> 'phone' FROM logged
   WHERE action GLOB 'company.*' OR action GLOB 'person.*')";
 
-/// Returns pairs of a key and the first line of a note on it, which names its holder, oldest first.
-Result<std::vector<std::pair<std::string, std::string>>> holders_in_key_notes(Session& session) {
-  std::vector<std::pair<std::string, std::string>> names;
+/// The names and e-mail addresses that the administrator ?2 gave to the person ?1. Whoever registers or approves an
+/// invited key sees the invitation's name.
+constexpr std::string_view kSelfEnteredDetails = R"(
+WITH steps AS (SELECT *, actor_role = 'administrator' AND actor_code = ?2 AS is_own FROM activity WHERE person = ?1)
+SELECT subject_name FROM steps WHERE is_own AND action = 'invitation.send'
+UNION SELECT value FROM steps, json_each(nullif(new_values, '')) WHERE is_own AND key IN ('name', 'email')
+EXCEPT SELECT approval.subject_name FROM steps AS approval JOIN steps AS sent USING (subject_name)
+  WHERE NOT approval.is_own AND approval.action IN ('key.register', 'key.approve')
+  AND sent.action = 'invitation.send' AND sent.id < approval.id)";
+
+struct NotedHolder {
+  std::string key;
+  std::string name;    ///< the first line of a note on the key
+  std::string author;  ///< the key that wrote the note
+};
+
+/// Returns the oldest first.
+Result<std::vector<NotedHolder>> holders_in_key_notes(Session& session) {
+  std::vector<NotedHolder> names;
   TRY(session.use_notes(false, [&](Store& notes) {
-    return notes.for_each_row("SELECT lower(substr(about, 5)), text FROM notes WHERE about GLOB 'key/*' ORDER BY id",
-                              {}, [&](const tables::Statement& row) {
-                                const std::string text = row.text(1);
-                                names.emplace_back(row.text(0), text.substr(0, text.find('\n')));
-                              });
+    return notes.for_each_row(
+        "SELECT lower(substr(about, 5)), text, public_key FROM notes WHERE about GLOB 'key/*' ORDER BY id", {},
+        [&](const tables::Statement& row) {
+          const std::string text = row.text(1);
+          names.push_back({row.text(0), text.substr(0, text.find('\n')), row.text(2)});
+        });
   }));
   return names;
+}
+
+Result<std::set<std::string>> self_entered_details(Session& session, const Party& party,
+                                                   const std::vector<NotedHolder>& noted) {
+  std::set<std::string> entered;
+  if (session.user.is_root) return entered;
+  if (party.kind == party_kind::kPerson)
+    TRY(session.store.for_each_row(kSelfEnteredDetails, {party.subject, session.user.code},
+                                   [&](const tables::Statement& row) { entered.insert(row.text(0)); }));
+  for (const NotedHolder& holder : noted) {
+    if (!party.keys.contains(holder.key)) continue;
+    const auto author = find_key(session, holder.author);
+    if (author && author->holder() == session.user.code) entered.insert(holder.name);
+  }
+  return entered;
 }
 
 std::int64_t end_of_key_ms(const Session& session, const v1::KeyRecord& key) {
@@ -89,7 +121,8 @@ Result<std::vector<Party>> known_parties(Session& session) {
   parties.reserve(companies.size());
   for (auto& company : companies) parties.push_back(std::move(company.second));
   TRY_ASSIGN(const auto noted, holders_in_key_notes(session));
-  std::map<std::string, std::string> only_noted(noted.rbegin(), noted.rend());
+  std::map<std::string, std::string> only_noted;
+  for (const NotedHolder& holder : noted) only_noted[holder.key] = holder.name;
   TRY(session.store.for_each_row(
       "SELECT id, name, holder, public_key FROM people LEFT JOIN person_keys ON person = id "
       "WHERE name != '' OR email != '' ORDER BY id",
@@ -134,7 +167,9 @@ Result<PartyDetails> details_of(Session& session, const Party& party) {
     if (search_key(row.text(5)).find_first_of("0123456789") == 0) texts.insert(row.text(5));
   }));
   TRY_ASSIGN(const auto noted, holders_in_key_notes(session));
-  for (const auto& [key, name] : noted) (party.keys.contains(key) ? details.own : details.others).insert(name);
+  for (const NotedHolder& holder : noted)
+    (party.keys.contains(holder.key) ? details.own : details.others).insert(holder.name);
+  TRY_ASSIGN(details.self_entered, self_entered_details(session, party, noted));
   details.own.erase("");
   return details;
 }

@@ -38,6 +38,8 @@ inline constexpr std::int64_t kKeysNotEnded = INT64_MAX;
 struct PartyDetails {
   std::set<std::string> own;
   std::set<std::string> others;
+  /// The own details that the session's administrator entered, except for names that somebody else approved.
+  std::set<std::string> self_entered;
 };
 /// A company's own details include those of its people.
 Result<PartyDetails> details_of(Session& session, const Party& party);

@@ -1,7 +1,9 @@
 #include "node/office/erasure/purge.h"
 
 #include <absl/strings/str_join.h>
+#include <unistd.h>
 
+#include <cstdlib>
 #include <set>
 #include <system_error>
 
@@ -47,15 +49,31 @@ Result<void> empty_write_ahead_log(Store& store) {
               "another program, such as a backup, is reading the file. Let it finish.");
 }
 
+/// Chooses as SQLite does: https://sqlite.org/tempfiles.html#temporary_file_storage_locations
+std::filesystem::path sqlite_temporary_folder() {
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): the node never changes its environment
+  const char* const folders[] = {std::getenv("SQLITE_TMPDIR"), std::getenv("TMPDIR"), "/var/tmp", "/usr/tmp", "/tmp"};
+  std::error_code ignored;
+  for (const char* folder : folders)
+    if (folder != nullptr && std::filesystem::is_directory(folder, ignored) && ::access(folder, W_OK | X_OK) == 0)
+      return folder;
+  return ".";
+}
+
+Result<void> check_room_for_rewrite(const Store& store, const std::filesystem::path& folder, std::uintmax_t needed) {
+  if (std::error_code ignored; std::filesystem::space(folder, ignored).available >= needed) return {};
+  return fail(Reason::STORE_IO, std::string(file_name(store.kind())),
+              "rewriting the file needs " + std::to_string(needed) + " free bytes in " + folder.string() +
+                  ". Free some disk space.");
+}
+
 // Overwriting deleted rows is not enough: earlier releases did not, and SQLite leaves copies when it moves rows.
 Result<void> rewrite_store(Store& store, const std::filesystem::path& data_dir) {
   // While a reader blocks the checkpoint, each attempt would add a copy of the file to the write-ahead log.
   TRY(empty_write_ahead_log(store));
   TRY_ASSIGN(const auto bytes, store.number("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size"));
-  const std::uintmax_t needed = static_cast<std::uintmax_t>(bytes) * kRewriteSpaceFactor;
-  if (std::error_code ignored; std::filesystem::space(data_dir, ignored).available < needed)
-    return fail(Reason::STORE_IO, std::string(file_name(store.kind())),
-                "rewriting the file needs " + std::to_string(needed) + " free bytes. Free some disk space.");
+  TRY(check_room_for_rewrite(store, data_dir, static_cast<std::uintmax_t>(bytes) * kRewriteSpaceFactor));
+  TRY(check_room_for_rewrite(store, sqlite_temporary_folder(), static_cast<std::uintmax_t>(bytes)));
   TRY(store.execute("VACUUM"));
   return empty_write_ahead_log(store);
 }

@@ -16,6 +16,8 @@ namespace {
 
 /// With leap years throughout, no record is removed early.
 constexpr std::int64_t kRetentionYearMs = 366 * kDayMs;
+/// The cutoff advances in steps, because each removal rewrites both files, which can have gigabytes.
+constexpr std::int64_t kRetentionStepMs = 30 * kDayMs;
 /// Each erasure reads all texts while it holds the write lock.
 constexpr int kExpiredPartiesPerRunMax = 20;
 
@@ -129,7 +131,7 @@ Result<void> erase_expired_parties(Session& session, std::int64_t cutoff_ms, con
                  session.store.number(kHasKeptRecords, {party.kind, party.subject, cutoff_ms, sql_list(party.keys)}));
       if (has_records != 0) return {};
       ++erased;
-      return erase_party(session, party, "");
+      return erase_expired_party(session, party);
     }));
     if (erased == kExpiredPartiesPerRunMax) break;
   }
@@ -145,7 +147,8 @@ Result<void> apply_retention(Session& session) {
     return fail(Reason::UNAVAILABLE, "node",
                 "this node may be behind the network, so it cannot tell which certificates are open. Wait until the "
                 "node is ready.");
-  const std::int64_t cutoff_ms = day_of(session.now) * kDayMs - session.retention_years * kRetentionYearMs;
+  const std::int64_t cutoff_ms =
+      session.now.value / kRetentionStepMs * kRetentionStepMs - session.retention_years * kRetentionYearMs;
   TRY_ASSIGN(auto kept, open_or_recent_trade(session, cutoff_ms));
   TRY(session.store.transact([&] { return remove_expired_records(session, cutoff_ms, kept); }));
   return erase_expired_parties(session, cutoff_ms, kept);

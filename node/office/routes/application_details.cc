@@ -110,6 +110,10 @@ Response with_application_details(Session& session, const Application& applicati
   json::array files;
   for (const AttachedFile& attached : enclosures.attachments) files.push_back(attached_file_to_json(session, attached));
   if (!files.empty()) object["attachments"] = std::move(files);
+  // Only the erasure of its consignee removes an application's salt.
+  TRY_ASSIGN(const auto is_erased,
+             session.store.number("SELECT salt = '' FROM applications WHERE id = ?", {application.id}));
+  if (is_erased != 0) object["consignee_erased"] = true;
   TRY_ASSIGN(const auto recorded, list_inspections(session, application));
   const auto append = [&](std::string_view list, json::object entry) {
     object.emplace(list, json::array()).first->value().as_array().push_back(std::move(entry));

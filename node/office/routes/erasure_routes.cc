@@ -81,7 +81,9 @@ Response post_erasure_review(Session& session, const RequestFields& fields) {
   return json::object{{"has_valid_key", obstacles.has_valid_key},
                       {"open_applications", json::value_from(obstacles.applications)},
                       {"open_discrepancies", json::value_from(obstacles.discrepancies)},
+                      {"needs_other_administrator", effect.mentions.has_self_entered},
                       {"counts", json::value_from(effect.counts)},
+                      {"searched", json::value_from(effect.searched)},
                       {"too_short", json::value_from(effect.too_short)},
                       {"shared", json::value_from(effect.shared)}};
 }

@@ -2,6 +2,7 @@
 #include "node/office/applications/attachments.h"
 
 #include "node/office/applications.h"
+#include "node/office/gaps.h"
 #include "proto/base/encoding.h"
 #include "proto/crypto/digest.h"
 #include "proto/text/message_json.h"
@@ -126,6 +127,22 @@ TEST_F(Attachments, HaveLimits) {
   EXPECT_EQ(outcome(begin("z", {}, kOtherTrader)), "RECORD_FULL attachments");
 }
 
+TEST_F(Attachments, LeaveNoNameAfterTheConsigneeIsErased) {
+  const json::object named{{"consignee", {{"name", "Sample Cutters Ltd"}, {"address", "5 Harbour Road"}}}};
+  const std::string replaced = upload("first");
+  accepted(submit(changed(named, enclosing({replaced}))));
+  accepted(download(replaced));
+  act(kOfficer, "request_changes");
+  EXPECT_EQ(act(kTrader, "submit", changed(named, enclosing({upload("second")}))), "ok");
+  act(kOfficer, "reject");
+  EXPECT_FALSE(current().contains("consignee_erased"));
+  accepted(post(kAdministrator, "erasures",
+                {{"kind", "foreign"}, {"subject", "Sample Cutters Ltd"}, {"request_id", random_hex(16)}}));
+  EXPECT_FALSE(select("group_concat(old_values || new_values) FROM activity").contains("invoice.pdf"));
+  EXPECT_EQ(store_.number("SELECT count(*) FROM attachments"), 0);
+  EXPECT_EQ(current().at("consignee_erased"), true);
+}
+
 TEST_F(Attachments, AreRemovedIfNoApplicationHasThem) {
   const std::string abandoned = upload(scan_);
   accepted(submit(enclosing({upload("replaced")})));
@@ -137,6 +154,30 @@ TEST_F(Attachments, AreRemovedIfNoApplicationHasThem) {
   EXPECT_EQ(outcome(download(kept)), "ok");
   EXPECT_EQ(outcome(submit(enclosing({abandoned}))), "NOT_FOUND attachments[0].id");
   EXPECT_EQ(select("count(*) FROM activity WHERE action = 'attachment.discard' AND actor_role = 'node'"), "2");
+}
+
+TEST_F(Attachments, OutliveARestoreOfOlderRecordsUntilAnErasureOrTheEndOfTheNotice) {
+  const auto parts_left = [&] {
+    accepted(begin("next"));
+    return notes_.number("SELECT count(*) FROM attachment_parts").value();
+  };
+  back_up();
+  for (const bool is_erased : {false, true}) {
+    upload("newer");
+    restore();
+    record_gap(store_, {now_, now_}).value();
+    EXPECT_EQ(parts_left(), 1);
+    if (is_erased)
+      insert_rows(1, "erasures (entry, at_ms, kind, subject, trader, request_id) SELECT i, 0, 'company', '', '', ''");
+    else
+      advance_ms(kGapNoticeMs);
+    EXPECT_EQ(parts_left(), 0);
+  }
+}
+
+TEST_F(Attachments, TheirFileRemembersItsOwnRestore) {
+  record_gap(notes_, {now_, now_}).value();
+  EXPECT_EQ(recent_gaps(notes_, now_).value().size(), 1U);
 }
 
 TEST_F(Attachments, AreReportedIfLostAndRepairedByAnotherUpload) {
@@ -222,7 +263,7 @@ TEST_F(Inspections, OutlastARequestForChangesAndARejection) {
 }
 
 TEST_F(Inspections, AreLoggedOnceLikeEveryOtherStepAndWithoutPrices) {
-  accepted(submit({}));
+  accepted(submit({{"remark", "Price USD 2577.31"}}));
   act(kOfficer, "request_changes");
   act(kTrader, "submit", enclosing({upload("x")}));
   for (int attempt = 0; attempt < 2; ++attempt)
@@ -235,6 +276,7 @@ TEST_F(Inspections, AreLoggedOnceLikeEveryOtherStepAndWithoutPrices) {
             "inspect by officer, approve by node");
   const std::string values = select("group_concat(old_values || new_values) FROM activity");
   EXPECT_TRUE(values.contains("176-12345675") && values.contains("710231: 10.00")) << values;
+  EXPECT_TRUE(values.contains("remark_changed") && values.contains("finding_changed")) << values;
   EXPECT_FALSE(values.contains("2577.31")) << values;
 }
 

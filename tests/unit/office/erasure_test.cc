@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "node/office/activity/activity.h"
 #include "node/office/erasure/mentions.h"
 #include "node/office/erasure/personal_data.h"
 #include "node/office/erasure/purge.h"
@@ -74,6 +75,11 @@ class Erasures : public OfficeFixture {
     accepted(post(kOfficer, "applications",
                   {{"action", "reject"}, {"id", id}, {"revision", 1}, {"reason", "Sent too late"}}));
   }
+  void invite_officer(const char* name) {
+    const json::object person{{"name", name}};
+    accepted(post(kAdministrator, "invitations",
+                  {{"kind", "officer"}, {"office", "BW-AUTHORITY"}, {"exporting", true}, {"person", person}}));
+  }
   /// Adds a row about the company "1" or the person 1, and returns the texts that only its personal columns have.
   std::set<std::string> plant_row(const TableDeclaration& declared) {
     Store& store = declared.store == StoreKind::kOffice ? store_ : notes_;
@@ -92,6 +98,7 @@ class Erasures : public OfficeFixture {
   }
 
   static constexpr const char* kKeyless = "BW-TRADER-09";
+  const User second_administrator_{User::Role::kAdministrator, "BW-ADMIN-2"};
   bool has_mail_ = false;
 };
 
@@ -207,7 +214,7 @@ TEST_F(Erasures, OfAPersonKeepWhatThatPersonDid) {
   insert_rows(1, "remarks SELECT 1, 'BW-0000001', 'T', 'discrepancy', 'Officer A broke the seal', 0, ''");
   EXPECT_EQ(erase("person", "1"), "WRONG_STATE subject");
   revoke(test::office_key("BW"));
-  EXPECT_EQ(erase("person", "1"), "ok");
+  EXPECT_EQ(erase("person", "1", second_administrator_), "ok");
   EXPECT_EQ(purge(), "complete");
   EXPECT_FALSE(is_in_files("Officer A") || is_in_files("a@example.org"));
   EXPECT_EQ(list(kOfficer, "remarks").at(0).at("text"), "********* broke the seal");
@@ -215,14 +222,44 @@ TEST_F(Erasures, OfAPersonKeepWhatThatPersonDid) {
             std::set<std::string>{"Gems"});
 }
 
-TEST_F(Erasures, OfAnInventedPersonCannotBlankEarlierEntries) {
+TEST_F(Erasures, OfAMentionedNameNeedSomebodyWhoDidNotEnterIt) {
+  note("BW-0000001", "Officer B says: seal was broken");
+  for (const char* name : {"Seal was broken", "Officer B", "Officer C"}) invite_officer(name);
+  EXPECT_EQ(review("person", "1").at("needs_other_administrator"), true);
+  EXPECT_EQ(erase("person", "1"), "WRONG_STATE subject");
+  log_activity(store_, kAdministrator, now_, {.action = "key.register", .person = 2}).value();
+  EXPECT_EQ(erase("person", "2"), "WRONG_STATE subject");
+  log_activity(store_, second_administrator_, now_, {.action = "key.approve", .person = 2}).value();
+  EXPECT_EQ(erase("person", "2"), "ok");
+  EXPECT_EQ(erase("person", "3"), "ok");
+  advance_ms(kDayMs * 4 * 365);
+  EXPECT_EQ(retain(3), "complete");
+  EXPECT_EQ(store_.number("SELECT count(*) FROM people WHERE name != ''"), 0);
+  EXPECT_EQ(notes_about(notes_, "BW-0000001").value().at(0).text, "********* says: seal was broken");
+}
+
+TEST_F(Erasures, ShowEarlierNamesToTheSecondAdministratorAndLogWhatTheyMask) {
   apply("Sample Cutters Ltd");
   reject(1);
-  const json::object person{{"name", "Sent too late"}};
-  accepted(post(kAdministrator, "invitations",
-                {{"kind", "officer"}, {"office", "BW-AUTHORITY"}, {"exporting", true}, {"person", person}}));
-  EXPECT_EQ(erase("person", "1"), "ok");
-  EXPECT_EQ(store_.number("SELECT count(*) FROM activity WHERE reason = 'Sent too late'"), 1);
+  note("BW-0000001", "Sent too late");
+  accepted(post(second_administrator_, "people", {{"public_key", key_of("BW-AUTHORITY")}, {"name", "Officer A"}}));
+  for (const char* name : {"Sent too late", "Officer A"})
+    accepted(post(kAdministrator, "people", {{"id", 1}, {"name", name}}));
+  revoke(test::office_key("BW"));
+  EXPECT_EQ(erase("person", "1"), "WRONG_STATE subject");
+  EXPECT_EQ(review("person", "1").at("searched"), json::parse(R"(["Officer A", "Sent too late"])"));
+  EXPECT_EQ(erase("person", "1", second_administrator_), "ok");
+  EXPECT_EQ(
+      texts(store_, "SELECT new_values FROM activity WHERE action = 'erasure.person'"),
+      std::set<std::string>{R"({"masked_texts":3,"masked_certificates":"BW-0000001","masked_applications":"1"})"});
+}
+
+TEST_F(Erasures, ByRetentionDoNotRewriteTheFilesEveryDay) {
+  for (int day = 0; day < 90; ++day)
+    log_activity(store_, kOfficer, TimeMs{now_.value + day * kDayMs}, {.action = "note.add"}).value();
+  advance_ms(kDayMs * (3 * 366 + 40));
+  for (int day = 0; day < 4; ++day, advance_ms(kDayMs)) EXPECT_EQ(retain(3), "complete");
+  EXPECT_LE(store_.number("SELECT count(*) FROM erasures").value(), 2);
 }
 
 TEST_F(Erasures, OfAConsigneeAreNotUndoneByTheLedger) {
@@ -284,7 +321,7 @@ TEST_F(Erasures, ByRetentionSpareOpenWorkAndCurrentPeople) {
   revoke(test::trader("BW"));
   advance_ms(kDayMs * 3 * 365);
   EXPECT_EQ(retain(3), "none");
-  advance_ms(10 * kDayMs);
+  advance_ms(40 * kDayMs);
   EXPECT_EQ(retain(0), "none");
   EXPECT_TRUE(is_in_files("Closed "));
   EXPECT_EQ(retain(3), "complete");

@@ -233,6 +233,7 @@ export const issuingTexts = {
   attachments_title: 'Attachments',
   attachments_hint:
       'Each file can be up to {size}. Only your company and your government’s officers can download them.',
+  attachments_erased: 'The consignee was erased, together with any files that were attached only for that consignee.',
   attachments_none: 'No files are attached.',
   attachments_too_many:
       'An application can have up to {count} files, with a total size of {size}. Remove a file first.',
@@ -255,6 +256,9 @@ export const issuingTexts = {
   attachment_unavailable: 'This server cannot read the file {name} at the moment. Tell its administrator.',
   attachment_damaged:
       'The file {name} is damaged and was not saved. Ask the server’s administrator to restore it from a backup.',
+  inspection_earlier: 'Earlier inspection',
+  inspection_earlier_differs: 'The figures still differ from an earlier inspection. Compare them before you approve.',
+  application_earlier_requests: 'Earlier requests for changes',
   inspection_title: 'Inspection',
   inspection_lead:
       'Enter what the inspection found. This stays in the office’s records, and the trader does not see it.',
@@ -288,6 +292,8 @@ export const issuingTexts = {
   activity_field_attachment: 'File',
   activity_field_attachment_id: 'File ID',
   activity_field_attachments: 'Attachments',
+  activity_field_remark_changed: 'Message entered or changed',
+  activity_field_finding_changed: 'Findings entered or changed',
   activity_field_references: 'References',
   activity_field_revision: 'Revision',
   activity_field_consignee_name: 'Consignee',

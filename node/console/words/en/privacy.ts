@@ -61,10 +61,14 @@ export const privacyTexts = {
   erasure_review: 'Review the erasure',
   erasure_needs_revocation:
       'A key is still valid, and must be revoked first. Remove an officer under People, or ask an officer to revoke a company’s keys.',
+  erasure_needs_other:
+      'Other records mention a name or address that you entered, so you cannot erase it yourself. Ask another administrator or the holder of the root key.',
   erasure_open_discrepancies: 'An officer must first respond to the company’s discrepancies in these shipments:',
   erasure_open_applications: 'An officer must first decide these applications:',
   erasure_three_years:
       'The Kimberley Process requires certificate records to be kept for three years. This also erases the name from recent certificates, and from shipments that are under way or under investigation.',
+  erasure_searched:
+      'These texts will be removed from everyone’s notes, messages and reasons. Continue only if each is a real name or contact detail:',
   erasure_too_short:
       'These details are too short to search for safely. They stay wherever a note or another text mentions them:',
   erasure_shared:
@@ -75,6 +79,8 @@ export const privacyTexts = {
   erasure_consent: 'The office may erase these records. I understand that this cannot be undone.',
   erasure_consent_missing: 'Tick the box to confirm the erasure.',
   erasure_confirm: 'Erase permanently',
+  erasure_outcome_unknown:
+      'The server did not respond, so the records may already have been erased. Try again, or reload the page to see the list of erasures.',
   erasures_title: 'Erasures',
   erased_company: 'Company {subject}',
   erased_person: 'Person #{subject}',
@@ -87,6 +93,9 @@ export const privacyTexts = {
       'The server has yet to remove the text from its files. If this takes more than an hour, tell its operator.',
   erasure_copies: 'Earlier copies may still have the text. Ask the server’s operator to delete them:',
   erasure_mail: 'Unsent e-mail may still have the text. The server sends or deletes it within three days.',
+  activity_field_masked_texts: 'Other texts changed',
+  activity_field_masked_certificates: 'On certificates',
+  activity_field_masked_applications: 'In applications',
   activity_erasure_company: 'Erased the company {subject}',
   activity_erasure_person: 'Erased a person',
   activity_erasure_foreign: 'Erased a foreign consignee or consignor',
