@@ -8,6 +8,7 @@
 #include "node/ledger/state_key.h"
 #include "node/office/activity/activity.h"
 #include "node/office/companies.h"
+#include "node/office/people/person_changes.h"
 #include "node/office/people/recipients.h"
 #include "proto/base/encoding.h"
 #include "proto/crypto/digest.h"
@@ -79,7 +80,7 @@ Result<void> end_invitation(Session& session, const Invitation& invitation, std:
 }
 
 Result<void> mark_cancelled(Session& session, const Invitation& invitation) {
-  // The address tells this invitation from the one that corrects it, which is logged just before.
+  // The address tells this invitation from the one that corrects it.
   TRY_ASSIGN(const auto person, find_person(session.store, invitation.person));
   Activity step{.action = "invitation.cancel"};
   if (person && !person->email.empty()) step.before["email"] = person->email;
@@ -158,7 +159,7 @@ Result<void> insert_invitation(Session& session, const Invitation& wanted, const
 
 Result<void> log_invitation(Session& session, const Invitation& invitation, const std::string& address) {
   boost::json::object details{
-      {"email", address}, {"holder", invited_post(invitation).holder}, {"lost_key", invitation.replaces}};
+      {"email", address}, {"holder", invited_post(invitation).holder}, {"replaced_key", invitation.replaces}};
   if (invitation.exporting) details["exporting"] = true;
   if (invitation.importing) details["importing"] = true;
   return log_change(session, about_invitation(invitation, {.action = "invitation.send", .after = std::move(details)}));
@@ -260,6 +261,7 @@ Result<NewInvitation> invite(Session& session, Invitation wanted, const std::opt
   TRY_ASSIGN(Company recipient, admit_invitation(session, wanted));
   if (invitee) {
     TRY_ASSIGN(const auto person, store_invitee(session.store, wanted, *invitee));
+    TRY(check_namesakes(session, person, "person.name"));
     wanted.person = person.id;
     wanted.name = person.name;
     recipient.email = person.email;

@@ -1,4 +1,5 @@
 // The fields of a company's details, which officers and the company itself edit.
+import {Refusal} from '../api/ledger';
 import {Company} from '../api/office';
 import {fieldErrorOf} from '../forms/refusals';
 import {Child, h} from '../ui/dom';
@@ -53,5 +54,13 @@ export async function saveIfValid(parts: CompanyFields<unknown>[], save: () => P
   const errors = parts.flatMap((part) => part.errors());
   if (errors.length > 0) return errors;
   const controls = Object.assign({}, ...parts.map((part) => part.controls)) as Record<string, HTMLElement>;
-  return save().then(() => [], (error: unknown) => [fieldErrorOf(error, controls)]);
+  return save().then(() => [], (error: unknown) => [refusedDetail(error, controls)]);
+}
+
+function refusedDetail(error: unknown, controls: Record<string, HTMLElement>): FieldError {
+  const shown = fieldErrorOf(error, controls);
+  // The general advice for this reason is that no action is needed.
+  const isNameTaken =
+      error instanceof Refusal && error.reason === 'EXISTS_ALREADY' && shown.control?.matches('[name=person_name]');
+  return isNameTaken ? {...shown, message: translate('person_name_taken')} : shown;
 }

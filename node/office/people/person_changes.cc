@@ -6,6 +6,7 @@
 #include "node/office/activity/activity.h"
 #include "node/office/companies.h"
 #include "node/office/people/recipients.h"
+#include "proto/base/text_normalization.h"
 
 namespace kimberlite::office {
 namespace {
@@ -25,8 +26,10 @@ std::string manager_of(const Person& person) {
                                               : "the holder of the root key";
 }
 
-boost::json::object logged_person(const Person& person) {
-  return {{"name", person.name}, {"email", person.email}};
+boost::json::object logged_person(const Person& person, bool is_name_shared = false) {
+  boost::json::object values{{"name", person.name}, {"email", person.email}};
+  if (is_name_shared) values["shared_name"] = true;
+  return values;
 }
 
 Result<void> count_person_change(Session& session) {
@@ -74,6 +77,27 @@ Result<void> may_change(const User& user, const RosterEntry& entry, PersonField 
   return {};
 }
 
+Result<bool> check_namesakes(Session& session, const Person& person, const std::string& field) {
+  if (!person.trader().empty()) return false;
+  TRY_ASSIGN(const auto roster, read_roster(session, ""));
+  const std::string name = search_key(person.name);
+  bool is_shared = false;
+  for (const RosterEntry& entry : roster.entries) {
+    const Person& other = entry.person;
+    if (other.id == 0 || other.id == person.id || search_key(other.name) != name) continue;
+    if (!is_live(entry.status()) && !is_being_enrolled(entry)) continue;
+    // The ledger counts all keys with one administrator's code as one person.
+    if (person.kind == person_kind::kAdministrator && other.has_post_of(person)) continue;
+    if (other.kind == person.kind)
+      return fail(Reason::EXISTS_ALREADY, field,
+                  "another " + person.kind +
+                      " already has this name. If these are two people, add a middle name or a job title. Otherwise, "
+                      "use the entry that is already in the list of people.");
+    is_shared = true;
+  }
+  return is_shared;
+}
+
 Result<void> change_person(Session& session, const Person& details) {
   TRY_ASSIGN(const auto stored, find_person(session.store, details.id));
   if (!stored) return fail(Reason::NOT_FOUND, "id", "no person has this id. Reload the list of people.");
@@ -83,6 +107,10 @@ Result<void> change_person(Session& session, const Person& details) {
   if (stored->name == details.name && stored->email == details.email) return {};
   if (stored->name != details.name) TRY(may_change(session.user, entry, PersonField::kName));
   if (stored->email != details.email) TRY(may_change(session.user, entry, PersonField::kEmail));
+  Person renamed = *stored;
+  renamed.name = details.name;
+  TRY_ASSIGN(const bool is_name_shared,
+             stored->name == details.name ? Result<bool>(false) : check_namesakes(session, renamed, "name"));
   TRY(count_person_change(session));
   // The entry comes first, so that it has the names from before the change.
   TRY(log_change(session, {.action = "person.change",
@@ -90,11 +118,16 @@ Result<void> change_person(Session& session, const Person& details) {
                            .trader = stored->trader(),
                            .person = details.id,
                            .before = logged_person(*stored),
-                           .after = logged_person(details)}));
+                           .after = logged_person(details, is_name_shared)}));
   TRY(session.store.execute("UPDATE people SET name = ?, email = ? WHERE id = ?",
                             {details.name, details.email, details.id}));
   TRY(retire_person_address(session, entry, details.email));
   if (!stored->trader().empty() || holds_key(entry, session.user.public_key)) return {};
+  // This follows the retirement of the old address, which would otherwise redirect it to the new one.
+  if (stored->email != details.email && !stored->email.empty() && is_live(entry.status()))
+    session.notices.push_back({.kind = Notice::Kind::kStaffChanged,
+                               .company = {.trader = {}, .name = {}, .email = stored->email},
+                               .is_personal = true});
   return notify_administrators(session, Notice::Kind::kStaffChanged);
 }
 
@@ -120,6 +153,9 @@ Result<void> name_key(Session& session, const std::string& public_key, const Per
     return fail(
         Reason::EXISTS_ALREADY, "name",
         "a person with this name and address is already listed. Ask " + manager_of(*person) + " to add this key.");
+  person->id = same;
+  TRY_ASSIGN(const bool is_name_shared, check_namesakes(session, *person, "name"));
+  if (is_name_shared) TRY(notify_administrators(session, Notice::Kind::kStaffChanged));
   TRY(count_person_change(session));
   TRY_ASSIGN(const auto id, find_or_add_person(session.store, *person));
   TRY(link_key(session.store, public_key, id));
@@ -127,7 +163,7 @@ Result<void> name_key(Session& session, const std::string& public_key, const Per
                               .subject = public_key,
                               .trader = person->trader(),
                               .person = id,
-                              .after = logged_person(*person)});
+                              .after = logged_person(*person, is_name_shared)});
 }
 
 }  // namespace kimberlite::office

@@ -19,8 +19,12 @@ bool manages(const User& user, const Person& person);
 /// Fails with NOT_A_PARTICIPANT if the user may not change the field, and with WRONG_STATE if it is fixed at present.
 Result<void> may_change(const User& user, const RosterEntry& entry, PersonField field);
 
-/// Gives the person `details.id` the name and address in `details`. Fails like may_change(), or with NOT_FOUND or
-/// RECORD_FULL.
+/// Fails with EXISTS_ALREADY for `field` if another current member of staff of the same kind has the person's name.
+/// Returns true if one of the other kind has it, which is allowed because an officer may also be an administrator.
+Result<bool> check_namesakes(Session& session, const Person& person, const std::string& field);
+
+/// Gives the person `details.id` the name and address in `details`. Fails like may_change(), or with NOT_FOUND,
+/// EXISTS_ALREADY or RECORD_FULL.
 Result<void> change_person(Session& session, const Person& details);
 /// Gives a key's holder the name and address in `details`. Repeating it changes nothing. Fails like may_change(), or
 /// with UNKNOWN_KEY, EXISTS_ALREADY or RECORD_FULL.

@@ -67,10 +67,10 @@ Wording wording_of(const office::Notice& notice) {
               "person or by telephone.",
               "/people", true};
     case kStaffChanged:
-      return {"A colleague's details were changed",
-              "The name or e-mail address of an officer or administrator was changed by someone else. Check the "
-              "change in the activity log.",
-              "/activity", true};
+      return {"Your details or a colleague's were changed",
+              "The name or e-mail address of an officer or administrator was changed. If you did not expect this, "
+              "check the list of people. Administrators can see who changed it in the activity log.",
+              "/people", true};
     case kAddressRetired:
       break;
   }

@@ -182,6 +182,38 @@ TEST_F(People, OneAdministratorCannotMisleadOrSilenceTheOther) {
   EXPECT_EQ(notified(), Texts{"ADMIN-2@example.org"});
   EXPECT_EQ(logged("person.change", "old_values || new_values"),
             Texts{R"(person.change {"name":"Officer D"}{"name":"Officer E"})"});
+  EXPECT_EQ(save(first_, who, "Officer E", "e@example.org"), "ok");
+  EXPECT_EQ(notices_.at(0).kind, Notice::Kind::kAddressRetired);
+  EXPECT_EQ(notified(), (Texts{"d@example.org", "ADMIN-2@example.org"}));
+}
+
+TEST_F(People, AnAdministratorCannotTakeAColleaguesNameUnnoticed) {
+  const User third{User::Role::kAdministrator, "ADMIN-3", hex_of("ADMIN-3")};
+  const json::object key{{"public_key", third.public_key}};
+  sign(test::root("BW"), changed(key, {{"action", "key.register"}, {"kind", "administrator"}, {"holder", third.code}}));
+  EXPECT_EQ(save(third, key, "Administrator B", "ADMIN-2@example.org"), "EXISTS_ALREADY name");
+  EXPECT_EQ(save(root_, {{"id", 1}}, "administrator-b.", ""), "EXISTS_ALREADY name");
+  invited(first_, officer_);
+  notified();
+  EXPECT_EQ(save(third, key, "Officer D", ""), "ok");
+  EXPECT_EQ(notified(), (Texts{"ADMIN-1@example.org", "ADMIN-2@example.org"}));
+  EXPECT_THAT(logged("person.name", "new_values").back(), testing::HasSubstr("shared_name"));
+  test::accept(world_, test::root("BW"), test::revoke(key_named("ADMIN-2")));
+  EXPECT_EQ(save(root_, {{"id", 1}}, "Administrator B", ""), "ok");
+}
+
+TEST_F(People, ACorrectedInvitationFirstCancelsTheEarlierOne) {
+  const std::string token = invited(first_, officer_);
+  json::object again = changed(officer_, {{"person", invitee("officer d", "other@example.org")}});
+  EXPECT_EQ(outcome(post(first_, "invitations", again)), "EXISTS_ALREADY person.name");
+  EXPECT_EQ(outcome(post(first_, "invitations", changed(again, {{"corrects", 99}}))), "NOT_FOUND corrects");
+  again["corrects"] = opened(token).at("id");
+  EXPECT_EQ(outcome(post(first_, "invitations", changed(again, {{"exporting", false}}))), "MISSING_FIELD exporting");
+  EXPECT_EQ(opened(token).at("state"), "open");
+  invited(first_, again);
+  EXPECT_EQ(logged("invitation.*", "subject_name"),
+            (Texts{"invitation.send Officer D", "invitation.cancel Officer D", "invitation.send officer d"}));
+  EXPECT_EQ(outcome(post(first_, "invitations", again)), "ok") << "a lost response can be retried";
 }
 
 TEST_F(People, AKeyRegisteredForAnotherOfficeDoesNotGetTheName) {

@@ -29,6 +29,7 @@ export const peopleTexts = {
   invitee_title: 'Who will hold the key?',
   office_changes_people:
       'To add someone, contact your office. If someone leaves the company, ask the office to remove them at once.',
+  person_name_taken: 'This name is already listed. If this is another person, add a middle name or a job title.',
   company_mail_stopped:
       'No e-mail is sent to the company’s address, because it belongs to a person who was removed. Enter another ' +
       'address.',
