@@ -17,10 +17,12 @@ Gap read_gap(const tables::Statement& row) {
 Result<void> record_gap(Store& store, const Gap& gap) {
   TRY(store.add_missing_tables());
   return store.transact([&]() -> Result<void> {
-    // The activity log has the same gap, and must say so for as long as it exists.
-    TRY(log_activity(
-        store, {}, gap.to,
-        {.action = gap.from ? "records.restore" : "records.loss", .subject = gap.from ? format_time(*gap.from) : ""}));
+    // The activity log has the same gap, and must say so for as long as it exists. A gap of the notes is logged
+    // by the running node, because the office's records may be unusable now.
+    if (store.kind() == StoreKind::kOffice)
+      TRY(log_activity(store, {}, gap.to,
+                       {.action = gap.from ? "records.restore" : "records.loss",
+                        .subject = gap.from ? format_time(*gap.from) : ""}));
     TRY(store.execute("CREATE TABLE IF NOT EXISTS gaps (from_ms INTEGER NOT NULL, to_ms INTEGER NOT NULL)"));
     return store.execute("INSERT INTO gaps VALUES (?, ?)", {gap.from.value_or(TimeMs{}).value, gap.to.value});
   });

@@ -146,7 +146,7 @@ std::string keys_problem(const Places& places, const KeysRecord& missing) {
 Result<void> prepare_after_gap(const std::filesystem::path& file, office::StoreKind kind, const office::Gap& gap) {
   TRY_ASSIGN(auto store, office::Store::open(file, kind));
   TRY(store.skip_ids(gap.to));
-  return kind == office::StoreKind::kOffice ? office::record_gap(store, gap) : Result<void>();
+  return office::record_gap(store, gap);
 }
 
 Result<void> adopt_store(const std::filesystem::path& data_dir, office::StoreKind kind) {
