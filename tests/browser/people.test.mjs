@@ -5,7 +5,7 @@ import {after, before, test} from 'node:test';
 
 import {applyWithInvoice, approveWithInspection} from './support/application.mjs';
 import {Browser} from './support/browser.mjs';
-import {approveOfficer, enrol, inviteOfficer, samplePassphrase, seeSoon, shownLink, sign} from './support/enrolment.mjs';
+import {approve, approveOfficer, enrol, invite, inviteOfficer, samplePassphrase, seeSoon, shownLink, sign} from './support/enrolment.mjs';
 import {startNetwork} from './support/network.mjs';
 import {keyFile, kimberlite} from './support/office.mjs';
 
@@ -44,6 +44,10 @@ test('administrators start on the list of people, and name their keys', async ()
     await signInAs(letter);
     await administrator.see(rule);
     await pressInRow('Add name', `BW-ADMIN-${letter}`);
+    if (letter === 'B') {
+      await administrator.enter('[name=person_name]', 'administrator a');
+      await administrator.see('This name is already listed');
+    }
     await administrator.enter('[name=person_name]', `Administrator ${letter}`);
     await administrator.seeHolder(`Administrator ${letter}, BW-ADMIN-${letter}`);
   }
@@ -169,4 +173,20 @@ test('a key from the command line can be rejected, and a third revocation explai
   await pressInRow('Remove', 'BW-AUTHORITY');
   await administrator.find('.error-summary');
   await administrator.see('An administrator can revoke at most two keys in 24 hours, so that');
+});
+
+test('a company’s start page warns if its address is that of a removed person', async () => {
+  const email = 'employee.a@example.org';
+  await administrator.signIn(node, keyFile('BW', 'root'));
+  const {link, trader} = await invite(
+      administrator, node, {name: 'Sample Gems NV', email}, {person_name: 'Employee A', person_email: email});
+  await enrol(officer, link);
+  await approve(administrator, node, trader);
+  await administrator.press('Remove');
+  await sign(administrator);
+  register('trader', trader);
+  await administrator.signIn(node, keyFile('BW', `trader-${trader}`));
+  await administrator.see('No e-mail is sent to the company’s address');
+  await administrator.click('main a[href="/company"]');
+  await administrator.find('[name=email]');
 });

@@ -1,7 +1,7 @@
 // Looks up the names of the companies on certificates. Only the participant's own node knows names, so every lookup
 // falls back to the trader's pseudonym.
 import {Ledger} from './ledger';
-import {companies, FixedNames, fixedNames, foreignPartiesMax, ForeignParty, isOwnOfficer, isOwnTrader, NameChange} from './office';
+import {companies, FixedNames, fixedNames, foreignPartiesMax, ForeignParty, isOwnOfficer, isOwnTrader, MailState, NameChange} from './office';
 import {optional} from './optional_data';
 
 /// A table row or record with `number`, `exporter`, `importer`, `exporter_trader` and `importer_trader`.
@@ -10,7 +10,7 @@ export type Side = 'exporter'|'importer';
 
 export class CompanyNames {
   constructor(
-      readonly participant: string, private readonly own: Map<string, ForeignParty>,
+      readonly participant: string, private readonly own: Map<string, ForeignParty&MailState>,
       private readonly fixed: FixedNames = {parties: {}}) {}
 
   /// False if the names could not be loaded, and with a node of release 0.4.0, which keeps no trace of a change.
@@ -36,6 +36,11 @@ export class CompanyNames {
   /// Returns the current name of one of the node's own traders, or its pseudonym.
   ofTrader(trader: unknown): string {
     return this.own.get(String(trader))?.name || String(trader ?? '');
+  }
+
+  /// Returns true if the company's address gets no e-mail, because it is a removed person's.
+  isMailStopped(trader: string): boolean {
+    return !!this.own.get(trader)?.mail_stopped;
   }
 
   /// Returns the pseudonyms of the node's own traders whose name `matches` accepts.

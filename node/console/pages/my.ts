@@ -10,7 +10,7 @@ import {drawWithSearch, searchedText, showMatches} from '../trader/search_page';
 import {showShipment} from '../trader/shipment_page';
 import {certificateStates, loadWork} from '../trader/shipments';
 import {refuseOtherParameters} from '../ui/address';
-import {h, replace} from '../ui/dom';
+import {h, link, replace} from '../ui/dom';
 import {loadFailure} from '../ui/failures';
 import {icon} from '../ui/icons';
 import {card, pageHead} from '../ui/layout';
@@ -18,12 +18,19 @@ import {redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {translate, translateCount} from '../words/words';
 
+function stoppedMailWarning(): HTMLElement {
+  return alertBox(
+      'attention', h('p', {}, translate('company_mail_stopped')),
+      h('p', {}, link('/company', translate('nav_company'))));
+}
+
 export async function showParcels(ledger: Ledger, page: HTMLElement, number: string): Promise<void> {
   if (ledger.key?.kind !== 'trader')
     return replace(page, pageHead(translate('nav_my')), alertBox('progress', translate('my_traders_only')));
   if (number) return showShipment(ledger, page, number);
   refuseOtherParameters(searchedText() ? ['text'] : ['text', 'all', 'offset']);
   if (searchedText()) return showMatches(ledger, page, searchedText());
+  const {holder} = ledger.key;
   const [work, countries] = await Promise.all([loadWork(ledger, shownPart), localizedNames(ledger)]);
   const {toConfirm, incoming, received, sent, ended, toAssess, office} = work;
   const shown = [...toConfirm, ...incoming, ...received.rows, ...sent.rows, ...ended.rows, ...toAssess];
@@ -37,7 +44,8 @@ export async function showParcels(ledger: Ledger, page: HTMLElement, number: str
   const canApply = isOwnTrader(ledger);
   drawWithSearch(
       ledger, page, pageHead(translate('nav_my'), {lead, actions: canApply ? apply : null}),
-      stoppedList(context, toAssess, work.hasMoreEmbargoed), toConfirmList(context, toConfirm),
+      stoppedList(context, toAssess, work.hasMoreEmbargoed),
+      companies.isMailStopped(holder) ? stoppedMailWarning() : null, toConfirmList(context, toConfirm),
       purchaseList(context, work.purchases), incomingList(context, incoming),
       office ? applicationList(context, office.applications, states) : null,
       work.officeFailure ?
