@@ -41,7 +41,8 @@ Result<Attachment> load_own_attachment(Session& session, const std::string& id);
 Result<std::string> download_part(Session& session, const std::string& id, std::int64_t part);
 
 /// Removes abandoned uploads, and the bytes of all files that the records no longer list. Call it with the records'
-/// write lock. A rollback does not bring the bytes back, so commit any removal of a listed file first.
+/// write lock. A rollback does not bring the bytes back, so commit any removal of a listed file first. After a
+/// recent gap in the records, the bytes stay unless the erasure of a company or foreign party is pending.
 Result<void> remove_unused_attachments(Session& session);
 
 }  // namespace kimberlite::office
