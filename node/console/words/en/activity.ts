@@ -66,7 +66,8 @@ export const activityTexts = {
   activity_invitation_submit: 'Created a key with the invitation of {name}',
   activity_invitation_match: 'Linked a registered key to the invitation of {name}',
   activity_field_wants_mail: 'Notifications by e-mail',
-  activity_field_lost_key: 'Lost key',
+  activity_field_replaced_key: 'Key to replace',
+  activity_field_shared_name: 'An officer and an administrator have this name',
   activity_field_new_key: 'New key',
   activity_field_exporting: 'Exports',
   activity_field_importing: 'Imports',
@@ -92,5 +93,8 @@ export const activityTexts = {
   activity_value_state_rejected: 'Rejected',
   activity_value_state_withdrawn: 'Withdrawn',
   activity_records_restore: 'Restored the backup of {subject}. Entries between then and now may be missing.',
+  activity_records_restore_notes:
+      'Restored the notes and attachments from the backup of {subject}. Later ones may be missing.',
+  activity_records_loss_notes: 'Continued after the loss of notes and attachments',
   activity_records_loss: 'Continued after the loss of records. Earlier entries may be missing.',
 };
