@@ -438,6 +438,7 @@ test('attachments and references survive lost responses, a reload and a request 
   await submitApplication(6);
 
   await open(officer, 'application/6');
+  await fillInspection(officer, {carats: '70'});
   await officer.press('Ask for changes');
   await officer.type('[name=reason]', 'Add the invoice number.');
   await officer.press('Return to the trader');
@@ -453,6 +454,9 @@ test('attachments and references survive lost responses, a reload and a request 
 
 test('an inspection starts empty, and figures that differ from it are signed only after a confirmation', async () => {
   await open(officer, 'application/6');
+  assert.match(await textOf(officer, '.inspection'), /Differs\s+80\.00\s+70\.00/);
+  assert.match(await officer.text(), /still differ from an earlier inspection[^]*Add the invoice number/);
+  assert.doesNotMatch(await officer.text(), /found no problems/);
   await officer.press('Approve');
   assert.match(await errorAt(officer, 'inspected_carats'), /^Enter the measured weight/);
   await fillInspection(officer, {carats: '79,5', parcels: '1', finding: 'Weighed <b>Stones</b> twice'});
@@ -465,7 +469,7 @@ test('an inspection starts empty, and figures that differ from it are signed onl
   await officer.click('[name=despite_inspection]');
   await signCertificate('IN-0000005');
   assert.match(
-      await textOf(officer, '.cols .inspection'),
+      await textOf(officer, '.cols .inspection:has(.remark)'),
       /Differs\s+80\.00\s+79\.50[^]*7,200\.00\s+Not reported\s+Weighed <b>Stones/);
 });
 
@@ -489,6 +493,23 @@ test(
       await officer.reload();
       await officer.see('The file list.html is missing');
     });
+
+test('a replacement gets the next number, and is named in its history and on the application', async () => {
+  const number = 'IN-0000005';
+  office.send('IN', {action: 'correct.certificate', number, parcels: 2, cause: 'typing error'});
+  office.send('IN', {action: 'cert.ship', number, seals: ['S-5']});
+  office.send('IN', {action: 'cert.lost', number, cause: 'lost by the courier'});
+  await open(officer, `certificate/${number}`);
+  await officer.act('cert.replace');
+  await officer.press('Continue');
+  await officer.click('.review button.primary');
+  await officer.see('Replaced by IN-0000006');
+  await open(officer, 'certificate/IN-0000006');
+  assert.match(await textOf(officer, '.log'), /Issued as a replacement\s+80\.00 ct\s+Replaces IN-0000005/);
+  await open(phone, 'application/6');
+  await phone.see('Replaced by IN-0000006');
+  assert.doesNotMatch(await phone.text(), /Only printed copies/);
+});
 
 test('a node that keeps no attachments is offered none, and no inspection', async (context) => {
   const {intercept} = proxy;

@@ -1,7 +1,7 @@
 // Client for the office's record of printed originals. Every function throws Refusal.
 import {toHex} from '../proof/wire';
 
-import {Ledger, Refusal} from './ledger';
+import {Ledger, Refusal, Row} from './ledger';
 import {ForeignParty, isOwnOfficer, isOwnTrader} from './office';
 
 /// The name and postal address of the issuing authority.
@@ -11,8 +11,8 @@ export interface Letterhead {
 }
 
 export interface PrintStatus {
-  count: number;  ///< the originals printed so far, of all revisions
-  last_at?: string;
+  count: number;         ///< the originals printed so far, of all revisions
+  printed_at: string[];  ///< oldest first
   needs_reason: boolean;
   obstacle?: 'office'|'state'|'companies'|'authority';  ///< why the user cannot print an original
   authority: Letterhead;
@@ -44,6 +44,13 @@ export async function printStatus(ledger: Ledger, number: string): Promise<Print
     if (error instanceof Refusal && error.reason === 'NOT_FOUND') return 'unlogged';
     throw error;
   }
+}
+
+/// Returns when each original was printed, or undefined unless the user is an officer whose node logs those prints.
+export async function printTimes(ledger: Ledger, certificate: Row): Promise<string[]|undefined> {
+  if (!isOwnOfficer(ledger) || certificate['exporter'] !== ledger.status.participant) return undefined;
+  const status = await printStatus(ledger, String(certificate['number']));
+  return status === 'unlogged' ? undefined : status?.printed_at;
 }
 
 /// Has the node count and log an original. Until finishPrint(), another call is a retry, also after a reload.

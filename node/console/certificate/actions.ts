@@ -1,7 +1,9 @@
 // The actions on a certificate's page: the events that the user may sign, and printing, copying and the proof.
 import {reportDownload} from '../api/activity';
 import {Ledger, Row} from '../api/ledger';
+import {optional} from '../api/optional_data';
 import {fetchProof} from '../api/proofs';
+import {nextNumber} from '../issuing/number_section';
 import {mayWriteOff, writeOffFormPage} from '../records/write_offs';
 import {actionButtons, Actions, correctionLink} from '../signing/actions';
 import {Child, h, link} from '../ui/dom';
@@ -67,13 +69,25 @@ function withBanException({next, actions}: Actions, {assessment}: Contents): Act
   };
 }
 
+/// Proposes the next free number in the form for a replacement.
+async function withReplacementNumber(ledger: Ledger, {actions: all, certificate}: Contents): Promise<Actions> {
+  const replacing = all.actions.find(({event}) => event === 'cert.replace');
+  if (!replacing) return all;
+  const number = await optional(nextNumber({ledger, party: String(certificate['exporter'])}), '');
+  return {
+    ...all,
+    actions: all.actions.map((one) => one === replacing ? {...one, values: {...one.values, number}} : one)
+  };
+}
+
 /// Calls `done` once an event is on the ledger.
-export function certificateActions(
+export async function certificateActions(
     ledger: Ledger, contents: Contents, hasProof: boolean, done: () => void): Promise<Child> {
   const {certificate} = contents;
   const {number} = certificate;
+  const offered = await withReplacementNumber(ledger, contents);
   // Beside a stop, the page's primary button holds the goods, and the usual next step moves into the menu.
-  const actions = holdOffer(contents) ? {...contents.actions, next: []} : contents.actions;
+  const actions = holdOffer(contents) ? {...offered, next: []} : offered;
   const download = () => void saveProof(ledger, certificate);
   const canRecordAgain = actions.actions.some(({event}) => event === 'cert.void_record');
   const printing = printButton(ledger, certificate);

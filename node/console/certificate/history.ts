@@ -2,6 +2,7 @@
 import {Correction} from '../api/corrections';
 import {Row} from '../api/ledger';
 import {ForeignParty, NameChange} from '../api/office';
+import {certificateLink} from '../records/certificate_link';
 import {measurementIn, measurementText} from '../records/comparison';
 import {appliedDetails, appliedLabel, olderCorrections} from '../records/correction_status';
 import {territoryName} from '../records/origins';
@@ -35,6 +36,7 @@ interface Entry {
   label: string;
   details?: Child;
   isUndone?: boolean;
+  isAutomatic?: boolean;
 }
 
 /// Returns the entries of a correction and of the steps that it undid.
@@ -55,15 +57,34 @@ function nameEntry({companies, officers}: Contents, change: NameChange): Entry {
   const line = (label: 'party_before'|'party_after', party?: ForeignParty) =>
       h('p', {}, h('span', {class: 'soft'}, translate(label)), ' ', text(party));
   const values = before ? [line('party_before', before), line('party_after', after)] : h('p', {}, text(after));
+  const details = before || after ? values : h('p', {class: 'soft'}, translate('party_erased'));
+  const label = translate(`party_${kind === 'entered' ? kind : 'changed'}_${side}`);
   const officer = change.by || officers.get(key) || key.slice(0, 8);
+  if (kind !== 'corrected')
+    return {step: {by: companies.participant, holder, public_key: key, officer, cause, at}, label, details};
+  // The signer and the reason may be the other government's, and are in the correction's own entry.
+  const automatic = {step: {at}, isAutomatic: true};
+  if (!before || after) return {...automatic, label, details};
   return {
-    step: {by: companies.participant, holder, public_key: key, officer, cause, at},
-    label: translate(`party_${kind === 'entered' ? kind : 'changed'}_${side}`),
-    details: before || after ? values : h('p', {class: 'soft'}, translate('party_erased'))
+    ...automatic,
+    label: translate(`party_removed_${side}`),
+    details: [h('p', {}, translate('party_removed_why')), line('party_before', before)]
   };
 }
 
-function entry(contents: Contents, {step, label, details, isUndone}: Entry): HTMLElement {
+/// A replacement and its lost certificate both have the step `cert.replace`. It is the replacement's first.
+function stepEntry({certificate, steps}: Contents, step: Row): Entry {
+  const label = historyLabel(String(step['event']));
+  if (step['event'] !== 'cert.replace') return {step, label};
+  const other = step === steps[0] ? 'replaces' : 'replaced_by';
+  return {
+    step,
+    label: other === 'replaces' ? translate('history_replacement') : label,
+    details: h('p', {}, translate(`details_${other}`), ' ', certificateLink(certificate[other]))
+  };
+}
+
+function entry(contents: Contents, {step, label, details, isUndone, isAutomatic}: Entry): HTMLElement {
   const {centicarats, cause, holder = ''} = step;
   // A side that is not connected has no part in closing a certificate.
   const other = step['event'] === 'cert.close' ? undefined : step['on_behalf_of'];
@@ -72,7 +93,8 @@ function entry(contents: Contents, {step, label, details, isUndone}: Entry): HTM
       'li', {class: isUndone && 'undone'}, h('b', {}, capitalized(label)),
       isUndone ? [' ', tag('waiting', translate('correct_undone'), 'back')] : null,
       centicarats ? h('p', {}, carats(centicarats)) : null, cause ? h('p', {}, h('q', {dir: 'auto'}, cause)) : null,
-      measured ? h('p', {}, measurementText(measured)) : null, details, h('small', {}, signer(contents, step)),
+      measured ? h('p', {}, measurementText(measured)) : null, details,
+      h('small', {}, isAutomatic ? translate('party_automatic') : signer(contents, step)),
       other ? h('small', {},
                 translate(
                     'history_on_behalf', {who: territoryName(String(other), contents.participants), office: holder})) :
@@ -86,8 +108,7 @@ export function historyCard(contents: Contents): HTMLElement {
   const isListed = ({correction, event}: Row) => applied.some(({id, action}) => id === correction && action === event);
   // Entries can have the same time, so the steps that follow the latest correction must stay behind it.
   const afterLatest = steps.map(isListed).lastIndexOf(true) + 1;
-  const entriesOf = (some: Row[]) =>
-      some.filter((step) => !isListed(step)).map((step) => ({step, label: historyLabel(String(step['event']))}));
+  const entriesOf = (some: Row[]) => some.filter((step) => !isListed(step)).map((step) => stepEntry(contents, step));
   // The reports of a duplicate and their answers are in the number's incident record, and not in the certificate's.
   const all: Entry[] = [
     ...entriesOf(steps.slice(0, afterLatest)), ...applied.flatMap((one) => correctionEntries(contents, one)),

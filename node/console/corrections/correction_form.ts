@@ -4,6 +4,7 @@ import {Change, choicePage, Correction, correctionPage, Offer, recordPage} from 
 import {Refusal} from '../api/ledger';
 import {ForeignParty, saveForeignParty} from '../api/office';
 import {catchUp} from '../api/table_lag';
+import {originalWarning} from '../forms/name_form';
 import {afterPriceWarning} from '../forms/price_warning';
 import {fieldErrorOf} from '../forms/refusals';
 import {controlsByPath} from '../issuing/certificate_form';
@@ -58,6 +59,12 @@ class CorrectionForm {
     const parts = new FormParts(
         this.context, this.offer, {...shownValues(this.context, this.subject, this.offer), ...typed}, this.shipment);
     replace(this.fields, parts.content);
+    // A change of the name alone makes no new revision.
+    const {ledger, certificate} = this.subject;
+    if (certificate)
+      this.fields.querySelector('[name=consignee_address]')
+          ?.closest('.field')
+          ?.after(originalWarning(ledger, certificate));
     return parts;
   }
 

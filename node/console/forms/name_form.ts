@@ -3,14 +3,29 @@ import {SavedInput} from '../account/saved_input';
 import {CompanyNames, Side} from '../api/company_names';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {ForeignParty, isOwnOfficer, saveCertificateCompany, saveForeignParty} from '../api/office';
+import {optional} from '../api/optional_data';
+import {printTimes} from '../api/prints';
+import {isOutOfUse} from '../records/applications';
 import {h, replace} from '../ui/dom';
 import {field, FieldError, formCard, messageOf} from '../ui/fields';
 import {pageHead} from '../ui/layout';
 import {redraw} from '../ui/router';
+import {alertBox} from '../ui/status';
 import {closeStep, openStep, showNotice} from '../ui/step';
 import {translate} from '../words/words';
 
 export const sides = ['exporter', 'importer'] as const;
+
+/// Returns a place that shows a warning once the node reports a printed original, or fails to respond.
+export function originalWarning(ledger: Ledger, certificate: Row): HTMLElement {
+  const place = h('div', {role: 'alert', hidden: true});
+  if (isOutOfUse(String(certificate['state']))) return place;
+  void optional(printTimes(ledger, certificate).then((times) => Boolean(times?.length)), true).then((mayExist) => {
+    place.hidden = !mayExist;
+    if (mayExist) replace(place, alertBox('attention', translate('original_still_valid')));
+  });
+  return place;
+}
 
 function openForm(
     ledger: Ledger, certificate: Row, companies: CompanyNames, side: Side, done: (party: ForeignParty) => void): void {
@@ -47,8 +62,9 @@ function openForm(
     return showNotice(translate('paper_party_saved'));
   };
   const fields = [
-    isOwn ? h('p', {}, translate('party_own_only_here')) : null, field(translate('paper_party_name'), name),
-    field(translate('paper_party_address'), address, {isOptional: true}), reasonField
+    originalWarning(ledger, certificate), isOwn ? h('p', {}, translate('party_own_only_here')) : null,
+    field(translate('paper_party_name'), name), field(translate('paper_party_address'), address, {isOptional: true}),
+    reasonField
   ];
   replace(
       place,

@@ -20,7 +20,7 @@ import {certificateForm, formValues} from './certificate_form';
 import {Answers, entriesOf, textOf} from './controls';
 import {attachmentWarnings} from './enclosures_card';
 import {FormContext} from './form_context';
-import {inspectionCard, inspectionDiffers} from './inspection_card';
+import {inspectionCard, inspectionDiffers, inspectionWarnings, recordedInspections} from './inspection_card';
 import {InspectionSection, inspectionSection} from './inspection_section';
 import {consigneeCard, openIssued} from './new_certificate';
 import {nextNumber, numberAndDates, numberSection} from './number_section';
@@ -105,9 +105,13 @@ function reviewApproval(
     done: openIssued,
     followUp: {certificate: {number: String(event['number']), consignee, application: {id, revision, inspection}}},
     saved,
-    warnings: [...inspected?.warnings ?? [], ...attachmentWarnings(application)],
+    warnings:
+        [...inspected?.warnings ?? [], ...inspectionWarnings(application, event), ...attachmentWarnings(application)],
     beforeSigning: async () => inspected?.check(),
-    content: [inspected?.card, changesCard(context, applied, content), consigneeCard(consignee)],
+    content: [
+      recordedInspections(application, event, 'inspection_certified'), inspected?.card,
+      changesCard(context, applied, content), consigneeCard(consignee)
+    ],
     hasConsigneeName: consignee.name !== '',
     hasNoDraft: true
   });
@@ -166,16 +170,25 @@ export async function editApplication(
   step.querySelector('h1')?.focus();
 }
 
-/// Opens the step that asks for the reason to reject an application, or to return it for changes.
-export function askReason(context: FormContext, application: Application, action: 'reject'|'request_changes'): void {
+/// Opens the step that asks for the reason to reject an application, or to return it for changes. It continues the
+/// `begun` inspection, which is stored with the decision.
+export function askReason(
+    context: FormContext, application: Application, action: 'reject'|'request_changes',
+    begun: InspectionForm|undefined): void {
   const {id, revision, trader} = application;
   const saved = new SavedInput(context.ledger, {form: `application.${action}`, about: `${id}.${revision}`});
   const reason = h('textarea', {name: 'reason', rows: 4, maxlength: messageLettersMax, dir: 'auto'});
+  const inspected = begun && inspectionSection(begun.typed(), true);
   const decline = async () => {
+    const answers = new Answers();
     const text = reason.value.trim();
-    if (text === '') return [{control: reason, message: translate('application_reason_missing')}];
-    await declineApplication(context.ledger, application, action, text);
+    if (text === '') answers.reject(reason, translate('application_reason_missing'));
+    const found = inspected?.inspection(answers);
+    if (answers.errors.length > 0) return answers.errors;
+    const isEntered = found && Object.values(found).some(Boolean);
+    await declineApplication(context.ledger, application, action, text, isEntered ? found : undefined);
     saved.discard();
+    begun?.saved.discard();
     showNotice(translate(`application_${action}_done`, {id}));
     return navigate('/today?list=applications');
   };
@@ -185,7 +198,7 @@ export function askReason(context: FormContext, application: Application, action
       h('div', {class: 'narrow stack'},
         pageHead(translate(`application_${action}_title`, {id}), {lead: context.names.ofTrader(trader)}),
         formCard(
-            saved, field(translate('application_reason'), reason, {hint}), translate(`application_${action}_send`),
-            decline)));
+            saved, [field(translate('application_reason'), reason, {hint}), inspected?.element],
+            translate(`application_${action}_send`), decline)));
   reason.focus();
 }

@@ -1,5 +1,5 @@
 // Compares what an inspection found with the figures of a certificate or an application.
-import {Application, Inspection} from '../api/office';
+import {Application, Inspection, RecordedInspection} from '../api/office';
 import {Fields, Json} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {card, padded} from '../ui/layout';
@@ -37,7 +37,9 @@ export function inspectionDiffers(inspection: Inspection, figures: Fields): bool
 }
 
 /// `heading` says whose `figures` these are. `footer` follows the finding.
-export function inspectionCard(inspection: Inspection, figures: Fields, heading: TextKey, footer?: Child): HTMLElement {
+export function inspectionCard(
+    inspection: Inspection, figures: Fields, heading: TextKey, footer?: Child,
+    title: TextKey = 'inspection_title'): HTMLElement {
   const shown = (one: Comparison, side: 'stated'|'found') =>
       one[side] === undefined ? translate('not_reported') : one.format(Number(one[side]));
   const name = (one: Comparison) =>
@@ -52,14 +54,24 @@ export function inspectionCard(inspection: Inspection, figures: Fields, heading:
       comparisons(inspection, figures));
   const finding = inspection.finding ? h('p', {class: 'remark'}, h('bdi', {}, inspection.finding)) : null;
   return card(
-      translate('inspection_title'),
-      h('div', {class: 'inspection'}, table, finding || footer ? padded(finding, footer) : null));
+      translate(title), h('div', {class: 'inspection'}, table, finding || footer ? padded(finding, footer) : null));
 }
 
 /// Renders the stored inspections of an application, with their officers and times.
-export function recordedInspections({inspections = []}: Application, figures: Fields, heading: TextKey): Child {
-  return inspections.map((one) => {
+export function recordedInspections(application: Application, figures: Fields, heading: TextKey): Child {
+  const cardOf = (title: TextKey) => (one: RecordedInspection) => {
     const officer = h('bdi', {}, one.officer_name ?? one.officer_key.slice(0, keyDigits));
-    return inspectionCard(one, figures, heading, h('small', {}, officer, ' · ', moment(one.at)));
-  });
+    return inspectionCard(one, figures, heading, h('small', {}, officer, ' · ', moment(one.at)), title);
+  };
+  return [
+    application.earlier_inspections?.map(cardOf('inspection_earlier')),
+    application.inspections?.map(cardOf('inspection_title'))
+  ];
+}
+
+/// Warns if one of the `figures` differs from the latest stored inspection that states it.
+export function inspectionWarnings(
+    {earlier_inspections: earlier = [], inspections = []}: Application, figures: Fields): string[] {
+  const latest = [...earlier, ...inspections].reduce<Inspection>((all, one) => ({...all, ...one}), {finding: ''});
+  return inspectionDiffers(latest, figures) ? [translate('inspection_earlier_differs')] : [];
 }

@@ -22,8 +22,8 @@ function parseValuation(text: string): string {
   return value;
 }
 
-/// `values` has what this officer has typed before.
-export function inspectionSection(values: Fields): InspectionSection {
+/// `values` has what this officer has typed before. If `isOptional`, any field may stay empty.
+export function inspectionSection(values: Fields, isOptional = false): InspectionSection {
   const input = (name: string, inputmode: string) => textInput(name, values[name], {inputmode});
   const weight = input('inspected_carats', 'decimal');
   const parcels = input('inspected_parcels', 'numeric');
@@ -32,10 +32,10 @@ export function inspectionSection(values: Fields): InspectionSection {
   finding.value = textOf(values[finding.name]);
   const inspection = (answers = new Answers()): Inspection => {
     const text = finding.value.replace(/\t/g, ' ').trim();
-    const carats = text ? answers.optional(weight, parseWeight) :
-                          answers.required(weight, 'inspection_weight_missing', parseWeight);
-    const counted = text ? answers.optional(parcels, parseParcels) :
-                           answers.required(parcels, 'inspection_parcels_missing', parseParcels);
+    const carats = text || isOptional ? answers.optional(weight, parseWeight) :
+                                        answers.required(weight, 'inspection_weight_missing', parseWeight);
+    const counted = text || isOptional ? answers.optional(parcels, parseParcels) :
+                                         answers.required(parcels, 'inspection_parcels_missing', parseParcels);
     return {
       carats,
       parcels: counted ? Number(counted) : undefined,
@@ -46,8 +46,8 @@ export function inspectionSection(values: Fields): InspectionSection {
   return {
     element: sectionOf(
         'inspection_title', h('p', {class: 'soft'}, translate('inspection_lead')),
-        h('div', {class: 'field-row inspected'}, field(translate('inspection_weight'), weight),
-          field(translate('inspection_parcels'), parcels),
+        h('div', {class: 'field-row inspected'}, field(translate('inspection_weight'), weight, {isOptional}),
+          field(translate('inspection_parcels'), parcels, {isOptional}),
           field(translate('inspection_value'), value, {isOptional: true})),
         field(translate('inspection_finding'), finding, {isOptional: true})),
     read: (answers) => {

@@ -17,7 +17,7 @@ function numberAfter(number: Row[string]): string {
 }
 
 /// Returns the next unused certificate number after the office's last certificate. Throws Refusal.
-export async function nextNumber({ledger, party}: FormContext): Promise<string> {
+export async function nextNumber({ledger, party}: Pick<FormContext, 'ledger'|'party'>): Promise<string> {
   const office = {exporter: party, issuing_body: ledger.key?.holder ?? ''};
   const [last] = await ledger.query('parcels', {...office, order: '-issued', limit: 1});
   const [prefix] = last ? [] : await ledger.query('prefixes_holders', {participant: party, order: '-from', limit: 1});

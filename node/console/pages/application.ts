@@ -9,14 +9,14 @@ import {confirmWithdrawal, reviseApplication, whyNoApplications} from '../issuin
 import {applicationSummary} from '../issuing/application_summary';
 import {attachmentWarnings, enclosuresCard} from '../issuing/enclosures_card';
 import {FormContext, loadFormContext} from '../issuing/form_context';
-import {recordedInspections} from '../issuing/inspection_card';
+import {inspectionWarnings, recordedInspections} from '../issuing/inspection_card';
 import {applicationTag, isOutOfUse, lostRevisionNote} from '../records/applications';
 import {certificateLink, stateTag} from '../records/certificate_link';
 import {allocationCard} from '../signing/allocation';
-import {certificateStates} from '../trader/shipments';
+import {certificateStates, currentState} from '../trader/shipments';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
-import {backLink, emptyState, pageHead} from '../ui/layout';
+import {backLink, card, emptyState, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {moment, TextKey, translate} from '../words/words';
 
@@ -56,14 +56,35 @@ function stateNote({state, reason, number}: Application, isTrader: boolean, cert
   }
 }
 
-/// Warns if the certificate of an approved application was amended. A trader that it no longer names may get no row.
+/// Names the replacement of a certificate, and the replacement of that one in turn.
+async function replacementNotes(ledger: Ledger, lost: Row|undefined): Promise<Child> {
+  if (!lost?.['replaced_by']) return null;
+  const number = String(lost['replaced_by']);
+  const [replacement] = await ledger.query('certificates', {key: number});
+  return [
+    h('p', {}, translate('details_replaced_by'), ' ', certificateLink(number), ' ',
+      replacement && stateTag(currentState(ledger, replacement))),
+    await replacementNotes(ledger, replacement)
+  ];
+}
+
+/// Says if the certificate of an approved application was replaced or amended. A trader that it no longer names may get
+/// no row.
 async function amendmentNote(ledger: Ledger, {state, number = '', trader}: Application): Promise<Child> {
   if (state !== 'approved') return null;
   const [[{revision = 0} = {} as Row], [certificate]] =
       await Promise.all([ledger.query('check', {number}), ledger.query('certificates', {key: number})]);
+  if (certificate?.['replaced_by']) return alertBox('progress', await replacementNotes(ledger, certificate));
   if (Number(revision) < 2) return null;
-  const isNamed = certificate?.['exporter_trader'] === trader;
-  return alertBox('attention', translate(isNamed ? 'application_amended' : 'application_reassigned', {revision}));
+  if (certificate?.['exporter_trader'] !== trader) return alertBox('attention', translate('application_reassigned'));
+  const hasNoCurrentCopy = certificate['state'] === 'lost' || isOutOfUse(currentState(ledger, certificate));
+  return hasNoCurrentCopy ? null : alertBox('attention', translate('application_amended', {revision}));
+}
+
+function earlierRequests({earlier_requests: requests}: Application): Child {
+  const items = requests?.map(
+      ({at, reason}) => h('li', {}, h('p', {class: 'remark'}, h('bdi', {}, reason)), h('small', {}, moment(at))));
+  return items && card(translate('application_earlier_requests'), h('ul', {class: 'list'}, items));
 }
 
 function checkNotes({countries}: FormContext, {problem, warnings, assessment}: ApplicationCheck): Child {
@@ -127,8 +148,10 @@ function officerActions(
         button(
             'application_edit', () => editApplication(context, application, inspection), check.problem !== undefined) :
         null,
-    isWaiting ? button('application_request_changes', () => askReason(context, application, 'request_changes')) : null,
-    button('application_reject', () => askReason(context, application, 'reject'))
+    isWaiting ?
+        button('application_request_changes', () => askReason(context, application, 'request_changes', inspection)) :
+        null,
+    button('application_reject', () => askReason(context, application, 'reject', inspection))
   ];
 }
 
@@ -159,13 +182,14 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
     translate('application_submitted_at', {time: moment(application.submitted)})
   ];
   const event = {...check?.event ?? application.event, exporter_trader: application.trader};
+  const warnings = [...inspectionWarnings(application, event), ...attachmentWarnings(application)];
   replace(
       page, back, pageHead(title, {status: applicationTag(application.state, certificateState), lead, actions}),
       problem, stateNote(application, isTrader, certificateState), await amendmentNote(ledger, application),
       lostRevisionNote(application),
-      check && checkNotes(context, {...check, warnings: [...check.warnings, ...attachmentWarnings(application)]}),
+      check && checkNotes(context, {...check, warnings: [...check.warnings, ...warnings]}),
       isToDecide && !check ? alertBox('progress', translate('new_needs_exporting_office')) : null,
-      await applicationSummary(context, {...application, event}, isOpen(application)),
+      earlierRequests(application), await applicationSummary(context, {...application, event}, isOpen(application)),
       check?.allocation &&
           allocationCard(check.allocation, {participants: context.countries, companies: context.names}),
       limits && enclosuresCard(application, ledger),

@@ -11,6 +11,7 @@ import {closedDispute, remarksCard} from '../certificate/disagreements';
 import {documentsCard} from '../certificate/documents';
 import {historyCard} from '../certificate/history';
 import {measurementsCard} from '../certificate/measurements';
+import {originalsCard} from '../certificate/originals_card';
 import {originsCard} from '../certificate/origins';
 import {progressCard} from '../certificate/progress';
 import {idsOf} from '../checking/border_check';
@@ -88,10 +89,10 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     const hasProof = ledger.key?.kind !== 'observer' || isConfidential(ledger) || stored['value_cents'] !== undefined;
     const verification = h('div', {class: 'verification', 'aria-live': 'polite'});
     const done = () => void draw();
-    const [buttons, documents, writeOffs, applied] = await Promise.all([
+    const [buttons, documents, writeOffs, applied, originals] = await Promise.all([
       certificateActions(ledger, contents, hasProof, done), documentsCard(ledger, stored),
       stored['received'] || stored['last_correction'] ? optional(lotWriteOffsCard(ledger, number), null) : null,
-      optional(applicationCards(ledger, contents.certificate), null)
+      optional(applicationCards(ledger, contents.certificate), null), optional(originalsCard(ledger, stored), null)
     ]);
     // Keep the page as it is if the user opened a form while the data was loading.
     if (inUse() && inUse() !== inUseBefore) return;
@@ -99,7 +100,8 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
         page, heading(ledger, contents, verification), concernsCard(ledger, contents, done),
         openCorrections(contents.actions.corrections, contents), values.advice(ledger),
         hasProof ? null : alertBox('progress', translate('observer_no_proof')), closedDispute(stored),
-        progressCard(ledger, contents, buttons), columns(ledger, contents, documents, [applied, writeOffs], done));
+        progressCard(ledger, contents, buttons),
+        columns(ledger, contents, documents, [originals, applied, writeOffs], done));
     openNextStep(page, stored);
     const reload = async () => {
       const next = await loadCertificate(ledger, number);

@@ -51,7 +51,10 @@ export function originalNotice({ledger, certificate}: Sheet, status: OriginalSta
   const office = String(certificate['issuing_body']);
   return [
     obstacle ? alertBox('attention', translate(`original_obstacle_${obstacle}`, {office})) : null,
-    status?.count ? h('p', {}, translate('original_count', {count: status.count, time: moment(status.last_at)})) : null
+    status?.count ?
+        h('p', {},
+          translate('original_count', {count: status.count, time: moment(status.printed_at?.[status.count - 1])})) :
+        null
   ];
 }
 
@@ -107,7 +110,9 @@ export function originalsForm(ledger: Ledger, page: HTMLElement, all: Printable[
   };
   const content = [
     h('p', {}, translate('original_lead')),
-    isReprint ? field(translate('original_reason'), reason, {hint: translate('original_reason_hint')}) : null
+    isReprint ?
+        [alertBox('attention', translate('original_still_valid')), field(translate('original_reason'), reason)] :
+        null
   ];
   const label = translateCount(isReprint ? 'original_reprint' : 'original_print', sheets.length);
   return formCard(

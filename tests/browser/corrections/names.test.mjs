@@ -64,6 +64,19 @@ test('a fixed name changes only with a reason, and the history shows the change'
   assert.match(download(`number=${lost}`), /Sampel Exports,Sample Buyer/);
 });
 
+test('a name that the other government’s correction removes is not attributed to this one', async () => {
+  const number = 'IN-0000004';
+  issue(number, 'BW', {importer_trader: 'BW-TRADER-01'});
+  await enterConsignees(number);
+  send('IN', {action: 'cert.ship', number, seals: ['S-4']});
+  send('BW', {action: 'correct.trader', number, importer_trader: 'BW-TRADER-02', cause: 'Wrong buyer'});
+  await open(`certificate/${number}`);
+  await browser.see('Consignee’s details removed');
+  const entries = await browser.run('return [...document.querySelectorAll(".log > li")].map((one) => one.innerText)');
+  assert.doesNotMatch(entries.find((text) => text.includes('details removed')), /India|Wrong buyer|None/);
+  assert.match(entries.find((text) => text.includes('Wrong buyer')), /Botswana/);
+});
+
 test('the importing officer copies the seller from the paper, for the importer and its receipt', async () => {
   await open('several/cert.arrive?numbers=' + imports[1]);
   await browser.press('Edit the exporter');

@@ -90,6 +90,7 @@ test('only a logged print is an original, and its scan lists the same details', 
 test('a reprint needs a reason, and a lost response does not count twice', async () => {
   await openPaper(valid);
   await browser.press('Print the original again');
+  await browser.see('still scans as valid');
   await browser.see('Enter the reason for printing again');
   await browser.type('[name=reprint_reason]', 'Paper jam');
   await browser.run(() => {
@@ -104,6 +105,10 @@ test('a reprint needs a reason, and a lost response does not count twice', async
   await browser.find('.error-summary');
   await assertPrintsCopy();
   assert.match((await printOriginal(valid)).pages[0], /Print 2 ·/);
+  await browser.visit(`http://${nodes.IN}/certificate/${valid}`);
+  await browser.see('Originals printed: 2');
+  await browser.press('Edit the consignee');
+  await browser.see('still scans as valid');
 });
 
 test('a batch prints the missing originals, under the published name', async () => {

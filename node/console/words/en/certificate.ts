@@ -92,6 +92,12 @@ export const certificateTexts = {
   party_entered_importer: 'Consignee’s details entered',
   party_changed_exporter: 'Exporter’s details changed',
   party_changed_importer: 'Consignee’s details changed',
+  party_removed_exporter: 'Exporter’s details removed',
+  party_removed_importer: 'Consignee’s details removed',
+  party_removed_why:
+      'After the correction, this name and address no longer applied. The office can enter the new ones.',
+  party_automatic: 'Automatic, after a correction',
+  history_replacement: 'Issued as a replacement',
   party_exporter_is: 'Exporter: {name}',
   party_before: 'Before:',
   party_after: 'After:',

@@ -155,9 +155,11 @@ export const printingTexts = {
       'Each original is numbered and logged, even if you cancel the print dialog. Print on one side of the paper ' +
       'only.',
   original_reason: 'Reason for printing again',
-  original_reason_hint:
-      'Destroy the earlier original. If it was lost in transit, report the loss and issue a replacement instead.',
   original_reason_missing: 'Enter the reason for printing again',
+  originals_printed: 'Originals printed: {count}',
+  original_printed_at: 'Print {print}: {time}',
+  original_still_valid:
+      'An earlier original of this revision still scans as valid, even if it names another company. You must take it back and destroy it. If you cannot, report the loss and issue a replacement. Before shipment, void the certificate instead.',
   original_logged: 'The print is logged. Sign and stamp each original.',
   original_count: 'Originals printed: {count}. Latest: {time}.',
   original_obstacle_office: 'Only an officer of the issuing office ({office}) can print the original.',
