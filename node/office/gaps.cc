@@ -1,4 +1,5 @@
 #include "node/office/gaps.h"
+
 #include "node/office/activity/activity.h"
 
 namespace kimberlite::office {

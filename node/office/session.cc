@@ -1,9 +1,10 @@
 #include "node/office/session.h"
 
+#include <absl/cleanup/cleanup.h>
 #include <sys/random.h>
 
-#include <absl/cleanup/cleanup.h>
 #include <utility>
+
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/transaction.h"

@@ -157,7 +157,7 @@ test('an administrator searches and downloads the log, which logs the download',
   await administrator.visit(`http://${node}/activity?kind=downloads`);
   await administrator.see('Downloaded activity.csv');
   await administrator.visit(`http://${node}/activity?from=11/2026`);
-  await administrator.see('expected a date');
+  await administrator.see('is not valid: from=11/2026');
   assert.ok(!(await administrator.text()).includes('Signed in'));
 });
 

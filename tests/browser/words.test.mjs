@@ -205,8 +205,8 @@ test('every action of the activity log has a text', () => {
   const actions = sources.flatMap((text) => [...text.matchAll(/"([a-z]+)\.([a-z_]+)"/g)])
                       .map(([, area, verb]) => `activity_${area}_${verb}`);
   assert.ok(actions.includes('activity_company_change'));
-  // The name of a request's field has the same form.
-  assert.deepEqual(actions.filter((key) => !(key in english) && key !== 'activity_person_id'), []);
+  // The names of some fields and files have the same form.
+  assert.deepEqual(actions.filter((key) => !(key in english) && !/_(id|finding|sqlite)$/.test(key)), []);
 });
 
 test('every reason code has an advice text', () => {

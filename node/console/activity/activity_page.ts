@@ -1,10 +1,9 @@
 // The page on which administrators search and download the activity log. Each search has its own address.
 import {activityKinds, searchActivity} from '../api/activity';
-import {Ledger} from '../api/ledger';
+import {Ledger, Refusal} from '../api/ledger';
 import {downloadButton, saveCsv} from '../tables/table_view';
-import {refuseOtherParameters} from '../ui/address';
+import {refusedParameter, refuseOtherParameters} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
-import {showLoaded} from '../ui/failures';
 import {field} from '../ui/fields';
 import {emptyState, pageHead} from '../ui/layout';
 import {navigate} from '../ui/router';
@@ -25,18 +24,20 @@ function filterForm(filter: Filter): HTMLElement {
   const input = (type: string, name: string) => h('input', {type, name, value: filter[name]});
   const kinds = activityKinds.map(
       (kind) => h('option', {value: kind, selected: kind === filter['kind']}, translate(`activity_kind_${kind}`)));
+  const [from, to] = [input('date', 'from'), input('date', 'to')];
+  const change = () => to.min = from.value;
   const submit = (event: Event) => {
     event.preventDefault();
     const entered = [...new FormData(form)].map(([name, value]) => [name, String(value).trim()]);
     navigate(addressOf(Object.fromEntries(entered.filter(([, value]) => value)) as Filter));
   };
   const form: HTMLFormElement =
-      h('form', {class: 'pad certificate-filters activity noprint', submit},
+      h('form', {class: 'pad certificate-filters activity noprint', submit, change},
         field(translate('activity_search'), input('search', 'text')),
         field(
             translate('activity_kind'),
             h('select', {name: 'kind'}, h('option', {value: ''}, translate('find_all')), kinds)),
-        field(translate('activity_from'), input('date', 'from')), field(translate('activity_to'), input('date', 'to')),
+        field(translate('activity_from'), from), field(translate('activity_to'), to),
         h('button', {type: 'submit', class: 'primary'}, translate('find')));
   return form;
 }
@@ -69,10 +70,11 @@ export async function showActivity(ledger: Ledger, page: HTMLElement): Promise<v
     return replace(page, pageHead(title), h('p', {class: 'warning'}, translate('activity_forbidden')));
   refuseOtherParameters(['text', 'kind', 'from', 'to', 'older_than']);
   const {older_than: olderThan, ...filter} = Object.fromEntries(new URLSearchParams(location.search));
-  const place = h('div', {});
+  const found = await results(ledger, filter, olderThan).catch((error: unknown) => {
+    throw error instanceof Refusal && refusedParameter(error) || error;
+  });
   replace(
       page,
       pageHead(title, {lead: translate('activity_lead'), actions: downloadButton(() => download(ledger, filter))}),
-      h('section', {class: 'card'}, filterForm(filter), place));
-  await showLoaded(place, () => results(ledger, filter, olderThan));
+      h('section', {class: 'card'}, filterForm(filter), found));
 }

@@ -6,17 +6,15 @@
 
 #include <algorithm>
 #include <ctime>
-#include <ranges>
 #include <utility>
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/transaction.h"
 #include "node/ledger/voting_set.h"
-#include "node/office/activity/activity.h"
+#include "node/office/activity/note_gaps.h"
 #include "node/office/erasure/purge.h"
 #include "node/office/erasure/retention.h"
-#include "node/office/gaps.h"
 #include "node/office/ownership.h"
 #include "node/runtime/platform/clock.h"
 #include "node/runtime/platform/log.h"
@@ -54,26 +52,6 @@ void make_private(const std::filesystem::path& file) {
   constexpr fs::perms kPrivate = fs::perms::owner_read | fs::perms::owner_write;
   std::error_code ignored;
   if (fs::status(file, ignored).permissions() != kPrivate) fs::permissions(file, kPrivate, ignored);
-}
-
-/// Logs the restores and accepted losses that only the notes file knows of.
-Result<void> log_gaps_of_notes(office::Session& session) {
-  std::vector<office::Gap> gaps;
-  TRY(session.use_notes(/*is_write=*/false, [&](office::Store& notes) -> Result<void> {
-    TRY_ASSIGN(gaps, office::recent_gaps(notes, session.now));
-    return {};
-  }));
-  return session.store.read([&]() -> Result<void> {
-    for (const office::Gap& gap : std::views::reverse(gaps)) {
-      const auto step = gap.from
-                            ? office::Activity{.action = "records.restore_notes", .subject = format_time(*gap.from)}
-                            : office::Activity{.action = "records.loss_notes"};
-      TRY_ASSIGN(const auto logged, session.store.number("SELECT count(*) FROM activity WHERE at_ms = ? AND action = ?",
-                                                         {gap.to.value, step.action}));
-      if (logged == 0) TRY(office::log_activity(session.store, office::User{}, gap.to, step));
-    }
-    return {};
-  });
 }
 
 }  // namespace
@@ -348,7 +326,7 @@ void Keeper::erase_due_data() {
   if (!erasures_reread_.is_due(places().file(office::StoreKind::kOffice)) && !is_retention_due) return;
   const auto done = use_office(true, [&](office::Session& session) -> Result<void> {
     TRY(session.store.read([&] { return office::follow_ledger(session); }));
-    TRY(log_gaps_of_notes(session));
+    TRY(office::log_gaps_of_notes(session));
     // A failure of the retention period must not hold up an administrator's erasure.
     Result<void> retained = is_retention_due ? office::apply_retention(session) : Result<void>();
     if (is_retention_due && retained) retention_day_ = today;
