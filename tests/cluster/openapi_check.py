@@ -298,8 +298,12 @@ def check_office() -> None:
     invoice = {"name": "invoice.pdf", "size": 3, "sha256": hashlib.sha256(bytes(3)).hexdigest()}
     file = {"id": call("/v1/office/attachments", body={"action": "begin", **invoice}, by=trader)["id"]}
     call("/v1/office/attachments", body={"action": "upload", "part": 1, "data": "AAAA", **file}, by=trader)
-    content = {"event": GOODS, "consignee": named, "attachments": [{"kind": "invoice", **file}],
-               "references": [{"kind": "invoice", "text": "2027/14"}]}
+    content = {
+        "event": GOODS,
+        "consignee": named,
+        "attachments": [{"kind": "invoice", **file}],
+        "references": [{"kind": "invoice", "text": "2027/14"}],
+    }
     applied = call("/v1/office/applications", body={"action": "submit", **content}, by=trader)
     call("/v1/office/attachments", body={"action": "download", "part": 1, **file})
     call("/v1/office/approved-application", f"?number={NUMBER}")
