@@ -3,7 +3,7 @@ import {reportDownload} from '../api/activity';
 import {Ledger, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {fetchProof} from '../api/proofs';
-import {nextNumber} from '../issuing/number_section';
+import {nextNumber} from '../records/next_number';
 import {mayWriteOff, writeOffFormPage} from '../records/write_offs';
 import {actionButtons, Actions, correctionLink} from '../signing/actions';
 import {Child, h, link} from '../ui/dom';

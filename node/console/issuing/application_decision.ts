@@ -4,6 +4,7 @@ import {Application, ApplicationContent, declineApplication, Inspection} from '.
 import {Assessment, notChecked} from '../concerns/concern';
 import {fieldErrorOf} from '../forms/refusals';
 import {Fields} from '../proof/wire';
+import {nextNumber} from '../records/next_number';
 import {Allocation, refusalWith} from '../signing/allocation';
 import {complete} from '../signing/completion';
 import {reviewEvent} from '../signing/event_review';
@@ -23,7 +24,7 @@ import {FormContext} from './form_context';
 import {inspectionCard, inspectionDiffers, inspectionWarnings, recordedInspections} from './inspection_card';
 import {InspectionSection, inspectionSection} from './inspection_section';
 import {consigneeCard, openIssued} from './new_certificate';
-import {nextNumber, numberAndDates, numberSection} from './number_section';
+import {numberAndDates, numberSection} from './number_section';
 
 export interface ApplicationCheck {
   event: Fields;                  ///< the applied fields, with those that the node fills in

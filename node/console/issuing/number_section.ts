@@ -1,7 +1,7 @@
 // The certificate form's section on the number and the dates, which the console fills in and only an officer sees.
-import {Row} from '../api/ledger';
 import {plainCode} from '../formats/values';
 import {Fields} from '../proof/wire';
+import {nextNumber} from '../records/next_number';
 import {complete} from '../signing/completion';
 import {h} from '../ui/dom';
 import {field} from '../ui/fields';
@@ -9,25 +9,6 @@ import {translate} from '../words/words';
 
 import {Answers, Section, sectionOf, textInput, textOf} from './controls';
 import {FormContext} from './form_context';
-
-const defaultDigits = 7;
-
-function numberAfter(number: Row[string]): string {
-  return String(number).replace(/\d+$/, (digits) => String(Number(digits) + 1).padStart(digits.length, '0'));
-}
-
-/// Returns the next unused certificate number after the office's last certificate. Throws Refusal.
-export async function nextNumber({ledger, party}: Pick<FormContext, 'ledger'|'party'>): Promise<string> {
-  const office = {exporter: party, issuing_body: ledger.key?.holder ?? ''};
-  const [last] = await ledger.query('parcels', {...office, order: '-issued', limit: 1});
-  const [prefix] = last ? [] : await ledger.query('prefixes_holders', {participant: party, order: '-from', limit: 1});
-  const zeros = '0'.repeat(Number(prefix?.['digits'] || defaultDigits));
-  const number = numberAfter(last?.['number'] ?? `${prefix?.['key'] ?? party}-${zeros}`);
-  // Another office of the same participant may already have used that number.
-  if ((await ledger.query('certificates', {number})).length === 0) return number;
-  const [highest] = await ledger.query('certificates', {exporter: party, order: '-number', limit: 1});
-  return numberAfter(highest?.['number']);
-}
 
 /// Returns the next number, with the dates of a certificate that is issued today. Throws Refusal.
 export async function numberAndDates(context: FormContext): Promise<Fields> {

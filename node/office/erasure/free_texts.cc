@@ -93,11 +93,10 @@ Result<void> blank_log_column(Removal& removal, std::string_view column, const P
     };
     if (has_matching_text(row.text(1), names_party)) entries.push_back(row.number(0));
   };
-  TRY(store.for_each_row(ledger::concat({"SELECT id, ", column,
-                                         ", action GLOB 'party.*' AND (trader = '' OR action NOT GLOB '*_own') "
-                                         "FROM activity WHERE ",
-                                         column, " != ''"}),
-                         {}, collect));
+  TRY(store.for_each_row(
+      ledger::concat({"SELECT id, ", column, ", action GLOB 'party.*' AND (trader = '' OR action NOT GLOB '*_own') ",
+                      "FROM activity WHERE ", column, " != ''"}),
+      {}, collect));
   for (const std::int64_t id : entries)
     TRY(store.execute(ledger::concat({"UPDATE activity SET ", column, " = '', erased_by = ? WHERE id = ?"}),
                       {removal.entry, id}));
