@@ -27,8 +27,7 @@ const std::vector<Setting>& settings() {
        "File that contains the node's secret key. Never use the same key on two machines."},
       {"node.data_dir", "`data`",
        "Folder for the ledger, the query tables and the vote journal (the record of this node's consensus votes). "
-       "Never copy it to another machine, or restore it "
-       "from a copy. Use `kimberlited backup` instead."},
+       "Never copy it to another machine, or restore it from a copy. Use `kimberlited backup` instead."},
       {"node.genesis_file", "`genesis.json`",
        "File that contains the network's genesis document. It must be identical on all nodes."},
       {"node.viewing_keys_dir", "`viewing-keys`",
@@ -105,8 +104,7 @@ const std::vector<Setting>& settings() {
       {"sync.from", "`genesis`",
        "How a new node gets the ledger. With `genesis`, it executes every event in the log. With `snapshot`, it "
        "downloads the log and a recent copy of the ledger's state that a quorum of validators certified, and falls "
-       "back to `genesis` if no peer supplies one. The setting "
-       "is ignored once the node has stored a ledger."},
+       "back to `genesis` if no peer supplies one. The setting is ignored once the node has stored a ledger."},
       {"sync.snapshot_every_blocks", "`10000`",
        "Number of blocks between the state snapshots that this node takes for joining nodes. `0` disables snapshots."},
   };
