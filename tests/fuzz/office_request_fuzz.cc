@@ -11,6 +11,7 @@
 #include "node/office/requests.h"
 #include "proto/base/assert.h"
 #include "proto/base/json_object.h"
+#include "proto/text/message_json.h"
 #include "tests/world/ledger.h"
 
 namespace {
