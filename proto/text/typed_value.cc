@@ -122,8 +122,8 @@ char implied_decimal_separator(const Digits& digits) {
 std::unexpected<Error> ambiguous_amount_error(std::string_view text, const Digits& digits) {
   return fail(Reason::BAD_AMOUNT, "",
               quoted_excerpt(text) + " could mean " + digits.joined() + " or " + digits.groups[0] + "." +
-                  digits.groups[1] + ". For the first, write " + digits.joined() +
-                  ".00. For the second, round it to two decimal places, because the ledger stores only two.");
+                  digits.groups[1] + ". Write the first as " + digits.joined() +
+                  ".00. Round the second to two decimal places, because the ledger stores only two.");
 }
 
 std::unexpected<Error> invalid_amount_error(std::string_view text, AmountUnit unit) {

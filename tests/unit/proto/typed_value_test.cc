@@ -22,7 +22,7 @@ TEST(TypedValue, ErrorNamesTheProblemAndTheFix) {
     EXPECT_THAT(read.error().message, ::testing::HasSubstr(why));
   };
   expect_error(parse_typed_amount("1,234"),
-               "'1,234' could mean 1234 or 1.234. For the first, write 1234.00. For the second, round it to two");
+               "'1,234' could mean 1234 or 1.234. Write the first as 1234.00. Round the second to two");
   expect_error(parse_typed_amount("0.1234"), "'0.1234' has 4 decimal places. Round it to two");
   expect_error(parse_typed_amount("-5"), "is negative");
   expect_error(parse_typed_date("01/02/2007"), "could mean 2007-02-01 or 2007-01-02. Write the date as YYYY-MM-DD");
