@@ -1,4 +1,4 @@
-// The operations that need a secret key itself. The public page does not include them.
+// The operations that need a secret key itself.
 import {fromHex, toHex} from '../proof/wire';
 
 import {Holder} from './keys';
