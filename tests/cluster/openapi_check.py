@@ -177,7 +177,9 @@ def check_document() -> None:
             bodies += [(path, media.get("schema")) for media in body["content"].values()]
     found.extend(f"{part} is untyped" for name, schema in bodies for part in untyped_parts(schema, name))
     text = "".join(file.read_text() for file in sources.glob("api/http/*.[ch]*"))
-    office = re.findall(r'Route\{"([a-z-]+)"', (sources / "office/requests.cc").read_text())
+    routes = "".join(file.read_text() for file in sources.glob("office/routes/*_routes.cc"))
+    office = re.findall(r'\{"([a-z-]+)", (?:true|false),', routes)
+    assert "companies" in office
     for path in re.findall(r'"(/v1/[a-z/-]+)"', text) + ["/v1/office/" + name for name in office]:
         if not any(known == path or known.startswith(path.rstrip("/") + "/") for known in document["paths"]):
             found.append(f"{path} is not in the document")

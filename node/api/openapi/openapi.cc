@@ -153,7 +153,7 @@ constexpr std::array kOperations{
               "Submit, withdraw, reject or return an application, or reserve its certificate number", "",
               "ApplicationChange", "ApplicationSaved"},
     Operation{"searchActivity", "get", "/v1/office/activity", "Search the activity log; only for administrators",
-              "text kind from to older_than#", "", "ActivityPage"},
+              "text kind from to older_than#", "", "ActivityLog"},
     Operation{"reportActivity", "post", "/v1/office/activity", "Log a sign-in, or a file that the client has saved", "",
               "ActivityReport", "Done"},
     Operation{"getApprovedApplication", "get", "/v1/office/approved-application",

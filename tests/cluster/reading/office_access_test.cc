@@ -37,7 +37,8 @@ class OfficeAccess : public testing::Test {
     api::HttpClient client(static_cast<std::uint16_t>(std::stoi(http.substr(http.rfind(':') + 1))));
     client.send(head + "\r\nContent-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body);
     api::HttpReply reply = client.read().value();
-    EXPECT_EQ(reply.headers["cache-control"], "no-store") << resource;
+    const bool is_public_table = resource.starts_with("/v1/certificates");
+    EXPECT_EQ(reply.headers["cache-control"], is_public_table ? "no-cache" : "no-store") << resource;
     return reply;
   }
   boost::json::object response(const test::Signer& caller, const std::string& resource,
