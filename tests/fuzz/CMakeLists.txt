@@ -39,6 +39,7 @@ foreach(source IN LISTS fuzz_sources)
             "-artifact_prefix=${CMAKE_CURRENT_BINARY_DIR}/${name}-" "${found}" "${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name}")
   set_tests_properties(fuzz.${name} PROPERTIES LABELS fuzz)
 endforeach()
+target_link_libraries(office_request_fuzz PRIVATE test_ledger)
 kimberlite_share_headers()
 
 # The daemon's commands are not a library. An instrumented source cannot use the shared header, so this target comes last.

@@ -4,8 +4,6 @@ add_library(test_world STATIC confidential.cc events.cc evidence.cc genesis.cc k
   ports.cc proof.cc secret_search.cc)
 target_link_libraries(test_world PUBLIC kimberlite_proto Boost::headers PRIVATE kimberlite_warnings OpenSSL::Crypto)
 
-if(KIMBERLITE_TESTS)
-  add_library(test_ledger STATIC ledger.cc)
-  target_link_libraries(test_ledger PUBLIC test_world kimberlite_ledger
-    PRIVATE kimberlite_guidance kimberlite_warnings GTest::gtest)
-endif()
+add_library(test_ledger STATIC ledger.cc)
+target_link_libraries(test_ledger PUBLIC test_world kimberlite_ledger
+  PRIVATE kimberlite_guidance kimberlite_warnings GTest::gtest)
