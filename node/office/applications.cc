@@ -59,7 +59,7 @@ std::string content_digest(const std::string& salt, const ApplicationContent& co
   return tagged_digest(kApplicationTag, boost::json::serialize(parts)).hex().replace(0, mark.size(), mark);
 }
 
-/// Returns the fields that the activity log compares, whoever the user is, and sets the entry's subject and trader.
+/// Returns the fields that the activity log compares, for any user, and sets the entry's subject and trader.
 Result<boost::json::object> describe_for_log(Store& store, std::int64_t id, Activity& entry) {
   TRY_ASSIGN(const auto found,
              store.first_row(application_of_row, std::string(kSelectApplications) + "WHERE id = ?", {id}));

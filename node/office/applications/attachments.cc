@@ -47,7 +47,7 @@ Result<void> check_room_for_upload(Session& session, const Attachment& file) {
   if (all + file.size <= kAttachmentBytesPerNodeMax) return {};
   return fail(Reason::RECORD_FULL, "attachments",
               "this node keeps at most " + std::to_string(kAttachmentBytesPerNodeMax >> 30) +
-                  " GiB of attachments, and has no room for this file. Ask your office to shorten its retention "
+                  " GiB of attachments, and cannot store this file. Ask your office to shorten its retention "
                   "period, or send it the file in another way.");
 }
 

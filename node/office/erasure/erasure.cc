@@ -193,7 +193,7 @@ Result<void> check_erasable(Session& session, const Party& party) {
 }
 
 // The review runs the erasure and undoes it, so that the two cannot disagree.
-Result<ErasureEffect> rehearse_erasure(Session& session, const Party& party, const ErasurePlan& plan) {
+Result<ErasureEffect> dry_run_erasure(Session& session, const Party& party, const ErasurePlan& plan) {
   TRY(session.store.execute("SAVEPOINT review"));
   TRY_ASSIGN(auto effect, remove_party(session, party, plan));
   TRY(session.store.execute("ROLLBACK TO review"));
@@ -228,14 +228,14 @@ Result<ErasureObstacles> obstacles_to_erasure(Session& session, const Party& par
 
 Result<ErasureEffect> review_erasure(Session& session, const Party& party) {
   TRY_ASSIGN(auto details, details_of(session, party));
-  return rehearse_erasure(session, party, {std::move(details)});
+  return dry_run_erasure(session, party, {std::move(details)});
 }
 
 Result<void> erase_party(Session& session, const Party& party, const std::string& request_id) {
   TRY(check_erasable(session, party));
   ErasurePlan plan{.request_id = request_id};
   TRY_ASSIGN(plan.details, details_of(session, party));
-  TRY_ASSIGN(const auto effect, rehearse_erasure(session, party, plan));
+  TRY_ASSIGN(const auto effect, dry_run_erasure(session, party, plan));
   // One administrator could otherwise give a person any words as a name, and so remove them from others' texts.
   if (effect.mentions.has_self_entered)
     return fail(Reason::WRONG_STATE, "subject",

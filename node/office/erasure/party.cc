@@ -38,7 +38,7 @@ UNION ALL SELECT iif(action GLOB '*_own', trader, ''), 0, v ->> 'name', v ->> 'a
 UNION ALL SELECT trader, person, v ->> 'name', v ->> 'address', v ->> 'email', v ->> 'phone' FROM logged
   WHERE action GLOB 'company.*' OR action GLOB 'person.*')";
 
-/// The names and e-mail addresses that the administrator ?2 gave to the person ?1. Whoever registers or approves an
+/// The names and e-mail addresses that the administrator ?2 gave to the person ?1. A user who registers or approves an
 /// invited key sees the invitation's name.
 constexpr std::string_view kSelfEnteredDetails = R"(
 WITH steps AS (SELECT *, actor_role = 'administrator' AND actor_code = ?2 AS is_own FROM activity WHERE person = ?1)

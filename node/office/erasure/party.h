@@ -38,7 +38,7 @@ inline constexpr std::int64_t kKeysNotEnded = INT64_MAX;
 struct PartyDetails {
   std::set<std::string> own;
   std::set<std::string> others;
-  /// The own details that the session's administrator entered, except for names that somebody else approved.
+  /// The party's details that the session's administrator entered, except for names that another user approved.
   std::set<std::string> self_entered;
 };
 /// A company's own details include those of its people.
