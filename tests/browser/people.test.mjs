@@ -122,7 +122,8 @@ test('a removed officer is signed out and told why, and stays named in the histo
   await sign(administrator);
   await administrator.press('Removed');
   await administrator.see('officer.d@example.org');
-  await officer.press('Certificates');
+  // The next request reveals the removal. If the page has made one by itself, the link is already gone.
+  await officer.run(() => document.querySelector('header a[href^="/certificates"]')?.click());
   await officer.see('You were signed out, because your key was revoked');
   await officer.enter('#passphrase', samplePassphrase);
   await officer.see('This key was revoked');
