@@ -33,9 +33,12 @@ if(KIMBERLITE_SANITIZE)
     target_compile_options(kimberlite_${module} PRIVATE -O0)
   endforeach()
 endif()
-# A full batch of these modules' files takes over a minute to optimize, which is too long to wait after a small edit.
-if(CMAKE_BUILD_TYPE STREQUAL Release)
-  set_target_properties(kimberlite_api kimberlite_cli kimberlite_runtime kimberlited PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
+# These modules mostly put messages together, and leave the heavy work to libraries and the other modules. With less
+# optimization, they compile in two thirds of the time.
+if(CMAKE_BUILD_TYPE STREQUAL Release AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  foreach(target kimberlite_cli kimberlite_guidance kimberlite_office kimberlited)
+    target_compile_options(${target} PRIVATE -O1 -fno-inline-functions-called-once)
+  endforeach()
 endif()
 if(KIMBERLITE_TESTS OR KIMBERLITE_FUZZ)
   add_subdirectory(tests)

@@ -39,11 +39,13 @@ foreach(schema IN LISTS schemas)
   list(APPEND schema_sources ${products})
 endforeach()
 add_library(kimberlite_schema STATIC ${schema_sources})
-# Generated sources reuse file-local names, so they cannot be part of a unity build. Precompiled headers give most of
-# the same speed-up.
-set_target_properties(kimberlite_schema PROPERTIES UNITY_BUILD OFF)
-target_precompile_headers(kimberlite_schema PRIVATE
-  <google/protobuf/extension_set.h> <google/protobuf/reflection_ops.h> <google/protobuf/wire_format.h>)
+# All generated sources use the same two file-local names, so a unity build renames them.
+set_target_properties(kimberlite_schema PROPERTIES UNITY_BUILD_BATCH_SIZE 20 UNITY_BUILD_UNIQUE_ID SCHEMA_ID
+  UNITY_BUILD_CODE_BEFORE_INCLUDE [[
+#include <boost/preprocessor/cat.hpp>
+#include <google/protobuf/generated_message_reflection.h>
+#define schemas BOOST_PP_CAT(schemas_, SCHEMA_ID)
+#define file_default_instances BOOST_PP_CAT(file_default_instances_, SCHEMA_ID)]])
 target_include_directories(kimberlite_schema SYSTEM PUBLIC "${generated}")
 target_link_libraries(kimberlite_schema PUBLIC protobuf::libprotobuf)
 

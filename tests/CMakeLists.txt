@@ -71,7 +71,8 @@ target_compile_options(test_headers PRIVATE ${KIMBERLITE_QUICKLY_BUILT})
 target_link_libraries(test_headers PRIVATE kimberlite_warnings kimberlite_proto)
 target_precompile_headers(test_headers PRIVATE
   <algorithm> <chrono> <filesystem> <fstream> <functional> <map> <memory> <random> <set> <sstream> <string> <thread> <vector>
-  <boost/json.hpp> <gtest/gtest.h> "${CMAKE_BINARY_DIR}/generated/kimberlite/v1/state.pb.h")
+  <absl/strings/str_cat.h> <absl/strings/str_join.h> <boost/json.hpp> <gmock/gmock.h> <gtest/gtest.h>
+  <kimberlite/v1/envelope.pb.h> <kimberlite/v1/event.pb.h> <kimberlite/v1/proof.pb.h> <kimberlite/v1/state.pb.h>)
 
 # Makes every target in the current folder use the shared precompiled header.
 function(kimberlite_share_headers)

@@ -5,9 +5,9 @@ set(KIMBERLITE_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize=: \"addre
 find_program(KIMBERLITE_CCACHE ccache)
 if(KIMBERLITE_CCACHE)
   # ccache caches precompiled headers only with these sloppiness settings. Clang must also leave timestamps out of them,
-  # or it rejects a cached one as out of date.
+  # or it rejects a cached one as out of date. The depend mode saves a run of the preprocessor for each miss.
   set(CMAKE_CXX_COMPILER_LAUNCHER
-    "${CMAKE_COMMAND}" -E env CCACHE_SLOPPINESS=pch_defines,time_macros "${KIMBERLITE_CCACHE}")
+    "${CMAKE_COMMAND}" -E env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 "${KIMBERLITE_CCACHE}")
   add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
 endif()
 

@@ -1,5 +1,6 @@
 #include "proto/log/tile_path.h"
 
+#include <absl/strings/ascii.h>
 #include <algorithm>
 #include <limits>
 
@@ -24,16 +25,12 @@ constexpr std::string_view kPrefix = "/tile/";
 constexpr std::string_view kEntries = "entries/";
 constexpr std::string_view kPartial = ".p/";
 
-bool is_digit(char character) {
-  return character >= '0' && character <= '9';
-}
-
 /// Parses a decimal number up to `max`, without leading zeros.
 std::optional<unsigned> parse_small(std::string_view text, unsigned max) {
   if (text.empty() || text.size() > 3 || (text.size() > 1 && text.front() == '0')) return std::nullopt;
   unsigned value = 0;
   for (const char digit : text) {
-    if (!is_digit(digit)) return std::nullopt;
+    if (!absl::ascii_isdigit(digit)) return std::nullopt;
     value = value * 10 + static_cast<unsigned>(digit - '0');
   }
   if (value > max) return std::nullopt;
@@ -48,7 +45,7 @@ std::optional<std::uint64_t> parse_index(std::string_view text) {
     const bool last = !text.starts_with('x');
     if (!last) text.remove_prefix(1);
     const std::string_view group = text.substr(0, 3);
-    if (group.size() != 3 || !std::ranges::all_of(group, is_digit)) return std::nullopt;
+    if (group.size() != 3 || !std::ranges::all_of(group, absl::ascii_isdigit)) return std::nullopt;
     std::uint64_t digits = 0;
     for (const char digit : group) digits = digits * 10 + static_cast<std::uint64_t>(digit - '0');
     if (first && !last && digits == 0) return std::nullopt;

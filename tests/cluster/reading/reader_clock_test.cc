@@ -24,14 +24,14 @@ TEST(ReaderClock, MayBeWrongByUpToADay) {
   run_cli_checked(network, {"key", "revoke", network.wallet().trader("BW", "BW-TRADER-01")->key->public_key().hex(),
                             "--as", "BW", "-y"});
   ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
-  constexpr std::int64_t kHourMs = 3'600'000;
+  constexpr std::int64_t kMsPerHour = 3'600'000;
   for (const std::int64_t hours : {1, -1}) {
-    clock.set_ahead(hours * kHourMs);
+    clock.set_ahead(hours * kMsPerHour);
     for (const std::string& arguments : {std::string("list"), std::string("query certificates"), std::string("audit"),
                                          "mirror --out mirror" + std::to_string(hours)})
       EXPECT_TRUE(succeeds(arguments)) << arguments << ", " << hours << " h: " << read(network.folder() / "output");
   }
-  clock.set_ahead(-48 * kHourMs);
+  clock.set_ahead(-48 * kMsPerHour);
   EXPECT_FALSE(succeeds("list")) << "a node must not obtain a token that is valid days later";
   EXPECT_TRUE(read(network.folder() / "output").contains("PASS_REFUSED")) << read(network.folder() / "output");
 }
