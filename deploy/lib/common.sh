@@ -30,7 +30,7 @@ system_release() { (. /etc/os-release && printf '%s %s' "$ID" "${VERSION_ID:-}")
 usage_of() { awk 'NR > 1 { if (!/^#/) exit; sub(/^# ?/, ""); print }' "$1"; }
 
 # Prints the number of parallel compile jobs: KIMBERLITE_JOBS if set, otherwise one per core, limited by the available
-# memory (the largest files need 1.5 GiB each).
+# memory (the largest files need 2 GiB each).
 build_jobs() {
   if [ -n "${KIMBERLITE_JOBS:-}" ]; then
     printf '%s' "$KIMBERLITE_JOBS"
@@ -39,7 +39,15 @@ build_jobs() {
   local cores memory_kib by_memory
   cores=$(nproc)
   memory_kib=$(awk '/^MemAvailable:/ { print $2 }' /proc/meminfo)
-  by_memory=$((memory_kib / 1572864))
+  by_memory=$((memory_kib / 2097152))
   [ "$by_memory" -ge 1 ] || by_memory=1
   printf '%s' $((cores < by_memory ? cores : by_memory))
+}
+
+# use_system_python FOLDER: puts Debian's Python first on the PATH, through a link in FOLDER. A version manager's Python
+# lacks the tests' libraries, and its wrapper can take ten times as long to start.
+use_system_python() {
+  [ -x /usr/bin/python3 ] && [[ $PATH != "$1":* ]] || return 0
+  mkdir -p "$1" && ln -sf /usr/bin/python3 "$1/"
+  PATH=$1:$PATH
 }

@@ -2,19 +2,12 @@
 # Creates a minimal Debian 12 with the package installed, and runs steps of the runbooks on it. Source this file after
 # common.sh.
 
-# make_machine FOLDER FILE.deb: creates the machine's root file system. To save a minute on later runs, set
-# KIMBERLITE_MACHINE_CACHE to a folder in which to keep a copy.
+# bootstrap_machine FOLDER FILE.deb: installs Debian and the package in a new root file system.
 #
 # The other packages that the runbooks name are downloaded to /optional, but not installed, so that they cannot hide a
 # missing dependency.
-make_machine() {
-  local sources cache=${KIMBERLITE_MACHINE_CACHE:-} log="$KIMBERLITE_ROOT/build/bare-machine.log"
-  if [ -n "$cache" ] && [ -d "$cache/optional" ]; then
-    cp -aT "$cache" "$1"
-    cp "$2" "$1/kimberlite.deb"
-    chroot "$1" dpkg --install /kimberlite.deb >"$log"
-    return
-  fi
+bootstrap_machine() {
+  local sources log="$KIMBERLITE_ROOT/build/bare-machine.log"
   # Use the host's apt sources.
   mapfile -t sources < <(find /etc/apt/sources.list /etc/apt/sources.list.d -type f -size +0 2>/dev/null)
   mmdebstrap --quiet --variant=minbase --include=systemd-sysv \
@@ -26,6 +19,19 @@ make_machine() {
       prometheus-node-exporter" \
     bookworm "$1" "${sources[@]}" >"$log" 2>&1 ||
     { tail -n 20 "$log" >&2 && die "the package could not be installed" "see the output of apt above"; }
+}
+
+# make_machine FOLDER FILE.deb: creates the machine's root file system. To save a minute on later runs, set
+# KIMBERLITE_MACHINE_CACHE to a folder in which to keep a copy.
+make_machine() {
+  local cache=${KIMBERLITE_MACHINE_CACHE:-}
+  if [ -n "$cache" ] && [ -d "$cache/optional" ]; then
+    cp -aT "$cache" "$1"
+    cp "$2" "$1/kimberlite.deb"
+    chroot "$1" dpkg --install /kimberlite.deb >/dev/null
+    return
+  fi
+  bootstrap_machine "$@"
   [ -z "$cache" ] || cp -aT "$1" "$cache"
 }
 
@@ -77,11 +83,11 @@ print(step.directive, step.commands, sep="\n")' "$@"
 run_step() {
   local code=$1 name=$2 title=$3 number=${4:-1} commands directive status wanted=0 deadline=0
   local scratch="$folder/step-$code"
-  local step=("$scratch/${name##*/}" "$title" "$number")
+  local place=("$scratch/${name##*/}" "$title" "$number")
   mkdir -p "$scratch"
   sed -e "${page_edits:-}" -e "s/\\bBW\\b/$code/g; s/bw\\.example/${code,,}.example/g" -e "${5:-}" \
-    "$RUNBOOKS/$name" >"${step[0]}"
-  commands=$(read_step "${step[@]}")
+    "$RUNBOOKS/$name" >"${place[0]}"
+  commands=$(read_step "${place[@]}")
   directive=${commands%%$'\n'*} commands=${commands#*$'\n'}
   [[ $directive != exit* ]] || wanted=${directive#exit }
   [ "$directive" != retry ] || deadline=$(($(now_s) + RETRY_SECONDS_MAX))
@@ -91,7 +97,7 @@ run_step() {
       >"$scratch/output" 2>&1 || status=$?
     if [ "$status" -ne "$wanted" ]; then
       printf 'the exit status is %s instead of %s. The output was:\n%s\n' "$status" "$wanted" "$(cat "$scratch/output")"
-    elif manual check "${step[@]}" <"$scratch/output" 2>&1; then
+    elif manual check "${place[@]}" <"$scratch/output" 2>&1; then
       break
     fi >"$scratch/mismatch"
     if [ "$(now_s)" -gt "$deadline" ]; then
