@@ -11,7 +11,17 @@ foreach(list_name 2026 2026b)
     "const std::string_view kimberlite::cli::kParticipants${list_name}File = R\"list(${participant_text})list\";\n")
 endforeach()
 file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/participant_list.cc" @ONLY CONTENT "@participant_source@")
-add_library(kimberlite_cli STATIC ${cli_sources} "${CMAKE_BINARY_DIR}/generated/participant_list.cc")
+# Embeds the sandbox's sample, in the order of the fields of SampleFiles.
+set(sample_source "#include \"cli/sample/sample.h\"\nconst kimberlite::cli::SampleFiles kimberlite::cli::kSampleFiles{\n")
+foreach(sample_name events.ndjson office.json report.txt tour.txt)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "sample/${sample_name}")
+  file(READ "sample/${sample_name}" sample_text)
+  string(APPEND sample_source "R\"sample(${sample_text})sample\",\n")
+endforeach()
+set(sample_files "${CMAKE_BINARY_DIR}/generated/sample_files.cc")
+file(CONFIGURE OUTPUT "${sample_files}" @ONLY CONTENT "@sample_source@};\n")
+set_source_files_properties("${sample_files}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+add_library(kimberlite_cli STATIC ${cli_sources} "${CMAKE_BINARY_DIR}/generated/participant_list.cc" "${sample_files}")
 # p11-kit accesses keys on PKCS#11 tokens. libbsd reads a passphrase without echo, and restores the terminal on any
 # signal.
 target_link_libraries(kimberlite_cli

@@ -77,7 +77,7 @@ void add_all_commands(CLI::App& app, Context& context, const std::vector<std::st
   add_network_commands(app, context);
   add_founding_commands(app, context);
   add_disaster_recovery_command(app, context);
-  add_sandbox_command(app, context);
+  add_sandbox_command(app, context, run);
   add_key_commands(app, context);
   add_event_commands(app, context, [&](std::string_view name) { return may_use_command(arguments, name); });
   add_import_command(app, context);

@@ -18,9 +18,12 @@
 #include "cli/network/node_processes.h"
 #include "cli/network/participant_list.h"
 #include "cli/nodes/http_get.h"
+#include "cli/sample/sample.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "proto/base/files.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -52,6 +55,7 @@ struct SandboxOptions {
   std::optional<std::uint32_t> rules;
   bool unconnected = false;
   bool confidential = false;
+  bool sample = false;
   bool released_default = false;  ///< A new network gets kDefaultRulesVersion, and `rules` is unused.
 };
 
@@ -85,6 +89,18 @@ Result<void> check_sandbox_is_confidential(const GlobalOptions& home) {
                   "--out.");
 }
 
+bool sandbox_has_sample(const std::filesystem::path& folder) {
+  std::error_code status;
+  return std::filesystem::exists(sample_folder(folder), status);
+}
+
+Result<void> check_rules_allow_sample(std::uint32_t rules) {
+  if (has_feature(rules, RulesFeature::kCorrections)) return {};
+  return fail(Reason::BAD_REQUEST, "--sample",
+              "the sample needs rules version " + std::to_string(first_version_with(RulesFeature::kCorrections)) +
+                  " or later, but --rules is " + std::to_string(rules) + ". Omit --rules, or omit --sample.");
+}
+
 /// Returns the client configuration of the network in `folder`. Creates the network if it does not exist.
 Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const SandboxOptions& sandbox) {
   std::error_code status;
@@ -94,14 +110,21 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const San
     if (sandbox.rules) TRY(check_sandbox_rules(options, *sandbox.rules));
     if (sandbox.unconnected) TRY(check_sandbox_lists_unconnected(options));
     if (sandbox.confidential) TRY(check_sandbox_is_confidential(options));
+    if (sandbox.sample && !sandbox_has_sample(folder))
+      return fail(Reason::BAD_REQUEST, "--sample",
+                  "the sandbox in " + options.home +
+                      " was created without the sample. Omit --sample to resume it, or choose another folder with "
+                      "--out.");
     return load_client_config(options, false);
   }
   NetworkTemplate wanted = simple_network(kSandboxNodes, "wall");
-  if (sandbox.unconnected) wanted.list = &newest_participant_list();
+  if (sandbox.unconnected || sandbox.sample) wanted.list = &newest_participant_list();
   if (!sandbox.released_default) TRY(choose_rules_version(wanted, sandbox.rules));
+  if (sandbox.sample) TRY(check_rules_allow_sample(starting_rules_version(*wanted.genesis)));
   if (sandbox.confidential) TRY(require_confidential_values(wanted));
   TRY_ASSIGN(const auto port, free_base_port(kSandboxNodes));
   TRY_ASSIGN(auto made, write_network(wanted, folder, port));
+  if (sandbox.sample) TRY(make_folder(sample_folder(folder)));
   return std::move(made.client);
 }
 
@@ -121,9 +144,10 @@ Result<bool> wait_ready(const ClientConfig& config, NodeProcesses& processes, co
   return true;
 }
 
-/// Prints the nodes' addresses and how to use the sandbox. `example` is a sample command that submits an event.
+/// Prints the nodes' addresses and how to use the sandbox. `example` is a command that submits an event. `tour`
+/// is empty without the sample.
 void print_sandbox(const Context& context, const ClientConfig& config, const std::filesystem::path& folder,
-                   const std::string& example) {
+                   const std::string& example, const std::string& tour) {
   const std::string key = (folder / "keys/BW/body-BW-AUTHORITY.key").string();
   if (context.options.json) {
     json::array nodes;
@@ -145,19 +169,25 @@ void print_sandbox(const Context& context, const ClientConfig& config, const std
   fields.add("to stop", "press Ctrl-C; run the same command again to continue with this ledger");
   fields.add("to start over", "stop the sandbox and delete its home folder");
   fields.print(context.out);
+  if (!tour.empty()) context.out << '\n' << tour;
   context.out
       << "\nThe sandbox is running. Its folder contains the secret keys of all parties, so use them only for testing.\n"
       << std::flush;
 }
 
-ExitCode run_sandbox(const Context& context, const SandboxOptions& options, const std::string& example) {
+ExitCode run_sandbox(const Context& context, const SandboxOptions& options, const std::string& example,
+                     const RunCommand& run) {
   if (options.released_default)
     context.err << "warning: " << default_rules_warning("`sandbox` without `start`", "use `kimberlite sandbox start`")
                 << '\n';
   const std::filesystem::path folder = std::filesystem::absolute(options.out).lexically_normal();
-  const auto config = open_sandbox(folder, options);
-  if (!config) return context.report(config.error(), ExitCode::kUsage);
+  // A signal takes effect only between the steps, so that it leaves neither the folder nor the sample incomplete.
   const sigset_t signals = block_stop_signals();
+  const auto config = open_sandbox(folder, options);
+  if (!config) {
+    pthread_sigmask(SIG_UNBLOCK, &signals, nullptr);
+    return context.report(config.error(), ExitCode::kUsage);
+  }
   NodeProcesses processes;
   for (const NodeAddress& node : config->nodes)
     if (const auto started = processes.start(node.name, folder / "nodes" / node.name); !started)
@@ -165,15 +195,25 @@ ExitCode run_sandbox(const Context& context, const SandboxOptions& options, cons
   const auto ready = wait_ready(*config, processes, signals);
   if (!ready) return context.report(ready.error());
   if (!*ready) return ExitCode::kOk;
-  print_sandbox(context, *config, folder, example);
+  const auto tour = sandbox_has_sample(folder) ? load_sample(context, folder, run) : Result<std::string>();
+  if (!tour) return context.report(tour.error());
+  if (wait_for_stop_signal(signals)) return ExitCode::kOk;
+  print_sandbox(context, *config, folder, example, *tour);
   while (!wait_for_stop_signal(signals))
     if (const auto all = processes.check(); !all) return context.report(all.error());
   return ExitCode::kOk;
 }
 
+ExitCode run_load_sample(const Context& context, const RunCommand& run) {
+  const auto tour = load_sample(context, context.options.home, run);
+  if (!tour) return context.report(tour.error());
+  context.out << *tour;
+  return ExitCode::kOk;
+}
+
 }  // namespace
 
-void add_sandbox_command(CLI::App& app, Context& context) {
+void add_sandbox_command(CLI::App& app, Context& context, const RunCommand& run) {
   auto* sandbox = app.add_subcommand("sandbox", "Run a four-node test network on this machine");
   auto* start = sandbox->add_subcommand("start", "Start a four-node test network, and run it until you press Ctrl-C");
   const auto options = std::make_shared<SandboxOptions>();
@@ -188,12 +228,17 @@ void add_sandbox_command(CLI::App& app, Context& context) {
   start->add_flag("--confidential", options->confidential,
                   "In a new sandbox, encrypt the dollar values of certificates, so that only the exporter and the "
                   "importer can read them");
+  start->add_flag("--sample", options->sample,
+                  "Fill a new sandbox with invented companies, mines and shipments; implies --unconnected");
+  // This hidden command is for the quickstart, which runs its own nodes.
+  auto* load = sandbox->add_subcommand("load-sample", "Load the sample into the quickstart's network")->group("");
   // The released form of the command has no `start`. The empty group hides its option from the help.
   sandbox->add_option("--out", options->out)->group("");
-  sandbox->callback([&app, &context, start, options] {
+  sandbox->callback([&app, &context, start, load, options, run] {
     options->released_default = !start->parsed();
-    context.action = [&app, &context, options] {
-      return run_sandbox(context, *options, example_of(*app.get_subcommand("issue")));
+    context.action = [&app, &context, load, options, run] {
+      if (load->parsed()) return run_load_sample(context, run);
+      return run_sandbox(context, *options, example_of(*app.get_subcommand("issue")), run);
     };
   });
 }

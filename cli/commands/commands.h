@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/sample/sample.h"
+
 namespace CLI {
 class App;
 class Option;
@@ -24,8 +26,8 @@ void add_network_commands(CLI::App& app, Context& context);
 void add_founding_commands(CLI::App& app, Context& context);
 /// Adds `network recovery`. Call it after add_network_commands.
 void add_disaster_recovery_command(CLI::App& app, Context& context);
-/// Adds `sandbox start`.
-void add_sandbox_command(CLI::App& app, Context& context);
+/// Adds `sandbox start`, which loads its sample through `run`.
+void add_sandbox_command(CLI::App& app, Context& context, const RunCommand& run);
 /// Adds one command for each event, such as `issue` and `ship`, and `send` for any event as JSON. An event's command
 /// gets its arguments and options only if `is_needed` returns true for its name or its alias, because adding all of
 /// them would take a large part of a short command's time.

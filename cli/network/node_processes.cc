@@ -20,6 +20,7 @@ constexpr const char* kProgram = "kimberlited";
 [[noreturn]] void exec_node(const char* configuration, int log, pid_t parent) {
   constexpr int kNotStarted = 127;
   constexpr std::string_view kMissing = "Cannot start kimberlited. Check that its folder is in PATH.\n";
+  setpgid(0, 0);  // Ctrl-C must reach only the parent, which may need the nodes to finish its work.
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);

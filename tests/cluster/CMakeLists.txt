@@ -47,8 +47,9 @@ target_link_libraries(reserve_ports PRIVATE kimberlite_warnings test_world)
 add_test(NAME localnet COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/localnet_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME peers COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/peers_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME connect COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/connect_test" "${CMAKE_BINARY_DIR}")
-# Its sandbox takes the default ports, as those of the manual's tests do.
-set_tests_properties(connect PROPERTIES RESOURCE_LOCK sandbox)
+add_test(NAME sample COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/sample_test" "${CMAKE_BINARY_DIR}")
+# Their sandboxes take the default ports, as those of the manual's tests do.
+set_tests_properties(connect sample PROPERTIES RESOURCE_LOCK sandbox)
 add_test(NAME founding COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/founding_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME few_governments COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/few_governments_test" "${CMAKE_BINARY_DIR}")
 add_test(NAME line_ends COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/line_ends_test" "${CMAKE_BINARY_DIR}")
@@ -95,7 +96,7 @@ endforeach()
 add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
 set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 300)
 set_tests_properties(few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)
-set_tests_properties(connect cutting_centre paper_history theft PROPERTIES LABELS cluster TIMEOUT 300)
+set_tests_properties(connect cutting_centre paper_history sample theft PROPERTIES LABELS cluster TIMEOUT 300)
 
 # The agreement test must notice a client whose reviews ignore one kind of concern.
 add_executable(kimberlite_ignoring_parcels $<TARGET_OBJECTS:kimberlite>)

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Starts the sandbox with the installed programs, and issues, receives and audits a certificate. It needs only bash.
 : >sandbox.log
-kimberlite sandbox start >>sandbox.log 2>&1 &
+kimberlite sandbox start --sample >>sandbox.log 2>&1 &
 export KIMBERLITE_HOME=kimberlite-sandbox
 for _ in {1..600}; do [[ $(<sandbox.log) == *"is running"* ]] || sleep 0.1; done
 kimberlite issue BW-0000001 --importer IN --basis production --origin BW --carats 8.00 --usd 1200.00 --parcels 1 \

@@ -114,7 +114,7 @@ add_layers(
     {"cli/custody": {"node/custody", "node/guidance", "node/tables"}},
     {"cli/certificates": {"node/ledger", "node/guidance"}},
     {"cli/proofs": {"node/custody", "node/ledger", "node/guidance"}},
-    {"cli/monitor": set()},
+    {"cli/monitor": set(), "cli/sample": set()},
     {"cli/commands": {"node/custody", "node/ledger", "node/guidance", "node/tables", "node/registers"}},
     {"cli": {"node/registers"}},
 )
