@@ -281,6 +281,11 @@ enum class RulesFeature : std::uint8_t {
   kMinimumTolerance,
   /// Goods that are dated before a participant's first provable quarter enter none of its totals.
   kHistoryIsNotBooked,
+  /// Goods that the notes trace to a closed area cannot be bought, linked to an export or shipped. A licence's area is
+  /// compared as a zone's code, however it was typed.
+  kClosuresFollowNotes,
+  /// A production note needs a licence that had not expired on the day of mining, instead of on the day of entry.
+  kLicenceValidWhenMined,
 };
 
 /// One row of the feature table.
@@ -388,6 +393,8 @@ inline constexpr auto kRulesFeatures = std::to_array<RulesFeatureRow>({
     {RulesFeature::kDigitsAsPrinted, "digits_as_printed", 5},
     {RulesFeature::kMinimumTolerance, "minimum_tolerance", 5},
     {RulesFeature::kHistoryIsNotBooked, "history_is_not_booked", 5},
+    {RulesFeature::kClosuresFollowNotes, "closures_follow_notes", 5},
+    {RulesFeature::kLicenceValidWhenMined, "licence_valid_when_mined", 5},
 });
 
 static_assert(

@@ -10,7 +10,8 @@ namespace {
 
 /// Returns true for the kinds of record whose keys end with a certificate's number.
 bool is_numbered_key(std::string_view key) {
-  return key.starts_with("certificate/") || key.starts_with("incident/") || key.starts_with("recordings/");
+  return key.starts_with("certificate/") || key.starts_with("incident/") || key.starts_with("recordings/") ||
+         key.starts_with("export-note/");
 }
 
 }  // namespace

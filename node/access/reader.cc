@@ -64,6 +64,14 @@ bool is_held_by_trader(const RecordKind* kind, const std::optional<std::string>&
   return kind->type == v1::TradeNoteRecord::descriptor() && holds<v1::TradeNoteRecord>(value, reader);
 }
 
+/// Returns true for the key of the export note of a certificate that names the reading trader.
+bool is_own_export_note(std::string_view key, const Reader& reader, const StateReader* state) {
+  const std::string prefix = ledger::key_of<v1::ExportNoteRecord>();
+  if (reader.scope != AccessScope::kOwnParcels || state == nullptr || !key.starts_with(prefix)) return false;
+  return holds<v1::CertificateRecord>(state->get(ledger::key_of<v1::CertificateRecord>(key.substr(prefix.size()))),
+                                      reader);
+}
+
 /// Returns a write-off that names the reading trader, or else nullopt. It omits allocated sources, which can be the
 /// lots of competitors.
 std::optional<std::string> own_write_off(const RecordKind* kind, const std::optional<std::string>& value,
@@ -232,6 +240,8 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
   if (reader.scope == AccessScope::kOwnParcels && is_held_by_trader(kind, value, reader)) return {};
   if (reader.scope == AccessScope::kOwnParcels && is_recordings(kind) && own_recordings(value, reader) == value)
     return {};
+  // A trader's proof must show that there are no notes to check. An existing note would reveal the suppliers.
+  if (!value && is_own_export_note(key, reader, state)) return {};
   if (value && own_write_off(kind, value, reader) == value) return {};
   if (correction_access(reader, kind, value, state) == CorrectionAccess::kWhole) return {};
   if (reader.scope != AccessScope::kOwnParcels || !is_certificate(kind))

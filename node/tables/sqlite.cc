@@ -13,6 +13,7 @@
 #include <system_error>
 #include <utility>
 
+#include "node/ledger/lookups/closed_areas.h"
 #include "proto/base/text_normalization.h"
 
 namespace kimberlite::tables {
@@ -81,6 +82,16 @@ void sql_search_key(sqlite3_context* context, int /*count*/, sqlite3_value** arg
   const std::string key =
       search_key({static_cast<const char*>(bytes), static_cast<std::size_t>(sqlite3_value_bytes(*arguments))});
   sqlite3_result_text64(context, key.data(), key.size(), SQLITE_TRANSIENT, SQLITE_UTF8);
+}
+
+/// The SQL function same_area(participant, one, other). It is NULL if an argument is.
+void sql_same_area(sqlite3_context* context, int /*count*/, sqlite3_value** arguments) {
+  const auto text = [&](int index) {
+    const void* bytes = sqlite3_value_text(arguments[index]);
+    return static_cast<const char*>(bytes);
+  };
+  if (text(0) == nullptr || text(1) == nullptr || text(2) == nullptr) return;
+  sqlite3_result_int(context, ledger::is_same_area(text(0), text(1), text(2)) ? 1 : 0);
 }
 
 Error error_of(sqlite3* database, std::string_view where) {
@@ -261,6 +272,8 @@ Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
   if (code != SQLITE_OK) return std::unexpected(error_of(opened, file.string()));
   sqlite3_busy_timeout(opened, kBusyMs);
   if (sqlite3_create_function(opened, "search_key", 1, SQLITE_UTF8 | SQLITE_DETERMINISTIC, nullptr, sql_search_key,
+                              nullptr, nullptr) != SQLITE_OK ||
+      sqlite3_create_function(opened, "same_area", 3, SQLITE_UTF8 | SQLITE_DETERMINISTIC, nullptr, sql_same_area,
                               nullptr, nullptr) != SQLITE_OK)
     return std::unexpected(error_of(opened, file.string()));
   // SQLite detects an invalid file only on the first read.

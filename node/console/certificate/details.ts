@@ -70,6 +70,7 @@ export function detailsCard(ledger: Ledger, contents: Contents): HTMLElement {
       [translate('details_importer'), party(ledger, contents, 'importer')],
       [translate('details_type'), certificate['basis'] && capitalized(translateName(String(certificate['basis'])))],
       [translate('details_origin'), originsText(originsIn(certificate), (code) => territoryName(code, participants))],
+      [translate('field_zone'), certificate['zone']],
       [translate('field_sources'), certificate['allocated'] ? translate('allocated_mark') : null],
       [translate('details_goods'), goods.length > 0 ? h('ul', {}, goods.map(goodsLine)) : null],
       [
@@ -89,6 +90,7 @@ export function detailsCard(ledger: Ledger, contents: Contents): HTMLElement {
       [translate('details_printed_number'), certificate['printed_number']],
       [translate('details_replaces'), related(certificate['replaces'])],
       [translate('details_replaced_by'), related(certificate['replaced_by'])],
+      [translate('kind_technical'), certificate['tech']],
       ...writeOffFacts(certificate),
     ]),
     h('footer', {}, vouchingNotes(isSound, voucher, received && receiptVoucher))

@@ -60,12 +60,13 @@ export function concernTitle({code, title, source}: Concern): string {
 }
 
 /// The values that users typed, which must appear unchanged.
-const typedValues = ['cause', 'found', 'message', 'instrument', 'zone', 'licence', 'measure', 'record', 'resolution'];
+const typedValues =
+    ['cause', 'found', 'message', 'instrument', 'zone', 'area', 'licence', 'measure', 'record', 'resolution'];
 
 function formatted(name: string, value: string|number, names: Names): string {
   if (typeof value === 'number') return count(value);
   if (typedValues.includes(name)) return value;
-  if (name === 'expiry_date') return day(value);
+  if (name.endsWith('_date')) return day(value);
   return /^\d+\.\d\d$/.test(value) ? amount(value.replace('.', '')) :
                                      optionalText(`concern_${name}_${value}`) ?? names.get(value) ?? value;
 }
@@ -76,6 +77,6 @@ export function concernText({code, text, values, withheld}: Concern, names: Name
   const shown = Object.fromEntries(Object.entries(values).map(([name, one]) => [name, formatted(name, one, names)]));
   // In the console's texts {importer} is always a country, so the importing trader's figure is called {reported}.
   const own = optionalText(`concern_text_${code}`, {...shown, reported: shown['importer'] ?? ''});
-  const extra = (['cause', 'exceptions', 'resolution'] as const).find((name) => shown[name]);
-  return own && extra ? translate(`concern_with_${extra}`, {...shown, text: own}) : own ?? text;
+  const extras = (['exceptions', 'expired_date', 'resolution', 'cause'] as const).filter((name) => shown[name]);
+  return own ? extras.reduce((start, name) => translate(`concern_with_${name}`, {...shown, text: start}), own) : text;
 }

@@ -5,6 +5,7 @@ import {chipsIfAny} from '../concerns/chips';
 import {Concern} from '../concerns/concern';
 import {Assessments, loadConcerns} from '../concerns/load';
 import {concernPanel} from '../concerns/panel';
+import {isSameArea} from '../proof/mines';
 import {conditionText, pagedQuery, pagingFooter} from '../queue/paging';
 import {certificateLink, stateTag} from '../records/certificate_link';
 import {addressWith, flowsPath, StoneSource, stoneSources} from '../records/flow_links';
@@ -110,7 +111,7 @@ class StonesPage {
     return addressWith('/stones', {[this.source]: this.id, mined_in: this.minedIn, ...filter});
   }
 
-  /// Only a certificate that names its zone has this concern itself, so the page states it for all records.
+  /// Only the first export of the stones has this concern itself, so the page states it for all records.
   private async closures(): Promise<Child> {
     const {ledger, source, id, minedIn} = this;
     if (source === 'origin') return null;
@@ -118,13 +119,14 @@ class StonesPage {
     const [zone, owner] = source === 'licence' ? [licence?.['area'], licence?.['participant']] : [id, minedIn];
     if (!zone) return null;
     const rows = await ledger.query(
-        'closed_areas_closures',
-        {zone: String(zone), ...owner ? {key: String(owner)} : {}, order: '-from', limit: responseRowsMax});
+        'closed_areas_closures', {...owner ? {key: String(owner)} : {}, order: '-from', limit: responseRowsMax});
     const concern = ({key, cause, from}: Row): Concern => {
       const values = {participant: String(key), zone: String(zone), cause: String(cause ?? '')};
       return {code: 'area_closed', level: 'check', title: '', text: '', values, party: String(key), at: String(from)};
     };
-    const concerns = rows.filter(({to}) => !to).map(concern);
+    const concerns =
+        rows.filter((row) => !row['to'] && isSameArea(String(row['key']), String(row['zone']), String(zone)))
+            .map(concern);
     return concernPanel({concerns, unchecked: []}, this.names, {heading: translate('concerns')});
   }
 

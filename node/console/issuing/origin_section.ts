@@ -16,19 +16,16 @@ function productionFields(context: FormContext, values: Fields): Section {
   const origin = textInput('origin', values['origin']);
   const origins = textInput('origins', textsOf(values['origins']).join('; '));
   const zone = textInput('zone', values['zone']);
-  const rare = [
-    context.fields.has('zone') ?
-        field(translate('origin_zone'), zone, {hint: translate('origin_zone_hint'), isOptional: true}) :
-        null,
-    context.fields.has('origins') ?
-        field(translate('origin_further'), origins, {hint: translate('origin_further_hint'), isOptional: true}) :
-        null,
-  ].filter(Boolean);
+  // A trader cannot read which areas are closed, so the zone is always in view, and its hint says when it is required.
   const element =
       h('div', {class: 'stack'}, field(translate('origin_country'), origin),
-        rare.length === 0 ? null :
-                            h('details', {class: 'stack', open: zone.value !== '' || origins.value !== ''},
-                              h('summary', {}, translate('origin_more')), rare));
+        context.fields.has('zone') ?
+            field(translate('origin_zone'), zone, {hint: translate('origin_zone_hint'), isOptional: true}) :
+            null,
+        context.fields.has('origins') ?
+            h('details', {class: 'stack', open: origins.value !== ''}, h('summary', {}, translate('origin_more')),
+              field(translate('origin_further'), origins, {hint: translate('origin_further_hint'), isOptional: true})) :
+            null);
   const parseOrigin = (text: string) => parseCountry(context, 'origin', text);
   const read = (answers: Answers) => {
     const first = origins.value.trim() === '' ? answers.required(origin, 'origin_country_missing', parseOrigin) :

@@ -97,10 +97,11 @@ const narrowOriginsMax = 4;
 
 function shipment({certificate, seals = []}: Sheet, details: Details): Child {
   const isWide = originsIn(certificate).codes.length > narrowOriginsMax;
+  const zone = certificate['zone'] ? [phrase('field_zone'), `: ${certificate['zone']} `] : null;
   const sealText = seals.length > 0 ? seals.join(', ') : phrase('not_reported');
   return [
     boxes(
-        '', details.box(isWide ? 'all' : 6, 'origin', 'paper_mixed', h('small', {}, details.value('allocated'))),
+        '', details.box(isWide ? 'all' : 6, 'origin', 'paper_mixed', h('small', {}, zone, details.value('allocated'))),
         details.box(isWide ? 12 : 6, 'exporter'), details.box('side', 'importer')),
     boxes(
         '', details.box(3, 'parcels'), box(9, 11, phrase('paper_seals'), h('p', {class: 'stated'}, sealText)),

@@ -23,8 +23,10 @@ export function concern(
 
 /// Returns a concern that the event of a history line caused.
 export function concernOfEvent(code: string, level: ProvenConcern['level'], line: Message = {}): ProvenConcern {
-  const {by = '', holder, atMs, cause = ''} = line;
-  return concern(code, level, by, atMs, {office: holder || by, cause});
+  const {by = '', holder, atMs, cause = '', onBehalfOf} = line;
+  // A hold or an amendment of a printed certificate is the recording office's own act.
+  const actor = onBehalfOf && level === 'stop' ? {office: onBehalfOf, recorded_by: by} : {office: holder || by};
+  return concern(code, level, by, atMs, {...actor, cause});
 }
 
 /// Thrown for a record that the file lacks, or that the rules cannot have written. There is only one such object,
@@ -50,6 +52,7 @@ const historyLine: Shape = {
   3: ['holder', 'text'],
   4: ['atMs', integer],
   5: ['cause', 'text'],
+  7: ['onBehalfOf', 'text'],
   8: ['correction', 'text'],
   9: ['measuredCenticarats', integer],
   10: ['countedParcels', integer],
@@ -72,6 +75,7 @@ const certificate: Shape = {
   38: ['lateCause', 'text'],
   40: ['measures', ['text']],
   42: ['secondPapers', integer],
+  43: ['shipDay', integer],
   45: ['earlierAcknowledgements', [acknowledgement]],
   46: ['dispute', {1: ['cause', 'text'], 2: ['atMs', integer], 5: ['closedMs', integer]}],
   57: ['contest', {1: ['cause', 'text'], 2: ['atMs', integer]}],
@@ -102,7 +106,8 @@ const shapes = {
     2: ['participant', 'text'],
     8: ['cause', 'text'],
   } as Shape,
-  'trade-note': noteFields,
+  'trade-note': {...noteFields, 8: ['sources', [{1: ['name', 'text']}]]} as Shape,
+  'export-note': {2: ['sources', [{1: ['name', 'text']}]], 4: ['releasedMs', integer]} as Shape,
   'correction': correctionFields,
   'key': {8: ['toMs', integer], 9: ['revokedMs', integer]} as Shape,
   'added-origins': {1: ['origins', ['text']], 2: ['unknownOrigin', integer]} as Shape,

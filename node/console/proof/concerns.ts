@@ -85,17 +85,27 @@ function findInMeasurement(certificate: Message, found: ProvenConcern[]): void {
     add('office_weight', {measured: caratsText(measured), declared: caratsText(centicarats)});
 }
 
+/// The days for which a trader's report proves an arrival that no office has recorded.
+const uncheckedArrivalDays = 30;
+
 function findInDates(certificate: Message, nowMs: number, found: ProvenConcern[]): void {
   const {expiryDay, history, printedNumber, lateCause, exporter, importer, issuedMs} = certificate;
-  const add = (code: string, level: ProvenConcern['level']) => found.push(concern(
-      code, level, '', (expiryDay + 1) * dayMs,
-      {expiry_date: new Date(expiryDay * dayMs).toJSON()?.slice(0, 10) ?? ''}));
+  const date = new Date(expiryDay * dayMs).toJSON()?.slice(0, 10) ?? '';
+  const add = (code: string, level: ProvenConcern['level']) =>
+      found.push(concern(code, level, '', (expiryDay + 1) * dayMs, {expiry_date: date}));
   if (isUnshipped(certificate) && dayOf(nowMs) > expiryDay) add('expired', 'stop');
-  const arrival = eventsIn(history).find(({event}) => event === 'cert.arrive' || event.startsWith('receipt.'));
+  const trustsReport = (atMs: number) => !certificate['receiptCorrections'] &&
+      (certificate['state'] !== 'shipped' || nowMs <= atMs + uncheckedArrivalDays * dayMs);
+  const showsArrival = ({event, atMs}: Message) => event === 'receipt.acknowledge' ?
+      trustsReport(atMs) :
+      event === 'cert.arrive' || (event.startsWith('receipt.') && !event.endsWith('dispute'));
+  const arrival = eventsIn(history).find(showsArrival);
   if (isUnderWay(certificate) && !printedNumber && dayOf(arrival?.['atMs'] ?? nowMs) > expiryDay)
     add('expired_in_transit', 'check');
-  if (lateCause)
-    found.push(concern('entered_late', 'note', printedNumber ? importer : exporter, issuedMs, {cause: lateCause}));
+  const hadExpired = printedNumber && dayOf(issuedMs) > expiryDay;
+  const values = {cause: lateCause, ...hadExpired ? {expired_date: date} : {}};
+  if (lateCause || hadExpired)
+    found.push(concern('entered_late', 'note', printedNumber ? importer : exporter, issuedMs, values));
 }
 
 function findInRecord(certificate: Message, nowMs: number, found: ProvenConcern[]): void {
@@ -202,7 +212,7 @@ class Search {
     if (cancelled) this.found.push(concern('licence_cancelled', 'check', participant, 0, {participant, licence: id}));
     if (revokedMs !== 0)
       this.found.push(concern('licence_revoked', 'check', participant, revokedMs, {participant, licence: id, cause}));
-    this.attempt('restrictions', () => this.restrictions().ofArea(participant, area));
+    this.attempt('restrictions', () => this.restrictions().ofAreas(participant, [area]));
   }
 
   private certificate(certificate: Message, {followsOrigins = true} = {}): void {
@@ -214,7 +224,8 @@ class Search {
     this.attempt('corrections', () => this.corrections().applied(certificate));
     this.attempt('incidents', () => this.numberReports(certificate['printedNumber'] || certificate['number']));
     const isRestricted = isUnshipped(certificate) || isUnderWay(certificate) || isConfirmed(certificate);
-    if (isRestricted) this.attempt('restrictions', () => this.restrictions().ofCertificate(certificate));
+    if (isRestricted && this.attempt('restrictions', () => this.restrictions().ofCertificate(certificate)))
+      this.attempt('sources', () => this.restrictions().ofMines(certificate));
     if (certificate['acknowledgement'] && certificate['state'] !== 'replaced')
       this.attempt('trader_reports', () => this.acknowledgement(certificate));
     if (isRestricted && certificate['sources'].length > 0) this.unlistedOrigins(certificate, followsOrigins);

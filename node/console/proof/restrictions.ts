@@ -2,19 +2,22 @@
 // may throw `unavailable`. It reads the same records in the same order as node/guidance/concerns/, because a file has
 // no others.
 import {AssessedRecords, concern, isChecked, isConfirmed, isUnshipped, originNames, Origins, originsOf, ProvenConcern, unavailable} from './assessed_records';
+import {isSameArea, MinedGoods, minesBehind, productionBasis} from './mines';
 import {Message} from './reader';
 
 /// The values of the enum MeasureKind.
 const embargoKinds = [1];
 const tradeBarKinds = [1, 2, 3, 4];
 const partialExportKinds = [6];
-const productionBasis = 1;
+const dayMs = 86_400_000;
 /// The first rules version with import bans, closed areas, mergers and partial exports.
 const restrictionsVersion = 2;
 /// The first rules version in which a ban can cover exports and goods of unknown origin.
 const originSetsVersion = 4;
 /// The first rules version in which a ban spares a trader's receipt whose goods are already in use.
 const backdatedBansVersion = 5;
+/// The first rules version in which a closure bars the goods of its notes, however the area is spelled.
+const notedClosuresVersion = 5;
 /// The most records that the search for unlisted origins reads for one certificate.
 const mixedSourcesMax = 512;
 
@@ -52,7 +55,7 @@ export class Restrictions {
     this.ofOrigins(certificate, isConfirmed(certificate) ? receivedCenticarats : 0);
     for (const measure of measures as string[])
       if (!this.lists(measure)) this.found.push(concern('arrived_under_measure', 'note', '', 0, {measure}));
-    this.ofArea(exporter, zone);
+    this.ofAreas(exporter, [zone]);
   }
 
   /// `centicarats` is the weight that entered the holder's stock.
@@ -61,9 +64,28 @@ export class Restrictions {
     for (const origin of originsOf(goods).known) this.addMeasure(this.measureOn(origin, embargoKinds), isStock);
   }
 
-  ofArea(participant: string, zone: string): void {
-    if (!zone) return;
-    for (const {cause, fromMs} of this.closures(participant).filter((closure) => closure['zone'] === zone))
+  /// Compares a certificate with the mines behind its export note. Call it after ofCertificate().
+  ofMines(certificate: Message): void {
+    const mines = minesBehind(this.records, certificate);
+    if (mines.length === 0) return;
+    const {exporter, zone, shipDay, shippedMs} = certificate;
+    const outside = zone ? this.mineOutsideZone(certificate, mines) : undefined;
+    if (outside)
+      this.found.push(concern('zone_differs', 'check', '', 0, {zone, record: outside.note, area: outside.area}));
+    const shipped = shipDay || Math.floor(shippedMs / dayMs);
+    const later = mines.find(({minedDay}) => shipped !== 0 && minedDay > shipped);
+    if (later) this.found.push(concern('mined_after_export', 'check', '', 0, {record: later.note}));
+    if (this.found.some(({code, source}) => code === 'trade_barred' && !source)) return;
+    const areas = [...new Set(mines.map(({area}) => area))];
+    if (!isUnshipped(certificate) || this.version < notedClosuresVersion)
+      this.ofAreas(exporter, areas.filter((area) => isUnshipped(certificate) || !isSameArea(exporter, area, zone)));
+    else if (this.closuresOf(this.actingFor(exporter), areas).length > 0)
+      this.found.push(concern('trade_barred', 'stop', '', 0, {reason: 'ZONE_NOT_ALLOWED'}));
+  }
+
+  ofAreas(participant: string, areas: string[]): void {
+    if (!areas.some(Boolean)) return;
+    for (const {zone, cause, fromMs} of this.closuresOf(participant, areas))
       this.found.push(concern('area_closed', 'check', participant, fromMs, {participant, zone, cause}));
   }
 
@@ -125,6 +147,19 @@ export class Restrictions {
   private closures(participant: string): Message[] {
     const closures: Message[] = this.records.find('closed-areas', participant)?.['closures'] ?? [];
     return closures.filter(({toMs}) => toMs === 0);
+  }
+
+  private closuresOf(participant: string, areas: string[]): Message[] {
+    return this.closures(participant)
+        .filter(({zone}) => areas.some((area) => area && isSameArea(participant, zone, area)));
+  }
+
+  /// One mine in the certificate's zone suffices, unless a measure excludes another mine's area.
+  private mineOutsideZone({exporter, zone}: Message, mines: MinedGoods[]): MinedGoods|undefined {
+    const mayBeIn = ({area}: MinedGoods, name: string) => !area || isSameArea(exporter, area, name);
+    if (!mines.some((mine) => mayBeIn(mine, zone))) return mines[0];
+    const limit = this.measureOn(exporter, partialExportKinds);
+    return limit && mines.find((mine) => ![zone, ...limit['zones']].some((name) => mayBeIn(mine, name)));
   }
 
   /// Returns the participant into which `code` has merged, or else `code`. The limit on reading ends a forged cycle.
@@ -191,7 +226,9 @@ export class Restrictions {
     if (originsOf(certificate).known.some((origin) => this.measureOn(origin, embargoKinds))) return 'ORIGIN_EMBARGOED';
     const {basis, zone} = certificate;
     if (basis !== productionBasis || this.version < restrictionsVersion) return '';
-    if (this.closures(exporter).some((closure) => !zone || closure['zone'] === zone)) return 'ZONE_NOT_ALLOWED';
+    const isNamed = (name: string) =>
+        this.version < notedClosuresVersion ? name === zone : isSameArea(exporter, name, zone);
+    if (this.closures(exporter).some((closure) => !zone || isNamed(closure['zone']))) return 'ZONE_NOT_ALLOWED';
     const limit = this.measureOn(exporter, partialExportKinds);
     return limit && !limit['zones'].includes(zone) ? 'ZONE_NOT_ALLOWED' : '';
   }

@@ -12,12 +12,14 @@
 #include "node/guidance/corrections/review.h"
 #include "node/guidance/rules_view.h"
 #include "node/guidance/source_origins.h"
+#include "node/guidance/warnings/amendment_draft.h"
 #include "node/guidance/warnings/connection_warnings.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::guidance {
 namespace {
@@ -88,6 +90,31 @@ void drop_if_corrected(const v1::Event& event, const std::string& party, Concern
   });
 }
 
+/// Removes the concerns about the zone and the notes that an amendment restates. If they still apply afterwards, the
+/// warnings say so, or the rules refuse the new zone.
+void drop_if_restated(const v1::Event& event, const v1::CertificateRecord& certificate, Concerns& concerns) {
+  v1::CorrectCertificate details;
+  if (!event.other().UnpackTo(&details)) return;
+  std::erase_if(concerns.list, [&](const Concern& concern) {
+    if (!concern.source.empty()) return false;
+    if (concern.code() == "zone_differs" || concern.code() == "mined_after_export") return true;
+    return details.zone() != certificate.zone() &&
+           text_at(concern.values, "reason") == reason_name(Reason::ZONE_NOT_ALLOWED);
+  });
+}
+
+/// Removes the stops that the certificate no longer has with the details that the event gives it.
+void drop_if_amended(const StateReader& state, Assessor& assessor, const v1::Event& event, Concerns& concerns) {
+  if (concerns.level() != ConcernLevel::kStop) return;
+  const auto draft = amendment_draft(state, event);
+  if (!draft || !is_participant_code(draft->after.importer())) return;
+  const Concerns after = assessor.own(draft->after);
+  if (!after.missing.empty()) return;
+  std::erase_if(concerns.list, [&](const Concern& concern) {
+    return concern.level == ConcernLevel::kStop && after.find(concern.code()) == nullptr;
+  });
+}
+
 /// Returns the stops and checks of the sources. A seizure has none, because it is the proper end of stopped goods.
 Concerns concerns_of_write_off(const StateReader& state, Assessor& assessor, const v1::StockWriteOff& event) {
   Concerns result;
@@ -134,11 +161,13 @@ Concerns concerns_before(const AdviceContext& context, const v1::Event& event) {
   if (!certificate) return {};
   Concerns concerns = assessor.of(*certificate);
   drop_if_in_time(event, *certificate, concerns);
+  drop_if_restated(event, *certificate, concerns);
   if (event.has_certificate_replace())
     std::erase_if(concerns.list, [](const Concern& one) { return one.code() == "lost" && one.source.empty(); });
   std::erase_if(concerns.list,
                 [&](const Concern& one) { return one.code() == "banned" && gives_reason_for(one, event); });
   drop_if_corrected(event, context.signer.party, concerns);
+  drop_if_amended(state, assessor, event, concerns);
   return concerns;
 }
 

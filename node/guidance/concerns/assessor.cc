@@ -12,6 +12,7 @@
 
 #include "node/guidance/concerns/correction_concerns.h"
 #include "node/guidance/concerns/incident_concerns.h"
+#include "node/guidance/concerns/mine_concerns.h"
 #include "node/guidance/concerns/record_concerns.h"
 #include "node/guidance/concerns/restriction_concerns.h"
 #include "node/guidance/rules_view.h"
@@ -28,6 +29,8 @@ namespace {
 
 /// The most sources whose origins one assessor remembers. It forgets all of them at this limit.
 constexpr std::size_t kRememberedSourcesMax = 20'000;
+/// The work that one assessor spends on following notes. Beyond it, they are reported as not checked.
+constexpr std::uint64_t kNoteWorkBytesMax = 16 * ledger::kEnvelopeWorkBytesMax;
 
 /// Returns true for the concerns of a source that an existing re-export does not inherit. It has those about its
 /// origins itself, and cannot have drawn frozen carats.
@@ -179,12 +182,25 @@ class Assessor::Search {
     const std::string printed_number(printed_number_of(certificate.number()));
     if (ledger::is_in_use(certificate) && (certificate.second_papers() == 0 || printed_number != certificate.number()))
       attempt(Facts::kIncidents, result, [&] { find_number_reports(state_, printed_number, findings); });
-    if (is_subject_to_restrictions(certificate))
-      attempt(Facts::kRestrictions, result, [&] { find_restrictions(rules(), certificate, findings); });
+    if (is_subject_to_restrictions(certificate) &&
+        attempt(Facts::kRestrictions, result, [&] { find_restrictions(rules(), certificate, findings); }))
+      attempt(Facts::kSources, result, [&] { find_in_notes(certificate, findings); });
     attempt(Facts::kTraderReports, result, [&] { find_in_acknowledgement(state_, certificate, findings); });
     find_messages(certificate, findings, result);
     admit(findings, may_read(key_of(certificate)), result);
     return result;
+  }
+
+  void find_in_notes(const v1::CertificateRecord& certificate, Findings& findings) {
+    const ledger::Transaction records(state_);
+    const ledger::NoteDraws draws = noted_draws(records, certificate);
+    if (draws.empty()) return;
+    if (note_work_bytes_ > kNoteWorkBytesMax) throw RecordUnavailable{};
+    const auto mines = ledger::mines_behind(records, draws);
+    note_work_bytes_ += records.work_bytes();
+    if (!mines) throw RecordUnavailable{};
+    find_contradictions(rules(), certificate, *mines, findings);
+    find_closed_mines(rules(), certificate, *mines, findings);
   }
 
   void find_uncovered_note(const v1::TradeNoteRecord& note, Findings& findings) const {
@@ -309,6 +325,7 @@ class Assessor::Search {
   const TimeMs now_;
   const Audience audience_;
   std::optional<RulesView> rules_;
+  std::uint64_t note_work_bytes_ = 0;
   std::map<std::string, SourceOrigins> source_origins_;
 };
 

@@ -74,6 +74,10 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
     {"carats_frozen", "Carats await attestation",
      "A correction added {frozen} ct, which cannot be re-exported until {exporter} attests this certificate."},
     {"area_closed", "Mining area closed", "{participant} has closed the mining area {zone}."},
+    {"zone_differs", "Mining zone differs from the notes",
+     "The certificate names the mining zone {zone}, but the production note {record} traces its goods to {area}."},
+    {"mined_after_export", "Mined after the shipment",
+     "The production note {record} is dated after the shipment, so it may not cover these goods."},
     {"licence_revoked", "Licence revoked", "{participant} revoked the licence {licence}."},
     {"note_not_covered", "Note not covered by its licence",
      "The licence {licence} was corrected, and its kind or last day no longer covers this production or purchase "
@@ -82,7 +86,7 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
     {"expired_in_transit", "Expired before arrival",
      "The certificate was valid until {expiry_date}, and no arrival was recorded by then.", true},
     {"disputed", "Receipt disputed", "The importing trader disputes the receipt.", true},
-    {"seals", "Seals not confirmed", "The importing trader did not confirm intact seals."},
+    {"seals", "Seals may be broken", "The importing trader did not confirm intact seals."},
     {"importer_parcels", "Parcels differ",
      "The importing trader reports {importer} as the number of parcels, but the certificate declares {declared}."},
     {"importer_declared", "Weight differs",
@@ -114,6 +118,8 @@ constexpr auto kOptionalSentences = std::to_array<std::pair<std::string_view, st
     {"exceptions",
      " Exceptions are possible: if the law exempts these goods, the importing office can confirm them with a published "
      "reason."},
+    {"expired_date", " It had already expired on {expired_date}."},
+    {"recorded_by", " {recorded_by} recorded this on behalf of {office}."},
     {"resolution", " Resolution: {resolution}"},
     {"cause", " Reason: {cause}"},
 });

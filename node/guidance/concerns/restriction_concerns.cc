@@ -1,6 +1,7 @@
 #include "node/guidance/concerns/restriction_concerns.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "node/guidance/concerns/certificate_steps.h"
@@ -43,15 +44,19 @@ void find_embargoes(const ledger::Context& context, const ledger::OriginSet& ori
     add_measure(ledger::origin_embargo(context, origin), is_stock, findings);
 }
 
-void find_closure(const ledger::Context& context, const std::string& participant, const std::string& zone,
+void find_closure(const ledger::Context& context, const std::string& participant, std::set<std::string> zones,
                   Findings& findings) {
-  if (zone.empty()) return;
+  zones.erase("");
+  if (zones.empty()) return;
   const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, participant);
   for (const v1::AreaClosure& closure : areas.closures())
-    if (closure.zone() == zone && ledger::is_still_closed(closure))
-      findings.push_back({make_concern("area_closed", ConcernLevel::kCheck, participant, closure.from_ms(),
-                                       {{"participant", participant}, {"zone", zone}, {"cause", closure.cause()}}),
-                          ledger::key_of<v1::ClosedAreasRecord>(participant)});
+    if (ledger::is_still_closed(closure) && std::ranges::any_of(zones, [&](const std::string& zone) {
+          return ledger::is_same_area(participant, closure.zone(), zone);
+        }))
+      findings.push_back(
+          {make_concern("area_closed", ConcernLevel::kCheck, participant, closure.from_ms(),
+                        {{"participant", participant}, {"zone", closure.zone()}, {"cause", closure.cause()}}),
+           ledger::key_of<v1::ClosedAreasRecord>(participant)});
 }
 
 std::optional<ledger::ApplicableBan> ban_before_receipt(const ledger::Context& context,
@@ -82,8 +87,7 @@ v1::BanRecord strictest_ban(const ledger::Context& context, v1::CertificateRecor
   return ban;
 }
 
-void find_trade_bar(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings) {
-  const Result<void> may_trade = ledger::require_may_trade(context, certificate);
+void add_trade_bar(const Result<void>& may_trade, const v1::CertificateRecord& certificate, Findings& findings) {
   if (may_trade) return;
   const Error& bar = may_trade.error();
   findings.push_back(
@@ -105,7 +109,7 @@ void find_restrictions(const ledger::Context& context, const v1::CertificateReco
         find_hidden_origin(context, certificate, std::string(concern.values.at("origin").as_string())))
       concern.level = ConcernLevel::kCheck;
   if (is_unshipped(certificate)) {
-    find_trade_bar(context, certificate, findings);
+    add_trade_bar(ledger::require_may_trade(context, certificate), certificate, findings);
     return;
   }
   // A measure on the exporter that begins after the receipt does not concern the goods, unlike an embargo on the
@@ -117,7 +121,7 @@ void find_restrictions(const ledger::Context& context, const v1::CertificateReco
   for (const std::string& id : certificate.measures())
     if (!lists_measure(findings, id))
       findings.push_back({make_concern("arrived_under_measure", ConcernLevel::kNote, "", 0, {{"measure", id}})});
-  find_closure(context, certificate.exporter(), certificate.zone(), findings);
+  find_closure(context, certificate.exporter(), {certificate.zone()}, findings);
 }
 
 void find_restrictions(const ledger::Context& context, const v1::LotRecord& lot, Findings& findings) {
@@ -125,7 +129,21 @@ void find_restrictions(const ledger::Context& context, const v1::LotRecord& lot,
 }
 
 void find_restrictions(const ledger::Context& context, const v1::LicenceRecord& licence, Findings& findings) {
-  find_closure(context, licence.participant(), licence.area(), findings);
+  find_closure(context, licence.participant(), {licence.area()}, findings);
+}
+
+void find_closed_mines(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                       const std::vector<ledger::MinedGoods>& mines, Findings& findings) {
+  if (std::ranges::any_of(findings, [](const Finding& one) { return one.concern.code() == "trade_barred"; })) return;
+  const std::string& exporter = certificate.exporter();
+  if (is_unshipped(certificate) && context.has(RulesFeature::kClosuresFollowNotes))
+    return add_trade_bar(ledger::require_mines_open(context, ledger::acting_participant(context, exporter), mines),
+                         certificate, findings);
+  std::set<std::string> areas;
+  for (const ledger::MinedGoods& mine : mines)
+    if (is_unshipped(certificate) || !ledger::is_same_area(exporter, mine.area, certificate.zone()))
+      areas.insert(mine.area);
+  find_closure(context, exporter, std::move(areas), findings);
 }
 
 void find_ban(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings) {

@@ -5,11 +5,13 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/concerns/finding.h"
 #include "node/ledger/context.h"
+#include "node/ledger/controls/mines.h"
 
 namespace kimberlite::guidance {
 
@@ -24,6 +26,10 @@ bool is_subject_to_restrictions(const v1::CertificateRecord& certificate);
 void find_restrictions(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings);
 void find_restrictions(const ledger::Context& context, const v1::LotRecord& lot, Findings& findings);
 void find_restrictions(const ledger::Context& context, const v1::LicenceRecord& licence, Findings& findings);
+
+/// Appends the closures that cover the certificate's mines, unless `findings` already has them for its zone.
+void find_closed_mines(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                       const std::vector<ledger::MinedGoods>& mines, Findings& findings);
 
 /// Appends a concern if the importer bans the goods, and no office has confirmed their receipt.
 void find_ban(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings);

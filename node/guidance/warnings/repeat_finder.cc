@@ -11,6 +11,9 @@
 #include <ranges>
 #include <string_view>
 
+#include "kimberlite/v1/corrections.pb.h"
+#include "kimberlite/v1/recording.pb.h"
+#include "node/guidance/warnings/note_warnings.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
@@ -28,6 +31,8 @@ constexpr std::size_t kSearchedRowsMax = 16;
 constexpr std::size_t kWastedReadsMax = 64;
 /// The list for many events is requested at most this often, because each failure can cost a timeout.
 constexpr int kListAttemptsMax = 3;
+/// That list is extended back to an event's issue date, up to this many pages.
+constexpr int kListPagesMax = 20;
 /// The earlier events are forgotten when they have this many keys, which is two for each row of a large import.
 constexpr std::size_t kEarlierKeysMax = 400'000;
 /// An event is compared with at most this many earlier ones that differ from it only in optional fields or dates.
@@ -43,8 +48,7 @@ template <typename Certificate>
 std::string goods_key(const Certificate& certificate, bool with_prices) {
   std::vector<std::string> lines;
   for (const v1::HsLine& line : certificate.hs_lines())
-    lines.push_back(
-        absl::StrCat(line.code(), ":", line.weight_centicarats(), ":", with_prices ? line.value_cents() : 0));
+    lines.push_back(absl::StrCat(line.code(), ":", line.weight_centicarats()));
   for (const v1::Source& source : certificate.sources())
     lines.push_back(absl::StrCat(source.number(), ":", source.weight_centicarats()));
   std::ranges::sort(lines);
@@ -78,6 +82,30 @@ bool has_same_goods(const v1::CertificateRecord& record, const v1::CertificateIs
          are_compatible(optional_fields(record), optional_fields(issue));
 }
 
+/// Returns the fields of a cert.record that are compared, or nullopt for another event. The exporter is not among them,
+/// because it follows from the number, which may be the mistake.
+std::optional<v1::CertificateIssue> recorded_as_issue(const v1::Event& event, const std::string& importer) {
+  v1::CertificateRecordPrinted record;
+  if (!event.other().UnpackTo(&record)) return std::nullopt;
+  v1::CertificateIssue issue;
+  issue.set_number(record.number());
+  issue.set_importer(importer);
+  issue.set_importer_trader(record.importer_trader());
+  issue.set_weight_centicarats(record.weight_centicarats());
+  issue.set_value_cents(record.value_cents());
+  issue.set_parcels(record.parcels());
+  *issue.mutable_hs_lines() = record.hs_lines();
+  issue.set_issue_day(record.issue_day());
+  if (record.origins_size() == 1 && !record.unknown_origin()) issue.set_origin(record.origins(0));
+  return issue;
+}
+
+/// Returns the first day on which an earlier version of the event can have been entered, in any time zone.
+std::int32_t first_day_of(const SigningParty& signer, const v1::CertificateIssue& issue) {
+  const std::int32_t today = day_of(signer.ledger_time);
+  return (issue.issue_day() > 0 ? std::min(issue.issue_day(), today) : today) - 1;
+}
+
 EventWarning repeat_warning(std::string_view name, const std::string& number, std::string_view before,
                             std::string_view after) {
   return {name, {{"number", number}}, absl::StrCat(std::string(before), number, std::string(after))};
@@ -90,6 +118,10 @@ EventWarning repeat_unchecked_warning() {
           {},
           "The check for repeated certificates could not be completed. Make sure that the same goods have no "
           "certificate yet."};
+}
+
+bool RepeatFinder::Candidates::reach(std::int32_t day) const {
+  return next_page.empty() || oldest_entry < format_date(day);
 }
 
 bool RepeatFinder::add_rows(const std::string& query, Candidates& candidates) const {
@@ -105,20 +137,32 @@ bool RepeatFinder::add_rows(const std::string& query, Candidates& candidates) co
     candidates.by_weight.emplace(weight->get_int64(), candidates.rows.size());
     candidates.by_digest.emplace(text_at(*row, "private_digest"), candidates.rows.size());
     candidates.rows.push_back({.number = text_at(*row, "number"), .importer = text_at(*row, "importer")});
+    candidates.oldest_entry = text_at(*row, "issued");
   }
+  candidates.next_page = text_at(*response, "next");
   // A search that fills its page may have more rows.
   return !found->is_stale && (is_bulk_ || rows->get_array().size() < kSearchedRowsMax);
 }
 
-RepeatFinder::Candidates& RepeatFinder::candidates_for(const SigningParty& signer, const v1::CertificateIssue& issue) {
-  Candidates& candidates = candidates_[signer.party];
-  const std::string own = "certificates?exporter=" + signer.party;
+RepeatFinder::Candidates& RepeatFinder::candidates_for(const SigningParty& signer, Side side,
+                                                       const v1::CertificateIssue& issue) {
+  const std::string own =
+      absl::StrCat("certificates?", side == Side::kExporter ? "exporter=" : "importer=", signer.party);
+  Candidates& candidates = candidates_[own];
   if (is_bulk_) {
-    if (candidates.is_complete || candidates.searches >= kListAttemptsMax) return candidates;
-    Candidates listed;
-    listed.searches = candidates.searches + 1;
-    listed.is_complete = add_rows(absl::StrCat(own, "&order=-issued&limit=", kListedCertificatesMax), listed);
-    return candidates = std::move(listed);
+    if (!candidates.is_complete && candidates.searches < kListAttemptsMax) {
+      Candidates listed;
+      listed.searches = candidates.searches + 1;
+      listed.is_complete = add_rows(absl::StrCat(own, "&order=-issued&limit=", kListedCertificatesMax), listed);
+      candidates = std::move(listed);
+    }
+    while (candidates.is_complete && !candidates.reach(first_day_of(signer, issue)) &&
+           candidates.searches < kListPagesMax) {
+      ++candidates.searches;
+      const std::string query = candidates.next_page;
+      candidates.is_complete = query.starts_with("certificates?") && add_rows(query, candidates);
+    }
+    return candidates;
   }
   candidates = {};
   const bool has_digests =
@@ -128,7 +172,7 @@ RepeatFinder::Candidates& RepeatFinder::candidates_for(const SigningParty& signe
   // The date keeps the query from reading all of the exporter's certificates.
   const bool has_weights =
       add_rows(absl::StrCat(own, "&weight_centicarats=", issue.weight_centicarats(),
-                            "&issued.from=", format_date(day_of(signer.ledger_time) - kRepeatDaysMax),
+                            "&issued.from=", format_date(std::max(first_day_of(signer, issue) - kRepeatDaysMax, 0)),
                             "&order=-issued&limit=", kSearchedRowsMax),
                candidates);
   candidates.is_complete = has_digests && has_weights;
@@ -144,15 +188,17 @@ bool RepeatFinder::is_repeated(const StateReader& state, Candidate& candidate, c
 }
 
 std::optional<EventWarning> RepeatFinder::repeat_on_ledger(const StateReader& state, const SigningParty& signer,
-                                                           const v1::CertificateIssue& issue) {
+                                                           Side side, const v1::CertificateIssue& issue) {
   if (!tables_ || !is_party_code(signer.party)) return std::nullopt;
-  Candidates& candidates = candidates_for(signer, issue);
-  bool is_complete = candidates.is_complete;
+  Candidates& candidates = candidates_for(signer, side, issue);
+  bool is_complete = candidates.is_complete && candidates.reach(first_day_of(signer, issue));
   const auto find = [&](auto range, bool needs_same_importer, const Repeats& repeats) -> std::optional<std::string> {
     for (; range.first != range.second; ++range.first) {
       Candidate& candidate = candidates.rows[range.first->second];
       if (candidate.number == issue.number() || (needs_same_importer && candidate.importer != issue.importer()))
         continue;
+      // The rules deal with a number that is recorded twice.
+      if (side == Side::kImporter && printed_number_of(candidate.number) == issue.number()) continue;
       if (candidate.is_ruled_out || ended_.contains(candidate.number)) continue;
       if (wasted_reads_ >= kWastedReadsMax) {
         is_complete = false;
@@ -171,9 +217,14 @@ std::optional<EventWarning> RepeatFinder::repeat_on_ledger(const StateReader& st
                             " has the same private digest, so it was issued for the same application or file. Do not "
                             "sign a second certificate unless you void that one.");
   const auto same_goods = [&](const v1::CertificateRecord& record) {
-    return record.exporter() == signer.party && has_same_goods(record, issue);
+    return (side == Side::kImporter || record.exporter() == signer.party) && has_same_goods(record, issue);
   };
-  if (const auto number = find(candidates.by_weight.equal_range(issue.weight_centicarats()), true, same_goods))
+  const auto number = find(candidates.by_weight.equal_range(issue.weight_centicarats()), true, same_goods);
+  if (number && side == Side::kImporter)
+    return repeat_warning("repeat_record", *number, "Your import ",
+                          " has the same goods and trader, and both will count. If they are one shipment, cancel the "
+                          "record with the wrong number.");
+  if (number)
     return repeat_warning("repeat", *number, "Certificate ",
                           " has the same goods, traders and destination. Check that this is a different shipment.");
   return is_complete ? std::nullopt : std::optional(repeat_unchecked_warning());
@@ -196,13 +247,22 @@ std::optional<std::string> RepeatFinder::earlier_event(std::string key, EarlierE
 void RepeatFinder::note_ended(const v1::Event& event) {
   if (ended_.size() >= kEarlierKeysMax) ended_.clear();
   if (event.has_certificate_void() || event.has_certificate_expire()) ended_.insert(event_certificate_number(event));
+  if (event.other().Is<v1::CertificateVoidRecord>() || event.other().Is<v1::CorrectCancel>())
+    ended_.emplace(printed_number_of(event_certificate_number(event)));
   if (event.has_certificate_replace()) ended_.insert(event.certificate_replace().replaces());
 }
 
 std::optional<EventWarning> RepeatFinder::check(const StateReader& state, const SigningParty& signer,
                                                 const v1::Event& event) {
   note_ended(event);
-  const v1::CertificateIssue& issue = event.certificate_issue();
+  if (v1::ProductionNote note; event.other().UnpackTo(&note)) {
+    auto id = earlier_event(absl::StrCat(note.licence(), " mined ", note.weight_centicarats()),
+                            {note.id(), note.mined_day(), {}}, 0);
+    if (!id && !is_bulk_) id = find_repeated_note(tables_, note);
+    return id ? std::optional(repeated_note_warning(*id)) : std::nullopt;
+  }
+  const auto recorded = recorded_as_issue(event, signer.party);
+  const v1::CertificateIssue& issue = recorded ? *recorded : event.certificate_issue();
   // This also skips other events, and a form that is still being filled in.
   if (issue.weight_centicarats() <= 0) return std::nullopt;
   auto earlier = earlier_event(absl::StrCat(signer.party, " goods ", goods_key(issue, true)),
@@ -211,7 +271,7 @@ std::optional<EventWarning> RepeatFinder::check(const StateReader& state, const 
     if (auto number = earlier_event(absl::StrCat(signer.party, " digest ", issue.private_digest()),
                                     {issue.number(), issue.issue_day(), {}}, std::numeric_limits<std::int32_t>::max()))
       earlier = std::move(number);
-  if (!earlier) return repeat_on_ledger(state, signer, issue);
+  if (!earlier) return repeat_on_ledger(state, signer, recorded ? Side::kImporter : Side::kExporter, issue);
   return repeat_warning("repeat_row", *earlier, "The earlier row for ",
                         " describes the same shipment. Check that these are different goods.");
 }

@@ -12,9 +12,11 @@
 #include "node/guidance/warnings/document_warnings.h"
 #include "node/guidance/warnings/finality_warnings.h"
 #include "node/guidance/warnings/membership_warnings.h"
+#include "node/guidance/warnings/note_warnings.h"
 #include "node/guidance/warnings/party_warnings.h"
 #include "node/guidance/warnings/price_warnings.h"
 #include "node/guidance/warnings/receipt_warnings.h"
+#include "node/guidance/warnings/report_warnings.h"
 #include "node/guidance/warnings/side_effect_warnings.h"
 #include "node/guidance/warnings/stock_warnings.h"
 #include "node/guidance/warnings/territory_warnings.h"
@@ -138,6 +140,7 @@ void add_proposal_warnings(const StateReader& state, const std::string& id, cons
   }
   add_receipt_warnings(state, now, proposal, warnings);
   add_expired_record_warning(proposal, now, warnings);
+  add_note_warnings(state, proposal, now, warnings);
   add_trade_warnings(state, proposal, {correction->participant(), now}, warnings);
   add_territory_warnings(state, proposal, correction->participant(), warnings);
 }
@@ -188,6 +191,7 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
   add_side_effect_warnings(state, event, *signer, warnings);
   add_expired_record_warning(event, signer->ledger_time, warnings);
   add_trade_warnings(state, event, *signer, warnings);
+  add_note_warnings(state, event, signer->ledger_time, warnings);
   add_stock_warnings(state, event, signer->party, warnings);
   add_territory_warnings(state, event, signer->party, warnings);
   TraderDirectory unknown;
@@ -195,6 +199,7 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
   add_price_warnings(state, event, *signer, warnings);
   add_party_warnings(state, event, *signer, warnings);
   add_finality_warnings(state, event, *signer, warnings);
+  add_report_warnings(state, event, signer->party, warnings);
   add_ban_warnings(state, event, *signer, warnings);
   add_membership_warnings(state, event, *signer, warnings);
   if (auto warning = document_quota_warning(state, {&event, 1}, *signer)) warnings.push_back(*std::move(warning));

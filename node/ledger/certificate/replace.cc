@@ -10,6 +10,7 @@
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/controls/mines.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
 
@@ -33,6 +34,7 @@ Result<void> check_replacement(const Context& context, const v1::CertificateReco
                 "the weight, value or importer differs from the lost certificate");
   TRY(require_own_number(context, event.number()));
   TRY(require_dates(context, event.issue_day(), event.expiry_day()));
+  TRY(require_from_open_areas(context, lost));
   return context.has(RulesFeature::kReplacementChecksTradeBars) ? require_may_trade(context, lost) : Result<void>();
 }
 

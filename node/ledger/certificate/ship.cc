@@ -1,5 +1,7 @@
 #include "node/ledger/certificate/ship.h"
 
+#include <algorithm>
+
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/events.h"
@@ -7,29 +9,46 @@
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/controls.h"
+#include "node/ledger/controls/mines.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
+
+Result<v1::CertificateRecord> first_certificate_of(const Context& context, v1::CertificateRecord certificate) {
+  while (!certificate.replaces().empty()) {
+    TRY(context.transaction.check_work());
+    certificate = context.transaction.find<v1::CertificateRecord>(certificate.replaces()).value();
+  }
+  return certificate;
+}
+
+Result<std::int32_t> earliest_ship_day(const Context& context, const v1::CertificateRecord& certificate) {
+  if (certificate.replaces().empty()) return certificate.issue_day();
+  TRY_ASSIGN(const v1::CertificateRecord first, first_certificate_of(context, certificate));
+  return std::min(first.issue_day(), certificate.issue_day());
+}
+
 Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certificate,
-                            const v1::CertificateShip& event, bool is_corrected) {
+                            const v1::CertificateShip& event, bool is_correction) {
   if (certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL)
     return fail(Reason::CO_APPROVAL_MISSING, "number",
                 "this export is monitored under a measure (a restriction on the exporter's trade), and no expert has "
                 "co-approved it. Ask one of the experts named in the measure to approve the export. If approval was "
                 "denied, void the certificate.");
   TRY(require_state(context, certificate));
-  const bool may_be_any_age =
-      is_corrected || (certificate.basis() == v1::BASIS_REEXPORT && !certificate.late_cause().empty());
+  const bool may_be_any_age = is_correction || certificate.corrections() > 0 ||
+                              (certificate.basis() == v1::BASIS_REEXPORT && !certificate.late_cause().empty());
+  TRY_ASSIGN(const std::int32_t earliest, earliest_ship_day(context, certificate));
   TRY_ASSIGN(const std::int32_t day,
-             local_day(context, {event.ship_day(), !event.late_cause().empty(), "ship_day", may_be_any_age},
-                       certificate.issue_day()));
+             local_day(context, {event.ship_day(), !event.late_cause().empty(), "ship_day", may_be_any_age}, earliest));
   if (day > certificate.expiry_day())
     return fail(Reason::CERT_EXPIRED, "number",
                 concat({"the certificate expired on ", format_date(certificate.expiry_day())}));
-  TRY(require_may_trade(context, certificate));
+  if (!is_correction) TRY(require_may_trade(context, certificate));
   TRY(require_allowed_on_day(context, day, "ship_day",
                              [&](const Context& then) { return require_may_trade(then, certificate); }));
   if (context.has(RulesFeature::kExportNotes)) TRY(require_notes(context, certificate));
+  if (!is_correction) TRY(require_from_open_areas(context, certificate));
 
   certificate.set_state(v1::CERTIFICATE_STATE_SHIPPED);
   certificate.set_shipped_ms(context.now.value);
@@ -40,7 +59,7 @@ Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certi
 
 Result<void> apply(Context& context, const v1::CertificateShip& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_exporter(context, event.number()));
-  TRY(enter_shipment(context, certificate, event, certificate.corrections() > 0));
+  TRY(enter_shipment(context, certificate, event, false));
   store_certificate(context, certificate, event.late_cause());
   return {};
 }

@@ -11,6 +11,7 @@
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -43,15 +44,19 @@ Result<v1::LicenceRecord> load_own_licence(const Context& context, const std::st
 }
 
 Result<v1::LicenceRecord> load_valid_licence(const Context& context, const std::string& id,
-                                             std::initializer_list<std::string_view> kinds) {
+                                             std::initializer_list<std::string_view> kinds, std::int32_t day) {
   auto licence = load_own_licence(context, id, "licence");
   TRY(licence);
   if (licence->cancelled())
     return fail(Reason::WRONG_STATE, "licence",
                 concat({"the licence ", id, " was cancelled as a mistake. Name a valid licence."}));
-  if (licence->revoked_ms() != 0 || licence->until_day() < day_of(context.now))
+  if (licence->revoked_ms() != 0)
     return fail(Reason::WRONG_STATE, "licence",
-                concat({"the licence ", id, " has expired or was revoked. Name a valid licence."}));
+                concat({"the licence ", id, " was revoked, so no more goods can be entered under it. Check its id."}));
+  if (licence->until_day() < day)
+    return fail(Reason::WRONG_STATE, "licence",
+                concat({"the licence ", id, " expired on ", format_date(licence->until_day()),
+                        ", but must be valid on ", format_date(day), ". Check the licence's id and the dates."}));
   if (std::ranges::find(kinds, licence->kind()) == kinds.end())
     return fail(Reason::WRONG_STATE, "licence",
                 concat({"the licence ", id, " is of the kind ", licence->kind(),
@@ -62,6 +67,13 @@ Result<v1::LicenceRecord> load_valid_licence(const Context& context, const std::
   return open ? std::move(licence) : std::unexpected(open.error());
 }
 
+Result<void> require_area_code(const Context& context, std::string_view area) {
+  if (!context.has(RulesFeature::kClosuresFollowNotes) || area.empty() || is_holder_code(area)) return {};
+  return fail(Reason::FIELD_OUT_OF_RANGE, "area",
+              "must be a code of at most 32 capital letters, digits and hyphens. Write it like the mining zone on "
+              "certificates, such as ZW-MARANGE.");
+}
+
 Result<void> apply(Context& context, const v1::LicenceGrant& event) {
   TRY(require_member_exporting_office(context));
   if (context.transaction.contains(key_of<v1::LicenceRecord>(event.id())))
@@ -70,6 +82,7 @@ Result<void> apply(Context& context, const v1::LicenceGrant& event) {
   if (event.until_day() < day_of(context.now))
     return fail(Reason::BAD_DATES, "until_day",
                 concat({"the last day of the licence must not be before today, ", format_date(day_of(context.now))}));
+  TRY(require_area_code(context, event.area()));
   v1::LicenceRecord licence;
   licence.set_id(event.id());
   licence.set_participant(context.signer.party());

@@ -1,5 +1,6 @@
 #include "node/ledger/controls/notes.h"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -9,6 +10,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/controls/licences.h"
+#include "node/ledger/controls/mines.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
@@ -39,9 +41,10 @@ Result<void> require_signed(const Context& context, const v1::TradeNoteRecord& n
 
 Result<void> check_new(const Context& context, const std::string& id) {
   if (!context.transaction.contains(key_of<v1::TradeNoteRecord>(id))) return {};
-  return fail(
-      Reason::EXISTS_ALREADY, "id",
-      concat({"the production or purchase note ", id, " is already on the ledger. For a new note, use another id."}));
+  return fail(Reason::EXISTS_ALREADY, "id",
+              concat({"the production or purchase note ", id, " is already on the ledger. ",
+                      context.has(RulesFeature::kCorrections) ? "To change it, correct it (event correct.note). " : "",
+                      "For a new note, use another id."}));
 }
 
 /// Loads a certificate that the signer's participant exports. Fails with UNKNOWN_CERTIFICATE or WRONG_PARTY.
@@ -98,7 +101,9 @@ Result<std::int64_t> draw_notes(Context& context, const NoteDraws& sources) {
     if (source.weight_centicarats() > left)
       return fail(Reason::SOURCE_OVERDRAWN, "sources",
                   concat({"the production or purchase note ", source.note(), " has only ", format_hundredths(left),
-                          " ct left. Take fewer carats from this note, and take the rest from another note."}));
+                          " ct left. Check the note and the carats. ",
+                          "If a voided, expired or returned certificate still holds these goods, ",
+                          "release them first (event export.release)."}));
     note->set_drawn_centicarats(note->drawn_centicarats() + source.weight_centicarats());
     store(context, *note);
     // Without the limit the sum can wrap around, and old logs must replay with that result.
@@ -110,6 +115,7 @@ Result<std::int64_t> draw_notes(Context& context, const NoteDraws& sources) {
     return fail(Reason::BAD_AMOUNT, "sources",
                 "no sources are given. List the production or purchase notes that the goods come from, with the carats "
                 "from each.");
+  TRY(require_from_open_areas(context, sources));
   return sum;
 }
 
@@ -133,11 +139,14 @@ void return_to_note(Context& context, const std::string& id, std::int64_t weight
 Result<void> apply(Context& context, const v1::ProductionNote& event) {
   TRY(require_member_exporting_office(context));
   TRY(check_new(context, event.id()));
-  TRY_ASSIGN(const auto miner, load_valid_licence(context, event.licence(), {"mine", "digger"}));
+  const std::int32_t entered = day_of(context.now);
+  const std::int32_t day =
+      context.has(RulesFeature::kLicenceValidWhenMined) ? std::min(event.mined_day(), entered) : entered;
+  TRY_ASSIGN(const auto miner, load_valid_licence(context, event.licence(), {"mine", "digger"}, day));
   if (event.weight_centicarats() <= 0)
     return fail(Reason::BAD_AMOUNT, "weight_centicarats", "the weight must be greater than 0");
   if (context.has(RulesFeature::kNoteWeightLimit)) TRY(require_weight(event.weight_centicarats()));
-  if (event.mined_day() > day_of(context.now))
+  if (event.mined_day() > entered)
     return fail(Reason::BAD_DATES, "mined_day", "the date of mining must not be in the future");
   v1::TradeNoteRecord note;
   note.set_id(event.id());
@@ -155,7 +164,8 @@ Result<void> apply(Context& context, const v1::ProductionNote& event) {
 Result<void> apply(Context& context, const v1::PurchaseNote& event) {
   TRY(require_member_exporting_office(context));
   TRY(check_new(context, event.id()));
-  TRY_ASSIGN(const auto buyer, load_valid_licence(context, event.licence(), {"buyer", "exporter"}));
+  TRY_ASSIGN(const auto buyer,
+             load_valid_licence(context, event.licence(), {"buyer", "exporter"}, day_of(context.now)));
   TRY_ASSIGN(const auto carats, draw_notes(context, event.sources()));
   v1::TradeNoteRecord note;
   note.set_id(event.id());
@@ -197,12 +207,18 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
   TRY_ASSIGN(const auto certificate, load_own_export(context, event.number()));
   const bool is_unshipped = certificate.state() == v1::CERTIFICATE_STATE_ISSUED ||
                             certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL;
+  if (context.has(RulesFeature::kCorrections) && is_production(certificate) && certificate.shipped_ms() != 0)
+    return fail(Reason::WRONG_STATE, "number",
+                "the goods have been shipped, so only a correction can link them to their production or purchase "
+                "notes. List the notes in a correction of the certificate (event correct.certificate).");
   if (!is_unshipped || !is_production(certificate))
     return fail(Reason::WRONG_STATE, "number",
                 "this certificate is a re-export, or is no longer waiting to be shipped. An export note (the list of "
                 "records that show where the goods were mined or bought) can be added only to a certificate for your "
                 "own production, before shipment. Check the certificate's number.");
-  if (context.transaction.contains(key_of<v1::ExportNoteRecord>(event.number())))
+  // A replacement whose shipment was undone keeps the note of the lost certificate.
+  if (context.transaction.contains(key_of<v1::ExportNoteRecord>(event.number())) ||
+      (!certificate.replaces().empty() && find_export_note(context, certificate)))
     return fail(Reason::EXISTS_ALREADY, "number",
                 concat({"the certificate ", event.number(),
                         " already has an export note, which lists the production or purchase notes of its goods. A "

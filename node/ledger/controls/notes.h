@@ -24,7 +24,8 @@ inline constexpr std::string_view kPurchase = "purchase";
 bool licence_covers(const v1::LicenceRecord& licence, const v1::TradeNoteRecord& note);
 
 /// Deducts the listed carats from each note in `sources`, and returns their total. Fails with BAD_AMOUNT, NOT_FOUND,
-/// WRONG_PARTY, WRONG_STATE (a buyer has not signed, or a licence does not cover its note) or SOURCE_OVERDRAWN.
+/// WRONG_PARTY, WRONG_STATE (a buyer has not signed, or a licence does not cover its note), SOURCE_OVERDRAWN,
+/// or an error of require_from_open_areas().
 Result<std::int64_t> draw_notes(Context& context, const NoteDraws& sources);
 /// Credits `weight` back to a note. REQUIRES: it was drawn from that note.
 void return_to_note(Context& context, const std::string& id, std::int64_t weight);

@@ -13,7 +13,10 @@
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/controls.h"
+#include "node/ledger/controls/mines.h"
 #include "node/ledger/corrections/draws.h"
+#include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/closed_areas.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/recording/events.h"
@@ -35,6 +38,11 @@ bool has_same_receipt(const v1::CertificateRecord& a, const v1::CertificateRecor
          a.received_parcels() == b.received_parcels() && a.receipt_day() == b.receipt_day() &&
          a.receipt_vouched_by() == b.receipt_vouched_by() &&
          std::ranges::equal(a.received_values(), b.received_values(), is_same_value);
+}
+
+Result<void> require_unrestricted(const Context& context, const v1::CertificateRecord& goods) {
+  TRY(require_may_trade(context, goods));
+  return require_from_open_areas(context, goods);
 }
 
 void note_added_origins(Context& context, OriginSet added) {
@@ -88,7 +96,8 @@ Result<void> CertificateChange::correct_as(Side side, std::int64_t entered_ms, c
 
 Result<void> CertificateChange::correct_as_author() {
   // Replacing an old certificate must not make its details young again.
-  const std::int64_t entered_ms = before_.replaces().empty() ? before_.issued_ms() : before_.shipped_ms();
+  TRY_ASSIGN(const v1::CertificateRecord first, first_certificate_of(context_, before_));
+  const std::int64_t entered_ms = before_.replaces().empty() ? first.issued_ms() : first.shipped_ms();
   return correct_as(is_recorded() ? Side::kImporter : Side::kExporter, entered_ms, "the details of this certificate");
 }
 
@@ -174,7 +183,13 @@ Result<void> CertificateChange::settle_receipt() {
                     : ". If the declared weight is wrong too, it must be changed first (event correct.certificate).";
     return fits;
   }
-  if (received > before_.received_centicarats()) TRY(require_no_ban(context_, after_));
+  if (received > before_.received_centicarats()) {
+    // Admitting a banned origin must not make a correction fail that would pass without it.
+    v1::CertificateRecord as_declared = after_;
+    set_origins(as_declared, origins_of(before_));
+    if (after_.basis() == v1::BASIS_REEXPORT || !require_no_ban(context_, as_declared))
+      TRY(require_no_ban(context_, after_));
+  }
   if (has_new_weight || after_.parcels() != before_.parcels() ||
       after_.received_parcels() != before_.received_parcels())
     after_.set_state(is_incomplete(context_, after_, {received, 0, after_.received_parcels()})
@@ -183,32 +198,68 @@ Result<void> CertificateChange::settle_receipt() {
   return {};
 }
 
-Result<void> CertificateChange::check_past_measures() const {
-  const bool widens = change_.record.widens();
-  // No measure may refuse the admission of an origin, so a mere change of dates is checked with the earlier origins.
-  const auto may_trade = [&](const Context& then) { return require_may_trade(then, widens ? after_ : before_); };
-  if (widens || after_.issue_day() != before_.issue_day())
+Result<void> CertificateChange::check_past_measures(const v1::CertificateRecord& goods, bool checks_all) const {
+  const auto may_trade = [&](const Context& then) { return require_unrestricted(then, goods); };
+  if (checks_all || after_.issue_day() != before_.issue_day())
     TRY(is_recorded() ? require_allowed_during(context_, after_.issue_day(), "issue_day", may_trade)
                       : require_allowed_on_day(at_entry(), after_.issue_day(), "issue_day", may_trade));
-  if (is_recorded() || after_.ship_day() == 0 || (!widens && after_.ship_day() == before_.ship_day())) return {};
-  return require_allowed_during(context_, after_.ship_day(), "ship_day", may_trade);
+  if (is_recorded() || after_.shipped_ms() == 0 || (!checks_all && after_.ship_day() == before_.ship_day())) return {};
+  const std::int32_t day = after_.ship_day() != 0 ? after_.ship_day() : day_of(TimeMs{after_.shipped_ms()});
+  return require_allowed_during(context_, day, "ship_day", may_trade);
 }
 
-Result<void> CertificateChange::check_todays_measures() const {
-  const auto refuse = [](const Error& error) {
-    return fail(error.reason, error.field,
-                concat({"a correction that adds carats, removes an origin, changes the zone or the importer, or "
-                        "revives a certificate must pass today's restrictions, but ",
-                        error.message, error.message.ends_with('.') ? "" : ".",
-                        " Until that ends, attach a note with the true details (event cert.note)."}));
+Result<void> CertificateChange::check_measures(bool grows, bool takes_from_sources) {
+  // No measure may refuse the admission that it covers the goods, which then get its concern.
+  const auto admits_restriction = [&] {
+    return !require_no_embargo(context_, origins_of(after_), "") ||
+           (after_.basis() == v1::BASIS_PRODUCTION && !after_.zone().empty() &&
+            !require_area_open(context_, actor(Side::kExporter), after_.zone()));
   };
-  if (const Result<void> allowed = require_may_trade(context_, after_); !allowed) return refuse(allowed.error());
-  // A ban acts at the receipt. It refuses the correction only if it could not stop the goods there.
-  if (!is_confirmed(after_) && !require_no_ban(context_, after_)) return {};
+  if (!grows && !shipment_ && (!change_.record.widens() || admits_restriction()))
+    return check_past_measures(before_, false);
+  v1::CertificateRecord goods = after_;
+  // An added origin could have been admitted by a second correction, unless these are the goods that now leave.
+  if (!takes_from_sources && !shipment_) {
+    OriginSet kept = origins_of(after_).without(origins_of(after_).without(origins_of(before_)));
+    kept.has_unknown = true;
+    set_origins(goods, kept);
+  }
+  const Result<void> allowed = require_unrestricted(context_, goods);
+  if (!allowed && after_.shipped_ms() == 0)
+    return fail(allowed.error().reason, allowed.error().field,
+                concat({"goods that have not left must pass today's restrictions, but ", allowed.error().message,
+                        allowed.error().message.ends_with('.') ? "" : ".",
+                        " If they left before that began, also state the date of shipment and the seals."}));
+  TRY(check_past_measures(goods, true));
+  if (!allowed) need_independent_party();
+  if (grows) need_banning_importer();
+  return {};
+}
+
+void CertificateChange::need(NeededSignature signature) {
+  if (std::ranges::count(change_.needed, signature.role, &NeededSignature::role) == 0)
+    change_.needed.push_back(std::move(signature));
+}
+
+void CertificateChange::need_independent_party() {
+  // Only the stated dates put the trade before the restriction, so the proposer's word alone is not enough.
+  change_.passes_deadline = true;
+  const std::string other = acting_participant(context_, is_recorded() ? after_.exporter() : after_.importer());
+  const auto others_role = is_recorded() ? v1::SIGNER_ROLE_EXPORTER : v1::SIGNER_ROLE_IMPORTER;
+  const auto own_role = is_recorded() ? v1::SIGNER_ROLE_IMPORTER : v1::SIGNER_ROLE_EXPORTER;
+  if (is_unconnected(context_, other) || (other != context_.signer.party() && !trade_bar(context_, other)))
+    need({others_role, {other}, is_recorded()});
+  else
+    need({own_role, {}, true});  // The other side may have to sign too, so the motion cannot take its role.
+}
+
+void CertificateChange::need_banning_importer() {
+  // A ban acts at the receipt. The importer must agree only if its ban could not stop the goods there.
+  if (!is_confirmed(after_) && !require_no_ban(context_, after_)) return;
   v1::CertificateRecord shipped_now = after_;
   shipped_now.clear_shipped_ms();
-  if (const Result<void> allowed = require_no_ban(context_, shipped_now); !allowed) return refuse(allowed.error());
-  return {};
+  if (!require_no_ban(context_, shipped_now))
+    need({v1::SIGNER_ROLE_IMPORTER, {acting_participant(context_, after_.importer())}});
 }
 
 void CertificateChange::update_noted_measures() {
@@ -272,7 +323,10 @@ void CertificateChange::store() {
   }
   if (after_.weight_centicarats() != before_.weight_centicarats() && after_.first_weight_centicarats() == 0)
     after_.set_first_weight_centicarats(before_.weight_centicarats());
-  if (!has_same_receipt(before_, after_)) after_.set_receipt_corrections(after_.receipt_corrections() + 1);
+  if (!has_same_receipt(before_, after_)) {
+    after_.set_receipt_corrections(after_.receipt_corrections() + 1);
+    if (is_confirmed(after_)) after_.set_receipt_changed_ms(context_.now.value);
+  }
   count_correction(after_, change_);
 
   // What the certificate no longer needs stays only in the correction, so that corrections never fill the record.
@@ -306,18 +360,18 @@ Result<void> CertificateChange::finish() {
   TRY(settle_receipt());
 
   const OriginSet removed = origins_of(before_).without(origins_of(after_));
-  const bool widens = takes_from_sources || takes_from_notes || !removed.empty() || revives() ||
-                      after_.weight_centicarats() > before_.weight_centicarats() || after_.zone() != before_.zone() ||
-                      after_.importer() != before_.importer();
+  const bool grows = takes_from_sources || takes_from_notes || revives() ||
+                     after_.weight_centicarats() > before_.weight_centicarats() ||
+                     after_.importer() != before_.importer();
+  const bool widens = grows || !removed.empty() || after_.zone() != before_.zone();
   change_.record.set_widens(widens);
-  if (widens) TRY(check_todays_measures());
-  TRY(check_past_measures());
 
   need_importer();
   if (widens) need_expert();
   removed_origins_.add(removed);
   if (is_recorded() && !is_in_use(before_)) removed_origins_.add(origins_dropped_by(context_, after_));
   note_removed_origins(context_, removed_origins_, after_, change_);
+  TRY(check_measures(grows, takes_from_sources));
   if (after_.drawn_centicarats() > 0) note_added_origins(context_, origins_of(after_).without(origins_of(before_)));
   update_noted_measures();
   if (is_recorded()) settle_recording();

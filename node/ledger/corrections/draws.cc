@@ -2,12 +2,16 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/controls/mines.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/decimal.h"
@@ -23,14 +27,33 @@ Result<void> require_total(std::int64_t total, std::int64_t weight, std::string_
               format_hundredths(weight), " ct. Correct the ", what, " together with the weight."}));
 }
 
-/// Only re-exports have sources, so no cycle can arise if they draw on each other in the order of their entry.
-Result<void> require_no_cycle(const Context& context, const v1::CertificateRecord& before, const std::string& number) {
-  if (std::ranges::count(before.sources(), number, &v1::Source::number) > 0) return {};
-  const auto source = context.transaction.find<v1::CertificateRecord>(number);
-  if (!source || source->basis() != v1::BASIS_REEXPORT || source->issued_ms() < before.issued_ms()) return {};
-  return fail(Reason::CORRECTION_NOT_ALLOWED, "sources",
-              concat({"the re-export ", number, " was not entered before ", before.number(),
-                      ", so it cannot be its source. Name the import that the goods came from."}));
+/// Searches the ancestors of each added source for the record `id`, and reads each of them once. The order of entry
+/// proves nothing, because an earlier correction can have added a source that was entered later.
+template <typename Record, typename Draw>
+Result<void> search_for_cycle(const Context& context, const std::string& id, const Record& record,
+                              const google::protobuf::RepeatedPtrField<Draw>& sources,
+                              const std::string& (Draw::*name)() const) {
+  std::set<std::string> seen;
+  for (const Draw& kept : record.sources()) seen.insert((kept.*name)());
+  for (const Draw& added : sources) {
+    for (std::vector<std::string> open{(added.*name)()}; !open.empty();) {
+      const std::string next = std::move(open.back());
+      open.pop_back();
+      if (next == id)
+        return fail(Reason::CORRECTION_NOT_ALLOWED, "sources",
+                    concat({"the goods of ", (added.*name)(), " come from ", id,
+                            ", so they cannot also be its source. Check the sources of both."}));
+      // A record from which nothing is drawn has no descendants.
+      if (record.drawn_centicarats() == 0 || !seen.insert(next).second) continue;
+      if (!context.transaction.check_work())
+        return fail(Reason::TOO_COSTLY, "sources",
+                    concat({"too many records lie behind ", (added.*name)(), " to check that none comes from ", id,
+                            ". Add one source at a time, or explain the mistake in a note (event cert.note)."}));
+      if (const auto ancestor = context.transaction.find<Record>(next))
+        for (const Draw& draw : ancestor->sources()) open.push_back((draw.*name)());
+    }
+  }
+  return {};
 }
 
 }  // namespace
@@ -53,17 +76,18 @@ Result<bool> redraw_sources(Context& context, const v1::CertificateRecord& befor
     }
     TRY(require_total(total, after.weight_centicarats(), "sources"));
   }
+  TRY(search_for_cycle(context, before.number(), before, after.sources(), &v1::Source::number));
   bool takes_more = false;
-  OriginSet checked;
+  OriginSet origins;
   for (const auto& [number, difference] : differences) {
     if (difference < 0) return_draw(context, number, -difference);
     if (difference <= 0) continue;
     TRY(context.transaction.check_work());
-    TRY(require_no_cycle(context, before, number));
     v1::Source more;
     more.set_number(number);
     more.set_weight_centicarats(difference);
-    if (const Result<void> drawn = draw_source(context, more, checked); !drawn)
+    if (const Result<void> drawn = draw_source(context, more, origins, StockUse::kReexport, EmbargoCheck::kByCaller);
+        !drawn)
       return fail(drawn.error().reason, "sources",
                   concat({"the correction takes ", format_hundredths(difference), " ct more from ", number, ": ",
                           drawn.error().message}));
@@ -84,6 +108,10 @@ Result<OriginSet> current_source_origins(const Context& context, const v1::Certi
   return origins;
 }
 
+Result<void> require_no_cycle(const Context& context, const v1::TradeNoteRecord& purchase, const NoteDraws& sources) {
+  return search_for_cycle(context, purchase.id(), purchase, sources, &v1::NoteDraw::note);
+}
+
 Result<bool> redraw_notes(Context& context, const NoteDraws& before, const NoteDraws& after, std::int64_t weight) {
   std::map<std::string, std::int64_t> differences;
   for (const v1::NoteDraw& source : before) differences[source.note()] -= source.weight_centicarats();
@@ -102,8 +130,11 @@ Result<bool> redraw_notes(Context& context, const NoteDraws& before, const NoteD
     source.set_note(id);
     source.set_weight_centicarats(difference);
   }
-  if (!more.empty()) TRY(draw_notes(context, more));
-  return !more.empty();
+  if (more.empty()) return false;
+  // Stones must not leave a closed area on paper either.
+  TRY(require_from_open_areas(context, before));
+  TRY(draw_notes(context, more));
+  return true;
 }
 
 }  // namespace kimberlite::ledger

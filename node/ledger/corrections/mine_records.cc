@@ -57,15 +57,7 @@ Result<void> restate_production(const v1::CorrectNote& event, v1::TradeNoteRecor
 Result<void> restate_purchase(const Context& context, const v1::CorrectNote& event, v1::TradeNoteRecord& note) {
   if (event.mined_day() != 0)
     return fail(Reason::CORRECTION_NOT_ALLOWED, "mined_day", "this field does not apply to a purchase note. Omit it.");
-  // Only purchases have sources, so no cycle can arise if they draw on each other in the order of their entry.
-  for (const v1::NoteDraw& drawn : event.sources()) {
-    if (std::ranges::count(note.sources(), drawn.note(), &v1::NoteDraw::note) > 0) continue;
-    const auto source = context.transaction.find<v1::TradeNoteRecord>(drawn.note());
-    if (source && source->kind() == kPurchase && source->noted_ms() >= note.noted_ms())
-      return fail(Reason::CORRECTION_NOT_ALLOWED, "sources",
-                  concat({"the purchase ", drawn.note(), " was not entered before ", note.id(),
-                          ", so it cannot be its source. Name the note that the goods came from."}));
-  }
+  TRY(require_no_cycle(context, note, event.sources()));
   *note.mutable_sources() = event.sources();
   note.set_warranty_digest(event.warranty_digest());
   return {};
@@ -74,15 +66,16 @@ Result<void> restate_purchase(const Context& context, const v1::CorrectNote& eve
 Result<void> restate_note(const Context& context, const v1::CorrectNote& event, v1::TradeNoteRecord& note) {
   const bool is_purchase = note.kind() == kPurchase;
   TRY(require_weight(event.weight_centicarats()));
+  const bool is_mined_later = event.mined_day() > note.mined_day();
   TRY(is_purchase ? restate_purchase(context, event, note) : restate_production(event, note));
   const auto licence = [&](const std::string& id) { return context.transaction.find<v1::LicenceRecord>(id).value(); };
   if (event.licence() != note.licence()) TRY(require_may_leave_area(context, licence(note.licence()), "licence"));
-  if (event.licence() != note.licence() || event.weight_centicarats() > note.weight_centicarats()) {
+  const bool outlasts_licence = is_mined_later && note.mined_day() > licence(note.licence()).until_day();
+  if (event.licence() != note.licence() || event.weight_centicarats() > note.weight_centicarats() || outlasts_licence) {
     // The licence may have expired since the note was entered. A revocation or a closed area counts as of today.
-    Context then = context;
-    then.now = TimeMs{note.noted_ms()};
-    TRY(is_purchase ? load_valid_licence(then, event.licence(), {"buyer", "exporter"})
-                    : load_valid_licence(then, event.licence(), {"mine", "digger"}));
+    TRY(is_purchase
+            ? load_valid_licence(context, event.licence(), {"buyer", "exporter"}, day_of(TimeMs{note.noted_ms()}))
+            : load_valid_licence(context, event.licence(), {"mine", "digger"}, note.mined_day()));
   }
   note.set_licence(event.licence());
   note.set_holder(licence(event.licence()).holder());
@@ -97,7 +90,9 @@ Result<void> make_change(Context& context, const v1::CorrectLicence& event, Chan
   if (event.cancel() && event.revive())
     return fail(Reason::CORRECTION_NOT_ALLOWED, "revive",
                 "a correction cannot both cancel and revive a licence. Choose one.");
-  if (event.area() != before.area()) TRY(require_may_leave_area(context, before, "area"));
+  if (event.area() != before.area()) TRY(require_area_code(context, event.area()));
+  if (event.area().empty() || !is_same_area(before.participant(), event.area(), before.area()))
+    TRY(require_may_leave_area(context, before, "area"));
   v1::LicenceRecord licence = before;
   licence.set_kind(event.kind());
   licence.set_holder(event.holder());

@@ -1,12 +1,33 @@
 #include "node/ledger/lookups/closed_areas.h"
 
+#include <absl/strings/ascii.h>
+
+#include <algorithm>
+#include <string>
+
 #include "node/ledger/concat.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
 
+bool is_same_area(std::string_view participant, std::string_view one, std::string_view other) {
+  const std::string prefix = concat({participant, "-"});
+  const auto code_of = [&](std::string_view name) {
+    std::string code = absl::AsciiStrToUpper(std::string(name));
+    absl::StripAsciiWhitespace(&code);
+    std::ranges::replace(code, ' ', '-');
+    return code.starts_with(prefix) ? code : prefix + code;
+  };
+  return code_of(one) == code_of(other);
+}
+
 bool is_still_closed(const v1::AreaClosure& closure) {
   return closure.to_ms() == 0;
+}
+
+bool closure_applies(const Context& context, const v1::AreaClosure& closure) {
+  return is_still_closed(closure) &&
+         (closure.from_ms() <= context.now.value || !context.has(RulesFeature::kTrueDatesAtAnyTime));
 }
 
 v1::ClosedAreasRecord load_closed_areas(const Context& context, std::string_view participant) {
@@ -17,7 +38,10 @@ Result<void> require_area_open(const Context& context, std::string_view particip
   if (!context.has(RulesFeature::kClosedAreas)) return {};
   const v1::ClosedAreasRecord areas = load_closed_areas(context, participant);
   for (const v1::AreaClosure& closure : areas.closures()) {
-    if (!is_still_closed(closure) || (!zone.empty() && closure.zone() != zone)) continue;
+    const bool is_named = context.has(RulesFeature::kClosuresFollowNotes)
+                              ? is_same_area(participant, closure.zone(), zone)
+                              : closure.zone() == zone;
+    if (!closure_applies(context, closure) || (!zone.empty() && !is_named)) continue;
     if (zone.empty())
       return fail(
           Reason::ZONE_NOT_ALLOWED, "zone",
@@ -25,8 +49,8 @@ Result<void> require_area_open(const Context& context, std::string_view particip
                   " must name its zone of mining. Set the certificate's zone to the area where the diamonds were ",
                   "mined."}));
     return fail(Reason::ZONE_NOT_ALLOWED, "zone",
-                concat({"the area ", zone, " has been closed since ", format_date(day_of(TimeMs{closure.from_ms()})),
-                        " (reason: ", closure.cause(),
+                concat({"the area ", closure.zone(), " has been closed since ",
+                        format_date(day_of(TimeMs{closure.from_ms()})), " (reason: ", closure.cause(),
                         "). Diamonds mined there cannot be exported until the area is reopened."}));
   }
   return {};

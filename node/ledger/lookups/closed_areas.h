@@ -10,8 +10,14 @@
 
 namespace kimberlite::ledger {
 
+/// Returns true if two names denote the same area of `participant`. Capitals, spaces in place of hyphens, and the
+/// participant's code as a prefix make no difference, so "Tuli" is BW-TULI.
+bool is_same_area(std::string_view participant, std::string_view one, std::string_view other);
+
 /// Returns true if the area has not been reopened since this closure.
 bool is_still_closed(const v1::AreaClosure& closure);
+/// Returns true if the area is still closed, unless the context judges a time before the closure.
+bool closure_applies(const Context& context, const v1::AreaClosure& closure);
 
 /// Returns the participant's current and past closures. The record is empty if there are none.
 v1::ClosedAreasRecord load_closed_areas(const Context& context, std::string_view participant);

@@ -55,8 +55,9 @@ LabelSql label_sql(Followed::Kind kind) {
   if (kind == Followed::Kind::kOrigins) return {"origins", "origins", "n.participant"};
   if (kind == Followed::Kind::kLicence) return {"NULL", "NULL", "iif(n.licence = ?2, ?1, NULL)"};
   // The area of a buyer's licence does not tell where the goods were mined.
-  return {"iif(zone = ?2 AND ?3 IN ('', exporter), ?1, NULL)", "NULL",
-          "iif(n.kind = 'production' AND l.area = ?2 AND ?3 IN ('', n.participant), ?1, NULL)"};
+  return {
+      "iif(same_area(exporter, zone, ?2) AND ?3 IN ('', exporter), ?1, NULL)", "NULL",
+      "iif(n.kind = 'production' AND same_area(n.participant, l.area, ?2) AND ?3 IN ('', n.participant), ?1, NULL)"};
 }
 
 /// Removes the first field and its separator from `text`, and returns the field.

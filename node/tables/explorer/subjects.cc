@@ -63,7 +63,7 @@ constexpr SubjectSources kAreaSources{.certificates = R"(
   SELECT key FROM certificates WHERE zone = $id AND exporter = $code
   UNION ALL SELECT about FROM corrections WHERE before_zone = $id AND before_exporter = $code)",
                                       .licences = R"(
-  SELECT key FROM licences WHERE area = $id AND participant = $code
+  SELECT key FROM licences WHERE participant = $code AND same_area(participant, area, $id)
   UNION ALL SELECT about FROM corrections WHERE before_licence_area = $id AND participant = $code)",
                                       .other_events = R"(
   SELECT log_index, position FROM (

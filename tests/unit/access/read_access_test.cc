@@ -410,5 +410,20 @@ TEST(ReaderTest, UnpublishedReportIsLimitedToParticipantsAndTheTeam) {
       << "the list contains only the reviews that the observer may read";
 }
 
+TEST(ExportNotes, ATraderLearnsOnlyThatItsOwnCertificateHasNone) {
+  v1::CertificateRecord certificate;
+  certificate.set_exporter("BW");
+  certificate.set_exporter_trader("A");
+  test::MemoryState state;
+  state.put("certificate/BW-0000001", certificate);
+  const auto may_read = [&](const char* trader, const std::optional<std::string>& note) {
+    return may_read_record({AccessScope::kOwnParcels, "BW", trader}, "export-note/BW-0000001", note, &state)
+        .has_value();
+  };
+  EXPECT_TRUE(may_read("A", std::nullopt));
+  EXPECT_FALSE(may_read("A", ""));
+  EXPECT_FALSE(may_read("B", std::nullopt));
+}
+
 }  // namespace
 }  // namespace kimberlite::access

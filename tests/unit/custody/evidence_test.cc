@@ -280,7 +280,8 @@ TEST_F(EvidenceTest, TheSummaryListsTheConcernsOfAllRecordsOnce) {
   for (const boost::json::value& concern : summary.at("concerns").as_array())
     listed.push_back(serialize(concern.at("record")) + serialize(concern.at("code")));
   EXPECT_THAT(listed, ElementsAre(R"("BW-0000003""duplicate_reported")", R"("IN-0000002""seized")",
-                                  R"("licence/L-1""area_closed")", R"("licence/L-2""licence_revoked")"));
+                                  R"("BW-0000003""area_closed")", R"("licence/L-1""area_closed")",
+                                  R"("licence/L-2""licence_revoked")"));
 }
 
 TEST_F(EvidenceTest, TheHeadlineIsClearOnlyIfTheFileIsComplete) {

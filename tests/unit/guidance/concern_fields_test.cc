@@ -42,7 +42,7 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
      "acknowledgement earlier_acknowledgements unchecked history zone late_cause measures second_papers dispute "
      "presented_twice printed_number contest last_correction proposals revision revision_envelope_id "
      "receipt_corrections removed_origins former_importers unattested_centicarats replaces written_off_centicarats "
-     "ban_exception excepted_bans"},
+     "ban_exception excepted_bans ship_day"},
     {"CertificateRecord", "allocated", "Every view of the sources states it. Allocation is ordinary in a trading hub."},
     {"CertificateRecord", "value_cents received_value_cents declared_value received_values earlier_values bookings",
      "Concerns reach readers who may not see prices. A warning before the receipt compares the values."},
@@ -51,8 +51,9 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"CertificateRecord", "private_digest scan_digest receipt_digest salt", "A digest states nothing about the goods."},
     {"CertificateRecord", "seals",
      "The ledger has no second report of the numbers. Officers compare them on the page."},
-    {"CertificateRecord", "issue_day ship_day receipt_day", "The rules check these dates, which statistics use."},
-    {"CertificateRecord", "arrived_ms first_weight_centicarats supplements", "The history has the same facts."},
+    {"CertificateRecord", "issue_day receipt_day", "The rules check these dates, which statistics use."},
+    {"CertificateRecord", "arrived_ms first_weight_centicarats supplements receipt_changed_ms",
+     "The history has the same facts."},
     {"CertificateRecord", "approvers technical replaced_by closing", "The state has its own verdict."},
     {"CertificateRecord", "vouched_by receipt_vouched_by",
      "Every view states who vouches. Trade with participants that are not connected is ordinary."},
@@ -88,7 +89,7 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"HistoryLine", "event by holder at_ms cause correction"},
     {"HistoryLine", "measured_centicarats counted_parcels seal_condition"},
     {"HistoryLine", "envelope_id", "It only locates the event."},
-    {"HistoryLine", "on_behalf_of", "A concern names the office that vouches for the event."},
+    {"HistoryLine", "on_behalf_of"},
     {"LotRecord", "lot origin origins unknown_origin weight_centicarats drawn_centicarats written_off_centicarats"},
     {"LotRecord", "added_ms motion cause", "Every view states that the lot is declared stock, and names its motion."},
     {"LotRecord", "holder salt", "Neither states anything about the goods."},
@@ -114,12 +115,15 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"LicenceRecord", "holder granted_ms salt", "The rules check a licence when a note cites it."},
     {"LicenceRecord", "inspections", "An inspection that has consequences revokes the licence."},
     {"LicenceRecord", "corrections proposals", "Only the latest applied correction is a concern."},
-    {"TradeNoteRecord", "id kind licence mined_day noted_ms cancelled last_correction"},
+    {"TradeNoteRecord", "id kind licence mined_day sources noted_ms cancelled last_correction"},
     {"TradeNoteRecord", "corrections proposals first_weight_centicarats",
      "Only the latest applied correction is a concern."},
-    {"TradeNoteRecord",
-     "participant weight_centicarats drawn_centicarats sources warranty_digest holder signed_ms salt",
+    {"TradeNoteRecord", "participant weight_centicarats drawn_centicarats warranty_digest holder signed_ms salt",
      "The rules check a note when it is entered or drawn on."},
+    {"ExportNoteRecord", "sources released_ms"},
+    {"ExportNoteRecord", "number noted_ms salt", "They state nothing about the goods."},
+    {"NoteDraw", "note"},
+    {"NoteDraw", "weight_centicarats", "A concern applies however few carats it covers."},
     {"RecordingsRecord", "proposals", "A pending recording has no certificate yet."},
     {"RecordingsRecord", "entries salt", "The rules derive each certificate's presented_twice from it."},
     {"NotesRecord", "number notes salt", "Any observer may add a note, and nothing can be derived from prose."},
@@ -132,7 +136,8 @@ const std::vector<const Descriptor*> kAssessedRecords = {
     v1::MeasureIndex::descriptor(),      v1::MeasureRecord::descriptor(),      v1::BanRecord::descriptor(),
     v1::UnknownOriginBans::descriptor(), v1::LicenceRecord::descriptor(),      v1::ClosedAreasRecord::descriptor(),
     v1::RecordingsRecord::descriptor(),  v1::NotesRecord::descriptor(),        v1::TechnicalRecord::descriptor(),
-    v1::CorrectionRecord::descriptor(),  v1::AddedOriginsRecord::descriptor(), v1::TradeNoteRecord::descriptor()};
+    v1::CorrectionRecord::descriptor(),  v1::AddedOriginsRecord::descriptor(), v1::TradeNoteRecord::descriptor(),
+    v1::ExportNoteRecord::descriptor()};
 
 /// Maps names such as "Dispute.cause" to whether the assessment reads the field.
 using FieldUses = std::map<std::string, bool>;

@@ -5,7 +5,7 @@
 // 2. a mistaken replacement, decision of an expert, or report of a duplicate;
 // 3. a repair that a measure, a ban or a closed area forbids;
 // 4. an export note on a certificate that should have none;
-// 5. a note that the mistake kept out until its licence had expired.
+// 5. a purchase that the mistake kept out until its licence had expired.
 //
 // The stories do contain these, and the functions below recognize them:
 // 6. a receipt on paper that is missing when its importer connects;

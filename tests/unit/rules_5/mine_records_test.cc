@@ -3,6 +3,9 @@
 
 #include <string>
 
+#include "node/guidance/concerns/advice.h"
+#include "node/ledger/controls/mines.h"
+#include "proto/base/civil_time.h"
 #include "tests/unit/rules_5/correcting.h"
 
 namespace kimberlite::ledger {
@@ -32,6 +35,19 @@ class CorrectingMines : public Correcting {
     event.set_mined_day(note(id).mined_day());
     *event.mutable_sources() = note(id).sources();
     return with(event, fields);
+  }
+  /// Returns the names of the warnings and concerns that BW sees before it signs the event.
+  [[nodiscard]] std::string advice_on(const v1::Event& event) const {
+    const guidance::UsualLookup usual = [](const std::string&) { return std::optional<guidance::Usual>(); };
+    const auto advice =
+        guidance::advise({.state = world.state(), .signer = {"BW", world.now()}, .usual = usual}, event);
+    std::string names;
+    for (const auto& warning : advice.warnings) names.append(warning.name).append(";");
+    for (const auto& concern : advice.concerns.list) names.append(concern.code()).append(";");
+    return names;
+  }
+  static v1::Event link_to(const std::string& number, const std::string& from) {
+    return event_from({{"action", "export.note"}, {"number", number}, {"sources", draws({{from, kWeight}}, "note")}});
   }
   void export_all(const std::string& number) {
     by("BW", production(world, number, "EC"),
@@ -79,6 +95,73 @@ TEST_F(CorrectingMines, NothingLeavesOrGrowsInAClosedArea) {
   refused("BW", restate("P1", {{"carats", "10001"}}), Reason::ZONE_NOT_ALLOWED);
   refused("BW", amend(kNumber, {{"zone", "BW-B"}}), Reason::ZONE_NOT_ALLOWED);
   by("BW", restate("P1", {{"carats", "9000"}}));
+}
+
+constexpr const char* kOtherMine =
+    R"({"action":"licence.grant","id":"L3","kind":"mine","holder":"M","until_date":"2007-12-31"})";
+constexpr const char* kOtherProduction =
+    R"({"action":"production.note","id":"P3","licence":"L3","carats":"50000","mined_date":"2007-02-01"})";
+
+TEST_F(CorrectingMines, AClosureFollowsPurchasesAndEarlierSpellings) {
+  start_under_4();
+  by("BW", with(kOtherMine, {{"area", "Tuli east"}}), with(kOtherMine, {{"id", "L2"}, {"kind", "buyer"}}),
+     kOtherProduction, with(kOtherMine, {{"id", "L4"}}), with(kOtherProduction, {{"id", "P4"}, {"licence", "L4"}}),
+     R"({"action":"purchase.note","id":"B1","licence":"L2","sources":[{"note":"P3","carats":"40000"}]})");
+  accept(world, root("BW"), R"({"action":"area.close","zone":"BW-TULI-EAST","cause":"unrest"})");
+  for (const char* number : {"BW-0000001", "BW-0000002", "BW-0000003"})
+    by("BW", with(production(world, number, "EC"), {{"zone", "BW-B"}}));
+  by("BW", link_to(kNumber, "B1"), link_to("BW-0000002", "B1"), ship("BW-0000002"));
+  EXPECT_EQ(advice_on(ship(kNumber)), "area_closed;zone_differs;");
+
+  upgrade();
+  EXPECT_EQ(advice_on(ship(kNumber)), "trade_barred;zone_differs;");
+  for (const v1::Event& event :
+       {ship(kNumber), link_to("BW-0000003", "B1"), with(kOtherProduction, {{"id", "P5"}}),
+        amend(kNumber, {{"zone", "BW-C"}}), amend(kNumber, {{"notes", draws({{"P4", kWeight}}, "note")}}),
+        restate("B1", {{"sources", draws({{"P4", 4 * kWeight}}, "note")}}),
+        with(production(world, "BW-0000004", "EC"), {{"zone", "TULI-EAST"}})})
+    refused("BW", event, Reason::ZONE_NOT_ALLOWED);
+  refused("BW", with(kOtherMine, {{"id", "L5"}, {"area", "bw-tuli"}}), Reason::FIELD_OUT_OF_RANGE);
+  by("BW", link_to("BW-0000003", "P4"), ship("BW-0000003"),
+     with(kRestatedLicence, {{"id", "L3"}, {"area", "BW-TULI-EAST"}}));
+  accept(world, root("BW"), R"({"action":"area.open","zone":"BW-TULI-EAST","cause":"peace"})");
+  by("BW", ship(kNumber));
+}
+
+TEST_F(CorrectingMines, FollowingNotesEndsAtTheWorkLimit) {
+  NoteDraws many;
+  for (std::uint64_t count = 0; count < 2 * kEnvelopeWorkBytesMax / kRecordAccessBytes; ++count)
+    many.Add()->set_note(std::to_string(count));
+  EXPECT_EQ(mines_behind(Transaction(world.state()), many).error().reason, Reason::TOO_COSTLY);
+}
+
+TEST_F(CorrectingMines, ProductionCanBeEnteredAfterItsLicenceExpired) {
+  start_under_4();
+  const std::string last_day = format_date(world.today());
+  by("BW", with(kOtherMine, {{"until_date", last_day}}));
+  world.set_time(TimeMs{world.now().value + kDayMs});
+  const v1::Event in_time = with(kOtherProduction, {{"mined_date", last_day}});
+  refused("BW", in_time, Reason::WRONG_STATE);
+  upgrade();
+  const boost::json::object too_late{{"mined_date", format_date(world.today())}};
+  refused("BW", with(kOtherProduction, too_late), Reason::WRONG_STATE);
+  by("BW", in_time);
+  refused("BW", restate("P3", too_late), Reason::WRONG_STATE);
+  by("BW", restate("P3", {{"carats", "50001"}}));
+}
+
+TEST_F(CorrectingMines, DoubtfulNotesCauseWarningsBeforeSigning) {
+  by("BW", with(production(world, kNumber, "EC"), {{"zone", "BW-B"}}), kOtherMine,
+     R"({"action":"licence.revoke","id":"L1","cause":"fraud"})");
+  EXPECT_EQ(advice_on(link_to(kNumber, "P1")), "zone_differs;revoked_source;");
+  by("BW", link_to(kNumber, "P1"));
+  EXPECT_EQ(advice_on(amend(kNumber, {{"zone", "BW-A"}})), "revoked_source;");
+  EXPECT_TRUE(advice_on(void_certificate(kNumber)).contains("notes_stay_drawn"));
+  EXPECT_EQ(advice_on(with(kOtherProduction, {{"mined_date", "2005-01-01"}})), "old_production;");
+  by("BW", ship(kNumber));
+  world.set_time(TimeMs{world.now().value + kDayMs});
+  by("BW", with(kOtherProduction, {{"mined_date", format_date(world.today())}}));
+  EXPECT_EQ(advice_on(amend(kNumber, {{"notes", draws({{"P3", kWeight}}, "note")}})), "mined_after_export;");
 }
 
 TEST_F(CorrectingMines, ABuyerSignsAgainAndPurchasesFormNoCycle) {

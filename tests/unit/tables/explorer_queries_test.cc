@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <cstdint>
 #include <string>
@@ -87,7 +88,7 @@ INSTANTIATE_TEST_SUITE_P(Readers, ExplorerQueries,
 
 class ExplorerSubjects : public CustodyLedgerTest {
  protected:
-  ExplorerSubjects() : CustodyLedgerTest(5) { mine(); }
+  explicit ExplorerSubjects(std::uint32_t rules = 5) : CustodyLedgerTest(rules) { mine(); }
 
   Lines events_of(const std::string& subject) {
     return lines("activity?order=-log_index&subject=" + subject, {"action", "licence", "area"},
@@ -112,14 +113,30 @@ TEST_F(ExplorerSubjects, AnAreaHasTheEventsOfItsLicencesAndCertificates) {
   EXPECT_EQ(found("tuli"), (Lines{"area|BW|BW-TULI", "area|GH|BW-TULI"}));
 }
 
-TEST_F(ExplorerSubjects, ACorrectionDoesNotHideALicenceFromItsFormerArea) {
+/// Under rules version 4, a licence's area is free text.
+class ExplorerOfEarlierAreas : public ExplorerSubjects {
+ protected:
+  ExplorerOfEarlierAreas() : ExplorerSubjects(4) {}
+};
+
+TEST_F(ExplorerOfEarlierAreas, AnAreaIncludesItsOtherSpellings) {
+  by("BW",
+     R"({"action":"licence.grant","id":"L-9","kind":"mine","holder":"M","area":"Tuli","until_date":"2007-12-31"})",
+     R"({"action":"production.note","id":"P-9","licence":"L-9","carats":"1","mined_date":"2007-01-01"})");
+  EXPECT_EQ(events_of("area/BW/BW-TULI").front(), "production.note|L-9|Tuli");
+  EXPECT_EQ(std::ranges::count(lines("holdings?area=BW-TULI", {"record"}), "P-9"), 1);
+}
+
+TEST_F(ExplorerOfEarlierAreas, ACorrectionDoesNotHideALicenceFromItsFormerArea) {
   const boost::json::object licence{
       {"id", "L-9"}, {"kind", "mine"}, {"holder", "M"}, {"until_day", world_.today() + 9}};
-  by("BW", test::with(R"({"action":"licence.grant","area":"North/East"})", licence),
-     test::with(R"({"action":"correct.licence","area":"South","cause":"a mistake"})", licence));
+  by("BW", test::with(R"({"action":"licence.grant","area":"North/East"})", licence));
+  test::accept(world_, test::root("EC"), R"({"action":"rules.begin","number":5})");
+  world_.set_time(TimeMs{world_.now().value + 1});
+  by("BW", test::with(R"({"action":"correct.licence","area":"SOUTH","cause":"a mistake"})", licence));
   EXPECT_EQ(found("north"), Lines{"area|BW|North/East"});
-  for (const std::string area : {"North/East", "South"})
-    EXPECT_EQ(events_of("area/BW/" + area), (Lines{"correct.licence|L-9|South", "licence.grant|L-9|North/East"}));
+  for (const std::string area : {"North/East", "SOUTH"})
+    EXPECT_EQ(events_of("area/BW/" + area), (Lines{"correct.licence|L-9|SOUTH", "licence.grant|L-9|North/East"}));
 }
 
 TEST_F(ExplorerSubjects, TradersAndOfficesHaveTheirOwnEvents) {

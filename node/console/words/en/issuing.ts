@@ -71,7 +71,7 @@ export const issuingTexts = {
   basis_missing: 'Choose own production or re-export.',
   origin_country: 'Country of origin',
   origin_country_missing: 'Enter the country where the diamonds were mined.',
-  origin_more: 'Add a mining zone or another country of origin',
+  origin_more: 'Add another country of origin',
   origin_zone: 'Mining zone',
   origin_zone_hint:
       'Required if the country’s exports are limited to certain mining zones, or if the country has closed a mining ' +

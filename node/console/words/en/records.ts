@@ -84,7 +84,7 @@ export const recordTexts = {
   record_dissent_digest: 'Digital fingerprint of the dissenting opinion file',
   record_done: 'Completed on',
   record_donor: 'Donor',
-  record_drawn_carats: 'Carats already used for exports',
+  record_drawn_carats: 'Carats already sold or exported',
   record_due_date: 'Due',
   record_effect: 'Effect',
   record_ends: 'Ends',

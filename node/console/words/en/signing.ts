@@ -25,8 +25,8 @@ export const signingTexts = {
   country_signs: 'This country ({country}) is represented in the Kimberley Process by another participant ({who}).',
   country_unconnected: '{who}: does not use this ledger',
   importer_unconnected:
-      'The destination country ({who}) does not use this ledger, so you will have to record its import confirmation ' +
-      'yourself. Leave “{field}” empty, because that country has no registered traders.',
+      'The destination country ({who}) does not use this ledger, so the exporting office will record its import ' +
+      'confirmation. Leave “{field}” empty, because that country has no registered traders.',
   left_empty: 'Fill in “{field}”.',
   sum: 'Total: {carats} carats, {usd} US dollars',
   sum_carats: 'Total: {carats} carats',

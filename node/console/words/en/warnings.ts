@@ -56,6 +56,8 @@ export const warningTexts = {
   doubt_repeat_digest:
       'Certificate {number} was already issued for the same application or file. Do not sign a second ' +
       'certificate unless you void that one.',
+  doubt_repeat_record:
+      'Your import {number} has the same goods and trader, and both will count. If they are one shipment, cancel the record with the wrong number.',
   doubt_repeat_row: 'The earlier row for {number} describes the same shipment. Check that these are different goods.',
   doubt_repeat_unchecked: 'The check for repeated certificates could not be completed. Make sure that the same ' +
       'goods have no certificate yet.',
@@ -86,6 +88,14 @@ export const warningTexts = {
   malformed_trader: 'Enter a registered trader ID, such as BW-TRADER-01. Never enter a company’s name here.',
   doubt_ambiguous: 'Several certificates have the number {number}. Enter one of these IDs instead: {ids}.',
   doubt_unknown_origin: 'Some of these diamonds are of unknown origin. The certificate will state that.',
+  doubt_several_deliveries:
+      'The statistics apply this change to the first delivery, of {date}. Later deliveries keep their dates, unless ' +
+      'the new totals leave nothing for the first.',
+  doubt_deliveries_merged:
+      'The statistics will count all deliveries of these goods on {date}. To keep their dates, change the receipt ' +
+      'separately, at your own government’s node.',
+  doubt_report_stays:
+      'The importing trader’s report of delivery stays. If the goods have not arrived, undo that report next.',
   doubt_price_in_text:
       'The reason seems to contain a price. Every participant and observer can read the reason, and it cannot be ' +
       'removed. Give the reason without the amount.',
@@ -99,9 +109,24 @@ export const warningTexts = {
   doubt_licence_uncovers:
       'After this correction, any records under the licence {licence} can no longer be drawn from, until each is ' +
       'corrected to its true licence.',
+  doubt_zone_differs:
+      'The certificate names the mining zone {zone}, but the production note {record} traces its goods to {area}.',
+  doubt_mined_after_export:
+      'The production note {record} is dated after the shipment, so it may not cover these goods.',
+  doubt_revoked_source:
+      'The goods include diamonds mined under the revoked licence {licence}. Check why it was revoked.',
+  doubt_old_production: 'The date of mining, {date}, is more than a year ago. Check the year.',
+  doubt_notes_stay_drawn:
+      'The carats stay drawn from their production or purchase notes. To export the goods under another ' +
+      'certificate, release them afterwards.',
+  doubt_repeat_note:
+      'The production note {record} has the same licence, weight and date. Check that these are different goods.',
   doubt_licence_shortened:
       'After this correction, any records under the licence {licence} for goods mined or bought after {date} can no ' +
       'longer be drawn from, until each is corrected to its true licence.',
+  doubt_motion_expired:
+      'This motion could be carried out only until {date}. Closing it only records the result. To act on it, propose ' +
+      'a new motion.',
   doubt_undated_receipt:
       'No date was given, so the goods will count as received today. The entry that was undone was dated {date}. If ' +
       'today is wrong, give the true date and the reason for the delay.',
@@ -111,6 +136,10 @@ export const warningTexts = {
   doubt_expired_record:
       'This certificate expired on {date}. Check that the goods left by that date. If they did not, do not release ' +
       'them, and contact the exporting authority.',
+  doubt_no_production: 'This reports that no carats were mined in {period}. If that is wrong, enter the whole weight.',
+  doubt_replaces_report: 'This replaces the whole report for {period}. Any value, document or infringement that you ' +
+      'do not enter again is dropped.',
+  doubt_empty_report: 'This annual report is empty. Attach the report or its sections.',
   doubt_undated_late_record:
       'No date was given, so the goods will count as received today. The certificate was issued on {date}, and was ' +
       'recorded late. If today is wrong, give the true date and the reason for the delay.',
@@ -130,6 +159,8 @@ export const warningTexts = {
   doubt_held: 'The goods will be held. Reason: {cause}',
   doubt_presented: 'A certificate with this number has already been presented: {ids}.',
   doubt_final_step: 'This network’s rules cannot undo this step. Check that {number} is the right certificate.',
+  doubt_past_trade: 'A restriction or a ban covers these goods today. Sign only if your own evidence shows that they ' +
+      'left on {date}, with the corrected details.',
   doubt_not_recordable:
       'This certificate can no longer be recorded again, so you could never re-export its {carats} ct. If the goods' +
       ' exist, keep the record, and attach a note with the true details.',

@@ -1,0 +1,43 @@
+// Follows a certificate's export note back to the mines, in the proven records of a file.
+import type {AssessedRecords} from './assessed_records';
+import type {Message} from './reader';
+
+export const productionBasis = 1;
+/// The most replaced certificates that are searched for an export note.
+const replacementsMax = 100;
+
+/// A production note, with the area of its licence or ''.
+export interface MinedGoods {
+  note: string;
+  minedDay: number;
+  area: string;
+}
+
+/// Returns true if two names denote the same area of a participant, as "Tuli" and "BW-TULI" do.
+export function isSameArea(participant: string, one: string, other: string): boolean {
+  const codeOf = (name: string) => {
+    const code = name.replace(/[a-z]/g, (letter) => letter.toUpperCase()).trim().replace(/ /g, '-');
+    return code.startsWith(`${participant}-`) ? code : `${participant}-${code}`;
+  };
+  return codeOf(one) === codeOf(other);
+}
+
+/// Returns the production notes of a certificate's goods, breadth first. May throw `unavailable`.
+export function minesBehind(records: AssessedRecords, {basis, number, replaces}: Message): MinedGoods[] {
+  if (basis !== productionBasis) return [];
+  let link = records.find('export-note', number);
+  for (let lost = replaces, passed = 0; !link && lost && passed < replacementsMax; ++passed) {
+    link = records.find('export-note', lost);
+    if (!link) lost = records.find('certificate', lost)?.['replaces'];
+  }
+  if (!link || link['releasedMs'] !== 0) return [];
+  const notes = new Set<string>((link['sources'] as Message[]).map(({name}) => name));
+  const mines: MinedGoods[] = [];
+  // A Set's iterator also visits the entries that are added during the loop.
+  for (const note of notes) {
+    const {kind, licence, minedDay, sources} = records.require('trade-note', note);
+    for (const {name} of sources as Message[]) notes.add(name);
+    if (kind !== 'purchase') mines.push({note, minedDay, area: records.require('licence', licence)['area']});
+  }
+  return mines;
+}

@@ -1,0 +1,28 @@
+// Warns about production, purchase and export notes. Thread-safe if the state reader and the callback are.
+//
+// - "zone_differs", "mined_after_export": the certificate will have that concern after the event.
+// - "revoked_source": the goods were mined under a licence that has been revoked.
+// - "old_production": the date of mining is more than a year ago.
+// - "notes_stay_drawn": a certificate ends, but keeps the carats of its export note.
+// - "repeat_note": another production note has the same licence, weight and date.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "kimberlite/v1/controls.pb.h"
+#include "node/guidance/warnings/repeat_finder.h"
+#include "node/guidance/warnings/warnings.h"
+
+namespace kimberlite::guidance {
+
+/// Appends all of these warnings but "repeat_note". REQUIRES: the genesis state is applied.
+void add_note_warnings(const StateReader& state, const v1::Event& event, TimeMs now,
+                       std::vector<EventWarning>& warnings);
+
+/// Returns the id of a note that `note` repeats, or nullopt if the tables have none or are unavailable.
+std::optional<std::string> find_repeated_note(const TableLookup& tables, const v1::ProductionNote& note);
+EventWarning repeated_note_warning(const std::string& earlier_id);
+
+}  // namespace kimberlite::guidance
