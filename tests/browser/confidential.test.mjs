@@ -313,7 +313,7 @@ test('an unchecked value is counted, and a restated weight stands apart from the
   const reported = await see('one wrong value can cancel any amount');
   assert.match(reported, /export certs\s+2\s+2\s/);
   assert.match(reported, /export carats\s+3,000\.00\s+2,900\.00\s+1\s+yes/);
-  assert.match(reported, /export usd\s+176,000\.00\s+176,000\.00\s+1\s+Exact sum · 1 value unchecked/);
+  assert.match(reported, /export usd\s+176,000\.00\s+168,000\.00\s+1\s+Exact sum · 1 value unchecked[\s1]+yes/);
   await open('events/stats.trade/2007Q3');
   await browser.press('Continue');
   await see('restated from 3000.00 to 2900.00 carats');

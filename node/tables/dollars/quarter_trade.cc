@@ -43,12 +43,13 @@ std::set<v1::TradeFlow> outdated_flows(const QueryResult& result) {
   std::set<v1::TradeFlow> flows;
   for (const auto& row : result.rows) {
     bool is_outdated = false;
-    bool is_export = false;
+    std::string_view what;
     for (std::size_t column = 0; column < result.columns.size(); ++column) {
       if (result.columns[column] == "outdated") is_outdated = !row[column].is_null;
-      if (result.columns[column] == "what") is_export = row[column].text.starts_with("export_");
+      if (result.columns[column] == "what") what = row[column].text;
     }
-    if (is_outdated) flows.insert(is_export ? v1::TRADE_FLOW_EXPORT : v1::TRADE_FLOW_IMPORT);
+    if (is_outdated && !what.ends_with("_usd"))
+      flows.insert(what.starts_with("export_") ? v1::TRADE_FLOW_EXPORT : v1::TRADE_FLOW_IMPORT);
   }
   return flows;
 }

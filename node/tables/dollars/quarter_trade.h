@@ -20,7 +20,7 @@ v1::TradeFigures quarter_figures(const QueryResult& result, std::string_view flo
 
 /// Returns the query that compares the quarter's report with the ledger.
 Query filed_report_query(const std::string& participant, const std::string& quarter);
-/// Returns the flows that the rows of filed_report_query() mark as outdated.
+/// Returns the flows whose certificates or carats the rows of filed_report_query() mark as outdated.
 std::set<v1::TradeFlow> outdated_flows(const QueryResult& result);
 
 }  // namespace kimberlite::tables

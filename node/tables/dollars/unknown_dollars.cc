@@ -14,11 +14,13 @@ struct UnknownCause {
 constexpr UnknownCause kConfidentialCause{
     "confidential",
     "confidential: the figure needs a value that you cannot read here. Only the exporter and the importer can, each at "
-    "its own node."};
+    "its own node and with its own key (--read-as CODE)."};
+constexpr UnknownCause kUnreportedCause{"not reported", "not reported: a report of production states no value."};
 constexpr UnknownCause kHeldBackCause{
     "held back",
-    "held back: these dollars are left out here, because they, or their difference from earlier ones, could reveal a "
-    "single price. Any total that was proven remains in the table proven_totals."};
+    "held back: these dollars are left out here, for example because they could reveal a single price, include "
+    "corrections of another quarter, or could not be decrypted. Any total that was proven remains in the table "
+    "proven_totals."};
 constexpr UnknownCause kInSpanCause{"in span", "in span: these dollars are proven only together with other quarters."};
 constexpr UnknownCause kApartCause{
     "see apart",
@@ -36,6 +38,9 @@ constexpr UnknownCause kNotComparedCause{
 constexpr std::string_view kRestatedFootnote =
     "Proven dollars stand beside the certificates and carats that they were proven for. The columns that begin with "
     "\"reported\" have the latest reported figures, which include later corrections.";
+constexpr std::string_view kOvertakenFootnote =
+    "outdated: a late entry or correction has changed the quarter since its dollars were proven. The change counts in "
+    "the proven total of the quarter in which it was made.";
 
 /// One row of a result, with its cells by column name.
 struct NamedRow {
@@ -92,6 +97,7 @@ const UnknownCause* cause_of_null(std::string_view table, const NamedRow& row, s
   if (table == "history" && (row.text("event") == "cert.replace" || row.text("event") == "receipt.acknowledge"))
     return nullptr;
   if (table != "certificates_values" && !has_goods_for(row, prefix)) return nullptr;
+  if (prefix == "mined_" || row.text("item") == "Mined, as reported") return &kUnreportedCause;
   const bool is_report = table.starts_with("statistics") || table.starts_with("event_stats_") || table == "published" ||
                          table == "vintages";
   return is_report ? &kHeldBackCause : &kConfidentialCause;
@@ -114,6 +120,11 @@ std::vector<std::string_view> name_unknown_dollars(std::string_view table, Query
     return !row.text("reported_exports").empty() || !row.text("reported_imports").empty();
   };
   if (table == "published" && std::ranges::any_of(result.rows, is_restated)) footnotes.push_back(kRestatedFootnote);
+  const auto is_overtaken = [&](const auto& cells) {
+    const NamedRow row{result, cells};
+    return row.text("status") == "proven" && !row.text("outdated").empty();
+  };
+  if (table == "reported" && std::ranges::any_of(result.rows, is_overtaken)) footnotes.push_back(kOvertakenFootnote);
   return footnotes;
 }
 

@@ -3,7 +3,7 @@
 -- decimals, and is rounded half up in integer arithmetic.
 
 -- A03: a reported figure that differs from the ledger's figure by more than half a percent. Dollars are compared only
--- if both figures are known.
+-- if both figures are known. Proven dollars were exact when they were filed, and are never restated.
 CREATE VIEW a03 AS
 SELECT 'A03' AS indicator, participant AS subject, period, 'reported_' || what || '_vs_ledger_pct' AS quantity,
        printf('%d.%02d', (reported * 20000 + ledger) / (2 * ledger) / 100, (reported * 20000 + ledger) / (2 * ledger) % 100)
@@ -11,7 +11,7 @@ SELECT 'A03' AS indicator, participant AS subject, period, 'reported_' || what |
        'reported ' || printf('%d.%02d', reported / 100, reported % 100) || ' ledger ' ||
          printf('%d.%02d', ledger / 100, ledger % 100) AS detail,
        reported / 100.0 AS observed, ledger / 100.0 AS baseline
-FROM reported WHERE ledger > 0 AND abs(reported - ledger) * 200 > ledger;
+FROM reported WHERE status IS NOT 'proven' AND ledger > 0 AND abs(reported - ledger) * 200 > ledger;
 
 -- A05: a year's exports of own production as a percentage of the reported production. Only half-years with a report
 -- count. Stock from earlier years can explain a single high year.

@@ -2,27 +2,15 @@
 -- indicators.sql describes the columns.
 
 -- A01: the difference between declared and received carats in a quarter. Goods that are still in transit are excluded.
--- So are the quarters in which the totals of either side are partial.
+-- So are the quarters in which the totals of either side are partial. A supplement counts with its receipt.
 CREATE VIEW a01 AS
 SELECT 'A01' AS indicator, exporter || '/' || importer AS subject, quarter AS period, 'mirror_carats_pct' AS quantity,
        printf('%d.%02d', pct / 100, pct % 100) AS value,
        'declared ' || printf('%.2f', declared / 100.0) || ' received ' || printf('%.2f', received / 100.0) AS detail,
        received / 100.0 AS observed, declared / 100.0 AS baseline
 FROM (
-  SELECT exporter, importer, quarter, sum(declared) AS declared, sum(received) AS received,
-         (40000 * abs(sum(declared) - sum(received)) + sum(declared) + sum(received)) /
-           (2 * (sum(declared) + sum(received))) AS pct
-  FROM (
-    SELECT exporter, importer, quarter, declared_centicarats AS declared, received_centicarats AS received FROM odd_arrivals
-    UNION ALL  -- The receipt's totals include its supplements, so move each supplement to its own quarter.
-    SELECT c.exporter, c.importer, substr(s.at, 1, 4) || 'Q' || ((CAST(substr(s.at, 6, 2) AS INTEGER) + 2) / 3), 0,
-           s.weight_centicarats
-    FROM supplements s JOIN certificates c ON c.key = s.number
-    UNION ALL
-    SELECT c.exporter, c.importer, c.quarter, 0, -s.weight_centicarats
-    FROM supplements s JOIN odd_arrival c ON c.number = s.number
-  )
-  GROUP BY exporter, importer, quarter HAVING sum(declared) + sum(received) > 0
+  SELECT *, (40000 * abs(declared - received) + declared + received) / (2 * (declared + received)) AS pct
+  FROM (SELECT exporter, importer, quarter, declared_centicarats AS declared, received_centicarats AS received FROM odd_arrivals)
 )
 WHERE pct >= 500
   AND NOT EXISTS (SELECT 1 FROM partial_coverage WHERE code IN (exporter, importer) AND quarter <= last_quarter);

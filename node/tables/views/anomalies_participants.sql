@@ -100,24 +100,31 @@ SELECT 'A24' AS indicator, reporter AS subject, month AS period, 'incidents_by_c
 FROM chances WHERE k = n - 1 AND 1 - below < 0.001;
 
 -- A26: missing or late trade reports. It lists participants that have not filed two or more of the last four reports
--- due, and reports that were filed more than 30 days late. A founder may have no admission date.
+-- due, or one that is more than 30 days late, and reports whose first version was that late. A founder may have no
+-- admission date.
 CREATE VIEW a26 AS
 WITH newest AS (
-  SELECT period, ended, r.due FROM periods r, tables WHERE kind = 'trade' AND r.due < substr(clock, 1, 10)
+  SELECT period, ended, r.due, julianday(clock) - julianday(r.due) AS days_since
+  FROM periods r, tables WHERE kind = 'trade' AND r.due < substr(clock, 1, 10)
   ORDER BY ended DESC LIMIT 4
+), filed AS (
+  SELECT participant, period, iif(version = 1, reported, (
+           SELECT min(at) FROM event_stats_trade t CROSS JOIN events e USING (log_index, position)
+           WHERE t.period = s.period AND e.party = s.participant)) AS reported
+  FROM statistics s WHERE version > 0
 )
 SELECT 'A26' AS indicator, p.code AS subject, max(d.period) AS period, 'missing_reports' AS quantity,
        CAST(count(*) AS TEXT) AS value, group_concat(d.period, ' ') AS detail
 FROM participants p JOIN newest d ON d.ended > max(coalesce(p.admitted, ''), coalesce(p.connected, ''))
 WHERE p.key IN connected_participants
   AND NOT EXISTS (SELECT 1 FROM statistics s WHERE s.participant = p.code AND s.period = d.period AND s.version > 0)
-GROUP BY p.code HAVING count(*) >= 2
+GROUP BY p.code HAVING count(*) >= 2 OR max(days_since) > 30
 UNION ALL
 SELECT 'A26', s.participant, s.period, 'report_days_late',
        CAST(CAST(julianday(s.reported) - julianday(d.due) AS INTEGER) AS TEXT), 'due ' || d.due
-FROM statistics s JOIN newest d USING (period)
+FROM filed s JOIN newest d USING (period)
 JOIN participants p ON p.key = s.participant AND d.ended > max(coalesce(p.admitted, ''), coalesce(p.connected, ''))
-WHERE s.version > 0 AND julianday(s.reported) - julianday(d.due) > 30;
+WHERE julianday(s.reported) - julianday(d.due) > 30;
 
 -- A27: the share of an office's certificates from one quarter that were voided.
 CREATE VIEW a27 AS

@@ -3,7 +3,7 @@
 -- rows from scratch.
 --
 -- Recorded certificates count only in `odd_arrivals`. They are a part of their exporter's trade, so they would give a
--- false picture of its habits.
+-- false picture of its habits. A replaced certificate counts only through its replacement.
 
 -- Issued certificates by office and quarter. `carats`, `tens` and `hundreds` count the weights that are multiples of 1,
 -- 10 and 100 carats.
@@ -11,7 +11,7 @@ CREATE VIEW odd_issue AS
 SELECT key AS number, exporter, coalesce(issuing_body, '') AS issuing_body,
        substr(issued, 1, 4) || 'Q' || ((CAST(substr(issued, 6, 2) AS INTEGER) + 2) / 3) AS quarter, state = 'voided' AS voided,
        weight_centicarats % 100 = 0 AS carats, weight_centicarats % 1000 = 0 AS tens, weight_centicarats % 10000 = 0 AS hundreds
-FROM certificates WHERE printed_number IS NULL;
+FROM certificates WHERE state <> 'replaced' AND printed_number IS NULL;
 CREATE VIEW odd_issues_counted AS
 SELECT exporter, issuing_body, quarter, count(*) AS certificates, sum(voided) AS voided, sum(carats) AS carats, sum(tens) AS tens,
        sum(hundreds) AS hundreds
@@ -23,7 +23,7 @@ CREATE TABLE odd_issues (exporter TEXT, issuing_body TEXT, quarter TEXT, certifi
 CREATE VIEW odd_digit AS
 SELECT key AS number, exporter, substr(issued, 1, 4) AS year,
        coalesce(CAST(substr(value_cents, 1, 1) AS INTEGER), 0) AS first_of_cents
-FROM certificates WHERE (value_cents > 0) IS NOT 0 AND printed_number IS NULL;
+FROM certificates WHERE (value_cents > 0) IS NOT 0 AND state <> 'replaced' AND printed_number IS NULL;
 CREATE VIEW odd_digits_counted AS
 SELECT exporter, year, first_of_cents, count(*) AS certificates FROM odd_digit GROUP BY exporter, year, first_of_cents;
 CREATE TABLE odd_digits (exporter TEXT, year TEXT, first_of_cents INTEGER, certificates INTEGER,

@@ -56,7 +56,7 @@ FROM (VALUES
  'one shipment with many certificates', NULL),
 ('A25', 'a country appears to export on behalf of a neighbour', 'signs', 2, 2, NULL, '', '',
  'the ledger records neither borders nor reference prices'),
-('A26', 'trade reports are late or missing', 'days or reports', 0, 0, 4, '', 'the report was filed outside the ledger',
+('A26', 'trade reports are late or missing', 'days or reports', 0, 0, 2, '', 'the report was filed outside the ledger',
  NULL),
 ('A27', 'an office voids a large share of its certificates', '%', 5, 10, NULL, '20 certificates', 'a faulty printer',
  NULL),
@@ -109,7 +109,8 @@ FROM (VALUES
 --   anomaly about one correction or added lot, `first_number` is its id.
 CREATE VIEW anomalies AS
 SELECT indicator, subject, period, quantity, value, detail,
-       CASE WHEN abs(CAST(value AS REAL)) >= urgent THEN 'urgent' WHEN abs(CAST(value AS REAL)) >= ask THEN 'ask'
+       CASE WHEN quantity = 'report_days_late' THEN 'ask'  -- The thresholds of A26 count missing reports.
+            WHEN abs(CAST(value AS REAL)) >= urgent THEN 'urgent' WHEN abs(CAST(value AS REAL)) >= ask THEN 'ask'
             ELSE 'watch' END AS level,
        observed, baseline, sample_size, missing_carats, first_number, last_number
 FROM (

@@ -191,10 +191,18 @@ CREATE INDEX write_offs_of_declared_stock ON write_offs (participant) WHERE kind
 CREATE INDEX write_offs_by_source ON write_offs_sources (number);
 
 -- One row for each write-off, with its lists as text. An undone one has its weight in the last column, so that a sum
--- does not count it as written off.
+-- does not count it as written off. After a correction of a source, the origins are those that the sources have now, if
+-- the reader can see all of them.
 CREATE VIEW written_off AS
 SELECT key AS id, participant, trader, write_off_date, kind, iif(cancelled, 0, weight_centicarats) AS weight_centicarats,
-       coalesce((SELECT group_concat(value, '; ') FROM write_offs_origins o WHERE o.key = w.key) ||
+       coalesce(iif((SELECT max((SELECT corrections FROM certificates c WHERE c.key = s.number)) > 0
+                              AND min(EXISTS (SELECT 1 FROM stock_lots WHERE source = s.number))
+                     FROM write_offs_sources s WHERE s.key = w.key),
+                    (SELECT group_concat(value, '; ') FROM (
+                       SELECT DISTINCT value FROM write_offs_sources s CROSS JOIN stock_lots l ON l.source = s.number
+                       CROSS JOIN json_each('[' || replace(json_quote(l.origins), '; ', '","') || ']')
+                       WHERE s.key = w.key ORDER BY value)), NULL),
+                (SELECT group_concat(value, '; ') FROM write_offs_origins o WHERE o.key = w.key) ||
                   iif(unknown_origin, '; unknown', ''), 'unknown') AS origins,
        (SELECT group_concat(printf('%s:%d.%02d', number, s.weight_centicarats / 100, s.weight_centicarats % 100), '; ')
         FROM write_offs_sources s WHERE s.key = w.key) AS sources,

@@ -3,7 +3,7 @@
 --
 -- The view `counted` lists what each certificate contributes: an export when it is shipped, an import when it is
 -- received, its kinds of goods, and its current state unless it was recorded from paper. The periods are those of the
--- views `exports` and `imports`.
+-- views `exports` and `imports`, except that supplements count with their receipt (see `supplement_shifts`).
 --
 -- Amounts are in centicarats and cents. They are capped at ten billion carats or dollars, because a few hundred
 -- certificates with the maximum amount would overflow the sums.
@@ -46,14 +46,16 @@ CREATE TABLE sums (what TEXT, participant TEXT, partner TEXT, period TEXT, kind 
 -- The network's headline figures, in one row. It reads only `sums`, so its cost does not depend on the number of
 -- certificates. The `year` is the latest one with an issue or an import, so that January does not start with zeros. A
 -- replaced certificate counts only once. The goods in transit are those that await confirmation now, whatever their
--- year of issue. Certificates that were recorded from paper count only as imports.
+-- year of issue. Certificates that were recorded from paper count only as imports. Voided and expired ones add no
+-- carats, because their goods can be certified again.
 CREATE VIEW latest_totals AS
 WITH latest(year) AS MATERIALIZED (
   SELECT substr(coalesce(max(period), (SELECT clock FROM tables)), 1, 4)
   FROM sums WHERE what IN ('issued', 'import') AND certificates > 0
 )
 SELECT * FROM latest,
-  (SELECT coalesce(sum(certificates), 0) AS issued, coalesce(sum(centicarats), 0) AS issued_centicarats
+  (SELECT coalesce(sum(certificates), 0) AS issued,
+          coalesce(sum(centicarats) FILTER (WHERE kind NOT IN ('voided', 'expired')), 0) AS issued_centicarats
    FROM sums WHERE what = 'issued' AND period = (SELECT year FROM latest) AND kind <> 'replaced'),
   (SELECT coalesce(sum(certificates), 0) AS in_transit, coalesce(sum(centicarats), 0) AS in_transit_centicarats
    FROM sums WHERE what = 'issued' AND kind IN ('shipped', 'arrived', 'held')),

@@ -23,7 +23,7 @@ FROM described_certificates
 WHERE shipped IS NOT NULL AND state <> 'replaced';
 
 -- The supplements (goods that arrived after the receipt was confirmed) of each certificate. Supplements to a receipt
--- that was since removed, or whose totals were corrected, are excluded. Amounts are capped as in the view `counted`,
+-- that was since removed, or that a correction merged, are excluded. Amounts are capped as in the view `counted`,
 -- to prevent overflow.
 CREATE VIEW supplements AS
 SELECT s.number, e.at, min(s.weight_centicarats, 1000000000000) AS weight_centicarats,
@@ -222,9 +222,9 @@ FROM totals;
 
 -- Compares each figure of a quarterly trade report with the ledger. All figures are in hundredths, including counts.
 -- The ledger's figure is unknown for a quarter before the participant was on the ledger, even if some of that quarter's
--- certificates were entered later. If the quarter has a proven total of its own, that is the ledger's figure in dollars.
--- After a late change to the quarter's goods, it is so only for the report that states it. The column `status` marks
--- reported dollars as in the view `vintages`, and `outdated` is 1 for the figures that need restating.
+-- certificates were entered later. If the quarter has a proven total of its own, that is the ledger's figure in dollars,
+-- until a late change to the quarter's values. The column `status` marks reported dollars as in the view `vintages`, and
+-- `outdated` is 1 for the figures that a later change has overtaken.
 CREATE VIEW reported AS
 WITH reportable AS (
   SELECT participant, quarter AS period, flow, sum(certificates) AS certificates, sum(centicarats) AS centicarats,
@@ -232,10 +232,10 @@ WITH reportable AS (
   FROM flows GROUP BY participant, quarter, flow
 ), both AS (
   SELECT s.*, f.flow, iif(f.flow = 'export', exported_value_cents, imported_value_cents) AS reported_cents, proven_cents,
-         q.key AS proof, iif(has_other_goods, 1, NULL) AS outdated_goods, iif(has_other_dollars, 1, NULL) AS outdated_dollars,
+         q.key AS proof, iif(has_other_goods, 1, NULL) AS outdated_goods, has_other_dollars, is_current,
          CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE certificates END AS certificates,
          CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE centicarats END AS centicarats,
-         CASE WHEN s.period < first_quarter THEN NULL WHEN proven_cents IS NOT NULL THEN proven_cents
+         CASE WHEN s.period < first_quarter THEN NULL WHEN is_current THEN proven_cents
               WHEN certificates IS NULL THEN 0 ELSE cents END AS cents
   FROM statistics s CROSS JOIN (SELECT 'export' AS flow UNION ALL SELECT 'import') f
   LEFT JOIN reportable USING (participant, period, flow) LEFT JOIN first_days USING (participant)
@@ -256,7 +256,8 @@ UNION ALL
 SELECT participant, period, flow || '_usd', reported_cents, cents, version,
        CASE WHEN reported_cents = proven_cents THEN 'proven' WHEN is_confidential AND reported_cents IS NULL THEN 'held_back'
             ELSE 'reported' END,
-       (SELECT unchecked_entries FROM checked_totals t WHERE t.key = proof), outdated_dollars
+       (SELECT unchecked_entries FROM checked_totals t WHERE t.key = proof),
+       iif(has_other_dollars OR (NOT is_current AND cents IS NOT reported_cents), 1, NULL)
 FROM both, value_privacy;
 
 -- Exports by kind of goods.

@@ -472,7 +472,8 @@ TEST_F(AnomaliesTest, PriceIndicatorsUseExactlyTheKnownValues) {
   EXPECT_EQ(rows("SELECT DISTINCT indicator FROM found WHERE detail LIKE '%; confidential values left out: %'"),
             (std::vector<std::string>{"A02,", "A07,", "A15,", "A28,"}));
   EXPECT_EQ(rows("SELECT detail FROM found WHERE indicator = 'A15' AND detail NOT LIKE '%out: ' || "
-                 "(SELECT count(*) FROM hidden WHERE exporter = subject AND substr(issued, 1, 4) = period)"),
+                 "(SELECT count(*) FROM hidden WHERE exporter = subject AND state <> 'replaced' "
+                 "AND substr(issued, 1, 4) = period)"),
             std::vector<std::string>{});
 
   run("UPDATE certificates SET value_cents = h.value_cents, received_value_cents = h.received_value_cents "

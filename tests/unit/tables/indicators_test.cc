@@ -111,6 +111,7 @@ TEST_F(IndicatorsTest, A08SuddenGrowthOfAFlow) {
 
 TEST_F(IndicatorsTest, A14RoundWeights) {
   for (int i = 0; i < 80; ++i) certificate("2007-02-01", i < 14 ? 500'100 + 1'000 * i : 500'101 + i % 90, 1);
+  change(certificate("2007-02-01", 500'100, 1), "state = 'replaced'");
   EXPECT_EQ(found("A14"), Lines{"EC 2007 17.50"});
 }
 
@@ -202,7 +203,13 @@ TEST_F(IndicatorsTest, A26ReportsThatAreLateOrMissing) {
   run("INSERT INTO statistics(key, participant, period, version, reported) VALUES "
       "('1', 'EC', '2008Q1', 1, '2008-05-20T00:00:00Z'), ('2', 'EC', '2007Q4', 1, '2008-02-20T00:00:00Z'), "
       "('3', 'EC', '2007Q3', 1, '2008-01-10T00:00:00Z')");
-  EXPECT_EQ(found("A26"), Lines{"EC 2007Q3 41"});
+  EXPECT_EQ(found("A26"), (Lines{"EC 2007Q2 1", "EC 2007Q3 41"}));
+  run("UPDATE statistics SET version = 2, reported = '2008-06-01T00:00:00Z' WHERE period < '2008';"
+      "INSERT INTO events(log_index, position, at, party) VALUES (1, 0, '2008-01-10', 'EC'), "
+      "(2, 0, '2008-02-20', 'EC'), (3, 0, '2008-06-01', 'EC'), (3, 1, '2008-06-01', 'EC');"
+      "INSERT INTO event_stats_trade(log_index, position, period) VALUES (1, 0, '2007Q3'), (2, 0, '2007Q4'), "
+      "(3, 0, '2007Q3'), (3, 1, '2007Q4')");
+  EXPECT_EQ(found("A26"), (Lines{"EC 2007Q2 1", "EC 2007Q3 41"})) << "restating makes no report late";
 }
 
 TEST_F(IndicatorsTest, A26ALedgerThatBeganTodayMissesNoReport) {

@@ -15,7 +15,9 @@ FROM (
     FROM exports e LEFT JOIN imports i ON i.number = e.number AND i.certificates = 1
     WHERE i.number IS NOT NULL OR NOT e.unconfirmed
     UNION ALL
-    SELECT exporter, importer, quarter, 0, min(weight_centicarats, 1000000000000) FROM imports
+    SELECT exporter, importer, first_value(quarter) OVER (PARTITION BY number ORDER BY certificates DESC), 0,
+           min(weight_centicarats, 1000000000000)
+    FROM imports
   )
   GROUP BY exporter, importer, quarter HAVING sum(declared) + sum(received) > 0
 )
@@ -130,17 +132,18 @@ FROM (
   SELECT *, (k - n * 1.0 / grid) / sqrt(n * 1.0 / grid * (1 - 1.0 / grid)) AS z
   FROM (SELECT exporter, substr(issued, 1, 4) AS year, grid, name, count(*) AS n, sum(weight_centicarats % grid = 0) AS k
         FROM certificates, (SELECT 100 AS grid, 'carat' AS name UNION ALL SELECT 1000, 'ten' UNION ALL SELECT 10000, 'hundred')
-        WHERE exporter <> 'AO' GROUP BY exporter, year, grid)
+        WHERE exporter <> 'AO' AND state <> 'replaced' GROUP BY exporter, year, grid)
 )
 WHERE (n >= 20 AND k >= 5 AND z >= 5) OR (n >= 4 AND k * 2 > n);
 CREATE TEMP VIEW a15 AS
 WITH RECURSIVE digits(digit, share) AS (
   SELECT 1, log10(2) UNION ALL SELECT digit + 1, log10(1 + 1.0 / (digit + 1)) FROM digits WHERE digit < 9
 ), totals AS (
-  SELECT exporter, substr(issued, 1, 4) AS year, count(*) AS n FROM certificates WHERE value_cents > 0 GROUP BY 1, 2
+  SELECT exporter, substr(issued, 1, 4) AS year, count(*) AS n
+  FROM certificates WHERE value_cents > 0 AND state <> 'replaced' GROUP BY 1, 2
 ), seen AS (
   SELECT exporter, substr(issued, 1, 4) AS year, CAST(substr(value_cents, 1, 1) AS INTEGER) AS digit, count(*) AS k
-  FROM certificates WHERE value_cents > 0 GROUP BY 1, 2, 3
+  FROM certificates WHERE value_cents > 0 AND state <> 'replaced' GROUP BY 1, 2, 3
 )
 SELECT 'A15' AS indicator, exporter AS subject, year AS period, 'first_digit_deviation' AS quantity,
        printf('%.4f', deviation) AS value, n || ' certificates, chi-square ' || printf('%.2f', chi) AS detail
@@ -250,7 +253,7 @@ SELECT 'A27' AS indicator, issuing_body AS subject, quarter AS period, 'voided_p
        printf('%.2f', 100.0 * voided / n) AS value, voided || ' of ' || n AS detail
 FROM (SELECT issuing_body, substr(issued, 1, 4) || 'Q' || ((CAST(substr(issued, 6, 2) AS INTEGER) + 2) / 3) AS quarter,
              count(*) AS n, sum(state = 'voided') AS voided
-      FROM certificates WHERE issued IS NOT NULL GROUP BY 1, 2)
+      FROM certificates WHERE issued IS NOT NULL AND state <> 'replaced' GROUP BY 1, 2)
 WHERE n >= 20 AND voided * 20 >= n;
 CREATE TEMP VIEW a28 AS
 SELECT 'A28' AS indicator, exporter AS subject, quarter AS period, 'out_over_in_price_pct' AS quantity,

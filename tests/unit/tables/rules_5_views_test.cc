@@ -106,6 +106,16 @@ TEST_F(Rules5Views, BalancesKeepExhaustedLotsAndFollowUndosAndCorrections) {
   EXPECT_EQ(balances(), Lines{"EC BW 1 9000 3000 0 6000"});
 }
 
+TEST_F(Rules5Views, AWriteOffFollowsTheCorrectedOriginOfItsSource) {
+  receive();
+  polish("EC-1", kNumber, "1.00");
+  Database database = Database::open(played_.file(), Database::Mode::kWrite).value();
+  ASSERT_TRUE(database.run("UPDATE certificates_origins SET value = 'NA'; UPDATE certificates SET corrections = 1"));
+  const access::Reader owner{access::AccessScope::kOwnParcels, "EC", default_trader("EC")};
+  EXPECT_EQ(rows("SELECT origins FROM written_off"), Lines{"NA"});
+  EXPECT_EQ(played_.served_column(owner, "written_off?mined_in=NA", "origins"), Lines{"NA"});
+}
+
 TEST_F(Rules5Views, UnusedStockIsReportedUntilItIsWrittenOff) {
   receive();
   add_angolan_lot();

@@ -133,6 +133,8 @@ TEST_F(StatisticsTest, LatestTotalsCoverTheLatestYearAndAllGoodsInTransit) {
   run("UPDATE certificates SET state = 'replaced' WHERE key = '" + shipment("", "2008-02-01") + "'");
   shipment("", "2008-02-02");
   EXPECT_THAT(table(query), ElementsAre("2008,1,100,2,200,1,100"));
+  run("UPDATE certificates SET state = 'voided' WHERE key = '" + shipment("", "2008-02-03") + "'");
+  EXPECT_THAT(table(query), ElementsAre("2008,2,100,2,200,1,100"));
 }
 
 TEST_F(StatisticsTest, ReportsSupplyTheTradeBeforeTheLedger) {
@@ -194,7 +196,7 @@ TEST_F(StatisticsTest, ShipmentsAndReceiptsCountOnTheirLocalDates) {
       "VALUES (1, 0, 'BW-1000001', 30, 300)");
   EXPECT_THAT(table("SELECT quarter, centicarats FROM flows WHERE flow = 'import'"),
               ElementsAre("2007Q4,70", "2008Q2,30"));
-  EXPECT_THAT(table("SELECT period, observed FROM a01"), ElementsAre("2007Q4,0.7", "2008Q2,0.3"));
+  EXPECT_THAT(table("SELECT period, observed FROM a01"), ElementsAre()) << "all declared carats have arrived";
 }
 
 TEST_F(StatisticsTest, ALateReexportIsRecountedInItsOwnQuarter) {

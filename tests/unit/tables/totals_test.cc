@@ -257,6 +257,17 @@ TEST_F(TotalsUnderVersion4, HistoryDoesNotInflateTheFirstQuarter) {
   EXPECT_EQ(duties("report to restate"), Lines{});
 }
 
+TEST_F(TotalsTest, AnOvertakenProofIsNotTheLedgersFigure) {
+  export_to({"EC", "EC"});
+  go_to("2007-05-15");
+  publish_from_tables("BW", "2007Q1", true);
+  accept(world_, office_key("EC"), hold(kNumber));
+  accept_signed(world_, "BW", correct(kNumber, kWeight, 90));
+  EXPECT_EQ(played_.rows("SELECT what, reported, ledger FROM reported WHERE outdated"), Lines{"export_usd 300 290"});
+  EXPECT_EQ(played_.rows("SELECT * FROM a03"), Lines{});
+  EXPECT_TRUE(publish_from_tables("BW", "2007Q1").events.empty()) << "confidential dollars are never restated";
+}
+
 TEST_F(TotalsTest, ALateCorrectionIsRestatedWithoutDollars) {
   export_to(enough_);
   go_to("2007-05-15");

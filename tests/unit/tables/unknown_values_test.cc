@@ -169,6 +169,8 @@ TEST(UnknownDollars, AreNamedByTheirCause) {
           "history", R"("event","centicarats","cents")",
           R"({"event":"cert.issue","centicarats":5},{"event":"cert.ship"},{"event":"receipt.acknowledge","centicarats":5})"),
       (Texts{"cert.issue,5,confidential,", "cert.ship,,,", "receipt.acknowledge,5,,", "confidential"}));
+  EXPECT_EQ(named("summary", R"("mined_centicarats","mined_cents")", R"({"mined_centicarats":5})"),
+            (Texts{"5,not reported,", "not reported"}));
   EXPECT_EQ(named("statistics", R"("exported_centicarats","exported_value_cents")", R"({"exported_centicarats":5})"),
             (Texts{"5,held back,", "held back"}));
   EXPECT_EQ(named("totals", R"("centicarats","cents","status","proven_cents")",
