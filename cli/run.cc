@@ -49,8 +49,8 @@ void add_global_options(CLI::App& app, Context& context) {
                  "machine's CA certificates (default: the setting in client.toml)")
       ->type_name("FILE");
   app.add_option("--read-as", context.options.read_as,
-                 "On a members-only network, read with this party's key, such as BW, or IN/PSEUDONYM for a trader "
-                 "(default: the first key in the home folder)")
+                 "Read members-only data and your confidential values with this party's key, such as BW, or "
+                 "IN/PSEUDONYM for a trader (default on a members-only network: the first key in the home folder)")
       ->type_name("PARTY");
   app.add_option("--passphrase-file", context.options.passphrase_file,
                  "Read passphrases from this file instead of the terminal. Its first line unlocks existing key files, "

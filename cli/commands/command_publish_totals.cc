@@ -83,7 +83,8 @@ void print_draft(std::ostream& out, const guidance::TradeDraft& draft) {
                flow.cents ? format_hundredths_grouped(*flow.cents) : "unknown",
                flow.status == guidance::FigureStatus::kProven     ? tables::proven_status(flow.unchecked_entries)
                : flow.status == guidance::FigureStatus::kReported ? "reported"
-                                                                  : "held back"});
+               : flow.cents                                       ? "held back"
+                                                                  : "cannot be decrypted"});
   table.print(out);
   for (const guidance::FlowDraft& flow : draft.flows)
     if (!flow.reason.empty()) out << "\nNote on the " << name(flow) << ": " << flow.reason << '\n';

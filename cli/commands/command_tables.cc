@@ -171,7 +171,15 @@ void print(const Context& context, std::string_view name, const QueryResult& res
 
 /// Fails with NOT_A_PARTICIPANT if the certificate exists but the caller may not read it. Without this check it would
 /// appear to be missing. The check leaks nothing, because anyone may look up whether a certificate is genuine.
+/// Fails with MALFORMED_NUMBER if the subject is no number.
 Result<void> check_certificate_visible(const Context& context, const TableOptions& options) {
+  if (const TypedNumber typed = parse_typed_id(options.subject);
+      typed.number.empty() && typed.suggestion.empty() && is_holder_code(options.subject))
+    return fail(Reason::MALFORMED_NUMBER, "number",
+                options.subject +
+                    " is not a certificate number, such as BW-0002601. If it is a declared lot, list its re-exports "
+                    "with `kimberlite query certificates_sources number=" +
+                    options.subject + "`.");
   Query query;
   query.table = tables::kCheck;
   query.conditions.emplace_back("number", options.subject);
@@ -284,13 +292,17 @@ void print_explained(const Context& context, const TableOptions& options, const 
   if (table == "dollars" && !result.rows.empty())
     footnotes.emplace_back(
         "Goods that were entered after their own quarter had closed, such as imports that were recorded as history, "
-        "count in the quarter in which they were entered.");
+        "count in the quarter in which they were entered. So do late corrections, which can make a total negative.");
   if (!footnotes.empty() && (table == "flows" || table == "trade" || table == "summary" || table == "yearbook"))
     footnotes.emplace_back("To see the proven and reported totals, run: kimberlite query totals");
   if (!footnotes.empty() && values_are_confidential(context, options))
     shown = std::move(named);
   else
     footnotes.clear();
+  if (table == "counted" || table == "sums")
+    footnotes.emplace_back(
+        "An import includes its later supplements here. Statistics count those in their own quarters, as the views "
+        "imports and flows do.");
   if (tables::make_totals_readable(table, shown)) footnotes.push_back(tables::kUncheckedFootnote);
   if ((tables::shows_remaining_stock(table) || table == "holdings") && rules_lack_write_offs(context, options))
     footnotes.push_back(tables::kStockUpperBoundNote);

@@ -112,6 +112,9 @@ export class TradeCharts {
       flowMap(`${translate('figures_map')}: ${whose}`, flows, nameOf, width),
       h('small', {class: 'pad'}, translate('figures_map_text'), part),
       bars(translate('figures_route'), translate('carats'), flows.slice(0, routesListedMax).map(route)),
+      flows.length > routesListedMax ?
+          h('small', {class: 'pad'}, translate('figures_routes_part', {count: routesListedMax})) :
+          null,
       this.tableFooter(conditions)
     ]);
   }

@@ -95,6 +95,7 @@ export function missingDollars(name: string, columns: string[]): Missing {
     ].find((one) => columns.includes(one));
     if (weight && !row[weight]) return '';
     if (name === 'summary' && what === 'mined_') return '';  // production is never confidential
+    if (row['item'] === 'Mined, as reported') return translate('not_reported');
     if (!publishedTables.includes(name) || what === 'ledger_') return translate('confidential_short');
     if (columns.includes('rows')) return translate('total_no_sum');  // a sum has lost the statuses of its rows
     const status = asStatus(row[`${what}status`] ?? 'held_back');

@@ -218,7 +218,12 @@ class FlowDrafter {
     FlowDraft draft = quarters_.empty() ? already_proven() : prove(shipments, proofs);
     for (const auto& [quarter, count] : unchecked_by_quarter_)
       if (quarter >= draft.from_period && quarter <= draft.period) draft.unchecked_entries += count;
-    if (draft.status == FigureStatus::kProven) describe_span(draft, figures);
+    if (draft.status == FigureStatus::kProven)
+      describe_span(draft, figures);
+    else if (draft.cents && !late_numbers_.empty())
+      add_draft_note(draft,
+                     "It can differ from the value of the quarter's goods, because a late entry or correction of ",
+                     *late_numbers_.begin(), " counts in the quarter in which it was made.");
     return draft;
   }
 
@@ -275,6 +280,8 @@ class FlowDrafter {
       draft.reason = absl::StrCat("The total cannot be proven, because the value of ", sum.unopened_number,
                                   " cannot be decrypted. If a viewing key is missing, restore it. Otherwise report the "
                                   "total from your own records (event stats.trade).");
+      if (draft.status == FigureStatus::kHeldBack)
+        add_draft_note(draft, "Once the carats are reported, no task reminds you of these dollars.");
       return draft;
     }
     draft.cents = sum.cents;

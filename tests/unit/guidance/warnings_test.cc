@@ -8,6 +8,7 @@
 
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/roll.pb.h"
+#include "node/guidance/warnings/report_warnings.h"
 #include "node/guidance/warnings/territory_warnings.h"
 #include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/voting_set.h"
@@ -272,6 +273,24 @@ TEST(Warnings, AreSentencesWithTheirFigures) {
   EXPECT_EQ(
       boost::json::serialize(warnings_to_json(warnings)),
       R"([{"doubt":"less","values":{"less":"123.45"},"text":"The received weight is 123.45 ct less than declared."}])");
+}
+
+TEST(Warnings, FlagWhatAReportLeavesOut) {
+  test::World world = test::new_world();
+  const auto file = [&](const char* report, const boost::json::object& fields) {
+    const v1::Event event = test::with(report, fields);
+    std::vector<EventWarning> warnings;
+    add_report_warnings(world.state(), event, "BW", warnings);
+    test::accept(world, test::root("BW"), event);
+    return names(warnings);
+  };
+  const char* production = R"({"action":"stats.production","period":"2006H1"})";
+  EXPECT_EQ(file(production, {{"carats", "10"}}), "");
+  EXPECT_EQ(file(production, {{"usd", "900"}, {"cause", "the value"}}), "no_production");
+  EXPECT_EQ(file(production, {{"carats", "10"}, {"cause", "the weight"}}), "replaces_report");
+  const char* annual = R"({"action":"report.annual","year":2006})";
+  EXPECT_EQ(file(annual, {}), "empty_report");
+  EXPECT_EQ(file(annual, {{"digest", std::string(64, 'a')}, {"cause", "the text"}}), "replaces_report");
 }
 
 TEST(Warnings, UseMediansOfTheImportedRegister) {

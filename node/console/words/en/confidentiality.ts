@@ -68,7 +68,7 @@ export const confidentialityTexts = {
   total_record_note: 'This total can include values that no second government could check. To see how many, open:',
   total_late_note:
       'Goods that were entered after their own quarter had closed, such as imports that were recorded as history, ' +
-      'count in the quarter in which they were entered.',
+      'count in the quarter in which they were entered. So do late corrections, which can make a total negative.',
   total_no_sum: 'no sum',
   total_no_sum_text:
       'No sum: some of the rows have no such figure, for example because it is withheld or shown separately.',
@@ -81,7 +81,7 @@ export const confidentialityTexts = {
   total_reported_text:
       'Reported: the participant supplied this figure. It has not been checked against the certificates.',
   total_held_back_text:
-      'Withheld: the figure is left out here, because it could reveal the price of a single certificate.',
+      'Withheld: the figure is left out here, for example because it could reveal the price of a single certificate.',
   trade_drafted: 'The figures are filled in from the ledger. Totals in US dollars are marked “proven” if they can be ' +
       'checked automatically against the certificates. You can review the figures before you sign.',
   trade_totals: 'Totals in US dollars',

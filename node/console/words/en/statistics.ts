@@ -22,6 +22,7 @@ export const statisticsTexts = {
   figures_no_trade: 'No shipments match this selection.',
   figures_published_lead: 'These figures are reported by the participants and published six months after submission.',
   figures_route: 'Route',
+  figures_routes_part: 'Only the {count} largest routes are listed here.',
   list_published: 'Published statistics',
   tab_ledger_trade: 'Trade recorded in the ledger',
   figures_records: 'Reports, certificates and trade routes',
