@@ -20,6 +20,7 @@
 #include "cli/nodes/record_pages.h"
 #include "cli/terminal/table.h"
 #include "node/guidance/actions.h"
+#include "node/guidance/concerns/assessor.h"
 #include "node/guidance/rows/write_off_lines.h"
 #include "node/guidance/seals.h"
 #include "node/guidance/stock/allocator.h"
@@ -108,7 +109,7 @@ void EventSubmission::fetch_advice(const v1::Event& event) {
       if (!guidance::is_write_off_line(event)) return;
       guidance::WriteOffLines earlier(record_lister(config_, context_.timeout_ms()),
                                       make_table_lookup(config_, context_.timeout_ms()), status_->final_height());
-      if (const auto warning = earlier.check_single(party_, event)) advice_.warnings.push_back(*warning);
+      if (const auto warning = earlier.check_single(signer, event)) advice_.warnings.push_back(*warning);
       return;
     }
   // Some warnings need only the event and the genesis document.
@@ -181,12 +182,21 @@ std::string EventSubmission::next_step_text() {
             admitted + ").";
   const std::string id = text.empty() ? certificate_id() : "";
   if (id.empty()) return text;
+  const auto is_stopped = [&](const StateReader& state) {
+    return std::ranges::any_of(certificates_named(state, id), [&](const v1::CertificateRecord& record) {
+      return guidance::Assessor(state, ledger_time_).own(record).level() == guidance::ConcernLevel::kStop;
+    });
+  };
+  // An assessment takes several requests, which an ordinary step does not need.
+  const bool may_have_stop = advice_.concerns.level() == guidance::ConcernLevel::kStop ||
+                             action_ == "cert.second_paper" || action_ == "cert.contest";
+  const bool has_stop = may_have_stop && current_state().read(is_stopped).value_or(true);
   return current_state()
       .read([&](const StateReader& state) {
         const std::vector<v1::CertificateRecord> records = certificates_named(state, id);
         return records.empty() ? ""
                                : next_step(records.front(), guidance::unconnected_sides(state, records.front()),
-                                           has_feature(rules_version_, RulesFeature::kCorrections));
+                                           has_feature(rules_version_, RulesFeature::kCorrections), has_stop);
       })
       .value_or("");
 }

@@ -37,7 +37,8 @@ Result<bool> Importer::skip_if_corrected(ActiveLine& active) {
   }));
   if (!is_concerned) return false;
   TRY_ASSIGN(const auto match, completion_.read_state(result.party, [&](const StateReader& state) {
-    if (guidance::is_write_off_line(*line.event)) return write_offs_.match(state, result.party, *line.event);
+    if (guidance::is_write_off_line(*line.event))
+      return write_offs_.match(state, {result.party, ledger_now()}, *line.event);
     auto found = corrected_.match(state, result.party, *line.event, *line.filled_fields);
     if (result.resumed && !found.is_on_ledger && !found.rejection)
       found.rejection = amended_since_sent(state, result.party, line);

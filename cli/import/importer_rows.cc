@@ -15,6 +15,7 @@
 #include "node/guidance/rows/cancelled_rows.h"
 #include "node/guidance/rows/paper_history.h"
 #include "node/guidance/rows/row_plan.h"
+#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -137,6 +138,11 @@ Result<void> Importer::resume_line(ActiveLine& active, const Verdict& verdict) {
 Result<void> Importer::start_row(ActiveLine active) {
   using Step = guidance::RowPlan::Step;
   LineResult& result = active.result;
+  if (active.line->printed) {
+    TRY_ASSIGN(result.subject, completion_.read_stored(result.party, [&](const StateReader& state) {
+      return guidance::spelling_to_record(state, result.subject);
+    }));
+  }
   TRY_ASSIGN(const auto plan, plan_for(active));
   if (plan.step == Step::kHold || plan.step == Step::kReject) {
     leave_out(active, plan);

@@ -11,6 +11,7 @@
 #include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/concerns/advice.h"
+#include "node/guidance/corrections/blocking_reexports.h"
 #include "node/guidance/corrections/defaults.h"
 #include "node/guidance/corrections/filled_price.h"
 #include "node/guidance/corrections/review.h"
@@ -245,7 +246,7 @@ class RequestCompleter {
       return unsent_entry(one, "refusal", refusal_to_json(plan.cause));
     };
     const bool is_concerned = concerns_corrections(revealed_, party_, *one.event);
-    const LineMatch match = is_write_off_line(*one.event) ? write_offs_.match(revealed_, party_, *one.event)
+    const LineMatch match = is_write_off_line(*one.event) ? write_offs_.match(revealed_, {party_, now_}, *one.event)
                             : is_concerned                ? corrected_.match(revealed_, party_, *one.event, one.typed)
                                                           : LineMatch();
     const auto with_warning = [&](json::object result) {
@@ -298,7 +299,7 @@ class RequestCompleter {
                completed.event);
     if (one.row && end_of_paper_history(visible_, party_, completed.event)) stop_if_counted_twice(advice);
     if (!one.row)
-      if (auto similar = write_offs_.check_single(party_, completed.event))
+      if (auto similar = write_offs_.check_single({party_, now_}, completed.event))
         advice.warnings.push_back(*std::move(similar));
     if (auto warning = warning_about_quorum(completed.event)) advice.warnings.push_back(*std::move(warning));
     json::object entry{{"event", completed_to_json(completed.event, one.typed)}, {"filled", std::move(filled)}};
@@ -339,6 +340,7 @@ class RequestCompleter {
         entry["correction"] = review_to_json(*correction);
       return entry;
     }
+    name_blocking_reexports(context_.tables, completed.event, outcome.error().message);
     EarlierEvent earlier = request_.dry_run_key ? find_earlier(one, completed.event) : EarlierEvent();
     if (plan != nullptr) plan->comparison.uncompared.merge(earlier.comparison.uncompared);
     if (plan != nullptr && earlier.explains(reason_name(outcome.error().reason))) {

@@ -37,6 +37,7 @@ enum class SheetKind {
 /// - "total", "heading" (repeated headings or column numbers) or "note".
 /// - "number": the row has a certificate number and no other data.
 /// - "no_receipt" or "no_shipment": the row has no date of receipt or shipment, which means that there was none yet.
+/// - "no_write_off": the user chose to skip the row's reason, such as a domestic sale.
 /// - "section": the row is below a heading or note whose rows the user chose to skip.
 /// - "no_figures", "other_event" or "other_party": a row of statistics that is empty, belongs to the event that the
 ///   user did not choose, or must be signed by another participant.

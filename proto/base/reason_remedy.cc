@@ -109,7 +109,8 @@ std::string_view reason_remedy(Reason reason) {
     case Reason::SOURCES_NOT_EQUAL:
       return "Correct the sources so that their carats add up to the total weight.";
     case Reason::UNKNOWN_CERTIFICATE:
-      return "Check the number. If it appears on a printed certificate, report that certificate as an incident.";
+      return "Check the number. If a printed certificate was issued before its exporter connected, record it first "
+             "(event cert.record). Report any other printed certificate with this number as an incident.";
     case Reason::KNOWN_CERTIFICATE:
       return "An incident report is only for a number that was never issued. Report a duplicate, or hold, refuse or "
              "seize the goods instead.";

@@ -61,6 +61,7 @@ void print_left_out(const std::vector<registers::SkippedRow>& left_out, std::ost
                                                            {"no_figures", "without figures"},
                                                            {"no_receipt", "without a date of receipt"},
                                                            {"no_shipment", "without a date of shipment"},
+                                                           {"no_write_off", "without a write-off"},
                                                            {"other_event", "of the other event"},
                                                            {"other_party", "of other participants"},
                                                            {"note", "with notes"},

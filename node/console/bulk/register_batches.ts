@@ -33,11 +33,13 @@ function relatedRows<Row extends {event: Fields}>(rows: Row[]): Row[][] {
   return [...groups.values()];
 }
 
-/// Groups the parts by the weight of the first certificate that they issue. Other parts stay alone.
+const entersGoods = ['cert.issue', 'cert.record', 'receipt.confirm'];
+
+/// Groups the parts by the weight of the first certificate that they issue or receive. Other parts stay alone.
 function byWeight<Row extends {event: Fields}>(parts: Row[][]): Row[][][] {
   const groups = new Map<unknown, Row[][]>();
   for (const part of parts) {
-    const weight = part.find(({event}) => event['action'] === 'cert.issue')?.event['carats'] ?? part;
+    const weight = part.find(({event}) => entersGoods.includes(String(event['action'])))?.event['carats'] ?? part;
     const group = groups.get(weight) ?? [];
     group.push(part);
     groups.set(weight, group);

@@ -34,6 +34,7 @@ export function differenceTexts({differences}: Row, reading: Reading, countries:
 function adviceFor(row: Row, reading: Reading): string|undefined {
   const {reason, field} = row.source.fault ?? row.record ?? row;
   if (reason === 'DUPLICATE_NUMBER') return translate('register_number_used');
+  if (reason === 'EXISTS_ALREADY') return translate('register_exists');
   if (reason === 'ACKNOWLEDGEMENT_MISSING') return translate('register_needs_cause');
   if (reason !== 'FIELD_OUT_OF_RANGE' && reason !== 'BAD_REQUEST') return undefined;
   return reading.table?.columns.some((column) => field && column.field === field) ?

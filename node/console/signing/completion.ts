@@ -5,6 +5,7 @@ import {isConfidential} from '../api/confidentiality';
 import {Correction} from '../api/corrections';
 import {Ledger, Refusal, RefusalJson} from '../api/ledger';
 import {Assessment, assessmentIn} from '../concerns/concern';
+import {printedNumberOf} from '../formats/codes';
 import {maySendPrices} from '../forms/price_warning';
 import {hasPrice, valueField} from '../proof/prices';
 import {Fields, Json} from '../proof/wire';
@@ -30,6 +31,7 @@ export interface Warning {
 
 /// Returns a text that stays the same while a warning's figures change, and when an earlier row becomes a certificate.
 export function warningId({code, number = ''}: Warning): string {
+  if (code === 'repeat_record') return `repeat ${printedNumberOf(number)}`;
   return `${code === 'repeat_row' ? 'repeat' : code} ${number}`;
 }
 
@@ -77,10 +79,11 @@ export interface Completed {
   refusal?: RefusalJson|undefined;
   onLedger: boolean;
   correction?: Correction|undefined;  ///< set by a dry run: the event's correction as it would be afterwards
-  encrypted?: {value: Fields, seed: string}|undefined;  ///< not checked yet; see encryption.ts
-  allocation?: Allocation|undefined;                    ///< set if the node chose the sources, or tried to
-  plan?: RowPlan|undefined;                             ///< set for a row of a register
-  record?: Completed|undefined;  ///< the event that must record the row's printed certificate first
+  encrypted?: {value: Fields, seed: string, withoutSupplements: boolean}|
+      undefined;                      ///< not checked yet; see encryption.ts
+  allocation?: Allocation|undefined;  ///< set if the node chose the sources, or tried to
+  plan?: RowPlan|undefined;           ///< set for a row of a register
+  record?: Completed|undefined;       ///< the event that must record the row's printed certificate first
 }
 /// One event in the node's JSON response.
 interface CompletedJson extends Partial<Assessment> {
@@ -162,7 +165,7 @@ function completedFrom(sent: Fields, response: CompletedJson, row?: RowDetails):
     stops,
     refusal,
     onLedger: response.on_ledger ?? false,
-    encrypted: value && seed ? {value, seed} : undefined,
+    encrypted: value && seed ? {value, seed, withoutSupplements: event['without_supplements'] === true} : undefined,
     correction: response.correction,
     allocation: response.allocation,
     plan: response.plan,

@@ -44,13 +44,13 @@ class WriteOffLines {
   /// Announces the write-offs of the file that are in other requests.
   void announce_ids(std::span<const std::string> ids);
 
-  /// Looks up a line that `party` signs, which must happen once. RowPlan::why of a rejection is "write_off_undone",
-  /// "write_off_edited" or empty. REQUIRES: is_write_off_line(event).
-  LineMatch match(const StateReader& state, const std::string& party, const v1::Event& event);
+  /// Looks up a line that `signer` signs, which must happen once. RowPlan::why of a rejection is "write_off_undone",
+  /// "write_off_edited", "write_off_undo_pending" or empty. REQUIRES: is_write_off_line(event).
+  LineMatch match(const StateReader& state, const SigningParty& signer, const v1::Event& event);
 
   /// Returns "write_off_similar" if a completed event that is no row resembles a write-off on the ledger, and
   /// "write_off_unchecked" if the write-offs cannot be listed.
-  std::optional<EventWarning> check_single(const std::string& party, const v1::Event& event);
+  std::optional<EventWarning> check_single(const SigningParty& signer, const v1::Event& event);
 
  private:
   /// The ledger's write-offs of one month, before the file added any.
@@ -59,16 +59,24 @@ class WriteOffLines {
     bool has_row_of_file = false;                 ///< if true, the file is a later version of an imported one
   };
 
+  /// The first days of the months that have a write-off which the file lacks, by its trader and weight.
+  using MonthsByWeight = std::map<std::pair<std::string, std::int64_t>, std::set<std::int32_t>>;
+
+  /// Returns the entry's month, the adjacent ones, and those in which its trader wrote off the same weight. Fails with
+  /// UNAVAILABLE.
+  Result<std::vector<const Month*>> months_to_compare(const std::string& party, const v1::StockWriteOff& entry);
+  [[nodiscard]] Result<MonthsByWeight> list_weights(const std::string& party) const;
   Result<const Month*> month(const std::string& party, std::int32_t first_day);
   /// Calls `add` for the month's write-offs whose ids do not begin with `prefix`. Returns false if some may be missing.
   bool list_chosen_ids(const std::string& party, std::int32_t first_day, const std::string& prefix,
                        const RecordVisitor& add);
-  LineMatch match_content(const StateReader& state, const std::string& party, const v1::StockWriteOff& row);
+  LineMatch match_content(const StateReader& state, const SigningParty& signer, const v1::StockWriteOff& row);
 
   RecordLister list_;
   TableLookup tables_;
   std::uint64_t height_;
   std::map<std::string, Result<Month>> months_;
+  std::map<std::string, Result<MonthsByWeight>> weights_;  ///< by party
   std::size_t listed_ = 0;
   // Each set has at most two ids for each line of the file.
   std::set<std::string> in_file_;

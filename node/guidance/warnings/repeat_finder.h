@@ -5,6 +5,7 @@
 //
 // - "repeat": a recent certificate that is still in use has the same goods, traders and destination. An optional field
 //   that one of the two omits is no difference.
+// - "repeat_record": the same for a printed certificate that is recorded, and one of the importer's other imports.
 // - "repeat_digest": a certificate that is still in use has the same `private_digest`, whatever its goods.
 // - "repeat_row": an earlier event of the same request or file has the same goods, or the same digest.
 // - "repeat_unchecked": no repeat was found, but the tables were unavailable or stale, or had too many candidates.
@@ -32,7 +33,7 @@ namespace kimberlite::guidance {
 inline constexpr std::int32_t kRepeatDaysMax = 30;
 /// The tables are searched for each event only if there are at most this many events.
 inline constexpr std::size_t kSearchedEventsMax = 4;
-/// More events than that are compared with one list of this many of the exporter's newest certificates.
+/// More events than that are compared with a list of the signer's newest certificates, in pages of this size.
 inline constexpr std::size_t kListedCertificatesMax = 500;
 
 struct TableResponse {
@@ -59,6 +60,8 @@ class RepeatFinder {
   std::optional<EventWarning> check(const StateReader& state, const SigningParty& signer, const v1::Event& event);
 
  private:
+  /// The signer's side. An importer's record is compared in the form of the event that would have issued it.
+  enum class Side : std::uint8_t { kExporter, kImporter };
   /// A row of the table `certificates`.
   struct Candidate {
     std::string number;
@@ -72,6 +75,11 @@ class RepeatFinder {
     std::multimap<std::string, std::size_t> by_digest;
     bool is_complete{};  ///< True if all queries of the search returned current rows.
     int searches{};
+    std::string next_page;     ///< The query for older rows, or empty if there are none.
+    std::string oldest_entry;  ///< The time at which the last row was entered.
+
+    /// Returns true if no row that was entered since `day` is on a further page.
+    [[nodiscard]] bool reach(std::int32_t day) const;
   };
   struct EarlierEvent {
     std::string number;
@@ -82,9 +90,9 @@ class RepeatFinder {
 
   /// Returns false if the tables are unavailable or stale.
   bool add_rows(const std::string& query, Candidates& candidates) const;
-  Candidates& candidates_for(const SigningParty& signer, const v1::CertificateIssue& issue);
+  Candidates& candidates_for(const SigningParty& signer, Side side, const v1::CertificateIssue& issue);
   bool is_repeated(const StateReader& state, Candidate& candidate, const Repeats& repeats);
-  std::optional<EventWarning> repeat_on_ledger(const StateReader& state, const SigningParty& signer,
+  std::optional<EventWarning> repeat_on_ledger(const StateReader& state, const SigningParty& signer, Side side,
                                                const v1::CertificateIssue& issue);
   /// Returns the number of a matching event with this key, if it is within `days_max`. Otherwise remembers `event`.
   std::optional<std::string> earlier_event(std::string key, EarlierEvent event, std::int32_t days_max);
@@ -92,9 +100,9 @@ class RepeatFinder {
 
   TableLookup tables_;
   bool is_bulk_;
-  std::map<std::string, Candidates> candidates_;  ///< by exporter
+  std::map<std::string, Candidates> candidates_;  ///< by the query that lists them
   std::size_t wasted_reads_ = 0;
-  std::multimap<std::string, EarlierEvent> earlier_;  ///< by exporter, and goods or digest
+  std::multimap<std::string, EarlierEvent> earlier_;  ///< by signer, and goods or digest
   std::set<std::string> ended_;  ///< The numbers that earlier events have voided, replaced or let expire.
 };
 

@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <cstdint>
 #include <set>
+#include <string_view>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/stock/lot.h"
 #include "node/guidance/stock/write_offs.h"
@@ -42,6 +44,20 @@ void warn_of_other_owners(const StateReader& state, const std::string& trader, c
                        trader, " bought such goods, because the ledger does not record domestic sales."})});
 }
 
+/// `entry` is the English name of what draws from the sources on `day`.
+void warn_of_later_sources(const StateReader& state, const ledger::Sources& sources, std::int32_t day,
+                           std::string_view name, std::string_view entry, std::vector<EventWarning>& warnings) {
+  for (const v1::Source& source : sources) {
+    const auto lot = find_stock_lot(state, source.number());
+    if (day == 0 || !lot || !lot->day || *lot->day <= day) continue;
+    const std::string date = format_date(*lot->day);
+    warnings.push_back({name,
+                        {{"source", lot->id}, {"date", date}},
+                        ledger::concat({"The source ", lot->id, " was received on ", date, ", after the date of this ",
+                                        entry, ". Check the date and the source."})});
+  }
+}
+
 void warn_before_write_off(const StateReader& state, const v1::StockWriteOff& event, const std::string& party,
                            std::vector<EventWarning>& warnings) {
   const std::string first = content_id(party, event);
@@ -51,15 +67,37 @@ void warn_before_write_off(const StateReader& state, const v1::StockWriteOff& ev
                         ledger::concat({"The same write-off was entered as ", first,
                                         " and then undone. Enter it again only if it was right after all."})});
   warn_of_other_owners(state, event.trader(), event.sources(), warnings);
-  for (const v1::Source& source : event.sources()) {
-    const auto lot = find_stock_lot(state, source.number());
-    if (!lot || !lot->day || *lot->day <= event.write_off_day()) continue;
-    const std::string date = format_date(*lot->day);
-    warnings.push_back({"written_off_before_receipt",
-                        {{"source", lot->id}, {"date", date}},
-                        ledger::concat({"The source ", lot->id, " was received on ", date,
-                                        ", after the date of this write-off. Check the date and the source."})});
-  }
+  warn_of_later_sources(state, event.sources(), event.write_off_day(), "written_off_before_receipt", "write-off",
+                        warnings);
+}
+
+/// The state does not list the entries that draw from an import, so their dates cannot be compared.
+void warn_of_later_receipt(const StateReader& state, const v1::CorrectReceipt& event,
+                           std::vector<EventWarning>& warnings) {
+  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(event.number());
+  if (!certificate || event.receipt_day() <= stock_lot(*certificate).day) return;
+  const std::int64_t used = certificate->drawn_centicarats() + certificate->written_off_centicarats();
+  if (used == 0) return;
+  const std::string carats = format_hundredths(used);
+  const std::string date = format_date(event.receipt_day());
+  warnings.push_back({"used_receipt_redated",
+                      {{"carats", carats}, {"date", date}},
+                      ledger::concat({carats, " ct of this import are already re-exported or written off. ",
+                                      "Check that none of those entries is dated before ", date, "."})});
+}
+
+/// The id of an imported supplement derives from its content, so the rules accept an edited row as another delivery.
+void warn_of_earlier_supplement(const StateReader& state, const v1::ReceiptSupplement& event,
+                                std::vector<EventWarning>& warnings) {
+  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(event.number());
+  if (!certificate || certificate->supplements().empty() ||
+      std::ranges::count(certificate->supplements(), event.id()) > 0)
+    return;
+  const std::string carats = format_hundredths(certificate->received_centicarats());
+  warnings.push_back({"further_supplement",
+                      {{"carats", carats}},
+                      ledger::concat({"The ", carats, " ct received so far already include an additional delivery. ",
+                                      "Check that this is another one, because both will count."})});
 }
 
 }  // namespace
@@ -70,6 +108,14 @@ void add_stock_warnings(const StateReader& state, const v1::Event& event, const 
     warn_of_other_owners(state, issue.exporter_trader(), issue.sources(), warnings);
   if (const auto draft = amendment_draft(state, event); draft && draft->after.allocated())
     warn_of_other_owners(state, draft->after.exporter_trader(), draft->after.sources(), warnings);
+  const auto check_dates = [&](const auto& reexport) {
+    warn_of_later_sources(state, reexport.sources(), reexport.issue_day(), "reexported_before_receipt", "re-export",
+                          warnings);
+  };
+  check_dates(event.certificate_issue());
+  if (v1::CorrectCertificate details; event.other().UnpackTo(&details)) check_dates(details);
+  if (v1::CorrectReceipt receipt; event.other().UnpackTo(&receipt)) warn_of_later_receipt(state, receipt, warnings);
+  if (event.has_receipt_supplement()) warn_of_earlier_supplement(state, event.receipt_supplement(), warnings);
   if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off))
     warn_before_write_off(state, write_off, party, warnings);
 }

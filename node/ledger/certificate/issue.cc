@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
@@ -28,13 +29,20 @@
 namespace kimberlite::ledger {
 namespace {
 
+/// Returns true if only the measures of the issue date can refuse the certificate. It adds no carats, and under a later
+/// measure its shipment needs an independent signature, as if the certificate had been entered in time.
+bool is_past_reexport(const Context& context, const v1::CertificateIssue& event) {
+  return context.has(RulesFeature::kTrueDatesAtAnyTime) && event.basis() == v1::BASIS_REEXPORT &&
+         !event.late_cause().empty() && event.issue_day() < today(context);
+}
+
 Result<void> check_exporter(const Context& context, const v1::CertificateIssue& event) {
   const std::string& exporter = context.signer.party();
   if (!is_member(context, exporter))
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({exporter, " is not currently a participant"}));
   TRY(require_exporting_office(context.signer));
   TRY(require_named_office(context.signer, event.body()));
-  if (const auto bar = trade_bar(context, exporter))
+  if (const auto bar = trade_bar(context, exporter); bar && !is_past_reexport(context, event))
     return fail(Reason::EXPORTER_EMBARGOED, "", concat({"the measure ", bar->id(), " bars ", exporter, " from trade"}));
   return {};
 }
@@ -96,7 +104,9 @@ Result<OriginSet> prove_reexport(Context& context, const v1::CertificateIssue& e
     return fail(Reason::SOURCES_NOT_EQUAL, "sources",
                 "a re-export needs the lots that the goods came from. Name them, or let your client take the oldest "
                 "(allocated).");
-  TRY_ASSIGN(OriginSet proven, draw_sources(context, event.sources(), event.weight_centicarats(), StockUse::kReexport));
+  const EmbargoCheck check = is_past_reexport(context, event) ? EmbargoCheck::kByCaller : EmbargoCheck::kToday;
+  TRY_ASSIGN(OriginSet proven,
+             draw_sources(context, event.sources(), event.weight_centicarats(), StockUse::kReexport, check));
   if (OriginSet listed = listed_origins(event); !listed.empty()) {
     const bool may_add = context.has(RulesFeature::kFurtherOrigins);
     if (may_add ? proven.without(listed).empty() : listed == proven) return listed;
@@ -118,7 +128,7 @@ Result<OriginSet> prove_reexport(Context& context, const v1::CertificateIssue& e
 /// Returns the origins of the goods, and draws the carats of a re-export from its sources.
 Result<OriginSet> prove_origins(Context& context, const v1::CertificateIssue& event) {
   TRY_ASSIGN(OriginSet stated, stated_origins(event));
-  TRY(require_no_embargo(context, stated, origin_field(event)));
+  if (!is_past_reexport(context, event)) TRY(require_no_embargo(context, stated, origin_field(event)));
   if (event.basis() == v1::BASIS_REEXPORT) return prove_reexport(context, event, stated);
   if (event.basis() != v1::BASIS_PRODUCTION)
     return fail(Reason::ORIGIN_NOT_PROVEN, "basis",
@@ -163,13 +173,19 @@ void await_coapproval_if_monitored(const Context& context, v1::CertificateRecord
   *record.mutable_approvers() = measure->approvers();
 }
 
+std::string_view why_no_importer(const std::string& code) {
+  if (code == "HK") return " is not a participant itself. Hong Kong takes part through China, so enter CN.";
+  if (code == "LI") return " is not a participant itself. Liechtenstein takes part through Switzerland, so enter CH.";
+  return " is not currently a participant";
+}
+
 }  // namespace
 
 Result<void> check_importer(const Context& context, const std::string& importer) {
   if (importer == context.signer.party())
     return fail(Reason::INTRA_PARTICIPANT, "importer", concat({"the exporter and the importer are both ", importer}));
   if (!is_member(context, importer))
-    return fail(Reason::IMPORTER_NOT_PARTICIPANT, "importer", concat({importer, " is not currently a participant"}));
+    return fail(Reason::IMPORTER_NOT_PARTICIPANT, "importer", concat({importer, why_no_importer(importer)}));
   if (const auto bar = trade_bar(context, importer))
     return fail(Reason::IMPORTER_EMBARGOED, "importer",
                 concat({"the measure ", bar->id(), " bars ", importer, " from trade"}));
@@ -191,7 +207,10 @@ std::optional<v1::MeasureRecord> measure_needing_approval(const Context& context
 Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   TRY(check_exporter(context, event));
   TRY(check_number(context, event));
-  TRY(check_importer(context, event.importer()));
+  const auto may_import = [&](const Context& at) { return check_importer(at, event.importer()); };
+  if (const Result<void> allowed = may_import(context); !allowed)
+    if (!is_past_reexport(context, event) || !require_allowed_during(context, event.issue_day(), "", may_import))
+      return allowed;
   TRY(require_declared_amounts(context, event.weight_centicarats(), event.value_cents(), event.parcels(),
                                event.hs_lines()));
   const std::int32_t late_days =
@@ -211,10 +230,13 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   v1::CertificateRecord record = record_of(context, event);
   TRY(declare_value(context, record, event.number(), event.encrypted_value()));
   if (context.has(RulesFeature::kOriginSets)) set_origins(record, origins);
-  TRY(require_allowed_on_day(context, event.issue_day(), "issue_day", [&](const Context& then) -> Result<void> {
+  const auto may_issue = [&](const Context& then) -> Result<void> {
     TRY(require_may_trade(then, record));
     return require_own_number(then, event.number());
-  }));
+  };
+  const bool is_barred_today = is_past_reexport(context, event) && !require_may_trade(context, record);
+  TRY(is_barred_today ? require_allowed_during(context, event.issue_day(), "issue_day", may_issue)
+                      : require_allowed_on_day(context, event.issue_day(), "issue_day", may_issue));
   await_coapproval_if_monitored(context, record);
   store_certificate(context, record);
   update_duplicate_flags(context, event.number());

@@ -25,9 +25,13 @@ std::string advice_on_pending(const Context& context, const v1::CertificateRecor
 std::string advice_on_state(const v1::CertificateRecord& certificate, const EventKind& event) {
   if (event.name == "cert.correct" || event.name == "cert.amend_record")
     return "To correct it in another state, change the details (event correct.certificate).";
+  if (!certificate.replaced_by().empty()) return concat({"Use its replacement, ", certificate.replaced_by(), "."});
+  if (event.name == "cert.lost" && (certificate.state() == v1::CERTIFICATE_STATE_ISSUED ||
+                                    certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL))
+    return "If the goods have not left, void the certificate (event cert.void) and issue another. Otherwise enter the "
+           "shipment first (event cert.ship).";
   const std::vector<CertificateStep> steps = steps_of(certificate);
-  if (steps.empty() || !certificate.replaced_by().empty() || step_entered_by(event.name) == v1::STEP_KIND_UNSPECIFIED)
-    return {};
+  if (steps.empty() || step_entered_by(event.name) == v1::STEP_KIND_UNSPECIFIED) return {};
   if (event.name == "cert.void" && steps.back().kind == v1::STEP_KIND_SHIPMENT)
     return "If the goods never left, cancel the shipment (event correct.cancel).";
   return concat({"If the ", step_label(steps.back().kind), " was entered by mistake, ", steps.back().entry.by(),
@@ -61,9 +65,24 @@ std::string advice_on_certificate(const v1::CertificateRecord& certificate, cons
   }
 }
 
-std::string correction_advice(const Context& context, const EventContent& event, Reason reason) {
+std::string advice_on_restriction(const EventContent& event) {
+  if (event.kind->name == "cert.ship")
+    return "If the goods left before this restriction began, enter the date of shipment as a correction (event "
+           "correct.certificate), which the importer or a motion must also sign.";
+  const auto* issue = dynamic_cast<const v1::CertificateIssue*>(event.message);
+  if (issue == nullptr || issue->basis() != v1::BASIS_REEXPORT || !issue->late_cause().empty()) return {};
+  return "The goods may not leave until it is lifted. If they left before it began, give the true issue date and the "
+         "reason for the delay (late_cause).";
+}
+
+std::string correction_advice(const Context& context, const EventContent& event, const Error& error) {
+  const Reason reason = error.reason;
   const std::string_view name = event.kind->name;
   if (name.starts_with("correct.")) return {};
+  if (reason == Reason::ORIGIN_EMBARGOED || reason == Reason::EXPORTER_EMBARGOED ||
+      reason == Reason::IMPORTER_EMBARGOED || reason == Reason::ZONE_NOT_ALLOWED ||
+      (reason == Reason::IMPORTER_NOT_PARTICIPANT && name == "cert.ship"))
+    return error.field.ends_with("_day") ? "" : advice_on_restriction(event);
   if (reason == Reason::SOURCE_OVERDRAWN && !proposes_correction(*event.message))
     return concat({"If the source's own weight is wrong, correct it first (event ",
                    name == "cert.issue" || name == "stock.write_off" ? "correct.receipt" : "correct.note", ")."});
@@ -82,7 +101,7 @@ std::string correction_advice(const Context& context, const EventContent& event,
 
 void advise_correction(const Context& context, const EventContent& event, Error& error) {
   if (error.message.contains("(event correct.")) return;
-  if (const std::string advice = correction_advice(context, event, error.reason); !advice.empty())
+  if (const std::string advice = correction_advice(context, event, error); !advice.empty())
     error.message += concat({error.message.ends_with('.') ? " " : ". ", advice});
 }
 

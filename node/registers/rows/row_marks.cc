@@ -174,18 +174,18 @@ std::optional<Error> empty_measurement_fault(const ReadColumn& column, std::uint
 }
 
 Error unknown_choice(const std::string& key, const std::string& cell, std::vector<std::string> choices,
-                     SheetReading& reading) {
+                     SheetReading& reading, const std::string& hint) {
   const std::string statement = quoted_excerpt(cell) + " is not one of: " + absl::StrJoin(choices, ", ");
   if (is_utf8(cell))
     reading.ask({"values",
                  cell,
                  "unknown_choice",
                  {{"field", key}},
-                 statement + ". Which of them does it stand for?",
+                 statement + ". Which of them does it stand for?" + hint,
                  std::move(choices),
                  false},
                 kUnknownCodesMax);
-  return {Reason::FIELD_OUT_OF_RANGE, key, statement + ". Write one of these words."};
+  return {Reason::FIELD_OUT_OF_RANGE, key, statement + ". Write one of these words." + hint};
 }
 
 Error unknown_value(const ReadColumn& column, const std::string& cell, std::string_view what, SheetReading& reading) {

@@ -29,9 +29,9 @@ void ask_about_empty_column(const std::string& label, bool blocking, SheetReadin
 /// stands for the certificate's figure. REQUIRES: can_sum() is true for the column's field.
 std::optional<Error> empty_measurement_fault(const ReadColumn& column, std::uint64_t line, SheetReading& reading);
 
-/// Asks which of `choices` the text of a cell stands for, and returns the error for its row.
+/// Asks which of `choices` the text of a cell stands for, and returns the error for its row. Both end with `hint`.
 Error unknown_choice(const std::string& key, const std::string& cell, std::vector<std::string> choices,
-                     SheetReading& reading);
+                     SheetReading& reading, const std::string& hint = {});
 
 /// Adds a question about what the text of a cell stands for, and returns the error for its row. `what` is
 /// "unknown_country" or "unknown_code".

@@ -13,6 +13,7 @@
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
+#include "node/registers/mapping/register_map.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/company_cells.h"
 #include "node/registers/rows/event_sheet.h"
@@ -38,6 +39,13 @@ std::vector<std::string> write_off_kind_names() {
   std::vector<std::string> names;
   for (int index = 1; index < type.value_count(); ++index) names.push_back(value_name(*type.value(index)));
   return names;
+}
+
+Error unknown_write_off_kind(const std::string& cell, SheetReading& reading) {
+  std::vector<std::string> choices = write_off_kind_names();
+  choices.emplace_back(kSkip);
+  return unknown_choice("kind", cell, std::move(choices), reading,
+                        " Skip a domestic sale, because those goods stay in the country's stock.");
 }
 
 /// Returns the error for a row that lacks the value, or nullopt if the value is optional.
@@ -72,7 +80,12 @@ class WriteOffReader {
     }
     const std::size_t weight = columns_.find("carats");
     if (weight < columns_.all().size() && is_nil_return(cell_text(row, weight))) row.cells[weight].assign(1, '0');
-    const std::string_view skipped = reason_to_skip(row, columns_, reading_);
+    std::string_view skipped = reason_to_skip(row, columns_, reading_);
+    if (skipped.empty() && columns_.value_or_above(row, columns_.find("kind")) == kSkip) {
+      skipped = "no_write_off";
+      // The next row may repeat this one's company or date.
+      for (const std::string& key : write_off_keys()) columns_.value_or_above(row, columns_.find(key));
+    }
     sums_.add(row, skipped.empty());
     if (!skipped.empty()) return reading_.skip(row.line, skipped);
     ImportLine line = line_of(row);
@@ -171,7 +184,7 @@ class WriteOffReader {
       return company.fault;
     }
     if (key == "kind") {
-      if (write_off_kind_of(cell).empty()) return unknown_choice(key, cell, write_off_kind_names(), reading_);
+      if (write_off_kind_of(cell).empty()) return unknown_write_off_kind(cell, reading_);
       cell = write_off_kind_of(cell);
     }
     if (key == "cause" && mentions_cancellation(cell))

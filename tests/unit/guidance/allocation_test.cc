@@ -218,6 +218,15 @@ TEST_F(Allocating, ACorrectionKeepsTheSourcesThatStillFit) {
   EXPECT_EQ(outcome(entry(correction({{"carats", "23"}}))), "BW-0000001:10.00 BW-0000002:10.00 BW-0000003:3.00");
   EXPECT_EQ(entry(correction({{"carats", "31"}})).at("allocation").at("shortfall_carats"), "1.00");
   EXPECT_EQ(outcome(entry(correction({{"origins", "ZA"}}))), "ZA-0000001:15.00");
+  const auto lowered = [&](const char* carats) {
+    const json::object source{{"number", "BW-0000001"}, {"carats", carats}};
+    return outcome(entry(correction({{"allocated", true}, {"sources", json::array{source}}})));
+  };
+  EXPECT_EQ(lowered("7"), "BW-0000001:7.00 BW-0000002:8.00");
+  EXPECT_EQ(lowered("0"), "BW-0000002:10.00 BW-0000003:5.00");
+  EXPECT_THAT(
+      json::serialize(entry(correction({{"action", "correct.receipt"}, {"number", "BW-0000001"}, {"carats", "7"}}))),
+      testing::HasSubstr("IN-0000001 (10.00 ct, allocated)"));
   const json::object named = entry(correction({{"sources", json::parse(R"([{"number":"ZA-0000001","carats":"15"}])")}}))
                                  .at("event")
                                  .as_object();
@@ -226,6 +235,34 @@ TEST_F(Allocating, ACorrectionKeepsTheSourcesThatStillFit) {
   accept(world_, office_key("IN"), void_certificate("IN-0000001"));
   enter(write_off(30));
   EXPECT_EQ(outcome(entry(correction({{"revive", true}}))), "BW-0000002:10.00 BW-0000003:5.00");
+}
+
+TEST_F(Allocating, WarnsOfGoodsThatLeaveBeforeTheyArrive) {
+  receive("BW-0000001", 10);
+  json::object early = entry(issue(5)).at("event").as_object();
+  EXPECT_EQ(warning(entry(early), "reexported_before_receipt"), "");
+  early["issue_date"] = format_date(world_.today() - 1);
+  EXPECT_NE(warning(entry(early), "reexported_before_receipt"), "");
+  const json::object later = correction(
+      {{"action", "correct.receipt"}, {"number", "BW-0000001"}, {"receipt_date", format_date(world_.today() + 1)}});
+  EXPECT_EQ(warning(entry(later), "used_receipt_redated"), "");
+  enter(issue(5));
+  EXPECT_NE(warning(entry(later), "used_receipt_redated"), "");
+}
+
+TEST_F(Allocating, WarnsOfASecondSupplement) {
+  send("BW-0000001", 100);
+  accept(world_, office_key(party_), receipt("BW-0000001", 50));
+  json::object more{{"action", "receipt.supplement"},
+                    {"number", "BW-0000001"},
+                    {"carats", "12"},
+                    {"usd", "5"},
+                    {"parcels", 1},
+                    {"id", "first"}};
+  EXPECT_EQ(warning(entry(more), "further_supplement"), "");
+  enter(more);
+  more["id"] = "edited";
+  EXPECT_EQ(warning(entry(more), "further_supplement"), R"({"carats":"62.00"})");
 }
 
 TEST_F(Allocating, AWriteOffIsEnteredOnceUnlessItWasUndone) {

@@ -130,7 +130,7 @@ TEST(WriteOffWarnings, SayIfTheEarlierOnesAreUnreadable) {
   WriteOffLines without_tables([](const auto&...) { return Result<void>(); }, {}, 0);
   v1::StockWriteOff entry;
   entry.set_write_off_day(20'000);
-  EXPECT_EQ(without_tables.check_single("IN", make_event(entry)).value().name, "write_off_unchecked");
+  EXPECT_EQ(without_tables.check_single({"IN", TimeMs{}}, make_event(entry)).value().name, "write_off_unchecked");
 }
 
 TEST_P(PaperAndFindings, HeldGoodsAreMeasuredOnce) {

@@ -8,6 +8,7 @@
 
 #include "proto/base/encoding.h"
 #include "proto/text/message_json.h"
+#include "tests/unit/rules_4/partial_world.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::guidance {
@@ -99,6 +100,34 @@ TEST_F(RepeatedCertificates, ExcludeVoidedAndReplacedOnes) {
   EXPECT_EQ(check(replacement), "");
   sign(replacement);
   EXPECT_EQ(check(issue(4)), "repeat BW-0000003");
+}
+
+TEST_F(RepeatedCertificates, IncludeARecordUnderAnotherNumber) {
+  world_ = ledger::partial_world();
+  const auto record = [&](const char* number) { return ledger::record_printed(world_, number, "BW"); };
+  sign(record("AO-0004512"));
+  EXPECT_EQ(check(record("AO-0004512")), "");
+  EXPECT_EQ(check(record("AO-0004521")), "repeat_record AO-0004512-BW");
+  sign(ledger::void_record("AO-0004512-BW"));
+  RepeatFinder repeats = finder();
+  EXPECT_EQ(check(repeats, record("AO-0004521")), "");
+  EXPECT_EQ(check(repeats, record("AO-0004251")), "repeat_row AO-0004521");
+}
+
+TEST_F(RepeatedCertificates, AreListedBackToTheIssueDate) {
+  const auto check_with = [&](const char* entered) {
+    const auto endless = [&](const std::string&) {
+      ++queries_;
+      return TableResponse{absl::StrCat(R"({"next":"certificates?after=1","rows":[{"number":"BW-0000009",)",
+                                        R"("weight_centicarats":1,"issued":")", entered, R"("}]})")};
+    };
+    RepeatFinder repeats(endless, kSearchedEventsMax + 1);
+    return check(repeats, issue(1));
+  };
+  EXPECT_EQ(check_with("2003-01-01T00:00:00Z"), "");
+  EXPECT_EQ(queries_, 1);
+  EXPECT_EQ(check_with("2099-01-01T00:00:00Z"), "repeat_unchecked ");
+  EXPECT_EQ(queries_, 1 + 20);
 }
 
 TEST_F(RepeatedCertificates, RevealNoHiddenRecordOrPrice) {

@@ -85,6 +85,13 @@ TEST_F(StockSheets, TotalsAreCheckedAndDoubtfulRowsFail) {
   EXPECT_THAT(column("Write-offs, March 2027\nReason,Carats\ncut,1\nApril,\ncut,2\n", "carats"), ElementsAre("!", "!"));
 }
 
+TEST_F(StockSheets, ADomesticSaleCanBeSkipped) {
+  const std::string sheet = "Date,Reason,Rough carats\n2027-03-20,Sold locally,1\n2027-03-21,polished,2\nTotal,,3\n";
+  EXPECT_THAT(office_.read(sheet), HasSubstr("? values Sold locally: unknown_choice"));
+  office_.answer("values", "Sold locally", "skip");
+  EXPECT_THAT(office_.read(sheet), testing::EndsWith("]\n- 2 no_write_off\n- 4 total\n"));
+}
+
 TEST_F(StockSheets, ANilReturnIsSkippedLikeZero) {
   const std::string rows = "Date,Reason,Rough carats\n2027-03-20,polished,1.50\n2027-03-21,polished,";
   for (const char* nil : {"NIL", "Nil", "-", "–"})

@@ -107,6 +107,22 @@ TEST_F(Undoing, NeverLeadsToAConfirmedState) {
   EXPECT_EQ(certificate().state(), v1::CERTIFICATE_STATE_SHIPPED);
 }
 
+TEST_F(Undoing, AChangedReceiptCanBeDisputedAgain) {
+  certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
+  const char* dispute = R"({"action":"receipt.dispute","number":"BW-0000001","cause":"too light"})";
+  world.advance_days(40);
+  expect_refused(world, trader("EC"), dispute, Reason::TOO_LATE);
+  by("EC", with(supplement(kNumber, 100), {{"id", "S1"}}));
+  accept(world, trader("EC"), dispute);
+  by("EC", R"({"action":"receipt.close_dispute","number":"BW-0000001","cause":"weighed again"})");
+  expect_refused(world, trader("EC"), dispute, Reason::EXISTS_ALREADY);
+  world.advance_days(40);
+  by("EC", amend_receipt(world, kNumber, {{"usd", "5"}}));
+  accept(world, root("EC"), sign_correction(latest_correction(world, kNumber)));
+  accept(world, trader("EC"), dispute);
+  EXPECT_EQ(certificate().dispute().closed_ms(), 0);
+}
+
 TEST_F(Undoing, AReceiptTakesItsSupplementsButNoOtherPartysReport) {
   certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
   by("EC", with(supplement(kNumber, 100), {{"id", "S1"}}), reexport(world, kOnward, "IN", {{kNumber, 1}}, "BW"));
@@ -195,6 +211,12 @@ TEST_F(Undoing, ARefusalNamesTheCorrectionThatWouldWork) {
   by("EC", hold(kNumber));
   by("BW", correct(kNumber, kWeight + 50'000));
   advises(office_key("EC"), confirm(kNumber, "EC", kWeight + 50'000), "BW-0000001-C2 has not taken effect");
+  advises(office_key("BW"), event_of(production(world, "BW-0000002", "HK")), "enter CN");
+  by("BW", production(world, "BW-0000002", "EC"));
+  advises(office_key("BW"), lost("BW-0000002"), "cert.void");
+  accept(world, office_key("BW"), ship("BW-0000002"), lost("BW-0000002"),
+         test::replace(world.today(), "BW-0000003", "BW-0000002", "EC"));
+  advises(office_key("EC"), confirm("BW-0000002", "EC"), "Use its replacement, BW-0000003");
 }
 
 }  // namespace

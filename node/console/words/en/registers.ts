@@ -53,6 +53,10 @@ export const registerTexts = {
       'The write-off {id} was undone. Correct or remove this row. If it is right, enter it on the stock page.',
   register_write_off_edited:
       'This row may be an edited version of the write-off {id}. If that one is wrong, undo it on the stock page, and import the file again. If both are right, give the row a new reference.',
+  register_write_off_undo_pending:
+      'This row may be an edited version of the write-off {id}. Undoing that one still needs a signature. Import the file again afterwards.',
+  register_exists:
+      'This is already recorded, and an import never changes it. If you have edited the row, correct the entry on its own page.',
   register_no_sources: 'This re-export names no sources. Add them, or go back and choose to allocate them.',
   register_no_allocation: 'This re-export names no sources. Add them, because allocation needs rules version 5.',
   why_no_sources:
@@ -365,6 +369,7 @@ export const registerTexts = {
   choice_declared_usd: 'value on the certificate, in US dollars',
   choice_declared_parcels: 'parcels on the certificate',
   choice_other_dollar_ignore: 'The amounts are US dollars',
+  choice_unknown_choice_skip: 'No write-off, such as a domestic sale (skip these rows)',
   choice_hidden_rows_skip: 'Skip them',
   choice_text_in_column_join: 'Add it to the cell above',
   choice_declared: 'Use the figure on the certificate',
@@ -378,6 +383,7 @@ export const registerTexts = {
   choice_empty_cells_skip: 'not received or shipped yet (skip these rows)',
   left_no_receipt: 'rows without a date of receipt',
   left_section: 'rows that you chose to skip, below a heading or note',
+  left_no_write_off: 'rows without a write-off',
   left_no_figures: 'rows without figures',
   left_other_event: 'statistics that you chose not to import',
   left_other_party: 'figures of other countries',

@@ -169,6 +169,12 @@ export const stockTexts = {
   doubt_issued_again_void_record:
       'Ask the importing country to void its record, and to confirm your certificate instead. If it has re-' +
       'exported the goods, the repair needs rules version 5.',
+  doubt_reexported_before_receipt:
+      '{source} was received on {date}, after the date of this re-export. Check the date and the lot.',
+  doubt_used_receipt_redated:
+      '{carats} ct of this import are already re-exported or written off. Check that none of those entries is dated before {date}.',
+  doubt_further_supplement:
+      'The {carats} ct received so far already include an additional delivery. Check that this is another one, because both will count.',
   doubt_written_off_before_receipt:
       '{source} was received on {date}, after the date of this write-off. Check the date and the lot.',
   record_written_off_carats: 'Carats polished or written off',
