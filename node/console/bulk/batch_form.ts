@@ -11,6 +11,7 @@ import {plainAmount, plainCount, typedList} from '../formats/values';
 import {Input} from '../forms/input_types';
 import {Fields, hundredths} from '../proof/wire';
 import {acknowledgementIn} from '../records/comparison';
+import {wholeWords} from '../records/whole_words';
 import {controlValues} from '../ui/control_values';
 import {Child, h} from '../ui/dom';
 import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields';
@@ -233,8 +234,10 @@ export class BatchForm {
       return [...known, {label: translate('field_seals'), cell: ({inputField}) => inputField}];
     return [
       ...known, reportedColumn(), {label: translate('batch_weighed'), cell: ({inputField}) => inputField},
-      {label: translate('batch_parcels'), cell: ({parcelsField}) => parcelsField},
-      {label: translate('compare_seals'), cell: ({seals, parcel}) => [seals.element, h('small', {}, parcel['seals'])]},
+      {label: translate('batch_parcels'), cell: ({parcelsField}) => parcelsField}, {
+        label: translate('compare_seals'),
+        cell: ({seals, parcel}) => [seals.element, h('small', {}, wholeWords(parcel['seals']))]
+      },
       {label: translate('batch_value'), cell: ({usdField}) => usdField}
     ];
   }

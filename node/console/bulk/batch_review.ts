@@ -9,6 +9,7 @@ import {Fields, hundredths, Json} from '../proof/wire';
 import {papersLink} from '../records/certificate_link';
 import {measurementText} from '../records/comparison';
 import {fieldLabel} from '../records/labels';
+import {wholeWords} from '../records/whole_words';
 import {uncorrectableNote} from '../signing/correction_review';
 import {startEvent} from '../signing/event_workflow';
 import {hasNewConcerns} from '../signing/reassessment';
@@ -93,7 +94,7 @@ const signedAmount = (centicarats: number) =>
                                 ''}${amount(Math.abs(centicarats))}`);
 
 function sealsText({parcel, event, sealsIntact}: Checked): Child {
-  const seals = (event?.['seals'] as string[] | undefined)?.join('; ') ?? parcel['seals'];
+  const seals = wholeWords((event?.['seals'] as string[] | undefined)?.join('; ') ?? parcel['seals']);
   if (sealsIntact === undefined) return seals;
   return [translate(sealsIntact ? 'compare_intact' : 'compare_broken'), h('small', {}, seals)];
 }

@@ -25,6 +25,7 @@ export interface QrCheckResult {
 
 export const isReceipt = ({kind}: QrPayload) => kind.name === 'receipt.confirm';
 const revisionOf = ({event}: QrPayload) => Number(event['revision'] ?? 1);
+const readableRecord = (ledger: Ledger, id: unknown) => unlessRefused(ledger.record(`certificate/${id}`), undefined);
 
 /// The length of a seed in base64url.
 const seedCharacters = 43;
@@ -78,7 +79,7 @@ export function signedValues(
 /// Checks a QR code without an envelope. It takes the details from the certificate's record, if the user may read it.
 export async function checkUnsignedCode(
     ledger: Ledger, {id}: Row, known: Map<string, string>, later: Change[]): Promise<QrCheckResult> {
-  const record = id && await unlessRefused(ledger.record(`certificate/${id}`), undefined);
+  const record = id && await readableRecord(ledger, id);
   if (!record || record['printed_number']) return {asksWeight: true, below: []};
   for (const {field} of later) record[field] = null;
   return {below: [checklist(record, known)]};
@@ -108,7 +109,7 @@ async function corrected(ledger: Ledger, schema: Schema, payload: QrPayload): Pr
   const kind = schema.events.find(({name}) => name === 'cert.correct');
   const changed =
       (schema.messages[kind?.message ?? ''] ?? []).map(({json}) => json).filter((name) => name !== 'number');
-  const record = await unlessRefused(ledger.record(`certificate/${payload.event['number']}`), undefined);
+  const record = await readableRecord(ledger, payload.event['number']);
   const event: Fields = {};
   for (const [name, value] of Object.entries(payload.event))
     if (!changed.includes(name))
@@ -141,6 +142,8 @@ export async function checkQrCode(
   const copy = {revision, envelope_id: payload.envelopeId};
   // A genuine print can have either value of a detail that changed without a new revision.
   for (const {field} of later) payload.event[field] = null;
+  // An amendment does not name the issuing office.
+  if (revision > 1) payload.event['body'] = (await readableRecord(ledger, code.number))?.['issuing_body'] ?? null;
   if (!checked['corrected'] || current > 1)
     return {isIncomplete, copy, below: [signedValues(payload, code.seed, known)]};
   // Before rules version 5, a correction made no revision, so the corrected print has the same code.

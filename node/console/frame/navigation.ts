@@ -15,7 +15,8 @@ const administrator: Navigation = [['people', 'nav_people'], ['activity', 'nav_a
 /// The navigation by kind of key.
 const navigations: Record<string, Navigation> = {
   body: officer,
-  root: [...officer, ['library', 'nav_library'], ...administrator],
+  // One line has no room for the front page, to which the logo leads too.
+  root: [...officer.filter(([path]) => path), ...administrator],
   administrator,
   trader: [['my', 'nav_my'], ['stock', 'nav_my_stock'], ['', 'nav_front'], ['company', 'nav_company']],
   observer: [

@@ -3,6 +3,7 @@ import {forEachConcurrently} from '../api/batches';
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
+import {NameChange} from '../api/office';
 import {namesByCode} from '../api/participant_names';
 import {loadCheck} from '../checking/border_check';
 import {concernPanel} from '../concerns/panel';
@@ -103,6 +104,14 @@ interface Paper {
   signs: boolean;  ///< true if the user's own office signs this document
 }
 
+/// Returns how the names were changed, oldest first. A replacement inherits the names of the lost certificate.
+async function renamings(ledger: Ledger, certificate: Row, companies: CompanyNames): Promise<NameChange[]> {
+  const own = companies.changes(certificate).filter(({kind}) => kind === 'changed');
+  const number = String(certificate['replaces'] ?? '');
+  const [lost] = number && companies.areFixed ? await ledger.query('certificates', {number}) : [];
+  return lost ? [...await renamings(ledger, lost, await companies.on(ledger, [number])), ...own] : own;
+}
+
 /// Loads what a certificate shows, and its receipt does not.
 async function certificateParts(ledger: Ledger, certificate: Row, companies: CompanyNames): Promise<Partial<Sheet>> {
   const [key, envelope] = [String(certificate['number']), certificate['revision_envelope_id']];
@@ -111,7 +120,7 @@ async function certificateParts(ledger: Ledger, certificate: Row, companies: Com
   return {
     seals: seals.map(({value}) => String(value)),
     amendment: history.find((line) => line['envelope_id'] === envelope && line['cause']),
-    renamed: companies.changes(certificate).filter(({kind}) => kind === 'changed')
+    renamed: await renamings(ledger, certificate, companies)
   };
 }
 
@@ -150,7 +159,7 @@ async function paperOf(ledger: Ledger, number: string, companies: CompanyNames, 
       await loadContents({ledger, certificate, kinds, names, revision}, receipt ? 'receipt.confirm' : 'cert.issue');
   const status = receipt ? undefined : await originalStatus(ledger, certificate, checked['verdict']);
   const sheet: Sheet = {
-    ...receipt ? {} : await certificateParts(ledger, certificate, companies),
+    ...receipt ? {lastDelivery: checked['supplement_date']} : await certificateParts(ledger, certificate, companies),
     authority: authorityOf(checked, status),
     ledger,
     ...contents,

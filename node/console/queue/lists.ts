@@ -1,5 +1,6 @@
 // The lists of the work queue: their labels, columns and batch actions, and their CSV files.
 import {concernsColumn, concernSummary} from '../concerns/chips';
+import {wholeWords} from '../records/whole_words';
 import {csvAmount, saveCsv} from '../tables/table_view';
 import {Child, h, link} from '../ui/dom';
 import {tag, Tone} from '../ui/status';
@@ -50,7 +51,7 @@ function subjectColumn(label: TextKey, country?: TextKey): Column<Task> {
   return column(label, cell, {isUnlabelled: true});
 }
 
-const companyColumn = (label: TextKey) => column(label, ({company}) => isolated(company));
+const companyColumn = (label: TextKey) => column(label, ({company}) => wholeWords(company));
 const dateColumn = (label: TextKey) => column(label, ({date}) => whole(day(date)));
 const weightColumn = (label: TextKey) =>
     column(label, ({centicarats}) => centicarats === undefined ? null : amount(centicarats), {isNumber: true});
@@ -106,7 +107,7 @@ export const layouts: Record<ListName, ListLayout> = {
     ],
     columns: ({today}) =>
         [subjectColumn('list_certificate', 'queue_from'), companyColumn('list_importer'), weightColumn('list_declared'),
-         parcelsColumn(), column('list_seals', ({seals}) => isolated(seals)), column('list_receipt', receiptCell),
+         parcelsColumn(), column('list_seals', ({seals}) => wholeWords(seals)), column('list_receipt', receiptCell),
          concerns(), column('list_arrived', arrivalCell), dueColumn(today)]
   },
   to_ship: {

@@ -8,6 +8,7 @@ import {hasStop} from '../concerns/concern';
 import {Assessments} from '../concerns/load';
 import {applicationLink, applicationTag, applicationWeight, lostRevisionNote} from '../records/applications';
 import {certificateLink, stateTag} from '../records/certificate_link';
+import {wholeWords} from '../records/whole_words';
 import {startEvent} from '../signing/event_workflow';
 import {choiceInAddress, numberInAddress} from '../ui/address';
 import {Child, h, link} from '../ui/dom';
@@ -86,7 +87,8 @@ function weightColumn(label: TextKey, column: string): Column<Row> {
 }
 
 function sealsColumn(): Column<Row> {
-  const cell = (row: Row) => [row['seals'], h('small', {}, translateCount('my_parcels', Number(row['parcels'])))];
+  const cell =
+      (row: Row) => [wholeWords(row['seals']), h('small', {}, translateCount('my_parcels', Number(row['parcels'])))];
   return {label: translate('my_seals'), cell};
 }
 

@@ -260,8 +260,8 @@ function layoutOf(boxes, size = {}) {
 
 test('an officer enters the consignee, whom both kinds of form then name', async () => {
   await browser.visit(`http://${nodes.IN}/paper/${unnamed}`);
-  await browser.see('The consignee’s name is missing');
-  await browser.press('Edit the consignee');
+  await browser.see('The importing company’s name is missing');
+  await browser.press('Edit the importer');
   await browser.type('[name=party_name]', consignee.name);
   await browser.type('[name=party_address]', consignee.address);
   await browser.press('Save');

@@ -107,7 +107,7 @@ test('a reprint needs a reason, and a lost response does not count twice', async
   assert.match((await printOriginal(valid)).pages[0], /Print 2 ·/);
   await browser.visit(`http://${nodes.IN}/certificate/${valid}`);
   await browser.see('Originals printed: 2');
-  await browser.press('Edit the consignee');
+  await browser.press('Edit the importer');
   await browser.see('still scans as valid');
 });
 
@@ -120,11 +120,18 @@ test('a batch prints the missing originals, under the published name', async () 
 
 test('a replacement names the lost certificate, also in its scan', async () => {
   send('IN', {action: 'cert.ship', number: second, seals: ['S-1', 'S-2']});
+  postAsIndia('foreign-parties', {number: second, name: 'Sample Gems NV', reason: 'Misspelt'});
   send('IN', {action: 'cert.lost', number: second, cause: 'FLIGHT'});
   send('IN', {action: 'cert.replace', number: replacement, replaces: second});
   const original = await printOriginal(replacement);
   assert.match(original.pages[0], new RegExp(`S-1, S-2[^]*Replaces certificate\\s+${second}`));
+  assert.match(original.pages[0], /Name or address changed after issue/);
   await assertScanAgrees(original);
+});
+
+test('the scan of a corrected certificate lists the same details, including the office', async () => {
+  kimberlite('correct', 'certificate', third, '--parcels', '7', '--cause', 'Miscounted', '--as', 'IN', '--yes');
+  await assertScanAgrees(await printOriginal(third));
 });
 
 test('the longest names and code are printed whole, on numbered pages, with English in every language', async () => {

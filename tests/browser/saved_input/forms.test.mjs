@@ -153,7 +153,7 @@ test('notes, companies and a consignee are restored, and deleted once the node h
   const notes = (number) => [`certificate/${number}`, 'Add a note'];
   await assertRestored(notes(second), {note: 'Invoice in folder 7'}, notes(third));
   await browser.press('Save note');
-  await assertRestored(['paper/IN-0000001', 'Edit the consignee'], {party_name: 'Gems', party_address: 'Quay\n1'});
+  await assertRestored(['paper/IN-0000001', 'Edit the importer'], {party_name: 'Gems', party_address: 'Quay\n1'});
   await browser.press('Save');
   await assertRestored(
       ['traders', 'Invite a trader'], {name: 'New Cutters', email: 'desk@example.org', person_name: 'Person A'});

@@ -32,6 +32,7 @@ export const printingTexts = {
   receipt_title: 'Receipt of rough diamonds',
   receipt_declared: 'Declared on the certificate',
   receipt_day: 'Date of receipt',
+  receipt_last_delivery: 'Last delivery recorded',
   receipt_text: 'The importing authority has recorded the receipt of the goods on certificate {number}.',
   receipt_recorded:
       'The exporting country did not use this ledger to issue the certificate. The importing authority recorded the ' +
@@ -49,13 +50,13 @@ export const printingTexts = {
   paper_no_receipt: 'There is no receipt to print, because the import is not confirmed.',
   paper_name_unverifiable:
       'A bank can use this receipt to verify the import, but not the importing company’s name. To let the bank ' +
-      'verify the name too, the company must first be registered with the importing authority. The company or the ' +
-      'authority must then print the receipt from the authority’s website.',
+      'verify the name too, the certificate must name the company as its registered importing trader. A typed ' +
+      'name is not enough. The company or the authority must then print the receipt from the authority’s website.',
   receipt_check: 'Scan the QR code or open {address} to verify this receipt. Printed {time}.',
   paper_no_exporter: 'The exporting company’s name is missing.',
-  paper_no_importer: 'The consignee’s name is missing.',
+  paper_no_importer: 'The importing company’s name is missing.',
   paper_edit_exporter: 'Edit the exporter’s name and address',
-  paper_edit_importer: 'Edit the consignee’s name and address',
+  paper_edit_importer: 'Edit the importer’s name and address',
   paper_party_name: 'Company name',
   paper_party_address: 'Address',
   paper_party_name_missing: 'Enter the company’s name',
