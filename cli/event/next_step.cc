@@ -62,6 +62,9 @@ constexpr std::pair<std::string_view, std::string_view> kAfterEvents[] = {
     {"indication.raise", "the chair of the monitoring group assesses the indication (kimberlite indication assess)"},
 };
 
+constexpr std::string_view kStepsThatReleaseGoods[] = {"cert.coapprove", "cert.ship", "receipt.confirm",
+                                                       "receipt.supplement"};
+
 template <typename Record>
 Record stored_or_empty(const StateReader& state, const std::string& key) {
   Record record;
@@ -163,8 +166,8 @@ std::string next_step(std::string_view event) {
   return after == std::end(kAfterEvents) ? "" : "Next: " + std::string(after->second) + ".";
 }
 
-std::string next_step(const v1::CertificateRecord& certificate, guidance::UnconnectedSides sides,
-                      bool has_corrections) {
+std::string next_step(const v1::CertificateRecord& certificate, guidance::UnconnectedSides sides, bool has_corrections,
+                      bool has_stop) {
   const guidance::CertificateAssessment assessment = guidance::describe_state(certificate);
   // An attestation leaves the state unchanged.
   const bool was_attested = !certificate.history().empty() && certificate.history().rbegin()->event() == "cert.attest";
@@ -189,7 +192,10 @@ std::string next_step(const v1::CertificateRecord& certificate, guidance::Unconn
   if (certificate.received_ms() != 0 && less > 0)
     text += " The received weight is " + format_hundredths(less) + " ct less than declared.";
   for (const guidance::DueStep& step : guidance::next_steps(certificate, sides, has_corrections))
-    text += " Next for " + step.party + ": " + command_of(*step.event) + " (" + step.event->option->help() + ").";
+    if (has_stop && std::ranges::count(kStepsThatReleaseGoods, std::string_view(step.event->name)) > 0)
+      text += " A stop is open, so do not release the goods (kimberlite show " + certificate.number() + ").";
+    else
+      text += " Next for " + step.party + ": " + command_of(*step.event) + " (" + step.event->option->help() + ").";
   return text + step_on_behalf(certificate, sides);
 }
 

@@ -81,7 +81,7 @@ void print_comparison(std::ostream& out, const LogComparison& comparison, Epoch 
   if (comparison.is_current()) out << "The file is up to date with that log.\n";
   if (!changes.obstacle.empty())
     out << "Could not tell whether "
-        << (changes.unread == 0       ? "the concerns"
+        << (changes.unread == 0       ? "the state or the concerns"
             : changes.changed.empty() ? "the file's records"
                                       : "other records")
         << " have changed since: " << printable(changes.obstacle) << (changes.obstacle.ends_with('.') ? "\n" : ".\n");

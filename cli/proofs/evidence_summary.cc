@@ -4,6 +4,7 @@
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_replace.h>
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <span>
 #include <string>
@@ -167,8 +168,12 @@ void print_evidence_checks(std::ostream& out, const custody::VerifiedEvidence& e
 
 struct EvidenceHeadline {
   std::string_view code;
-  std::string_view text;
+  std::string text;
 };
+
+/// The states in which a certificate covers neither a shipment nor an import, although no concern says so.
+constexpr std::string_view kStatesWithoutGoods[] = {"pending_coapproval", "voided",   "expired",
+                                                    "returned",           "replaced", "closed_by_review"};
 
 /// Returns every reservation about an unaltered file, worst first, or else the one headline that states none.
 std::vector<EvidenceHeadline> evidence_headlines(const custody::VerifiedEvidence& evidence,
@@ -176,6 +181,11 @@ std::vector<EvidenceHeadline> evidence_headlines(const custody::VerifiedEvidence
   std::vector<EvidenceHeadline> headlines;
   if (concerns.level() == guidance::ConcernLevel::kStop)
     headlines.push_back({"stop", "GOODS MUST BE STOPPED: Read the concerns below before you rely on this chain."});
+  if (const std::string& state = evidence.ancestry.front().goods.state;
+      std::ranges::count(kStatesWithoutGoods, std::string_view(state)) > 0)
+    headlines.push_back(
+        {"unusable", absl::StrCat("NOT VALID FOR A SHIPMENT: The certificate's state is \"",
+                                  tables::readable_name(state), "\". If goods are presented with it, hold them.")});
   if (concerns.level() == guidance::ConcernLevel::kCheck)
     headlines.push_back({"check", "CONCERNS: Look into each concern below before you rely on this chain."});
   if (evidence.omits_reexports)

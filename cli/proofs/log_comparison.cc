@@ -1,6 +1,8 @@
 #include "cli/proofs/log_comparison.h"
 
 #include <absl/strings/str_cat.h>
+#include <absl/time/clock.h>
+#include <absl/time/time.h>
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -15,6 +17,7 @@
 #include "cli/witness/fork.h"
 #include "cli/witness/fork_file.h"
 #include "cli/witness/log_location.h"
+#include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/json_object.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/log/cosignatures.h"
@@ -25,6 +28,8 @@ namespace {
 /// A node serves an older checkpoint than its proofs have for up to five seconds, while it waits for all signatures.
 constexpr std::chrono::milliseconds kCheckpointLagMax{6'000};
 constexpr std::chrono::milliseconds kCheckpointLagPoll{250};
+/// Even an idle network adds a block every day. The further hour allows for a wrong clock.
+constexpr std::chrono::milliseconds kComparedLogAgeMax = std::chrono::hours(25);
 
 enum class ComparedSource : std::uint8_t { kMirror, kNode, kStaleNode };
 
@@ -121,6 +126,14 @@ class FileComparer {
     return records_from_mirror(*reader, file_, log, [&](std::uint64_t done, std::uint64_t) { progress.update(done); });
   }
 
+  /// Returns why the source may lack the newest blocks, or "". Real time has no meaning on a replay network.
+  [[nodiscard]] std::string sign_of_lag(ComparedSource kind) const {
+    if (kind == ComparedSource::kStaleNode) return "the node reports that it may be behind. Try another node.";
+    const std::chrono::milliseconds age{absl::ToUnixMillis(absl::Now()) - result_.changes.block_time.value};
+    if (age <= kComparedLogAgeMax || file_.genesis.genesis->clock() == v1::CLOCK_REPLAY) return "";
+    return "that log is more than a day old by this computer's clock. Update the mirror, or try another node.";
+  }
+
   Result<void> compare() {
     TRY_ASSIGN(const auto source, open_log(context_, result_.source, nullptr));
     TRY(check_network(*source));
@@ -144,9 +157,9 @@ class FileComparer {
     if (result_.error) return std::unexpected(*result_.error);
     result_.status = Status::kInLog;
     result_.changes = find_record_changes(file_, current);
-    if (kind == ComparedSource::kStaleNode && result_.is_current()) {
-      result_.changes.freshness = Freshness::kUnknown;
-      result_.changes.obstacle = "the node reports that it may be behind. Try another node.";
+    if (std::string lag = sign_of_lag(kind); !lag.empty() && result_.changes.obstacle.empty()) {
+      if (result_.is_current()) result_.changes.freshness = Freshness::kUnknown;
+      result_.changes.obstacle = std::move(lag);
     }
     return {};
   }

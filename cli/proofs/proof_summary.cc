@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -33,6 +34,17 @@ std::string limits_of_total(const ProvenState& proven) {
          proven.key + "`.";
 }
 
+/// Returns the file's own verdict. Its receipt is unqualified only if the log shows that the file is current.
+std::optional<guidance::CertificateAssessment> assess_compared_file(const VerifiedFile& file,
+                                                                    const LogComparison& comparison) {
+  auto assessment = assess_proven_certificate(file.proven, file.genesis);
+  if (!assessment || assessment->receipt.empty() || comparison.is_current()) return assessment;
+  std::string& receipt = assessment->receipt;
+  receipt.insert(receipt.find(':'), " ACCORDING TO THIS FILE");
+  receipt += " The receipt may have been withdrawn since. Scan its QR code to see its current status.";
+  return assessment;
+}
+
 }  // namespace
 
 json::object proof_summary_to_json(const VerifiedFile& file, const LogComparison& comparison, ValueDisplay& values) {
@@ -55,7 +67,7 @@ json::object proof_summary_to_json(const VerifiedFile& file, const LogComparison
                       {"signers", std::move(signers)},
                       {"recoveries", recoveries_to_json(proven.recoveries)},
                       {"comparison", comparison_to_json(comparison)}};
-  if (const auto assessment = assess_proven_certificate(proven, genesis)) {
+  if (const auto assessment = assess_compared_file(file, comparison)) {
     object["paper"] = comparison.is_outdated() ? outdated_verdict_to_json() : to_json(*assessment);
     if (!assessment->receipt.empty() && !comparison.is_outdated()) object["receipt"] = assessment->receipt;
   }
@@ -105,7 +117,7 @@ void print_proof_summary(std::ostream& out, const VerifiedFile& file, const LogC
   if (genesis.genesis->clock() == v1::CLOCK_REPLAY)
     out << "This is a replay network. Its clock shows simulated time, not the current time.\n";
   out << '\n';
-  const auto assessment = assess_proven_certificate(proven, genesis);
+  const auto assessment = assess_compared_file(file, comparison);
   const bool shows_verdict = assessment && !comparison.is_outdated();
   if (shows_verdict && comparison.is_current())
     print_verdict(out, comparison.changes.verdict.value_or(*assessment));

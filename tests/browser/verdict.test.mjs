@@ -195,7 +195,9 @@ test('the border verdict leads the holder of a receipt to its own check', async 
   await browser.see('Import confirmed');
   const proof = join(network.home, `${number}.proof`);
   kimberlite('prove', number, '--out', proof);
-  assert.match(kimberlite('verify', proof), /ALREADY USED.*\n.*If you hold an import receipt.*\nIMPORT CONFIRMED/);
+  assert.match(
+      kimberlite('verify', proof),
+      /ALREADY USED.*\n.*If you hold an import receipt.*\nIMPORT CONFIRMED ACCORDING TO THIS FILE/);
 });
 
 test('the QR code of a receipt shows the total after a supplement', async () => {
@@ -207,6 +209,7 @@ test('the QR code of a receipt shows the total after a supplement', async () => 
   assert.doesNotMatch(await browser.text(), /1,000\.00|quantity received was less/);
   await open(first);
   assert.match(await verdictText(), /An older printout may show different figures[^]*Weight received\s+1,500\.00 ct/);
+  assert.match(await browser.text(), /Last delivery recorded[^]*cover only the first delivery/);
 });
 
 test('the QR code of a certificate is not accepted as a receipt', async () => {

@@ -1,5 +1,6 @@
 // The card that shows how far a shipment has come, what happens next, and the user's actions.
 import {Ledger, Row} from '../api/ledger';
+import {hasStop} from '../concerns/concern';
 import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {tag} from '../ui/status';
@@ -7,6 +8,8 @@ import {capitalized, day, dutyInstruction, translate, translateName} from '../wo
 
 import {holdOffer} from './concerns_card';
 import {Contents} from './contents';
+
+const releasingEvents = ['cert.coapprove', 'cert.ship', 'receipt.confirm', 'receipt.supplement'];
 
 interface Stage {
   label: string;
@@ -62,7 +65,8 @@ function nextSteps({key}: Ledger, contents: Contents): Child {
   const {actions, duties, participants, certificate} = contents;
   const line = ({participant, duty, event}: Contents['actions']['next'][number]) => {
     const isOwn = participant === key?.party && key.kind !== 'trader';
-    const what = dutyInstruction(duty);
+    const isStopped = hasStop(contents.assessment) && releasingEvents.includes(event);
+    const what = isStopped ? translate('concerns_stop_step') : dutyInstruction(duty);
     const text = isOwn ? translate('next_own', {what}) :
                          translate('next_other', {who: participants.get(participant) ?? participant, what});
     return h(

@@ -1,7 +1,7 @@
 // Renders the verdict on a verified file. It is green only if the network is confirmed, the file is up to date with the
 // node's log, and nothing in it needs attention.
 import {provenConcerns, wholeAssessment} from '../custody/chain_concerns';
-import {Caveat} from '../proof/single_proof';
+import {Caveat, caveatOfState} from '../proof/single_proof';
 import {Child, h} from '../ui/dom';
 import {count, translate, translateName} from '../words/words';
 
@@ -52,9 +52,10 @@ function reservationsOf(file: Verified): Reservation[] {
     const [title, text] = [translate(`evidence_reserved_${name}`), translate(`evidence_reserved_${name}_text`)];
     return applies ? [{title, text, isRed: name === 'stop'}] : [];
   };
+  const caveat = 'chain' in file ? caveatOfState(file.certificate?.state) : file.caveat;
   return [
     ...when(concerns[0]?.level === 'stop', 'stop'),
-    ...'caveat' in file && file.caveat ? [reservationOf(file.caveat, file)] : [],
+    ...caveat ? [reservationOf(caveat, file)] : [],
     ...when(concerns[0]?.level === 'check', 'check'),
     ...when('chain' in file && file.omitsReexports, 'omits'),
     ...when(unchecked.length > 0, 'lacks'),

@@ -19,6 +19,8 @@ const logTriesMax = 15;
 const logPauseMs = 500;
 /// The most records that are fetched one by one, because the current evidence file lacks them or is refused.
 const singleProofsMax = 20;
+/// Even an idle network adds a block every day. The further hour allows for a wrong clock.
+const logAgeMsMax = 25 * 3_600_000;
 
 const tilesOf = (ledger: Ledger): TileReader => (path) => fetchBytes(ledger, `/${path}`);
 const isRefused = (error: unknown) => error instanceof Refusal && !error.isFailure;
@@ -117,9 +119,12 @@ function isFullyAssessed(file: Verified, now: Verified): boolean {
 }
 
 async function compareRecords(ledger: Ledger, file: Verified, log: SignedLog): Promise<Comparison> {
-  const lag = (await statusOf()).progressing ? '' : translate('evidence_server_behind');
+  const {progressing} = await statusOf();
   const current = new CurrentRecords(ledger, log);
   const now = await current.readSubject(file);
+  // The age is measured with this computer's clock, because the node's own could stand still too.
+  const isOld = !now.isReplay && Date.now() - now.time > logAgeMsMax;
+  const lag = progressing && !isOld ? '' : translate('evidence_server_behind');
   const unread = await current.readRest([...file.values.keys()]);
   const cause = lag || unread || (isFullyAssessed(file, now) ? '' : translate('evidence_partly_read'));
   const own = changesIn(file.values, current.values, false);

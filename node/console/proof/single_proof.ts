@@ -31,9 +31,12 @@ export interface VerifiedProof extends VerifiedFile {
 /// The first rules version in which leading zeros do not make another number.
 const spellingsVersion = 5;
 const usualDigits = 7;
-/// Every other state either lets goods pass, or has a concern.
-const unusableStates =
-    ['voided', 'expired', 'confirmed', 'confirmed_short', 'returned', 'replaced', 'closed_by_review'];
+
+/// Returns a caveat if a certificate in this state covers neither a shipment nor an import, and no concern says so.
+export function caveatOfState(state = ''): Caveat|undefined {
+  if (['voided', 'expired', 'returned', 'replaced', 'closed_by_review'].includes(state)) return {kind: 'unusable'};
+  return state === 'pending_coapproval' ? {kind: 'not_cleared'} : undefined;
+}
 
 /// Returns true if the file begins like a proof: with the format 1, and then a state key.
 export function isSingleProof(file: Uint8Array): boolean {
@@ -64,9 +67,10 @@ function caveatOf({key, value}: Proven, certificate: Step|undefined, genesis: Ge
   if (!value) return caveatOfAbsence(key, genesis);
   if (!certificate) return key.startsWith('proven-total/') ? {kind: 'total'} : undefined;
   const {state = '', printedNumber} = certificate;
-  if (unusableStates.includes(state)) return {kind: 'unusable'};
+  if (state === 'confirmed' || state === 'confirmed_short') return {kind: 'unusable'};
   if (state === 'arrived') return {kind: 'arrived'};
-  if (state === 'pending_coapproval') return {kind: 'not_cleared'};
+  const caveat = caveatOfState(state);
+  if (caveat) return caveat;
   const {revision} = readRecordValue(value, {56: ['revision', integer]});
   return revision > 1n && !printedNumber ? {kind: 'amended', detail: String(revision)} : undefined;
 }

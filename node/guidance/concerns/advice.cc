@@ -19,7 +19,6 @@
 #include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
-#include "proto/text/message_json.h"
 
 namespace kimberlite::guidance {
 namespace {
@@ -90,29 +89,17 @@ void drop_if_corrected(const v1::Event& event, const std::string& party, Concern
   });
 }
 
-/// Removes the concerns about the zone and the notes that an amendment restates. If they still apply afterwards, the
-/// warnings say so, or the rules refuse the new zone.
-void drop_if_restated(const v1::Event& event, const v1::CertificateRecord& certificate, Concerns& concerns) {
+/// Assesses the certificate with the zone that an amendment gives it. The warnings compare an amendment with the notes.
+Concerns concerns_as_amended(Assessor& assessor, v1::CertificateRecord certificate, const v1::Event& event) {
   v1::CorrectCertificate details;
-  if (!event.other().UnpackTo(&details)) return;
-  std::erase_if(concerns.list, [&](const Concern& concern) {
-    if (!concern.source.empty()) return false;
-    if (concern.code() == "zone_differs" || concern.code() == "mined_after_export") return true;
-    return details.zone() != certificate.zone() &&
-           text_at(concern.values, "reason") == reason_name(Reason::ZONE_NOT_ALLOWED);
+  if (!event.other().UnpackTo(&details)) return assessor.of(certificate);
+  // The rules let no certificate leave a closed area, so only a missing zone can be cured.
+  if (certificate.zone().empty()) certificate.set_zone(details.zone());
+  Concerns concerns = assessor.of(certificate);
+  std::erase_if(concerns.list, [](const Concern& concern) {
+    return concern.source.empty() && (concern.code() == "zone_differs" || concern.code() == "mined_after_export");
   });
-}
-
-/// Removes the stops that the certificate no longer has with the details that the event gives it.
-void drop_if_amended(const StateReader& state, Assessor& assessor, const v1::Event& event, Concerns& concerns) {
-  if (concerns.level() != ConcernLevel::kStop) return;
-  const auto draft = amendment_draft(state, event);
-  if (!draft || !is_participant_code(draft->after.importer())) return;
-  const Concerns after = assessor.own(draft->after);
-  if (!after.missing.empty()) return;
-  std::erase_if(concerns.list, [&](const Concern& concern) {
-    return concern.level == ConcernLevel::kStop && after.find(concern.code()) == nullptr;
-  });
+  return concerns;
 }
 
 /// Returns the stops and checks of the sources. A seizure has none, because it is the proper end of stopped goods.
@@ -159,9 +146,8 @@ Concerns concerns_before(const AdviceContext& context, const v1::Event& event) {
     return {};
   const auto certificate = ledger::Transaction(state).load<v1::CertificateRecord>(key);
   if (!certificate) return {};
-  Concerns concerns = assessor.of(*certificate);
+  Concerns concerns = concerns_as_amended(assessor, *certificate, event);
   drop_if_in_time(event, *certificate, concerns);
-  drop_if_restated(event, *certificate, concerns);
   if (event.has_certificate_replace())
     std::erase_if(concerns.list, [](const Concern& one) { return one.code() == "lost" && one.source.empty(); });
   std::erase_if(concerns.list,

@@ -19,11 +19,18 @@ namespace {
 
 using enum ConcernLevel;
 
+/// The days for which a trader's report proves an arrival that no office has recorded.
+constexpr std::int64_t kUncheckedArrivalDays = 30;
+
 void find_in_state(const v1::CertificateRecord& certificate, Findings& findings) {
   const auto add_stop = [&](std::string_view code, std::string_view event) {
     const auto newest_first = std::views::reverse(certificate.history());
     const auto step = std::ranges::find(newest_first, event, &v1::HistoryLine::event);
     findings.push_back({concern_of_step(code, kStop, step == newest_first.end() ? nullptr : &*step)});
+    if (step == newest_first.end() || step->on_behalf_of().empty()) return;
+    boost::json::object& values = findings.back().concern.values;
+    values["office"] = step->on_behalf_of();
+    values["recorded_by"] = step->by();
   };
   switch (certificate.state()) {
     case v1::CERTIFICATE_STATE_SEIZED:
@@ -73,10 +80,15 @@ void find_in_measurement(const v1::CertificateRecord& certificate, Findings& fin
                           {"declared", format_hundredths(certificate.weight_centicarats())}});
 }
 
-/// Returns when the importing side first reported the goods, or `now` if it has not.
+/// Returns when the importing side first reported the goods, or `now` if it has not. The trader's word no longer counts
+/// once an office has undone the receipt.
 TimeMs first_seen_on_arrival(const v1::CertificateRecord& certificate, TimeMs now) {
-  const auto first = std::ranges::find_if(certificate.history(), [](const v1::HistoryLine& line) {
-    return line.correction().empty() && (line.event() == "cert.arrive" || line.event().starts_with("receipt."));
+  const auto first = std::ranges::find_if(certificate.history(), [&](const v1::HistoryLine& line) {
+    if (line.event() == "receipt.acknowledge")
+      return certificate.receipt_corrections() == 0 && (certificate.state() != v1::CERTIFICATE_STATE_SHIPPED ||
+                                                        now.value <= line.at_ms() + kUncheckedArrivalDays * kDayMs);
+    return line.correction().empty() && !line.event().ends_with("dispute") &&
+           (line.event() == "cert.arrive" || line.event().starts_with("receipt."));
   });
   return first == certificate.history().end() ? now : TimeMs{first->at_ms()};
 }
@@ -91,10 +103,12 @@ void find_in_dates(const v1::CertificateRecord& certificate, TimeMs now, Finding
   if (is_under_way(certificate) && certificate.printed_number().empty() &&
       day_of(first_seen_on_arrival(certificate, now)) > certificate.expiry_day())
     add("expired_in_transit", kCheck);
-  if (!certificate.late_cause().empty())
-    findings.push_back({make_concern(
-        "entered_late", kNote, certificate.printed_number().empty() ? certificate.exporter() : certificate.importer(),
-        certificate.issued_ms(), {{"cause", certificate.late_cause()}})});
+  const bool is_recorded = !certificate.printed_number().empty();
+  const bool had_expired = is_recorded && day_of(TimeMs{certificate.issued_ms()}) > certificate.expiry_day();
+  if (certificate.late_cause().empty() && !had_expired) return;
+  findings.push_back({make_concern("entered_late", kNote, is_recorded ? certificate.importer() : certificate.exporter(),
+                                   certificate.issued_ms(), {{"cause", certificate.late_cause()}})});
+  if (had_expired) findings.back().concern.values["expired_date"] = format_date(certificate.expiry_day());
 }
 
 void find_in_earlier_reports(const v1::CertificateRecord& certificate, Findings& findings) {

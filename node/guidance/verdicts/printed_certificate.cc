@@ -52,6 +52,9 @@ std::int32_t stated_day_of(const v1::CertificateRecord& certificate, const v1::H
   if (step.event() == "cert.issue")
     return certificate.state() == v1::CERTIFICATE_STATE_ISSUED ? certificate.issue_day() : 0;
   if (step.event() == "cert.ship") return certificate.ship_day();
+  // The goods left with the lost certificate.
+  if (step.event() == "cert.replace" && certificate.state() == v1::CERTIFICATE_STATE_SHIPPED)
+    return certificate.ship_day() != 0 ? certificate.ship_day() : day_of(TimeMs{certificate.shipped_ms()});
   const bool is_receipt = step.event() == "receipt.confirm" || step.event() == "receipt.record";
   return is_receipt && ledger::is_confirmed(certificate) ? certificate.receipt_day() : 0;
 }

@@ -24,6 +24,9 @@ std::optional<AmendmentDraft> amendment_draft(const StateReader& state, const v1
   // A confidential value is omitted if it does not change.
   if (details.value_cents() != 0) after.set_value_cents(details.value_cents());
   after.set_parcels(details.parcels());
+  after.set_zone(details.zone());
+  after.set_issue_day(details.issue_day());
+  after.set_expiry_day(details.expiry_day());
   *after.mutable_hs_lines() = details.hs_lines();
   *after.mutable_sources() = details.sources();
   after.set_allocated(details.allocated());

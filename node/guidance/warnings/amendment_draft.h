@@ -13,7 +13,7 @@ namespace kimberlite::guidance {
 
 struct AmendmentDraft {
   v1::CertificateRecord before;
-  v1::CertificateRecord after;  ///< Its amounts, origins, sources, importer and traders are those of the event.
+  v1::CertificateRecord after;  ///< Its amounts, validity, origins, zone, sources and parties are the event's.
 
   [[nodiscard]] bool changes_amounts() const {
     return after.weight_centicarats() != before.weight_centicarats() || after.value_cents() != before.value_cents();

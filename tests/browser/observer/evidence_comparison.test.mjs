@@ -160,6 +160,10 @@ test('a silent, damaged, lagging or replaying node gives no green result, and ge
     assert.equal(await verdictOn(path), verdicts[outcome], prefix);
   }
   proxy.change = () => undefined;
+  await browser.run('window.realNow = Date.now; Date.now = () => realNow() + 2 * 86_400_000');
+  assert.equal(await verdictOn(files.stable[0]), verdicts.unknown);
+  await browser.see('This server may lack the latest records');
+  await browser.run('Date.now = realNow');
   await proxy.stop();
   assert.equal(await verdictOn(file), verdicts.failed);
   await proxy.start();
@@ -229,7 +233,8 @@ test('it shows each kind of proof, and makes no request', async () => {
   for (const [path, verdict, text] of [
            [prove(banned), /^red .*must be stopped/, 'Decree 1'],
            [prove(banned, '--no-related'), /^amber Signed/, 'measures, bans and closed areas'],
-           [prove(voided), /^red .*no longer valid/, 'Status: void'],
+           [prove(voided), /^red .*no longer valid/, 'Status in this file: void'],
+           [prove(voided, '--custody'), /^red .*no longer valid/, 'Status in this file: void'],
            [absence, /^red .*had not been issued/, twice],
            [prove('AO-0000123'), /^amber Signed/, 'No importer had recorded AO-0000123 from paper'],
            [prove('participant/GH'), /^amber Signed by the validators of epoch 2;/, 'Ghana'],

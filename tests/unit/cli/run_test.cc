@@ -167,6 +167,14 @@ TEST(Run, TheFirstSideToCloseLearnsWhoMustAgree) {
   EXPECT_TRUE(next_step(certificate).ends_with("Next for BW: kimberlite cert close.")) << next_step(certificate);
 }
 
+TEST(Run, StoppedGoodsAreNotToBeShippedNext) {
+  v1::CertificateRecord certificate;
+  certificate.set_state(v1::CERTIFICATE_STATE_ISSUED);
+  certificate.set_exporter("BW");
+  EXPECT_TRUE(next_step(certificate).contains("kimberlite ship"));
+  EXPECT_FALSE(next_step(certificate, {}, true, true).contains("kimberlite ship"));
+}
+
 TEST(Run, NextStepsAreCommands) {
   std::vector<std::string> steps;
   for (int state = v1::CertificateState_MIN; state <= v1::CertificateState_MAX; ++state) {

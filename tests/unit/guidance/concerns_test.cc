@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "node/guidance/concerns/advice.h"
 #include "node/guidance/verdicts/printed_certificate.h"
 #include "tests/world/ledger.h"
@@ -95,6 +96,33 @@ TEST(Concerns, AnEventThatIsEnteredLateIsAssessedOnItsOwnDate) {
   };
   EXPECT_EQ(on(expiry_day), ConcernCodes{});
   EXPECT_EQ(on(expiry_day + 1), ConcernCodes{"check expired_in_transit"});
+}
+
+TEST(Concerns, ATradersReportAloneDoesNotKeepACertificateValid) {
+  test::World world = test::new_world(5);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  world.advance_days(test::kValidityDays - 5);
+  accept(world, test::trader("EC"), test::acknowledge(kNumber));
+  const auto codes = [&] { return concern_codes(advice_for(world, "EC", test::hold(kNumber)).concerns); };
+  world.advance_days(10);
+  EXPECT_EQ(codes(), ConcernCodes{});
+  world.advance_days(30);
+  EXPECT_EQ(codes(), ConcernCodes{"check expired_in_transit"});
+}
+
+TEST(Concerns, ACorrectionDoesNotShowTheStopThatItCures) {
+  test::World world = test::new_world(5);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
+  accept(world, test::root("BW"), R"({"action":"area.close","zone":"BW-A","cause":"unrest"})");
+  const auto with_zone = [&](const char* zone) {
+    v1::CorrectCertificate details;
+    details.set_number(kNumber);
+    details.set_importer("EC");
+    details.set_zone(zone);
+    return concern_codes(advice_for(world, "BW", details).concerns);
+  };
+  EXPECT_EQ(with_zone("BW-A"), ConcernCodes{"stop trade_barred"});
+  EXPECT_EQ(with_zone("BW-B"), ConcernCodes{});
 }
 
 TEST(Concerns, AnOutsiderCannotTellAPrivateConcernFromNone) {

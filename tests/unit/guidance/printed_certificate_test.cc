@@ -59,6 +59,15 @@ TEST(PrintedCertificates, HasTheSchemasVerdictForItsState) {
   EXPECT_TRUE(verdicts.contains(v1::PAPER_VERDICT_SEIZED));
 }
 
+TEST(PrintedCertificates, AReplacementKeepsTheDateOfTheShipment) {
+  World world(small_genesis(newest_supported_rules_version()));
+  const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  const std::string shipped = full_text(assess(world, number));
+  world.advance_days(3);
+  accept(world, office_key("BW"), lost(number), replace(world, "BW-0000099", number, "EC"));
+  EXPECT_EQ(full_text(assess(world, "BW-0000099")), shipped);
+}
+
 TEST(PrintedCertificates, NamesSignerAndTimeOfTheStateChange) {
   World world(small_genesis(newest_supported_rules_version()));
   const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_HELD);

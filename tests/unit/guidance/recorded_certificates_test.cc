@@ -95,6 +95,19 @@ class RecordedTrade : public testing::Test {
   World world_ = ledger::partial_world();
 };
 
+TEST_F(RecordedTrade, AStopNamesTheSideThatActed) {
+  export_to_ao();
+  accept(world_, office_key("BW"), refuse(kNumber));
+  EXPECT_THAT(describe(checked(kNumber).concerns.list.at(0)), testing::ContainsRegex("^AO refused.* BW recorded"));
+}
+
+TEST_F(RecordedTrade, TheVerdictSaysThatAPaperHadExpired) {
+  const auto paper = with(ledger::record_printed(world_, kPrinted, "IN"), {{"late_cause", "mislaid"}});
+  world_.advance_days(kValidityDays + 2);
+  accept(world_, office_key("IN"), paper);
+  EXPECT_THAT(concern_lines(checked(kPrinted).concerns), ElementsAre(testing::HasSubstr("had already expired on")));
+}
+
 TEST_F(RecordedTrade, CompletionFillsInTheExporterAndTheExpiry) {
   const v1::Event full = ledger::record_printed(world_, kPrinted, "IN");
   const v1::Event typed = with(full, {{"body", nullptr}, {"exporter", nullptr}, {"expiry_date", nullptr}});

@@ -57,7 +57,7 @@ export const evidenceTexts = {
   evidence_reserved_absent: 'The file shows that this record did not exist',
 
   evidence_caveat_unusable:
-      'Status: {state}. If goods are presented with this certificate, hold the goods and report them.',
+      'Status in this file: {state}. If goods are presented with this certificate, hold the goods and report them.',
   evidence_caveat_arrived: 'The shipment has already arrived. If it is presented at another office, hold the goods.',
   evidence_caveat_not_cleared: 'The export is waiting for an expert’s approval, so the goods may not leave.',
   evidence_caveat_amended:

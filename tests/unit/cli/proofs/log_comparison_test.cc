@@ -235,6 +235,25 @@ TEST_F(ComparedFile, AnOutdatedFileShowsOnlyTheCurrentVerdict) {
   }
 }
 
+TEST_F(ComparedFile, TheEvidenceOfAVoidCertificateIsNotClear) {
+  void_certificate(log_);
+  save_files(log_);
+  const Shown shown = verify("evidence");
+  EXPECT_EQ(shown["/headline"], "unusable");
+  EXPECT_THAT(shown.text, AllOf(HasSubstr("NOT VALID FOR A SHIPMENT"), Not(HasSubstr("no concern"))));
+}
+
+TEST_F(ComparedFile, AnOldLogDoesNotShowThatAFileIsCurrent) {
+  TestLog old(test::document_of(test::network_of({"AE", "BW", "EC", "IN"})));
+  old.add_block({});
+  old.write(path("mirror"));
+  save("genesis.json", old.genesis().bytes);
+  save("proof", serialize_canonical(old.prove(kKey)));
+  const Shown shown = verify("proof", "mirror");
+  EXPECT_EQ(shown["/comparison/records"], "unknown");
+  EXPECT_THAT(shown.text, AllOf(HasSubstr("more than a day old"), Not(HasSubstr("up to date"))));
+}
+
 TEST_F(ComparedFile, ANewConcernOutdatesUnchangedRecords) {
   save_files(log_);
   log_.add_block({log_.advance_clock(ledger::ledger_time(log_.state(), {}).value + 90 * kDayMs)});
