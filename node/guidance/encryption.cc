@@ -73,6 +73,7 @@ Result<v1::CertificateRecord> certificate_for(const ledger::Context& rules, cons
 struct ChosenValue {
   std::optional<v1::ConfidentialValue> value = {};  ///< nullopt if the event needs none
   std::string seed = {};
+  bool without_supplements{};  ///< true if the values of a receipt's supplements were subtracted
 };
 
 /// Decides whether an event repeats a value of its certificate, seals one again, or gets a new one.
@@ -95,6 +96,12 @@ class ValueChooser {
     if (amendment_ != nullptr || (is_older_amendment && rules_.has(RulesFeature::kCorrections))) return for_amendment();
     if (!has_prices_ && certificate_.has_declared_value() && !context_.open(declared())) return refuse_unopened();
     TRY_ASSIGN(const std::vector<std::int64_t> amounts, amounts_to_encrypt(*event_.message));
+    // Supplements stay in their own quarters only if they keep their values.
+    if (const std::int64_t later = included_supplement_cents(); later > 0 && later < amounts.front()) {
+      ChosenValue first = seal({amounts.front() - later}, new_value_seed());
+      first.without_supplements = true;
+      return first;
+    }
     const bool is_receipt = is<v1::ReceiptConfirm>() || is<v1::ReceiptRecordPrinted>() || is<v1::CorrectReceipt>();
     // A side that has registered its first viewing key since the declaration gets a new value.
     if (is_receipt && declared().importer_box().empty() == recipients().importer.public_key.empty())
@@ -121,6 +128,19 @@ class ValueChooser {
     v1::CertificateRecord revealed = certificate_;
     reveal_prices(revealed, context_.open);
     return revealed.received_value_cents();
+  }
+
+  /// Returns the value of the supplements if the event corrects a receipt's total and they all open, or else 0.
+  [[nodiscard]] std::int64_t included_supplement_cents() const {
+    const auto* receipt = dynamic_cast<const v1::CorrectReceipt*>(&*event_.message);
+    if (receipt == nullptr || receipt->without_supplements()) return 0;
+    std::int64_t cents = 0;
+    for (int index = 1; index < certificate_.received_values_size(); ++index) {
+      const std::optional<OpenedValue> opened = context_.open(certificate_.received_values(index));
+      if (!opened) return 0;
+      cents += opened->cents;
+    }
+    return cents;
   }
 
   [[nodiscard]] bool redirects() const {
@@ -237,6 +257,7 @@ Result<Encrypted> encrypt_prices(const EncryptionContext& context, const v1::Eve
     return Encrypted{make_event(*message), "", plaintext};
   const ValueChooser chooser(context, rules.context(), content, certificate, event_certificate_number(event));
   TRY_ASSIGN(ChosenValue chosen, chooser.choose());
+  if (chosen.without_supplements) dynamic_cast<v1::CorrectReceipt&>(*message).set_without_supplements(true);
   if (chosen.value)
     message->GetReflection()->MutableMessage(message.get(), kind.encrypted_value_field)->CopyFrom(*chosen.value);
   return Encrypted{make_event(*message), std::move(chosen.seed)};

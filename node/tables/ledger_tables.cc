@@ -244,8 +244,11 @@ Result<void> LedgerTables::put_record(const std::string& key, const std::string&
       kind->key_suffix.empty() ? std::string_view(key) : std::string_view(key).substr(kind->prefix.size());
   if (kind->type == v1::CertificateRecord::descriptor())
     TRY(values_.add_certificate(own, static_cast<v1::CertificateRecord&>(*record)));
-  if (kind->type == v1::CorrectionRecord::descriptor())
+  if (kind->type == v1::CorrectionRecord::descriptor()) {
+    // The correction of a receipt reads the events of its supplements.
+    TRY(flush());
     TRY(values_.add_correction(own, static_cast<v1::CorrectionRecord&>(*record)));
+  }
   return writer->second.add_record(database_, own, *record, zero_price());
 }
 

@@ -71,7 +71,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "issuing_body issued expiry_date shipped receiving_body received received_centicarats received_parcels "
      "origins vouched_by receipt_vouched_by printed_number arrived acknowledgement_weight_centicarats "
      "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed "
-     "last_correction acknowledgement_seals_unreported issue_date",
+     "last_correction acknowledgement_seals_unreported issue_date receipt_date",
      "value_cents received_value_cents"},
     {"periods", kDerivedView, "kind period ended due"},
     {"presidency", kPublic, "chair vice_chair presides"},
@@ -120,7 +120,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "shipped receiving_body received received_centicarats received_parcels origins vouched_by receipt_vouched_by "
      "printed_number arrived acknowledgement_weight_centicarats duty_id page "
      "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed "
-     "last_correction acknowledgement_seals_unreported issue_date",
+     "last_correction acknowledgement_seals_unreported issue_date receipt_date",
      "value_cents received_value_cents"},
     {"written_off", kDerivedView,
      "id participant trader write_off_date kind weight_centicarats origins sources allocated cancelled cause body "
@@ -184,7 +184,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "origin basis issuing_body issued expiry_date shipped receiving_body received received_centicarats "
      "received_parcels origins vouched_by receipt_vouched_by printed_number arrived acknowledgement_weight_centicarats "
      "acknowledgement_parcels acknowledgement_seals_intact acknowledgement_at dispute_at dispute_closed is_exact "
-     "acknowledgement_seals_unreported",
+     "acknowledgement_seals_unreported issue_date receipt_date",
      "value_cents received_value_cents"},
     {"trace", kDerivedView,
      "way depth number drawn_centicarats state exporter importer origin weight_centicarats received_centicarats "

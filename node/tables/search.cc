@@ -70,7 +70,7 @@ class CertificateSearch {
           expiry_date, shipped, receiving_body, received, received_centicarats, received_value_cents, received_parcels,
           origins, vouched_by, receipt_vouched_by, printed_number, arrived, acknowledgement_weight_centicarats,
           acknowledgement_parcels, acknowledgement_seals_intact, acknowledgement_at, dispute_at, dispute_closed,
-          json_extract(found.value, '$[1]') AS is_exact, acknowledgement_seals_unreported
+          json_extract(found.value, '$[1]') AS is_exact, acknowledgement_seals_unreported, issue_date, receipt_date
         FROM json_each(?) found CROSS JOIN parcels p ON p.number = found.key
         ORDER BY is_exact DESC, issued DESC, p.number DESC)";
     TRY_ASSIGN(auto statement, database_.prepare(kSql));

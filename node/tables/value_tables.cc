@@ -3,6 +3,7 @@
 #include <google/protobuf/message.h>
 
 #include <algorithm>
+#include <ranges>
 #include <vector>
 
 #include "kimberlite/v1/corrections.pb.h"
@@ -24,6 +25,15 @@ template <typename Type>
 const Type* message_as(const google::protobuf::Message& message) {
   return message.GetDescriptor() == Type::descriptor() ? &static_cast<const Type&>(message) : nullptr;
 }
+
+/// A supplement is merged into its receipt if, together with the later ones, it leaves nothing of the corrected weight
+/// (?6) or plaintext value (?7) for the first delivery. The later ones must have been inserted first.
+constexpr std::string_view kAddSupplementSql = R"(
+    INSERT OR IGNORE INTO corrected_supplements
+    SELECT ?1, ?2, ?3, ?4, ?5 OR total(s.weight_centicarats) >= ?6 OR (?7 > 0 AND total(s.value_cents) >= ?7)
+    FROM events e CROSS JOIN event_receipt_supplement s USING (log_index, position)
+    WHERE e.number = ?1 AND e.envelope_id IN (
+      SELECT ?2 UNION ALL SELECT envelope_id FROM corrected_supplements WHERE key = ?1 AND serial = ?3))";
 
 }  // namespace
 
@@ -80,8 +90,7 @@ Result<void> ValueTables::prepare(Database& database) {
              database.prepare("INSERT OR IGNORE INTO late_bookings VALUES (?, ?, ?, ?, ?, ?, nullif(?, ''), ?, ?)"));
   TRY_ASSIGN(auto remove_unchecked, database.prepare("DELETE FROM unchecked_values WHERE key = ?"));
   TRY_ASSIGN(auto add_unchecked, database.prepare("INSERT INTO unchecked_values VALUES (?, ?, ?, ?, ?)"));
-  TRY_ASSIGN(auto add_supplement,
-             database.prepare("INSERT OR IGNORE INTO corrected_supplements VALUES (?, ?, ?, ?, ?)"));
+  TRY_ASSIGN(auto add_supplement, database.prepare(kAddSupplementSql));
   statements_ =
       Statements{std::move(next_serial),      std::move(add_held_key),  std::move(add_sides),     std::move(find_sides),
                  std::move(remove_values),    std::move(add_value),     std::move(remove_late),   std::move(add_late),
@@ -237,20 +246,20 @@ Result<void> ValueTables::add_certificate(std::string_view key, v1::CertificateR
   return add_bookings(key, "", ledger::booked_values(certificate));
 }
 
-// SQL cannot find the corrections that end a supplement, because it cannot compare values that it does not have.
+// No view can find the corrections that end a supplement, because the tables lack their encrypted values.
 Result<void> ValueTables::add_supplements(const v1::CorrectionRecord& correction) {
   const v1::CertificateRecord& before = correction.before().certificate();
   const v1::CertificateRecord& after = correction.after().certificate();
-  const bool ends = before.received_centicarats() != after.received_centicarats() ||
-                    before.received_value_cents() != after.received_value_cents() ||
-                    !std::ranges::equal(before.received_values(), after.received_values(), is_same_value);
-  for (const v1::HistoryLine& line : before.history())
+  const bool merges_values = after.received_values_size() < before.received_values_size();
+  for (const v1::HistoryLine& line : std::views::reverse(before.history()))
     if (line.event() == "receipt.supplement" && before.received_ms() != 0 && line.at_ms() >= before.received_ms())
       TRY(statements_->add_supplement.bind(0, correction.about())
               .bind(1, to_hex(line.envelope_id()))
               .bind(2, std::int64_t{after.corrections()})
               .bind(3, correction.id())
-              .bind(4, std::int64_t{ends ? 1 : 0})
+              .bind(4, std::int64_t{merges_values ? 1 : 0})
+              .bind(5, std::int64_t{after.received_centicarats()})
+              .bind(6, std::int64_t{after.received_value_cents()})
               .run());
   return {};
 }

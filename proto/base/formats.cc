@@ -125,6 +125,11 @@ TypedNumber parse_typed_id(std::string_view text) {
 }
 
 std::string invalid_number_message(std::string_view text) {
+  if (is_technical_number(text))
+    return quoted_excerpt(text) +
+           " is the number of a technical certificate. Give the number of the returned goods' own certificate, which "
+           "`kimberlite show " +
+           std::string(text) + "` prints.";
   if (is_recorded_id(text))
     return quoted_excerpt(text) + " is the id of a recorded certificate. Give the number as it is printed, " +
            std::string(printed_number_of(text)) + ".";

@@ -160,8 +160,12 @@ test('a receipt needs a typed weight, and shows the importer’s figures beside 
 
 test('the node’s refusal appears once at its field, and its own words only in the summary', async () => {
   await browser.press('Back');
-  await refused('weight_centicarats', '1600', 'The goods weigh more than declared. Hold the goods.');
-  assert.equal(await errorAt('weight_centicarats'), 'The goods weigh more than declared. Hold the goods.');
+  await refused(
+      'weight_centicarats', '1600',
+      'The goods weigh more than declared. Hold them until the certificate is corrected, or refuse them.');
+  assert.equal(
+      await errorAt('weight_centicarats'),
+      'The goods weigh more than declared. Hold them until the certificate is corrected, or refuse them.');
   assert.equal((await texts('.error-summary li')).length, 1);
   assert.match((await texts('.error-summary small'))[0], /by more than the tolerance of 0\.50%/);
 });

@@ -104,9 +104,13 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
     const guidance::StateView visible([&](std::string_view name) {
       return access::redacted_record(*reader, name, snapshot->get(name), &*snapshot).value_or(std::nullopt);
     });
-    // A trader opens only the present values of its certificates.
     const auto may_open = [&](const auto&) { return access::may_open_values(*reader); };
-    const RevealedState shown(visible, node_opener(backend), may_open, may_open);
+    // A trader must not learn the price of another trader's deal, so both copies must name it.
+    const auto may_open_both = [&](const v1::CorrectionRecord& correction) {
+      return access::may_open_values(*reader, correction.before().certificate()) &&
+             access::may_open_values(*reader, correction.after().certificate());
+    };
+    const RevealedState shown(visible, node_opener(backend), may_open, may_open_both);
     v1::KeyRecord signer;
     if (key) signer.ParseFromString(snapshot->get(ledger::signing_key_key(key->view())).value_or(""));
     add_corrections({*snapshot, shown, ledger::ledger_time(*snapshot, place.time_ms)}, place, record, signer, response);

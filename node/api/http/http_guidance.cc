@@ -257,6 +257,8 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
       assessment.revision != 0 && guidance::RulesView(*snapshot, now).context().has(RulesFeature::kCorrections);
   row.add("revision", has_revision ? std::to_string(assessment.revision) : "");
   row.add("copy", assessment.of_revision ? name_of(*assessment.of_revision) : "");
+  if (std::string later = guidance::supplement_date(certificate); !later.empty())
+    row.add("supplement_date", std::move(later));
   return CheckResult{std::move(row).take(), assessment.concerns, changes_for(reader, *snapshot, revisions, check)};
 }
 

@@ -86,7 +86,10 @@ function formFields(ledger: Ledger, schema: Schema, kind: EventKind): Field[] {
   // version that added one to node.register.
   const needsProof = schema.messages['NodeRegister']?.some((field) => isKeyProof(field) && ledger.supports(field)) &&
       fields.some(({form, optional}) => form === 'public_key' && !optional);
-  return fields.map((field) => needsProof && isKeyProof(field) ? {...field, optional: false} : field);
+  // The same holds for the id of a supplement.
+  const needsId = kind.name === 'receipt.supplement' && ledger.supports({since: 3});
+  const isNeeded = (field: Field) => (needsProof && isKeyProof(field)) || (needsId && field.json === 'id');
+  return fields.map((field) => isNeeded(field) ? {...field, optional: false} : field);
 }
 
 export interface EventForm {

@@ -83,6 +83,7 @@ export function receiptSheet(sheet: Sheet): HTMLElement {
       'article', {class: 'sheet receipt-sheet'},
       headOf(
           sheet, field('receipt_day', unbroken(dayOnly(certificate['receipt_date'] ?? certificate['received']))),
+          sheet.lastDelivery ? field('receipt_last_delivery', unbroken(dayOnly(sheet.lastDelivery))) : null,
           field('parcels', wholeNumber(certificate['received_parcels']), ' / ', wholeNumber(certificate['parcels'])),
           unchecked ? null :
                       field('paper_confirmed_by', who(certificate['importer']), ' · ', unbroken(String(office ?? '')))),

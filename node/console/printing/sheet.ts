@@ -30,6 +30,7 @@ export interface Sheet {
   authority: Letterhead&{contact: string};  ///< `contact` is empty unless the authority has published one
   print?: number|'unlogged';                ///< the node's count of this original; absent from a copy
   seals?: string[];
+  lastDelivery?: Row[string];            ///< the date of the receipt's latest supplement
   amendment?: Row|undefined;             ///< the line of the history that made this revision
   renamed?: {side: Side, at: string}[];  ///< the changes of the companies' names
 }

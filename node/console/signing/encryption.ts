@@ -4,6 +4,7 @@ import {isConfidential} from '../api/confidentiality';
 import {signEnvelopes} from '../api/envelopes';
 import {fetchBytes, Ledger, Refusal, refusalFrom} from '../api/ledger';
 import {prove} from '../api/proofs';
+import {fetchSeeds, openWith} from '../checking/openings';
 import {carriesValue, hasPrice, isUnset, kindOf, valueField, withoutPrices} from '../proof/prices';
 import {OpenedValue, openValue} from '../proof/value';
 import {encode, Fields, hundredths, Json, Schema, toHex} from '../proof/wire';
@@ -41,10 +42,25 @@ export class EncryptionCheck {
         (await this.certificateOf(event))?.['receipt_vouched_by'] === 'exporter_only')
       return bare;
     const opened = encrypted && openValue(encrypted.value, this.ledger.status.chain_id, encrypted.seed);
+    const isReduced = encrypted?.withoutSupplements && !event['without_supplements'];
+    if (opened && isReduced) opened.cents += await this.supplementCents(event);
     if (!opened || !hasAmounts(event, opened, false) || !hasAmounts(typed, opened, true))
       throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('encryption_differs'));
     await this.checkSerials(schema, event, typed, encrypted.value);
-    return {...bare, [valueField]: encrypted.value};
+    return {...bare, [valueField]: encrypted.value, ...isReduced ? {without_supplements: true} : {}};
+  }
+
+  /// Returns the value of a receipt's later deliveries. Throws Refusal unless all of them open.
+  private async supplementCents(event: Fields): Promise<bigint> {
+    const [certificate, seeds] =
+        await Promise.all([this.certificateOf(event), fetchSeeds(this.ledger, String(event['number']))]);
+    let cents = 0n;
+    for (const value of ((certificate?.['received_values'] ?? []) as Fields[]).slice(1)) {
+      const opened = openWith(seeds, this.ledger.status.chain_id, value);
+      if (!opened) throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('encryption_differs'));
+      cents += opened.cents;
+    }
+    return cents;
   }
 
   /// Throws Refusal unless the value names the current viewing keys of the certificate's two sides.

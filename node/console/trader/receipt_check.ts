@@ -76,6 +76,7 @@ function confirmation(
     [translate('receipt_weight'), weight('received_centicarats')],
     [translate('receipt_declared'), isAsDeclared ? '' : weight('weight_centicarats')],
     [translate('receipt_day'), day(checked['receipt_date'])],
+    [translate('receipt_last_delivery'), day(checked['supplement_date'])],
     [translate('receipt_country'), countries.get(String(checked['importer']))],
     [translate('receipt_certificate'), checked['id']],
   ]);
@@ -112,7 +113,8 @@ export async function verifyReceipt(ledger: Ledger, code: ReceiptCode): Promise<
   return [
     confirmation(checked, assessment, code, countries),
     payload && !checked['receipt_outdated'] ?
-        h('div', {class: 'card pad'}, signedValues(payload, code.seed, countries)) :
+        h('div', {class: 'card pad'}, signedValues(payload, code.seed, countries),
+          checked['supplement_date'] ? h('p', {}, translate('receipt_first_delivery')) : null) :
         null
   ];
 }

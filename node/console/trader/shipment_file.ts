@@ -33,6 +33,7 @@ function fileColumns({ledger, countries, references}: ShipmentSearch): FileColum
     [capitalized(nameOf('received_centicarats')), amount('received_centicarats')],
     [capitalized(nameOf('received_value_cents')), amount('received_value_cents')],
     [translate('my_references'), (row) => referenceTexts(references, row).join('; ')],
+    [translate('receipt_day'), (row) => date(row['receipt_date'])],
   ];
 }
 

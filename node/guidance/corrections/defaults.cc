@@ -60,7 +60,8 @@ void align_amounts(const StateReader& state, const v1::CertificateRecord& certif
   if (!given.contains("carats")) {
     if (given.contains("hs"))
       event.set_weight_centicarats(total_in(event.hs_lines()));
-    else if (given.contains("sources") && !event.sources().empty())
+    else if (given.contains("sources") && !event.sources().empty() &&
+             !(given.contains("allocated") && event.allocated()))
       event.set_weight_centicarats(total_in(event.sources()));
     else if (!event.notes().empty())
       event.set_weight_centicarats(total_in(event.notes()));
@@ -91,6 +92,12 @@ ledger::OriginSet origins_removed_from_sources(const StateReader& state, const v
   return removed;
 }
 
+/// Returns true if the user asks for nothing else than the origins of corrected sources.
+bool gives_no_detail(GivenFields given) {
+  for (const char* name : {"number", "cause", "corrections", "revision", "revive"}) given.erase(name);
+  return given.empty();
+}
+
 /// Resolves the printed numbers of the sources as for a new re-export, and keeps any further origins that were
 /// declared. An origin that the sources have lost is dropped only if the origins change anyway, because a removal can
 /// need further signatures.
@@ -104,6 +111,9 @@ void follow_sources(const StateReader& state, std::string_view party, const v1::
   *event.mutable_sources() = issue.sources();
   auto origins = origins_of_sources(state, issue);
   if (given.contains("origins") || !earlier || !origins) return;
+  // A mixed re-export of an early rules version could state no origins, so it has none to keep.
+  const bool has_stated_origins = certificate.unknown_origin() || !ledger::origins_of(certificate).known.empty();
+  if (has_stated_origins && !given.contains("sources") && !gives_no_detail(given)) return;
   const ledger::OriginSet lost = origins_removed_from_sources(state, certificate).without(*origins);
   origins->add(ledger::origins_of(certificate).without(*earlier));
   if (*origins != ledger::origins_of(certificate)) origins = origins->without(lost);
@@ -138,6 +148,8 @@ bool receipt_repeats_mistake(const v1::CertificateRecord& certificate, const v1:
   compare(certificate.parcels(), event.parcels(), certificate.received_parcels());
   const bool has_own_value = certificate.received_values_size() != 1 ||
                              certificate.received_values(0).commitment() != certificate.declared_value().commitment();
+  // One encrypted value for all deliveries would move the supplements into the receipt's quarter.
+  if (certificate.received_values_size() > 1 && event.value_cents() != certificate.value_cents()) return false;
   // Amounts that do not open are all 0, and cannot be compared.
   if (certificate.value_cents() == 0 && event.value_cents() != 0 && has_own_value) return false;
   compare(certificate.value_cents(), event.value_cents(), certificate.received_value_cents());

@@ -1,6 +1,7 @@
 #include "node/guidance/verdicts/import_receipt.h"
 
 #include <algorithm>
+#include <ranges>
 #include <tuple>
 
 #include "node/ledger/certificate/adoption.h"
@@ -54,11 +55,21 @@ std::string receipt_date(const v1::CertificateRecord& certificate) {
                                                     : day_of(TimeMs{certificate.received_ms()}));
 }
 
+std::string supplement_date(const v1::CertificateRecord& certificate) {
+  if (!ledger::is_confirmed(certificate)) return "";
+  for (const v1::HistoryLine& line : std::views::reverse(certificate.history()))
+    if (line.event() == "receipt.supplement" && line.at_ms() >= certificate.received_ms())
+      return format_date(day_of(TimeMs{line.at_ms()}));
+  return "";
+}
+
 std::string describe_receipt(const v1::CertificateRecord& certificate) {
   const std::string_view status = receipt_status(certificate);
   if (status == "withdrawn") return "RECEIPT WITHDRAWN: The confirmation of this import no longer stands.";
   if (status == "none") return "NO CONFIRMED IMPORT: The ledger has no receipt for this certificate.";
   std::string text = "IMPORT CONFIRMED: The goods were received on " + receipt_date(certificate) + ".";
+  if (const std::string later = supplement_date(certificate); !later.empty())
+    text += " Part of them came later, and the last delivery was recorded on " + later + ".";
   if (status == "short") text += " Part of the declared goods has not arrived.";
   if (certificate.unchecked()) text += " Only the importing trader has confirmed this; no office has checked it.";
   if (dispute_status(certificate) == "open") text += " The importing trader disputes the receipt.";

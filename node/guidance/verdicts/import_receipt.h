@@ -29,6 +29,9 @@ bool is_receipt_revised(const v1::CertificateRecord& certificate);
 /// Returns the date of receipt as YYYY-MM-DD, or an empty string if the certificate has no receipt.
 std::string receipt_date(const v1::CertificateRecord& certificate);
 
+/// Returns the date of the receipt's latest supplement as YYYY-MM-DD, or an empty string if it has none.
+std::string supplement_date(const v1::CertificateRecord& certificate);
+
 /// Returns whole sentences that state whether the receipt stands.
 std::string describe_receipt(const v1::CertificateRecord& certificate);
 

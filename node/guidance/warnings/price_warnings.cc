@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "node/guidance/rules_view.h"
@@ -46,12 +47,24 @@ std::set<std::string> numbers_in_text(std::string_view text) {
   return numbers;
 }
 
-bool cause_states_price(const ledger::Context& rules, const v1::Event& event,
-                        const google::protobuf::Message& message) {
+/// Returns the reasons that a correction, or any event about a certificate, would publish.
+std::vector<std::string> published_reasons(const v1::Event& event, const google::protobuf::Message& message) {
+  std::vector<std::string> reasons;
+  if (event_certificate_number(event).empty() && !event.other().Is<v1::CorrectReject>() &&
+      !ledger::proposes_correction(message))
+    return reasons;
+  for (const char* name : {"cause", "correction_cause", "late_cause", "ban_exception", "found", "response"}) {
+    const google::protobuf::FieldDescriptor* field = message.GetDescriptor()->FindFieldByName(name);
+    if (field == nullptr || field->type() != google::protobuf::FieldDescriptor::TYPE_STRING) continue;
+    if (std::string text = message.GetReflection()->GetString(message, field); !text.empty())
+      reasons.push_back(std::move(text));
+  }
+  return reasons;
+}
+
+bool cause_states_price(const ledger::Context& rules, const v1::Event& event, const google::protobuf::Message& message,
+                        const std::string& whole) {
   const google::protobuf::Descriptor& type = *message.GetDescriptor();
-  const google::protobuf::FieldDescriptor* field = type.FindFieldByName("correction_cause");
-  if (field == nullptr) field = type.FindFieldByName("cause");
-  const std::string whole = message.GetReflection()->GetString(message, field);
   const std::string cause = absl::AsciiStrToLower(whole.substr(0, kScannedCauseBytesMax));
   const std::set<std::string> numbers = numbers_in_text(cause);
   if (numbers.empty()) return false;
@@ -99,8 +112,9 @@ void add_price_warnings(const StateReader& state, const v1::Event& event, const 
   const auto content = open_event(event);
   v1::CorrectSign sign;
   const bool signs = event.other().UnpackTo(&sign);
-  if (!content || (!signs && !event.other().Is<v1::CorrectReject>() && !ledger::proposes_correction(*content->message)))
-    return;
+  if (!content) return;
+  const std::vector<std::string> reasons = published_reasons(event, *content->message);
+  if (!signs && reasons.empty()) return;
   RulesView view(state, signer.ledger_time);
   const ledger::Context& rules = view.context();
   const bool hides_prices =
@@ -112,7 +126,8 @@ void add_price_warnings(const StateReader& state, const v1::Event& event, const 
          {},
          "The proposed value cannot be decrypted here, so you would sign dollars that you have not seen. "
          "Check it at your own government's node. If it does not open there, refuse the correction."});
-  if (!signs && cause_states_price(rules, event, *content->message))
+  if (std::ranges::any_of(
+          reasons, [&](const std::string& text) { return cause_states_price(rules, event, *content->message, text); }))
     warnings.push_back({kPriceInText,
                         {},
                         "The reason seems to contain a price. Every participant and observer can read the reason, and "

@@ -11,6 +11,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/parameters.h"
 #include "node/guidance/seals.h"
+#include "node/guidance/verdicts/import_receipt.h"
 #include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/certificate/steps.h"
 #include "node/ledger/concat.h"
@@ -208,6 +209,46 @@ void warn_of_withdrawal(const v1::CertificateRecord& certificate, std::vector<Ev
   }
 }
 
+/// A correction states only totals, so the signer must learn which delivery it changes in the statistics.
+void warn_of_deliveries(const StateReader& state, const v1::Event& event, std::vector<EventWarning>& warnings) {
+  v1::CorrectReceipt receipt;
+  v1::CorrectCertificate details;
+  const bool is_carried_over = event.other().UnpackTo(&details) && details.with_receipt();
+  if (!is_carried_over && !event.other().UnpackTo(&receipt)) return;
+  const auto certificate =
+      ledger::Transaction(state).find<v1::CertificateRecord>(is_carried_over ? details.number() : receipt.number());
+  if (!certificate) return;
+  const std::string date = receipt_date(*certificate);
+  if (supplement_date(*certificate) <= date) return;
+  const bool states_one_value =
+      is_carried_over
+          ? details.value_cents() != certificate->value_cents()
+          : receipt.value_cents() != 0 && certificate->received_value_cents() == 0 && !receipt.without_supplements();
+  if (states_one_value && certificate->received_values_size() > 1)
+    warnings.push_back(
+        {"deliveries_merged",
+         {{"date", date}},
+         concat({"The statistics will count all deliveries of these goods on ", date,
+                 ". To keep their dates, change the receipt separately, at your own government's node."})});
+  else
+    warnings.push_back(
+        {"several_deliveries",
+         {{"date", date}},
+         concat({"The statistics apply this change to the first delivery, of ", date,
+                 ". Later deliveries keep their dates, unless the new totals leave nothing for the first."})});
+}
+
+void warn_of_remaining_report(const StateReader& state, const v1::CorrectUndo& undo,
+                              std::vector<EventWarning>& warnings) {
+  if (undo.step() != v1::STEP_KIND_RECEIPT) return;
+  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(undo.number());
+  if (certificate && certificate->has_acknowledgement() && !certificate->unchecked())
+    warnings.push_back(
+        {"report_stays",
+         {},
+         "The importing trader's report of delivery stays. If the goods have not arrived, undo that report next."});
+}
+
 }  // namespace
 
 void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event& event,
@@ -247,6 +288,8 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
     if (const auto certificate = certificate_of(receipt); certificate && certificate->received_ms() != 0)
       compare_confirmation(state, now, *certificate, receipt, warnings);
   check_amended_declaration(state, now, event, warnings);
+  warn_of_deliveries(state, event, warnings);
+  if (v1::CorrectUndo undo; event.other().UnpackTo(&undo)) warn_of_remaining_report(state, undo, warnings);
 }
 
 }  // namespace kimberlite::guidance

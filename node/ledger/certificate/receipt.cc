@@ -105,6 +105,7 @@ void confirm_with(const Context& context, v1::CertificateRecord& certificate, co
 void clear_receipt(v1::CertificateRecord& certificate) {
   certificate.set_unchecked(false);
   certificate.clear_received_ms();
+  certificate.clear_receipt_changed_ms();
   certificate.clear_receipt_day();
   certificate.clear_received_centicarats();
   certificate.clear_received_value_cents();

@@ -46,6 +46,7 @@ Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
   certificate.set_received_centicarats(*weight);
   certificate.set_received_value_cents(*value);
   certificate.set_received_parcels(parcels);
+  if (context.has(RulesFeature::kCorrections)) certificate.set_receipt_changed_ms(context.now.value);
   if (!is_incomplete(context, certificate, {*weight, *value, parcels}))
     certificate.set_state(v1::CERTIFICATE_STATE_CONFIRMED);
   store_certificate(context, certificate, event.ban_exception());

@@ -9,6 +9,7 @@
 #include "node/ledger/certificate/issue.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/ship.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/corrections/certificate_change.h"
@@ -221,14 +222,14 @@ Result<void> CertificateChange::amend_issued_dates(const v1::CorrectCertificate&
     return fail(Reason::MISSING_FIELD, "ship_day",
                 "the goods have been shipped, so the correction must state that date and the seals. Read the "
                 "certificate again.");
-  // The goods of a replacement left under the lost certificate.
-  if (!after_.replaces().empty()) return has_new_day ? refuse_field("ship_day", "a replacement") : Result<void>();
-  if (!has_new_day && !has_new_validity) return {};
+  // The goods of a replacement left under the lost certificate, so its own validity does not concern them.
+  if (!has_new_day && (!has_new_validity || !after_.replaces().empty())) return {};
+  TRY_ASSIGN(const ShipDays days, possible_ship_days(context_, after_));
   const std::int32_t day = event.ship_day() != 0 ? event.ship_day() : day_of(TimeMs{after_.shipped_ms()});
-  TRY(local_day(context_, {day, true, "ship_day", true}, after_.issue_day()));
-  if (day > after_.expiry_day())
+  TRY(local_day(context_, {day, true, "ship_day", true}, days.first));
+  if (day > days.last)
     return fail(Reason::BAD_DATES, "ship_day",
-                concat({"the goods must have left by the expiry date, ", format_date(after_.expiry_day()),
+                concat({"the goods must have left by the expiry date", after_.replaces().empty() ? ", " : " of the lost certificate, ", format_date(days.last),
                         ", but left on ", format_date(day), ". Check both dates."}));
   after_.set_ship_day(event.ship_day());
   // Bans use this time, so it can move only forward.
@@ -272,7 +273,10 @@ Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
       after_.received_values_size() == 1 && is_same_value(event.encrypted_value(), after_.received_values(0));
   if (event.has_encrypted_value() && !repeats_value) {
     TRY(check_received_value(context_, after_, event.encrypted_value()));
-    set_received_value(after_, event.encrypted_value());
+    if (event.without_supplements() && after_.received_values_size() > 1)
+      *after_.mutable_received_values(0) = event.encrypted_value();
+    else
+      set_received_value(after_, event.encrypted_value());
   }
   if (after_.unchecked() && !is_unchanged()) {
     // The figures are now the office's word, so the trader must not be able to replace them.

@@ -27,7 +27,7 @@ LEFT JOIN event_receipt_acknowledge a USING (log_index, position)
 WHERE action IN ('cert.issue', 'cert.correct', 'receipt.confirm', 'receipt.acknowledge');
 
 -- The supplements that counted apart from their receipt just before each applied correction. `ends` is true if that
--- correction undid the receipt, or restated its weight or value. Amounts are capped as in the view `counted`.
+-- correction undid the receipt, or merged the supplement into it. Amounts are capped as in the view `counted`.
 CREATE VIEW earlier_supplements AS
 SELECT x.key AS number, correction, ends, at, substr(at, 1, 4) || 'Q' || ((substr(at, 6, 2) + 2) / 3) AS quarter,
        min(weight_centicarats, 1000000000000) AS centicarats, min(value_cents, 1000000000000) AS cents

@@ -10,7 +10,7 @@ CREATE VIEW certificate_corrections AS SELECT * FROM corrections WHERE +state = 
 CREATE VIEW redirections AS
 SELECT about AS number, ended AS at FROM corrections WHERE +state = 'applied' AND before_importer <> after_importer;
 
--- The supplements that no longer count on their own, because their receipt was removed or its totals were restated. From
+-- The supplements that no longer count on their own, because their receipt was removed or they were merged into it. From
 -- rules version 5, the three events below are only proposals.
 CREATE VIEW ended_supplements AS
 SELECT log_index, position FROM events e

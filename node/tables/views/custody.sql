@@ -27,7 +27,7 @@ SELECT h.key AS number, h.entry AS step, h.at, h.event, h."by", h.holder,
                 s.weight_centicarats, n.weight_centicarats, m.weight_centicarats, q.weight_centicarats,
                 v.weight_centicarats, w.weight_centicarats) AS centicarats,
        coalesce(i.value_cents, p.value_cents, o.value_cents, a.value_cents, r.value_cents, s.value_cents, n.value_cents,
-                m.value_cents, q.value_cents, v.value_cents, w.value_cents) AS cents,
+                m.value_cents, q.value_cents, v.value_cents, iif(w.without_supplements, NULL, w.value_cents)) AS cents,
        h.cause, e.log_index, e.public_key, h.on_behalf_of, h.correction,
        nullif(h.measured_centicarats, 0) AS measured_centicarats, nullif(h.counted_parcels, 0) AS counted_parcels,
        h.seal_condition

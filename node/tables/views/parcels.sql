@@ -6,6 +6,7 @@ SELECT number, state, exporter, importer, exporter_trader, importer_trader, weig
        received_value_cents, received_parcels, origins, voucher AS vouched_by, receipt_voucher AS receipt_vouched_by,
        printed_number, arrived, acknowledgement_weight_centicarats, acknowledgement_parcels,
        iif(acknowledgement_seals_unreported, NULL, acknowledgement_seals_intact) AS acknowledgement_seals_intact,
-       acknowledgement_at, dispute_at, dispute_closed, last_correction, acknowledgement_seals_unreported, issue_date
+       acknowledgement_at, dispute_at, dispute_closed, last_correction, acknowledgement_seals_unreported, issue_date,
+       receipt_date
 FROM described_certificates c;
 CREATE INDEX certificates_by_seal ON certificates_seals (value COLLATE NOCASE);

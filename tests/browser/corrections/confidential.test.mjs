@@ -43,7 +43,8 @@ test('an importer without a node signs and corrects through the local console', 
   await selectKey(browser, 'IN · IN-AUTHORITY');
   const local = new Officer(browser, new URL(localConsole.origin).host);
   assert.match(await local.countersign(`${number}-C2`), /US\$8,000\.00\s+US\$9,123\.00/);
-  send('IN', {action: 'receipt.confirm', number});
+  send('IN', {action: 'receipt.confirm', number, carats: '800.00', usd: '8123.00', parcels: 1});
+  send('IN', {action: 'receipt.supplement', number, id: 'REST', carats: '100.00', usd: '1000.00', parcels: 1});
   await local.openForm(number, 'receipt');
   assert.match(await local.review({parcels: '1'}), /Number of parcels received\s+2\s+1/);
   await local.sign();

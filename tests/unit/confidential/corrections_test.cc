@@ -206,6 +206,7 @@ TEST_F(CorrectedValues, WarnAboutAnUnopenedValueAndAPriceInTheReason) {
   for (const char* cause : {"the dollars were mistyped", "8,000 ct for 800 on 2007-03-01", "invoice 120524"})
     EXPECT_EQ(warnings("BW", "BW", with(proposal, {{"cause", cause}})), "") << cause;
   EXPECT_EQ(warnings("BW", "AE", with(proposal, {{"cause", "20524"}})), "") << "an outsider cannot test a guess";
+  EXPECT_THAT(warnings("EC", "EC", with(hold(kNumber), {{"cause", "not 20,524"}})), HasSubstr("price_in_text"));
 
   accept(world_, office_key("BW"), proposal);
   const v1::CorrectionRecord pending = latest_correction(world_, kNumber);

@@ -238,6 +238,25 @@ TEST(CorrectedTotals, AreProvableAndNeverChangeInRandomHistories) {
     EXPECT_GE(applied[name], 5) << name;
 }
 
+TEST(CorrectedTotals, ANewValueLeavesASupplementInItsQuarter) {
+  v1::Genesis genesis = small_genesis(kNewestRulesVersion);
+  make_confidential(genesis);
+  LedgerWithTables played(genesis);
+  World& world = played.world;
+  accept(world, office_key("BW"), production(world.today(), kNumber, "EC", 5'000, 5'000), ship(kNumber));
+  accept(world, office_key("EC"), with(ledger::confirm_alone(kNumber, "EC", 3'000), {{"value_cents", 3'000}}));
+  played.advance_days(92);
+  accept(world, office_key("EC"), with(supplement(kNumber, 2'000), {{"id", "REST"}, {"value_cents", 2'000}}));
+  accept_signed(world, "EC", amend_receipt(world, kNumber, {{"value_cents", 5'100}}));
+  played.advance_days(150);
+  for (const char* quarter : {"2007Q1", "2007Q2"})
+    for (const v1::Event& event :
+         trade_draft_for(world, {world.state(), world.now(), "EC", quarter, {}, {}, true}).events)
+      accept(world, root("EC"), event);
+  EXPECT_THAT(played.rows("SELECT period, centicarats, value_cents FROM proven_spans WHERE flow = 'import' ORDER BY 1"),
+              testing::ElementsAre("2007Q1 3000 3100", "2007Q2 2000 2000"));
+}
+
 TEST(CorrectedTotals, PlaintextDollarsFollowOnlyTheCorrectionsBeforeTheirRowAppears) {
   LedgerWithTables played(small_genesis(kNewestRulesVersion));
   World& world = played.world;

@@ -190,7 +190,7 @@ TEST_F(CorrectionViews, AnExpertIsAskedToSign) {
             Lines{"/correct?id=GH-0000001-C1"});
 }
 
-TEST_F(CorrectionViews, ASupplementStandsUntilItsReceiptIsRestatedOrUndone) {
+TEST_F(CorrectionViews, ASupplementStandsWhileItsReceiptLeavesRoomForIt) {
   const auto imports = [&] { return rows("SELECT quarter, centicarats FROM flows WHERE flow = 'import'"); };
   sign("EC", ledger::confirm_alone(kNumber, "EC", 500'000));
   played_.advance_days(100);
@@ -199,6 +199,9 @@ TEST_F(CorrectionViews, ASupplementStandsUntilItsReceiptIsRestatedOrUndone) {
   sign("EC", amend_receipt(world_, kNumber, {{"receipt_date", "2007-01-12"}}));
   countersign(root("EC"));
   EXPECT_EQ(imports(), (Lines{"2007Q1 500000", "2007Q2 400000"}));
+  sign("EC", amend_receipt(world_, kNumber, {{"carats", "8900"}}));
+  countersign(root("EC"));
+  EXPECT_EQ(imports(), (Lines{"2007Q1 490000", "2007Q2 400000"}));
   sign("EC", amend_receipt(world_, kNumber, {{"carats", "3000"}}));
   countersign(root("EC"));
   sign("EC", with(supplement(kNumber, 100), {{"id", "THIRD"}}));

@@ -347,9 +347,8 @@ export const fieldTexts = {
   hint_receipt_confirm_receipt_date: 'Leave this empty if the goods were received today.',
   field_receipt_supplement_carats: 'Measured weight of the additional goods',
   field_receipt_supplement_id: 'Reference for this delivery',
-  hint_receipt_supplement_id:
-      'Always enter a unique reference, so that this delivery is not counted twice. Without a reference, the ledger ' +
-      'may reject the entry.',
+  hint_receipt_supplement_id: 'Enter a unique reference, so that this delivery is not counted twice.',
+  field_without_supplements: 'The value excludes later deliveries',
   field_receipt_supplement_parcels: 'Number of additional parcels',
   field_receipt_supplement_usd: 'Value of the additional goods',
   field_recognition_declare_cause: 'National law or list on which recognition is based',

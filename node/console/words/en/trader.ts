@@ -107,7 +107,7 @@ export const traderTexts = {
   my_discrepancy_sent: 'Your office has received your report on shipment {number}. Its response will appear here.',
   my_dispute_label: 'Why do you disagree with the import receipt?',
   my_dispute_hint:
-      'You can dispute a receipt only once. Your reason is recorded permanently on the ledger, so do not include ' +
+      'You can dispute these figures only once. Your reason is recorded permanently on the ledger, so do not include ' +
       'names or prices.',
   my_dispute_missing: 'Enter the reason for your dispute',
   my_dispute_long:
@@ -135,6 +135,7 @@ export const traderTexts = {
   receipt_dispute_closed: 'The importer disputed this receipt, and the authority has closed the dispute.',
   receipt_is_revised:
       'The receipt was revised after it was first confirmed. An older printout may show different figures.',
+  receipt_first_delivery: 'These figures cover only the first delivery. The weight above includes the later ones.',
   receipt_weight: 'Weight received',
   receipt_country: 'Imported into',
   receipt_certificate: 'Certificate',
