@@ -15,6 +15,7 @@
 #include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
 #include "proto/messages/envelope.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::runtime {
 namespace {
@@ -39,12 +40,15 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
   log_event(Level::kInfo, "peer_connected", {{"participant", name}, {"final_height", hello.final_height}});
   if (std::abs(hello.clock_offset_ms) > net::kClockOffsetMaxMs)
     log_event(Level::kWarn, "clock_apart", {{"participant", name}, {"ms", std::to_string(hello.clock_offset_ms)}});
-  eligibility_.on_peer_height(peer, hello.final_height);
-  if (!announced_voting_) send_voting_status(peer);
   send_initial_state(peer);
+  // The status comes last, so that a peer with an empty journal knows that all of its earlier votes have been echoed.
+  send_voting_status(peer);
   if (!is_halted()) gossip_.connected(peer, hello.protocol);
   schedule_offline_report();
-  eligibility_.reevaluate();
+  // A node of release 0.4.0 sends no status while it votes. A newer node's Hello must not count, because it may
+  // come from that node's validator discovery, which states height 0 and echoes nothing.
+  if (!has_feature(hello.rules, RulesFeature::kCorrections))
+    eligibility_.on_initial_state(peer, Height{hello.final_height});
 }
 
 void Core::send_initial_state(std::size_t peer) {
@@ -155,7 +159,10 @@ void Core::deliver(std::size_t peer, PeerInput input) {
                  [&](EnvelopeOfferFrame& frame) { on_offer(peer, std::move(frame)); },
                  [&](BlockFrame& frame) { on_body(peer, std::move(frame)); },
                  [&](LogRangeFrame& frame) { catch_up_->on_range(peer, std::move(frame)); },
-                 [&](const VotingStatusFrame& frame) { peer_info_[peer].votes = frame.votes; },
+                 [&](const VotingStatusFrame& frame) {
+                   peer_info_[peer].votes = frame.votes;
+                   eligibility_.on_initial_state(peer, peer_info_[peer].reported_height);
+                 },
                  [&](const auto& request) { request_handler_.handle(peer, request); },
              },
              input);

@@ -108,8 +108,9 @@ void VotingEligibility::revoke() {
   parts_.revoked();
 }
 
-void VotingEligibility::on_peer_height(std::size_t peer, std::uint64_t height) {
+void VotingEligibility::on_initial_state(std::size_t peer, Height height) {
   if (awaiting_first_vote_) reported_heights_[peer] = height;
+  reevaluate();
 }
 
 void VotingEligibility::on_own_vote_seen() {
@@ -122,7 +123,7 @@ bool VotingEligibility::has_caught_up_with_peers() const {
   const Membership& membership = parts_.membership;
   std::vector<Height> reported;
   for (const auto& [peer, height] : reported_heights_)
-    if (membership.validator_of(peer)) reported.emplace_back(height);
+    if (membership.validator_of(peer)) reported.push_back(height);
   // Count this node even if it is still waiting to become a validator.
   const std::size_t nodes = membership.validators().size() + (membership.own_index() ? 0 : 1);
   return has_caught_up(nodes, parts_.execution.final_state().tip().height, std::move(reported));

@@ -1,10 +1,11 @@
-// VotingEligibility decides whether this node's key may vote, so that a node that lost its vote journal cannot
+// VotingEligibility decides whether this node's key may vote, because a node that lost its vote journal could
 // equivocate.
 //
-// An empty journal can mean a new key or a lost disk. The node therefore first catches up as a follower, and then
-// searches the log. If the key ever proposed a block, it has voted before and is retired permanently. A key is also
-// retired if it proposed a block that its journal does not cover, because the journal is then an old copy or was
-// recreated. Only the core thread may use this class.
+// An empty journal can mean a new key or a lost disk. The node therefore first hears from a quorum, and catches up as a
+// follower. If a peer returns one of the key's votes, or the key ever proposed a block, the key is retired permanently.
+// A key is also retired if it proposed a block that its journal does not cover, because the journal is then an old copy
+// or was recreated. A vote that only unreachable or faulty peers know goes unnoticed, and the node then counts among
+// the f faulty validators. Only the core thread may use this class.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -64,8 +65,9 @@ class VotingEligibility {
   [[nodiscard]] bool is_fenced() const { return voted_.newest().first > parts_.membership.epoch(); }
   /// Returns true while the journal is empty and the node has not yet established that the key is new.
   [[nodiscard]] bool awaits_first_vote() const { return awaiting_first_vote_; }
-  /// Records the final height that a peer reported when it connected.
-  void on_peer_height(std::size_t peer, std::uint64_t height);
+  /// Counts a peer towards the quorum for the first vote. Call it after the votes that the peer echoes on connecting.
+  /// `height` is the final height in its Hello.
+  void on_initial_state(std::size_t peer, Height height);
   /// Retires this node's key. Call it when a peer sends a vote signed by that key while the journal is empty, which
   /// shows that the journal has lost votes.
   void on_own_vote_seen();
@@ -89,9 +91,9 @@ class VotingEligibility {
   void request_validator_slot(const std::string& participant);
 
   Parts parts_;
-  bool may_vote_{};             // true if the journal is known to hold all of the key's votes
-  bool awaiting_first_vote_{};  // true while the journal is empty and the node has not caught up
-  std::map<std::size_t, std::uint64_t> reported_heights_;  // final heights by peer, collected until the first vote
+  bool may_vote_{};                                 // true if the journal is known to hold all of the key's votes
+  bool awaiting_first_vote_{};                      // true while the journal is empty and the node has not caught up
+  std::map<std::size_t, Height> reported_heights_;  // final heights by peer, collected until the first vote
   JournaledViews voted_;
   Timer slot_request_timer_;
   bool slot_requested_{};  // true until `slot_request_timer_` fires

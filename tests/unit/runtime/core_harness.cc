@@ -11,7 +11,7 @@ namespace kimberlite::runtime {
 
 using consensus::ValidatorIndex;
 
-CoreHarness::CoreHarness(std::uint64_t undecided_bytes_max, bool leader_connects)
+CoreHarness::CoreHarness(std::uint64_t undecided_bytes_max, bool leader_connects, std::uint32_t peer_rules)
     : order_(network_.genesis().chain_id, validators().size()), self_(order_.leader(View{2})) {
   for (const Validator& validator : validators().all())
     keys_.push_back(*read_key_file(network_.configuration(validator.participant).key_file));
@@ -50,10 +50,11 @@ CoreHarness::CoreHarness(std::uint64_t undecided_bytes_max, bool leader_connects
   process_->start();
   for (ValidatorIndex peer = 0; peer < keys_.size(); ++peer) {
     if (peer == self_ || (!leader_connects && peer == leader(View{1}))) continue;
-    core().peer_connected(*process_->network().index_of(keys_[peer].public_key()), {"test", 0, 0});
+    core().peer_connected(*process_->network().index_of(keys_[peer].public_key()),
+                          {.software = "test", .rules = peer_rules});
     settle();
   }
-  EXPECT_TRUE(core().status().votes);
+  EXPECT_EQ(core().status().votes, peer_rules != kNewestRulesVersion);
 }
 
 ValidatorIndex CoreHarness::bystander() const {
@@ -89,7 +90,7 @@ void CoreHarness::disconnect(ValidatorIndex peer) {
 void CoreHarness::reconnect(ValidatorIndex peer, net::Protocol protocol) {
   disconnect(peer);
   core().peer_connected(*process_->network().index_of(keys_[peer].public_key()),
-                        {.software = "test", .protocol = protocol});
+                        {.software = "test", .rules = kNewestRulesVersion, .protocol = protocol});
   settle();
 }
 
@@ -119,6 +120,13 @@ std::vector<v1::PeerMessage> CoreHarness::sent_to(ValidatorIndex peer, v1::PeerM
   for (const auto& [to, message] : sent_)
     if (to == peer && message.kind_case() == kind) messages.push_back(message);
   return messages;
+}
+
+std::vector<v1::PeerMessage::KindCase> CoreHarness::kinds_sent_to(ValidatorIndex peer) const {
+  std::vector<v1::PeerMessage::KindCase> kinds;
+  for (const auto& [to, message] : sent_)
+    if (to == peer) kinds.push_back(message.kind_case());
+  return kinds;
 }
 
 bool CoreHarness::advance_until(const std::function<bool()>& condition) {

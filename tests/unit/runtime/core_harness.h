@@ -53,8 +53,10 @@ class CoreHarness {
   static constexpr std::int64_t kDeltaMs = 1'000;
 
   /// Starts the node as a voting validator at genesis, in view 1, which another validator leads. If `leader_connects`
-  /// is false, that validator never connects.
-  explicit CoreHarness(std::uint64_t undecided_bytes_max = kUndecidedBytesMax, bool leader_connects = true);
+  /// is false, that validator never connects. If `peer_rules` is the newest version, the node votes only after the test
+  /// has sent their voting status.
+  explicit CoreHarness(std::uint64_t undecided_bytes_max = kUndecidedBytesMax, bool leader_connects = true,
+                       std::uint32_t peer_rules = kFirstRulesVersion);
 
   [[nodiscard]] Core& core() { return process_->core(); }
   [[nodiscard]] TestNetwork& network() { return network_; }
@@ -83,6 +85,9 @@ class CoreHarness {
   ExecutedPtr build(const BlockTemplate& what, const std::vector<EnvelopePtr>& envelopes) const;
   /// Returns a proposal for a block on genesis, signed by the leader of the block's view.
   [[nodiscard]] v1::PeerMessage proposal(const BlockHeader& header, const std::vector<EnvelopePtr>& envelopes) const;
+  /// Returns a signed vote of any validator, including the node itself.
+  [[nodiscard]] consensus::Vote vote(consensus::VoteKind kind, View view, const Digest& block,
+                                     consensus::ValidatorIndex by) const;
   /// Returns a certificate with the votes of all three peers.
   [[nodiscard]] v1::PeerMessage certificate(consensus::VoteKind kind, View view, const Digest& block,
                                             Height height = {}) const;
@@ -93,6 +98,8 @@ class CoreHarness {
   /// Returns the node's messages of this kind to a peer, oldest first.
   [[nodiscard]] std::vector<v1::PeerMessage> sent_to(consensus::ValidatorIndex peer,
                                                      v1::PeerMessage::KindCase kind) const;
+  /// Returns the kinds of all of the node's messages to a peer, oldest first.
+  [[nodiscard]] std::vector<v1::PeerMessage::KindCase> kinds_sent_to(consensus::ValidatorIndex peer) const;
   [[nodiscard]] bool voted_for(const Digest& block) const;
   /// Returns the metric's count of peer messages rejected for this reason.
   [[nodiscard]] std::uint64_t refused(Reason reason);
@@ -101,8 +108,6 @@ class CoreHarness {
 
  private:
   [[nodiscard]] const ValidatorSet& validators() const { return network_.genesis().validators; }
-  [[nodiscard]] consensus::Vote vote(consensus::VoteKind kind, View view, const Digest& block,
-                                     consensus::ValidatorIndex by) const;
   void settle();
 
   ManualTime time_;
