@@ -25,7 +25,7 @@ int main(int argc, char** argv) {
   std::cout.flush();
   if (!std::cout) {
     // A command that could not write its output must not report success. A command that failed keeps its own exit code.
-    std::cerr << "error: STORE_IO standard output: what was to be said could not be written\n";
+    std::cerr << "error: STORE_IO standard output: the output could not be written\n";
     return static_cast<int>(code == ExitCode::kOk ? ExitCode::kUsage : code);
   }
   return static_cast<int>(code);

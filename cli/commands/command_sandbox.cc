@@ -129,12 +129,21 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const San
 }
 
 /// Waits until all nodes are ready and can answer table queries. Returns false if a stop signal arrives first.
-Result<bool> wait_ready(const ClientConfig& config, NodeProcesses& processes, const sigset_t& signals) {
+Result<bool> wait_ready(const std::filesystem::path& folder, const ClientConfig& config, NodeProcesses& processes,
+                        const sigset_t& signals) {
+  GlobalOptions home;
+  home.home = folder.string();
+  TRY_ASSIGN(const auto document, load_home_genesis(home));
   const auto until = std::chrono::steady_clock::now() + kReadyMax;
   for (const NodeAddress& node : config.nodes) {
     for (HttpGet http(node.http, kReadyCheckTimeoutMs);;) {
       auto ready = http.get("/readyz");
       if (ready) ready = http.get("/v1/participants?limit=1");
+      if (ready) ready = http.get("/v1/status");
+      if (ready && !ready->contains(document.chain_id.hex()))
+        return fail(
+            Reason::UNAVAILABLE, "sandbox",
+            "a node of another network is using " + node.http + ". Stop that network, and run this command again.");
       if (ready) break;
       TRY(processes.check());
       if (std::chrono::steady_clock::now() > until) return std::unexpected(ready.error());
@@ -192,7 +201,7 @@ ExitCode run_sandbox(const Context& context, const SandboxOptions& options, cons
   for (const NodeAddress& node : config->nodes)
     if (const auto started = processes.start(node.name, folder / "nodes" / node.name); !started)
       return context.report(started.error());
-  const auto ready = wait_ready(*config, processes, signals);
+  const auto ready = wait_ready(folder, *config, processes, signals);
   if (!ready) return context.report(ready.error());
   if (!*ready) return ExitCode::kOk;
   const auto tour = sandbox_has_sample(folder) ? load_sample(context, folder, run) : Result<std::string>();
