@@ -141,6 +141,9 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
   if (signer == Option::CLOCK) return "CLOCK";
   if (signer == Option::CHAIR) {
     auto party = chair();
+    // The Chair is only the usual signer of these events, and the ledger checks any other.
+    const bool others_may_sign = verb.event->name == "chair.handover" || verb.event->name == "motion.close";
+    if (const auto held = wallet_.parties(); party && others_may_sign && held.size() == 1) return held.front();
     if (party || save_.empty() || party.error().reason != Reason::UNAVAILABLE) return party;
     return fail(Reason::BAD_REQUEST, "--as", "no node responded, so the Chair is unknown. Name the Chair with --as.");
   }
@@ -391,7 +394,7 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
         Reason::BAD_REQUEST, "",
         "the event was not sent, because you did not confirm it. To send it, run the command again and confirm.");
   TRY(attachments_.upload());
-  auto verdict = submit_deduplicated(envelope, party);
+  auto verdict = with_reexports(submit_deduplicated(envelope, party));
   read_correction(verdict);
   if (verdict && !verdict->refusal) attachments_.count_copies();
   if (verdict) encryption_.forget_retry();
@@ -454,7 +457,7 @@ Result<Verdict> EventSubmission::run_dry_run(const SignedBytes& envelope) {
   });
   TRY(status);
   NodeClient node(*responding_node, context_.timeout_ms());
-  return DryRunLedger(node, genesis_, *status).submit(envelope, {});
+  return with_reexports(DryRunLedger(node, genesis_, *status).submit(envelope, {}));
 }
 
 RemoteState EventSubmission::current_state() {

@@ -123,6 +123,8 @@ class EventSubmission {
   void review_correction(const SignedBytes& envelope);
   /// Replaces the forecast of a correction with the record that the accepted event wrote.
   void read_correction(const Result<Verdict>& verdict);
+  /// Names the re-exports in a refusal that they caused.
+  [[nodiscard]] Result<Verdict> with_reexports(Result<Verdict> verdict) const;
   /// Runs the query with the prices that the signer can open.
   FoundCorrection find_correction(const StateReader& state, const CorrectionQuery& find);
   /// Returns whether a correction has undone the step that this envelope entered.

@@ -6,9 +6,11 @@
 #include "cli/event/event_submission.h"
 #include "cli/import/event_completion.h"
 #include "cli/import/keys/correction_keys.h"
+#include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/proven_records.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/completion_request.h"
+#include "node/guidance/corrections/blocking_reexports.h"
 #include "node/guidance/corrections/changes.h"
 #include "node/guidance/corrections/review.h"
 #include "node/guidance/state_view.h"
@@ -104,6 +106,13 @@ void EventSubmission::review_correction(const SignedBytes& envelope) {
   if (!correction_ || context_.options.json) return;
   print_correction(context_.err, *correction_);
   context_.err << correction_forecast(*correction_) << '\n';
+}
+
+Result<Verdict> EventSubmission::with_reexports(Result<Verdict> verdict) const {
+  if (verdict && verdict->refusal && !number_.empty())
+    guidance::name_blocking_reexports(make_table_lookup(config_, context_.timeout_ms()), event_,
+                                      verdict->refusal->message);
+  return verdict;
 }
 
 void EventSubmission::read_correction(const Result<Verdict>& verdict) {

@@ -146,7 +146,8 @@ class CorrectionForm {
     const answers = new Answers();
     const fields = await this.read(answers);
     if (answers.errors.length > 0) return answers.errors;
-    const changesLedger = this.proposesOrigins() || offer.fields.some((name) => this.isChanged(name));
+    const changesLedger =
+        this.proposesOrigins() || this.isChanged('lower_lot') || offer.fields.some((name) => this.isChanged(name));
     if (changesLedger || !['details', 'receipt', 'trader'].includes(offer.kind))
       return this.review(fields).catch(
           async (error: unknown) => await this.recover(error) ? [] : [fieldErrorOf(error, this.controls())]);

@@ -2,7 +2,7 @@
 import {isConfidential} from '../api/confidentiality';
 import {Offer} from '../api/corrections';
 import {Attachment} from '../documents/attachments';
-import {typedList} from '../formats/values';
+import {plainAmount, typedList} from '../formats/values';
 import {prefilledInput} from '../forms/event_form';
 import {amountIn, announceInput, Answers, entriesOf, Section, sectionOf, textInput, textOf, textsOf} from '../issuing/controls';
 import {countryText, FormContext, parseCountry, traderText} from '../issuing/form_context';
@@ -138,10 +138,17 @@ export class FormParts {
     const sources = new Sources(this.context, this.values, goods.weight, 'reexport', held);
     const method = sourceMethodField(this.values);
     const isAllocated = () => method.value() === 'allocated';
-    const note = h('p', {class: 'soft'}, translate('correct_allocated_hint'));
+    const option = (value: string) => h('option', {value, selected: value === this.values['lower_lot']}, value);
+    const lot = h('select', {name: 'lower_lot'}, ['', ...held.keys()].map(option));
+    const kept = textInput('lower_carats', this.values['lower_carats'], {inputmode: 'decimal'});
+    const keptField = field(translate('correct_lower_weight'), kept);
+    const note =
+        h('div', {class: 'stack'}, h('p', {class: 'soft'}, translate('correct_allocated_hint')),
+          held.size > 0 ? [field(translate('correct_lower_lot'), lot, {isOptional: true}), keptField] : null);
     const element = h('div', {class: 'stack'}, method.element, note, sources.element);
     const update = () => {
       [sources.element.hidden, note.hidden] = [isAllocated(), !isAllocated()];
+      keptField.hidden = lot.value === '';
       if (!isAllocated()) sources.update();
     };
     goods.element.addEventListener('input', () => isAllocated() || sources.followWeight());
@@ -149,12 +156,19 @@ export class FormParts {
     update();
     const read = async (answers: Answers) => {
       if (!isAllocated()) return {allocated: false, sources: await sources.read(answers)};
-      return {allocated: true, sources: []};
+      if (lot.value === '') return {allocated: true, sources: []};
+      const carats = answers.required(kept, 'source_weight_missing', (text) => plainAmount(text, 'weight_centicarats'));
+      return {allocated: true, sources: [{number: lot.value, carats: carats ?? ''}]};
     };
     return this.add({
       element,
       read,
-      typed: () => ({source_method: method.value() ?? '', sources: isAllocated() ? [] : sources.typed()})
+      typed: () => ({
+        source_method: method.value() ?? '',
+        sources: isAllocated() ? [] : sources.typed(),
+        lower_lot: lot.value,
+        lower_carats: kept.value
+      })
     });
   }
 

@@ -68,6 +68,8 @@ export function correctionAdvice(reason: string, field: string): string|undefine
 function eventAdvice(name: string, refusal: RefusalJson): string|undefined {
   const {reason, field} = refusal;
   if (name.startsWith('correct.')) return correctionAdvice(reason, field);
+  if (name === 'cert.ship' && /EMBARGOED|ZONE_NOT_ALLOWED/.test(reason) && refusal.message.match(namedCorrection))
+    return translate('refused_past_shipment');
   if (name === 'cert.record') return recordingAdvice(refusal);
   if (name === 'incident.report' && reason === 'MALFORMED_NUMBER') return translate('incident_refused_number');
   // An importer cannot choose the number of the certificate that it is shown.

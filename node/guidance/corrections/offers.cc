@@ -84,10 +84,9 @@ std::vector<std::string> amendable_fields(const v1::CertificateRecord& certifica
     fields.insert(fields.end(), {"seals", "scan_digest"});
     return fields;
   }
-  fields.insert(fields.end(), {"exporter_trader", "zone", "private_digest", "seals"});
+  fields.insert(fields.end(), {"exporter_trader", "zone", "private_digest", "seals", "ship_date"});
   fields.emplace_back(certificate.basis() == v1::BASIS_PRODUCTION ? "notes" : "sources");
   if (certificate.basis() == v1::BASIS_REEXPORT) fields.emplace_back("allocated");
-  if (certificate.replaces().empty()) fields.emplace_back("ship_date");
   return fields;
 }
 
@@ -186,13 +185,15 @@ class OfferFinder {
     if (is_on_its_way && is_ours(certificate.importer())) consider_trader(certificate);
   }
 
-  /// A restriction can forbid dropping an origin that the sources have lost, but never adding the one that they gained.
-  void keep_origins_if_refused(const v1::CertificateRecord& certificate, json::object& values) const {
+  /// Proposes the origins of corrected sources. A restriction can forbid dropping an origin that the sources have lost,
+  /// but never adding the one that they gained.
+  void propose_origins(const v1::CertificateRecord& certificate, json::object& values) const {
     v1::CertificateIssue issue;
     *issue.mutable_sources() = certificate.sources();
     auto origins = origins_of_sources(reader_.state, issue);
-    if (!origins || origins->without(ledger::origins_of(certificate)).empty() || attempt(kDetailsEvent, values)) return;
-    origins->add(ledger::origins_of(certificate));
+    if (!origins || origins->without(ledger::origins_of(certificate)).empty()) return;
+    const auto followed = attempt(kDetailsEvent, values);
+    origins->add(ledger::origins_of(followed ? followed->after().certificate() : certificate));
     values["origins"] = json::array(origins->known.begin(), origins->known.end());
     values["unknown_origin"] = origins->has_unknown;
   }
@@ -204,7 +205,7 @@ class OfferFinder {
       offer.kind = "revive";
       offer.values["revive"] = true;
     }
-    keep_origins_if_refused(certificate, offer.values);
+    propose_origins(certificate, offer.values);
     // The rules look at the steps before they look at the new importer.
     const json::object redirect = with_fields(offer.values, {{"importer", certificate.exporter()}});
     if (!consider(std::move(offer), other_parcel_count(certificate.parcels())) || !certificate.printed_number().empty())

@@ -1,7 +1,9 @@
 #include "node/guidance/stock/allocator.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <string>
+#include <utility>
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/stock.pb.h"
@@ -53,10 +55,12 @@ struct EventAllocation {
     if (!certificate || certificate->basis() != v1::BASIS_REEXPORT ||
         !ledger::acts_for(RulesView(state, signer.ledger_time).context(), signer.party, certificate->exporter()))
       return std::nullopt;
-    return fill(event, {.day = event.issue_day(),
-                        .trader = event.exporter_trader(),
-                        .origins = ledger::listed_origins(event),
-                        .corrected = std::move(certificate)});
+    StockDemand demand{.day = event.issue_day(),
+                       .trader = event.exporter_trader(),
+                       .origins = ledger::listed_origins(event),
+                       .corrected = std::move(certificate)};
+    for (const v1::Source& source : event.sources()) demand.fixed[source.number()] += source.weight_centicarats();
+    return fill(event, std::move(demand));
   }
 
   template <typename Record>
@@ -73,6 +77,7 @@ struct EventAllocation {
       return std::nullopt;
     Allocation allocation = choose_lots(state, signer, demand, candidates);
     if (allocation.refusal) return allocation;
+    event.clear_sources();
     ledger::OriginSet origins;
     for (const AllocatedLot& one : allocation.lots) {
       if (one.taken == 0) continue;
@@ -98,7 +103,13 @@ bool asks_for_allocation(const v1::Event& event) {
     return event.certificate_issue().basis() == v1::BASIS_REEXPORT && asks(event.certificate_issue());
   if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off)) return asks(write_off);
   v1::CorrectCertificate correction;
-  return event.other().UnpackTo(&correction) && asks(correction);
+  if (!event.other().UnpackTo(&correction) || !correction.allocated()) return false;
+  std::int64_t open = correction.weight_centicarats();
+  for (const v1::Source& source : correction.sources()) {
+    if (source.weight_centicarats() < 0 || source.weight_centicarats() >= open) return false;
+    open -= source.weight_centicarats();
+  }
+  return true;
 }
 
 std::optional<Allocation> Allocator::allocate(const StateReader& state, const SigningParty& signer, v1::Event& event,

@@ -3,7 +3,7 @@
 // It takes the trader's own imports, then declared stock, and then all other imports. Imports go by their date of
 // receipt, and ties by id. A lot fits if all its origins were declared, or if none were, and if it was not received
 // after the event's date. Lots with a stop and frozen carats are left out. A correction keeps the sources that still
-// fit.
+// fit. If it lists sources that do not cover its weight, it takes exactly those carats from them, which can be none.
 //
 // The tables only suggest lots, and their records in the state decide. Not thread-safe.
 #pragma once
@@ -23,6 +23,7 @@
 namespace kimberlite::guidance {
 
 /// Returns true for a re-export, a write-off or a correct.certificate that is marked as allocated and has no sources.
+/// A correction also asks if its sources do not cover its weight.
 bool asks_for_allocation(const v1::Event& event);
 
 class Allocator {

@@ -48,6 +48,7 @@ class LotChoice {
   [[nodiscard]] bool is_partly_counted() const { return has_ended_early_ || search_.remaining_min > 0; }
 
   Result<void> find_lots() {
+    TRY(take_fixed_lots());
     keep_earlier_sources();
     if (demand_.takes_imports && !demand_.trader.empty()) TRY(walk(false, demand_.trader));
     if (missing() == 0) return {};
@@ -61,12 +62,29 @@ class LotChoice {
     return {};
   }
 
+  /// The rules check these draws, as they do for named sources.
+  Result<void> take_fixed_lots() {
+    for (const auto& [id, weight] : demand_.fixed) {
+      auto lot = find_stock_lot(state_, id);
+      if (!lot)
+        return fail(Reason::SOURCE_UNKNOWN, "sources",
+                    absl::StrCat("the source ", id, " is not in stock. Check its number."));
+      seen_.insert(id);
+      kept_ += weight;
+      if (ledger::holds_its_sources(demand_.corrected.value()))
+        for (const v1::Source& source : demand_.corrected->sources())
+          if (source.number() == id) lot->remaining += source.weight_centicarats();
+      if (weight > 0) take(*std::move(lot), weight);
+    }
+    return {};
+  }
+
   /// A stop that arose after the issue does not move carats that have already left to another lot.
   void keep_earlier_sources() {
     if (!demand_.corrected || !ledger::holds_its_sources(*demand_.corrected)) return;
     for (const v1::Source& source : demand_.corrected->sources()) {
       auto lot = find_stock_lot(state_, source.number());
-      if (missing() == 0 || !lot || !fits(*lot)) continue;
+      if (missing() == 0 || !lot || !fits(*lot) || demand_.fixed.contains(source.number())) continue;
       lot->remaining += source.weight_centicarats();
       kept_ += source.weight_centicarats();
       take(*std::move(lot), source.weight_centicarats());
@@ -130,8 +148,8 @@ class LotChoice {
       });
     auto import = records.find<v1::CertificateRecord>(candidate.id);
     if (!import) return std::nullopt;
-    // The rules prevent cycles by refusing a re-export that was entered after the corrected one.
-    if (demand_.corrected && import->basis() == v1::BASIS_REEXPORT &&
+    // A later re-export may descend from the corrected one, which the rules would refuse.
+    if (demand_.corrected && demand_.corrected->drawn_centicarats() > 0 && import->basis() == v1::BASIS_REEXPORT &&
         import->issued_ms() >= demand_.corrected->issued_ms())
       return std::nullopt;
     // An import's sources never give it a stop, and following them can take hundreds of reads.
@@ -198,7 +216,8 @@ class LotChoice {
     if (result_.excluded > 0)
       absl::StrAppend(&text, result_.has_more ? " At least " : " ", format_hundredths(result_.excluded),
                       " ct are stopped or frozen",
-                      demand_.is_write_off ? ", and can be written off only by naming their lots." : ".");
+                      demand_.is_write_off ? ", and can be written off only by naming their lots."
+                                           : ". For goods that left before an embargo, name their lots.");
     return text +
            (demand_.takes_imports
                 ? " Check the weight, the date and the origins, and confirm any missing imports first."

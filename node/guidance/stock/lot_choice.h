@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -26,6 +27,7 @@ struct StockDemand {
   bool is_write_off = false;       ///< Unlike a certificate, a write-off can be entered in parts.
   bool takes_imports = true;
   std::optional<v1::CertificateRecord> corrected = {};  ///< The re-export before its correction.
+  std::map<std::string, std::int64_t> fixed = {};       ///< The weights that the user chose for some lots, by id.
   std::size_t further_lots = 0;                         ///< As in Allocator::allocate().
 };
 

@@ -4,10 +4,13 @@
 #include <optional>
 #include <string>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/measures.pb.h"
 #include "node/guidance/changed_ban.h"
 #include "node/guidance/rules_view.h"
+#include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/controls/mines.h"
 #include "node/ledger/lookups/import_bans.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
@@ -67,6 +70,26 @@ void warn_of_weaker_ban(const v1::BanRecord& ban, const v1::BanAmend& amendment,
          "Each of your importing offices will be able to confirm banned goods, with a published reason."});
 }
 
+/// A correction of goods that could not be traded today rests on the word of its signers.
+void warn_of_past_trade(const ledger::Context& rules, const std::string& id, std::vector<EventWarning>& warnings) {
+  const auto correction = rules.transaction.find<v1::CorrectionRecord>(id);
+  if (!correction) return;
+  v1::CertificateRecord goods = correction->after().certificate();
+  if (goods.shipped_ms() == 0 || (!correction->widens() && correction->before().certificate().shipped_ms() != 0))
+    return;
+  const std::string date = format_date(goods.ship_day() != 0 ? goods.ship_day() : day_of(TimeMs{goods.shipped_ms()}));
+  goods.clear_shipped_ms();
+  if (ledger::require_may_trade(rules, goods) && ledger::require_from_open_areas(rules, goods) &&
+      ledger::require_no_ban(rules, goods))
+    return;
+  warnings.push_back(
+      {"past_trade",
+       {{"date", date}},
+       concat(
+           {"A restriction or a ban covers these goods today. Sign only if your own evidence shows that they left on ",
+            date, ", with the corrected details."})});
+}
+
 }  // namespace
 
 void add_ban_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
@@ -75,6 +98,8 @@ void add_ban_warnings(const StateReader& state, const v1::Event& event, const Si
     const std::string key = changed_ban_key(change, signer.party);
     return key.empty() ? std::nullopt : ledger::Transaction(state).load<v1::BanRecord>(key);
   };
+  if (v1::CorrectSign signature; event.other().UnpackTo(&signature) && !signature.envelope_id().empty())
+    warn_of_past_trade(RulesView(state, signer.ledger_time).context(), signature.id(), warnings);
   // This warning needs no record, so that a root key that signs offline gets it too.
   if (event.other().Is<v1::BanLift>())
     warnings.push_back(lifted_ban_warning(is_in_force(state, RulesFeature::kBansStateTheirStart)));

@@ -22,10 +22,10 @@ Result<v1::CertificateRecord> first_certificate_of(const Context& context, v1::C
   return certificate;
 }
 
-Result<std::int32_t> earliest_ship_day(const Context& context, const v1::CertificateRecord& certificate) {
-  if (certificate.replaces().empty()) return certificate.issue_day();
+Result<ShipDays> possible_ship_days(const Context& context, const v1::CertificateRecord& certificate) {
+  if (certificate.replaces().empty()) return ShipDays{certificate.issue_day(), certificate.expiry_day()};
   TRY_ASSIGN(const v1::CertificateRecord first, first_certificate_of(context, certificate));
-  return std::min(first.issue_day(), certificate.issue_day());
+  return ShipDays{first.issue_day(), first.expiry_day()};
 }
 
 Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certificate,
@@ -38,12 +38,14 @@ Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certi
   TRY(require_state(context, certificate));
   const bool may_be_any_age = is_correction || certificate.corrections() > 0 ||
                               (certificate.basis() == v1::BASIS_REEXPORT && !certificate.late_cause().empty());
-  TRY_ASSIGN(const std::int32_t earliest, earliest_ship_day(context, certificate));
-  TRY_ASSIGN(const std::int32_t day,
-             local_day(context, {event.ship_day(), !event.late_cause().empty(), "ship_day", may_be_any_age}, earliest));
-  if (day > certificate.expiry_day())
+  TRY_ASSIGN(const ShipDays days, possible_ship_days(context, certificate));
+  TRY_ASSIGN(
+      const std::int32_t day,
+      local_day(context, {event.ship_day(), !event.late_cause().empty(), "ship_day", may_be_any_age}, days.first));
+  if (day > days.last)
     return fail(Reason::CERT_EXPIRED, "number",
-                concat({"the certificate expired on ", format_date(certificate.expiry_day())}));
+                concat({certificate.replaces().empty() ? "the" : "the lost", " certificate expired on ",
+                        format_date(days.last)}));
   if (!is_correction) TRY(require_may_trade(context, certificate));
   TRY(require_allowed_on_day(context, day, "ship_day",
                              [&](const Context& then) { return require_may_trade(then, certificate); }));

@@ -1,6 +1,8 @@
 // Enters the shipment of a certificate. Thread-safe: no state.
 #pragma once
 
+#include <cstdint>
+
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/context.h"
@@ -8,10 +10,22 @@
 
 namespace kimberlite::ledger {
 
-/// Checks a shipment and writes it to `certificate`, without a history line. The shipment of a certificate that
-/// `is_corrected` can state any earlier date. Fails like `cert.ship`. REQUIRES: the current event's name is
-/// "cert.ship".
+/// Returns the certificate under which the goods first left, which differs only for a replacement. Fails with
+/// TOO_COSTLY.
+Result<v1::CertificateRecord> first_certificate_of(const Context& context, v1::CertificateRecord certificate);
+
+struct ShipDays {
+  std::int32_t first{};
+  std::int32_t last{};
+};
+/// Returns the days on which the goods can have left. A replacement never extends them, because no expert approves it.
+/// Fails with TOO_COSTLY.
+Result<ShipDays> possible_ship_days(const Context& context, const v1::CertificateRecord& certificate);
+
+/// Checks a shipment and writes it to `certificate`, without a history line. If it `is_correction`, it can state any
+/// earlier date, and the caller must check today's measures. Fails like `cert.ship`. REQUIRES: the current event's name
+/// is "cert.ship".
 Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certificate,
-                            const v1::CertificateShip& event, bool is_corrected);
+                            const v1::CertificateShip& event, bool is_correction);
 
 }  // namespace kimberlite::ledger

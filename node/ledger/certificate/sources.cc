@@ -105,10 +105,11 @@ std::int64_t frozen_centicarats(const v1::CertificateRecord& import) {
   return std::max<std::int64_t>(import.received_centicarats() - std::max(usable, used_centicarats(import)), 0);
 }
 
-Result<void> draw_source(Context& context, const v1::Source& source, OriginSet& origins, StockUse use) {
+Result<void> draw_source(Context& context, const v1::Source& source, OriginSet& origins, StockUse use,
+                         EmbargoCheck check) {
   TRY_ASSIGN(const OriginSet drawn, draw_any(context, source, use));
   for (const std::string& origin : drawn.known) {
-    if (use == StockUse::kWriteOff) break;
+    if (use == StockUse::kWriteOff || check == EmbargoCheck::kByCaller) break;
     // Older rules versions look up the embargo for every source, and lookups count towards the work limit.
     if (context.has(RulesFeature::kOriginSets) && origins.known.contains(origin)) continue;
     if (const auto embargo = origin_embargo(context, origin))
@@ -121,13 +122,14 @@ Result<void> draw_source(Context& context, const v1::Source& source, OriginSet& 
   return {};
 }
 
-Result<OriginSet> draw_sources(Context& context, const Sources& sources, std::int64_t weight, StockUse use) {
+Result<OriginSet> draw_sources(Context& context, const Sources& sources, std::int64_t weight, StockUse use,
+                               EmbargoCheck check) {
   std::int64_t total = 0;
   OriginSet origins;
   for (int index = 0; index < sources.size(); ++index) {
     const v1::Source& source = sources[index];
     TRY(context.transaction.check_work());
-    if (Result<void> drawn = draw_source(context, source, origins, use); !drawn) {
+    if (Result<void> drawn = draw_source(context, source, origins, use, check); !drawn) {
       Error& error = drawn.error();
       return fail(error.reason, concat({"sources[", std::to_string(index), "].", error.field}),
                   std::move(error.message));

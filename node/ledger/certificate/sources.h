@@ -17,6 +17,8 @@ using Sources = google::protobuf::RepeatedPtrField<v1::Source>;
 
 /// A source keeps a separate total for each use. A write-off can also take embargoed and frozen carats.
 enum class StockUse : std::uint8_t { kReexport, kWriteOff };
+/// For a re-export of the past, the caller checks the embargoes of the certificate's own dates instead of today's.
+enum class EmbargoCheck : std::uint8_t { kToday, kByCaller };
 
 /// Returns how much of an import's remaining weight, in hundredths of a carat, cannot be drawn until its exporter
 /// attests a correction. This does not include the effect of a contest.
@@ -24,8 +26,8 @@ std::int64_t frozen_centicarats(const v1::CertificateRecord& import);
 
 /// Deducts carats from one source, and adds its origins to `origins`. Rejects an embargoed source, because its stones
 /// could otherwise be exported in a parcel of mixed origin. Fails like a source in draw_sources().
-Result<void> draw_source(Context& context, const v1::Source& source, OriginSet& origins,
-                         StockUse use = StockUse::kReexport);
+Result<void> draw_source(Context& context, const v1::Source& source, OriginSet& origins, StockUse use,
+                         EmbargoCheck check);
 /// Credits `weight`, in hundredths of a carat, back to a source. REQUIRES: it was drawn from that source.
 void return_draw(Context& context, std::string_view number, std::int64_t weight, StockUse use = StockUse::kReexport);
 
@@ -35,7 +37,8 @@ void return_draw(Context& context, std::string_view number, std::int64_t weight,
 /// Each source can fail with TOO_COSTLY (the envelope's work limit), SOURCE_UNKNOWN, SOURCE_NOT_CONFIRMED,
 /// SOURCE_NOT_HELD, SOURCE_OVERDRAWN, SOURCE_FROZEN or ORIGIN_EMBARGOED. Fails with SOURCES_NOT_EQUAL if the total
 /// differs from `weight`, in hundredths of a carat.
-Result<OriginSet> draw_sources(Context& context, const Sources& sources, std::int64_t weight, StockUse use);
+Result<OriginSet> draw_sources(Context& context, const Sources& sources, std::int64_t weight, StockUse use,
+                               EmbargoCheck check = EmbargoCheck::kToday);
 
 /// Credits the carats of a re-export back to the sources that they were drawn from. The envelope's work limit is not
 /// checked here: source records only grow, so TOO_COSTLY could make a certificate impossible to void. REQUIRES: the

@@ -70,6 +70,12 @@ Result<void> require_covered(const Context& context, const v1::TradeNoteRecord& 
            ". Give the note its true licence (event correct.note), or correct the licence (event correct.licence)."}));
 }
 
+/// A replacement whose shipment was undone keeps the note of the lost certificate.
+bool has_export_note(const Context& context, const v1::CertificateRecord& certificate) {
+  if (!certificate.replaces().empty()) return find_export_note(context, certificate).has_value();
+  return context.transaction.contains(key_of<v1::ExportNoteRecord>(certificate.number()));
+}
+
 }  // namespace
 
 bool licence_covers(const v1::LicenceRecord& licence, const v1::TradeNoteRecord& note) {
@@ -216,9 +222,7 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
                 "this certificate is a re-export, or is no longer waiting to be shipped. An export note (the list of "
                 "records that show where the goods were mined or bought) can be added only to a certificate for your "
                 "own production, before shipment. Check the certificate's number.");
-  // A replacement whose shipment was undone keeps the note of the lost certificate.
-  if (context.transaction.contains(key_of<v1::ExportNoteRecord>(event.number())) ||
-      (!certificate.replaces().empty() && find_export_note(context, certificate)))
+  if (has_export_note(context, certificate))
     return fail(Reason::EXISTS_ALREADY, "number",
                 concat({"the certificate ", event.number(),
                         " already has an export note, which lists the production or purchase notes of its goods. A "
@@ -275,7 +279,7 @@ Result<void> require_notes(const Context& context, const v1::CertificateRecord& 
   if (!is_production(certificate)) return {};
   const auto controls = context.transaction.find<v1::ControlsRecord>(certificate.exporter());
   if (!controls || context.now.value < controls->from_ms()) return {};
-  if (context.transaction.contains(key_of<v1::ExportNoteRecord>(certificate.number()))) return {};
+  if (has_export_note(context, certificate)) return {};
   return fail(Reason::NOT_FOUND, "number",
               concat({certificate.exporter(),
                       " requires an export note before diamonds mined in its territory are shipped. List the "

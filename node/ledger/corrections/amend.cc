@@ -229,7 +229,8 @@ Result<void> CertificateChange::amend_issued_dates(const v1::CorrectCertificate&
   TRY(local_day(context_, {day, true, "ship_day", true}, days.first));
   if (day > days.last)
     return fail(Reason::BAD_DATES, "ship_day",
-                concat({"the goods must have left by the expiry date", after_.replaces().empty() ? ", " : " of the lost certificate, ", format_date(days.last),
+                concat({"the goods must have left by the expiry date",
+                        after_.replaces().empty() ? ", " : " of the lost certificate, ", format_date(days.last),
                         ", but left on ", format_date(day), ". Check both dates."}));
   after_.set_ship_day(event.ship_day());
   // Bans use this time, so it can move only forward.

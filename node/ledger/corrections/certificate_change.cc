@@ -200,9 +200,11 @@ Result<void> CertificateChange::settle_receipt() {
 
 Result<void> CertificateChange::check_past_measures(const v1::CertificateRecord& goods, bool checks_all) const {
   const auto may_trade = [&](const Context& then) { return require_unrestricted(then, goods); };
+  // These need not have passed the measures of the day on which they were entered.
+  const bool is_from_past = is_recorded() || (after_.basis() == v1::BASIS_REEXPORT && !after_.late_cause().empty());
   if (checks_all || after_.issue_day() != before_.issue_day())
-    TRY(is_recorded() ? require_allowed_during(context_, after_.issue_day(), "issue_day", may_trade)
-                      : require_allowed_on_day(at_entry(), after_.issue_day(), "issue_day", may_trade));
+    TRY(is_from_past ? require_allowed_during(context_, after_.issue_day(), "issue_day", may_trade)
+                     : require_allowed_on_day(at_entry(), after_.issue_day(), "issue_day", may_trade));
   if (is_recorded() || after_.shipped_ms() == 0 || (!checks_all && after_.ship_day() == before_.ship_day())) return {};
   const std::int32_t day = after_.ship_day() != 0 ? after_.ship_day() : day_of(TimeMs{after_.shipped_ms()});
   return require_allowed_during(context_, day, "ship_day", may_trade);

@@ -82,8 +82,15 @@ class CertificateChange {
   Result<bool> move_sources();
   Result<bool> move_notes();
   Result<void> settle_receipt();
-  [[nodiscard]] Result<void> check_past_measures() const;
-  [[nodiscard]] Result<void> check_todays_measures() const;
+
+  Result<void> check_measures(bool grows, bool takes_from_sources);
+  /// Checks `goods` against the measures on the certificate's dates: on all of them, or only on those that changed.
+  [[nodiscard]] Result<void> check_past_measures(const v1::CertificateRecord& goods, bool checks_all) const;
+  /// Adds a needed signature, unless one with the same role is needed already.
+  void need(NeededSignature signature);
+  void need_independent_party();
+  void need_banning_importer();
+
   void update_noted_measures();
   void settle_recording();
   void need_importer();

@@ -8,6 +8,7 @@
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/ship.h"
 #include "node/ledger/certificate/technical.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/corrections/certificate_change.h"
@@ -20,11 +21,17 @@
 namespace kimberlite::ledger {
 namespace {
 
+/// Returns true for a replacement that has the shipment of the lost certificate, which is not among its own steps.
+bool inherits_shipment(const v1::CertificateRecord& certificate) {
+  return !certificate.replaces().empty() && certificate.shipped_ms() != 0 &&
+         std::ranges::count(certificate.history(), "cert.ship", &v1::HistoryLine::event) == 0;
+}
+
 /// Returns the state of a certificate without steps.
 v1::CertificateState first_state(const Context& context, const v1::CertificateRecord& certificate) {
   if (!certificate.printed_number().empty())
     return cause_of_hold(context, certificate).empty() ? v1::CERTIFICATE_STATE_ARRIVED : v1::CERTIFICATE_STATE_HELD;
-  if (!certificate.replaces().empty()) return v1::CERTIFICATE_STATE_SHIPPED;
+  if (inherits_shipment(certificate)) return v1::CERTIFICATE_STATE_SHIPPED;
   const bool is_denied = std::ranges::count(certificate.history(), "cert.deny", &v1::HistoryLine::event) > 0;
   const bool awaits_approval = certificate.coapproved_by().empty() && (is_denied || !certificate.approvers().empty());
   return awaits_approval ? v1::CERTIFICATE_STATE_PENDING_COAPPROVAL : v1::CERTIFICATE_STATE_ISSUED;
@@ -183,7 +190,11 @@ void CertificateChange::restore_state() {
 }
 
 Result<void> CertificateChange::undo(v1::StepKind kind) {
-  const std::vector<CertificateStep> steps = steps_of(after_);
+  std::vector<CertificateStep> steps = steps_of(after_);
+  if (kind == v1::STEP_KIND_SHIPMENT && inherits_shipment(after_)) {
+    TRY_ASSIGN(const v1::CertificateRecord first, first_certificate_of(context_, after_));
+    steps.insert(steps.begin(), {kind, after_.history(0), {}})->entry.set_at_ms(first.shipped_ms());
+  }
   TRY(require_latest(kind, steps));
   const CertificateStep& step = steps.back();
   const Side side = is_exporters_step(context_, after_, step) ? Side::kExporter : Side::kImporter;
@@ -225,10 +236,6 @@ Result<void> CertificateChange::cancel() {
     if (after_.shipped_ms() == 0)
       return fail(Reason::WRONG_STATE, "number",
                   "the certificate has no shipment to cancel. Void it instead (event cert.void).");
-    if (!after_.replaces().empty())
-      return fail(Reason::CORRECTION_NOT_ALLOWED, "number",
-                  "the shipment of a replacement cannot be cancelled. Attach a note that explains the mistake (event "
-                  "cert.note).");
     TRY(undo(v1::STEP_KIND_SHIPMENT));
     after_.set_state(v1::CERTIFICATE_STATE_VOIDED);
     after_.set_presented_twice(false);

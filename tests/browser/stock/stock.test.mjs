@@ -182,6 +182,9 @@ test('a correction allocates again, and changes between allocated and named sour
   await officer.review();
   await officer.sign();
   assert.deepEqual(await outcome(), [true, [newest, 160]], 'a correction keeps the lots that still match');
+  await officer.openForm(number, 'details');
+  await browser.choose('lower_lot', newest);
+  assert.match(await officer.review({lower_carats: '110'}), /BW-0000001[^]*50\.00/);
 });
 
 test('a trader sees only its own stock, and the office allocates the sources of its application', async () => {

@@ -123,6 +123,10 @@ TEST_F(GuidedCorrection, OriginsAndWeightFollowTheSources) {
   };
   EXPECT_EQ(stated({{"carats", "5"}}), "5.00 BW-0000001 5.00 BW unknown");
   EXPECT_EQ(stated({{"carats", "5"}, {"origins", "BW"}}), "5.00 BW-0000001 5.00 BW");
+  reexport.set_origin("ZA");
+  world_.state().put("certificate/EC-0000001", reexport);
+  EXPECT_EQ(stated({{"carats", "5"}}), "5.00 BW-0000001 5.00 ZA") << "no origin changes unasked";
+  EXPECT_TRUE(stated({}).ends_with("BW, ZA"));
   reexport.set_origin("BW");
   world_.state().put("certificate/EC-0000001", reexport);
   EXPECT_EQ(stated({{"sources", json::parse(R"([{"number":"OPEN-NA","carats":"6"}])")}}), "6.00 OPEN-NA 6.00 NA");

@@ -138,6 +138,18 @@ class TransitionCheck {
       return entry.second.target() == target && entry.second.kind() == kind && entry.second.to_ms() == 0;
     });
   }
+  /// Returns true if no such measure is in force, or an independent side has signed that the goods left before it.
+  [[nodiscard]] bool passes(const Certificate& record, const std::string& target, v1::MeasureKind kind) const {
+    const std::string other = before_.acting(record.printed_number().empty() ? record.importer() : record.exporter());
+    const bool is_witnessed =
+        record.shipped_ms() != 0 && keys_of(other) > 0 && other != statement_.envelope->envelope().participant() &&
+        !is_under(other, v1::MEASURE_KIND_SELF_SUSPENSION) && !is_under(other, v1::MEASURE_KIND_EMBARGO_ORIGIN);
+    return std::ranges::all_of(before_.measures, [&](const auto& entry) {
+      const v1::MeasureRecord& measure = entry.second;
+      return measure.target() != target || measure.kind() != kind || measure.to_ms() != 0 ||
+             (is_witnessed && record.ship_day() <= day_of(TimeMs{measure.from_ms()}));
+    });
+  }
   [[nodiscard]] bool is_correction() const {
     const std::string name(event_.kind->name);
     return name.starts_with("correct.") || name.ends_with("_record") || name == "cert.correct" ||
@@ -273,7 +285,8 @@ class TransitionCheck {
       require(!takes_more || !import.has_contest(), "consent", "draws on the contested " + source);
       for (const std::string& origin : is_lot ? origin_list(before_.lots.at(source)) : origin_list(import)) {
         require(origin_list(record).contains(origin), "measure", "lacks the origin " + origin);
-        require(!takes_more || !is_under(origin, v1::MEASURE_KIND_EMBARGO_ORIGIN), "measure", "draws on " + origin);
+        require(!takes_more || passes(record, origin, v1::MEASURE_KIND_EMBARGO_ORIGIN), "measure",
+                "draws on " + origin);
       }
     }
   }
@@ -301,6 +314,8 @@ class TransitionCheck {
     require(record.received_centicarats() == stated_weight() || added == stated_weight(), "statement",
             "has an unsigned receipt");
     for (const std::string& origin : origin_list(record)) {
+      // A second correction could admit the origin of goods without sources.
+      if (record.sources().empty() && !origin_list(old).contains(origin)) continue;
       const auto ban = before_.bans.find(absl::StrCat(before_.acting(record.importer()), "-", origin));
       if (ban == before_.bans.end() || ban->second.to_ms() != 0 || ban->second.from_ms() > old.shipped_ms()) continue;
       require(ban->second.allows_exceptions() && !record.ban_exception().empty() &&
@@ -312,8 +327,8 @@ class TransitionCheck {
   void check_widening(const Certificate& old, const Certificate& record) {
     const bool is_recorded = !old.printed_number().empty();
     const bool is_heavier = record.weight_centicarats() > old.weight_centicarats();
-    bool widens = is_heavier || old.importer() != record.importer() || old.zone() != record.zone() ||
-                  (is_at_home(old) && !is_at_home(record));
+    const bool grows = is_heavier || old.importer() != record.importer() || (is_at_home(old) && !is_at_home(record));
+    bool widens = grows || old.zone() != record.zone();
     for (const std::string& origin : origin_list(old)) {
       if (origin_list(record).contains(origin)) continue;
       widens = true;
@@ -321,14 +336,27 @@ class TransitionCheck {
       if (is_recorded && is_under(origin, v1::MEASURE_KIND_EMBARGO_ORIGIN))
         require(keys_of(old.exporter()) > 0, "measure", "lost the embargoed origin " + origin);
     }
-    if (!widens) return;
-    for (const std::string& origin : origin_list(record))
-      require(!is_under(origin, v1::MEASURE_KIND_EMBARGO_ORIGIN), "measure",
-              "widened despite the embargo on " + origin);
-    for (const std::string& side : {record.exporter(), record.importer()})
-      require(!is_under(before_.acting(side), v1::MEASURE_KIND_SELF_SUSPENSION), "measure",
-              "widened for the barred " + side);
-    if (record.basis() == v1::BASIS_PRODUCTION && is_under(record.exporter(), v1::MEASURE_KIND_MONITORED_EXPORT))
+    const bool leaves = !is_recorded && old.shipped_ms() == 0 && record.shipped_ms() != 0;
+    const bool is_stopped = std::ranges::any_of(origin_list(record), [&](const std::string& origin) {
+      return is_under(origin, v1::MEASURE_KIND_EMBARGO_ORIGIN);
+    });
+    if (grows || leaves || (widens && !is_stopped)) {
+      for (const std::string& origin : origin_list(record))
+        if (leaves || origin_list(old).contains(origin))
+          require(passes(record, origin, v1::MEASURE_KIND_EMBARGO_ORIGIN), "measure",
+                  "widened despite the embargo on " + origin);
+      for (const std::string& side : {record.exporter(), record.importer()})
+        require(passes(record, before_.acting(side), v1::MEASURE_KIND_SELF_SUSPENSION), "measure",
+                "widened for the barred " + side);
+    }
+    for (const std::string& origin : origin_list(record)) {
+      const auto ban = before_.bans.find(absl::StrCat(before_.acting(record.importer()), "-", origin));
+      if (grows && record.shipped_ms() != 0 && ban != before_.bans.end() && ban->second.to_ms() == 0 &&
+          ban->second.from_ms() > record.shipped_ms())
+        require(keys_of(record.importer()) > 0, "measure", "grew past the ban on " + origin);
+    }
+    if (widens && record.basis() == v1::BASIS_PRODUCTION &&
+        is_under(record.exporter(), v1::MEASURE_KIND_MONITORED_EXPORT))
       require(keys_of("WDC") > 0 || record.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL, "expert", "widened");
   }
 

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <string>
+#include <utility>
 
 #include "tests/unit/rules_5/correcting.h"
 
@@ -12,11 +13,13 @@ using namespace test;
 
 using Amending = Correcting;
 
-TEST_F(Amending, AnEmbargoedExporterCanLowerAWeightButNotRaiseIt) {
+TEST_F(Amending, AnEmbargoedExporterCanLowerAWeightButNotRaiseItAlone) {
   certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   embargo("BW");
-  refused("BW", amend(kNumber, {{"carats", "10000.01"}}), Reason::EXPORTER_EMBARGOED);
-  refused("BW", amend(kNumber, {{"importer", "IN"}, {"importer_trader", nullptr}}), Reason::EXPORTER_EMBARGOED);
+  by("BW", amend(kNumber, {{"carats", "10000.01"}}));
+  EXPECT_EQ(missing(), "second_key:BW importer:EC");
+  by("BW", amend(kNumber, {{"importer", "IN"}, {"importer_trader", nullptr}}));
+  EXPECT_EQ(missing(), "second_key:BW importer:IN");
   by("BW", amend(kNumber, {{"carats", "9999"}}));
   EXPECT_EQ(certificate().first_weight_centicarats(), kWeight);
   by("BW", cancel_shipment(world, kNumber));
@@ -35,26 +38,118 @@ TEST_F(Amending, AShipmentDateMovesNeitherIntoAnEmbargoNorOutOfABan) {
   refused("BW", amend(kNumber, {{"expiry_date", "2007-12-31"}}), Reason::VALIDITY_TOO_LONG);
 }
 
-TEST_F(Amending, GoodsThatLeftBeforeABanCannotGrow) {
+TEST_F(Amending, GoodsThatLeftBeforeABanGrowOnlyWithTheImportersSignature) {
   ship_to("EC");
   ban("EC", "BW");
-  refused("BW", amend(kNumber, {{"carats", "90000"}}), Reason::IMPORTER_RULE);
+  by("BW", amend(kNumber, {{"carats", "90000"}}));
+  EXPECT_EQ(missing(), "importer:EC");
+  import_on_paper();
+  ban("EC", "AO");
+  by("EC", amend(kRecord, {{"carats", "20000"}, {"with_receipt", true}}));
+  EXPECT_EQ(certificate(kRecord).received_centicarats(), 2 * kWeight);
 }
 
-TEST_F(Amending, AReceivedReexportCannotSwapItsSourceForABannedOne) {
+TEST_F(Amending, AnOriginCanBeCorrectedToABannedOrEmbargoedOne) {
+  ban("EC", "RU");
+  world.advance_days(10);
+  import_on_paper();
+  for (const char* origin : {"RU", "CI"}) {
+    by("EC", amend(kRecord, {{"origins", boost::json::array{origin}}}));
+    accept(world, root("EC"), signature(kRecord));
+    EXPECT_EQ(certificate(kRecord).origin(), origin);
+  }
+  refused("EC", reexport(world, kOnward, "IN", {{kRecord, 1}}, "CI"), Reason::ORIGIN_EMBARGOED);
+  refused("EC", amend(kRecord, {{"carats", "20000"}}), Reason::ORIGIN_EMBARGOED);
+}
+
+TEST_F(Amending, TradeFromBeforeAnEmbargoNeedsAnIndependentSignature) {
+  const World start = world;
+  for (const auto& [importer, needed] : {std::pair{"IN", "importer:IN"}, {"AO", "importer:"}, {"ZA", "exporter:"}}) {
+    world = start;
+    const auto late_issue = [&](const char* to) {
+      return with(reexport(world, kOnward, to, {{"OPEN-EC-ZA", 500}}, "ZA"), {{"late_cause", "forgotten"}});
+    };
+    const v1::Event before = late_issue(importer);
+    embargo("ZA");
+    world.advance_days(1);
+    const v1::Event during = late_issue("IN");
+    world.advance_days(1);
+    refused("EC", during, Reason::ORIGIN_EMBARGOED);
+    by("EC", before);
+    const Reason bar = std::string(importer) == "ZA" ? Reason::IMPORTER_EMBARGOED : Reason::ORIGIN_EMBARGOED;
+    refused("EC", with(ship(kOnward), {{"ship_date", "2007-03-01"}, {"late_cause", "forgotten"}}), bar);
+    refused("EC", amend(kOnward, {{"ship_date", "2007-03-03"}}), bar);
+    refused("EC", amend(kOnward, {{"issue_date", "2007-03-04"}}), bar);
+    by("EC", amend(kOnward, {{"ship_date", "2007-03-01"}}));
+    accept(world, root("EC"), signature(kOnward));
+    EXPECT_EQ(missing(kOnward), needed);
+    EXPECT_EQ(certificate(kOnward).shipped_ms(), 0);
+    std::string(importer) == "IN" ? by("IN", signature(kOnward)) : sign_by_motion(kOnward);
+    EXPECT_EQ(certificate(kOnward).state(), v1::CERTIFICATE_STATE_SHIPPED);
+  }
+}
+
+TEST_F(Amending, AShipmentFromBeforeAClosureNeedsTheImporter) {
+  by("BW", with(production(world, kNumber, "EC"), {{"zone", "BW-A"}}));
+  world.advance_days(1);
+  accept(world, root("BW"), R"({"action":"area.close","zone":"BW-A","cause":"unrest"})");
+  world.advance_days(1);
+  refused("BW", amend(kNumber, {{"ship_date", "2007-03-03"}}), Reason::ZONE_NOT_ALLOWED);
+  by("BW", amend(kNumber, {{"ship_date", "2007-03-01"}}));
+  EXPECT_EQ(missing(), "second_key:BW importer:EC");
+}
+
+TEST_F(Amending, ASourceCanBeEnteredLaterButTheOrderOfEntryAllowsNoCycle) {
+  deliver(reexport(world, kOnward, "IN", {{"OPEN-EC-ZA", 500}}, "ZA"));
+  deliver(reexport(world, "EC-0000002", "IN", {{"OPEN-EC-ZA", 500}}, "ZA"));
+  world.advance_days(1);
+  deliver(reexport(world, "IN-0000001", "EC", {{"EC-0000002", 500}}, "ZA"));
+  by("IN", reexport(world, "IN-0000002", "EC", {{kOnward, 1}}, "ZA"));
+  by("EC", amend(kOnward, {{"sources", draws({{"IN-0000001", 500}})}}));
+  by("IN", signature(kOnward));
+  refused("IN", amend("IN-0000001", {{"sources", draws({{kOnward, 1}, {"EC-0000002", 499}})}}),
+          Reason::CORRECTION_NOT_ALLOWED);
+}
+
+TEST_F(Amending, TheShipmentOfAReplacementCanBeRedatedAndCancelled) {
+  const char* second = "BW-0000002";
+  world = world_under(5, make_confidential);
+  world.advance_days(20);
+  ship_to("EC");
+  world.advance_days(20);
+  by("BW", lost(kNumber));
+  by("BW", replace(world, second, kNumber, "EC"));
+  refused("BW", amend(second, {{"ship_date", "2007-03-20"}}), Reason::BAD_DATES);
+  by("BW", amend(second, {{"ship_date", "2007-04-01"}}));
+  EXPECT_EQ(certificate(second).bookings(0).period(), "2007Q2");
+  by("BW", cancel_shipment(world, second));
+  EXPECT_TRUE(certificate(second).bookings().empty());
+  by("BW", amend(second, {{"revive", true}, {"ship_date", "2007-03-22"}}));
+  EXPECT_EQ(certificate(second).bookings(0).period(), "2007Q1");
+  world.advance_days(50);
+  refused("BW", amend(second, {{"ship_date", date_in(world, 0)}}), Reason::BAD_DATES);
+}
+
+TEST_F(Amending, AReceivedReexportGetsABannedSourceOnlyWithTheImportersSignature) {
   ban("IN", "RU");
   import_on_paper("RU-0000001");
   deliver(reexport(world, kOnward, "IN", {{"OPEN-EC-ZA", 500}}, "ZA"));
   const auto russian = draws({{"RU-0000001-EC", 500}});
   refused("EC", amend(kOnward, {{"sources", russian}}), Reason::ORIGIN_NOT_PROVEN);
-  refused("EC", amend(kOnward, {{"sources", russian}, {"origins", {"RU", "ZA"}}}), Reason::IMPORTER_RULE);
+  by("EC", amend(kOnward, {{"sources", russian}, {"origins", {"RU", "ZA"}}}));
+  EXPECT_EQ(missing(kOnward), "importer:IN");
 }
 
-TEST_F(Amending, DrawsCannotShiftToAnEmbargoedSourceButAnOriginCanBeAdmitted) {
+TEST_F(Amending, DrawsShiftToAnEmbargoedSourceOnlyIfTheGoodsLeftBefore) {
   import_on_paper();
   deliver(reexport(world, kOnward, "IN", {{"OPEN-EC-ZA", 500}, {kRecord, 500}}));
   embargo("AO");
-  refused("EC", amend(kOnward, {{"sources", draws({{"OPEN-EC-ZA", 1}, {kRecord, 999}})}}), Reason::ORIGIN_EMBARGOED);
+  by("EC", amend(kOnward, {{"sources", draws({{"OPEN-EC-ZA", 1}, {kRecord, 999}})}}));
+  EXPECT_EQ(missing(kOnward), "second_key:EC importer:IN");
+  world.advance_days(1);
+  deliver(reexport(world, "EC-0000002", "IN", {{"OPEN-EC-ZA", 500}}, "ZA"));
+  refused("EC", amend("EC-0000002", {{"sources", draws({{kRecord, 500}})}, {"origins", {"AO", "ZA"}}}),
+          Reason::ORIGIN_EMBARGOED);
   by("EC", amend(kOnward, {{"origins", {"AO", "CI", "ZA"}}}));
   by("IN", signature(kOnward));
   EXPECT_EQ(certificate(kOnward).origins_size(), 3);
@@ -134,8 +229,6 @@ TEST_F(Amending, ABlockedReexportKeepsItsTrueDatesButProductionHasADeadline) {
   world.advance_days(200);
   refused("BW", mined, Reason::BAD_DATES);
   by("EC", onward, with(ship(kOnward), {{"ship_date", "2007-03-02"}, {"late_cause", "blocked"}}));
-  embargo("ZA");
-  refused("EC", with(onward, {{"number", "EC-0000002"}}), Reason::ORIGIN_EMBARGOED);
 }
 
 TEST_F(Amending, AConfidentialValueStaysUnlessTheImporterChanges) {

@@ -164,6 +164,18 @@ TEST_F(CorrectingMines, DoubtfulNotesCauseWarningsBeforeSigning) {
   EXPECT_EQ(advice_on(amend(kNumber, {{"notes", draws({{"P3", kWeight}}, "note")}})), "mined_after_export;");
 }
 
+TEST_F(CorrectingMines, AReplacementLeavesAgainWithTheNoteOfTheLostCertificate) {
+  const char* second = "BW-0000002";
+  accept(world, root("BW"), with(R"({"action":"controls.require"})", {{"from_ms", world.now().value}}));
+  export_all(kNumber);
+  by("BW", ship(kNumber), lost(kNumber), replace(world, second, kNumber, "EC"));
+  by("BW", undo("shipment", second));
+  refused("BW", link_to(second, "P1"), Reason::EXISTS_ALREADY);
+  by("BW", ship(second));
+  by("BW", cancel_shipment(world, second));
+  EXPECT_EQ(note("P1").drawn_centicarats(), 0);
+}
+
 TEST_F(CorrectingMines, ABuyerSignsAgainAndPurchasesFormNoCycle) {
   buy("B1", "P1");
   accept(world, trader("BW"), R"({"action":"purchase.sign","id":"B1"})");

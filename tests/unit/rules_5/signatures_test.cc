@@ -108,7 +108,8 @@ TEST_F(Cosigning, EachSignatureChecksTheCorrectionAgain) {
   by("EC", signature());
   EXPECT_EQ(missing(), "expert:WDC expert:GW");
   embargo("BW");
-  expect_refused(world, observer("GW"), signature(), Reason::EXPORTER_EMBARGOED);
+  accept(world, observer("GW"), signature());
+  EXPECT_EQ(missing(), "second_key:BW");
 }
 
 TEST_F(Cosigning, TheEarlierEventsWaitForTheSameSignatures) {

@@ -122,6 +122,10 @@ export const correctionTexts = {
   correct_late_record:
       'This certificate can now be recorded only as a correction. Check your typing, keep the printed dates and ' +
       'origins, and fill in “{field}”.',
+  refused_past_shipment:
+      'A restriction stops these goods. If they left before it began, enter the shipment date as a correction.',
+  correct_lower_lot: 'Take less from this lot',
+  correct_lower_weight: 'Carats still taken from that lot',
   refused_drawn: 'Later records use carats from this one. Keep at least that weight, or correct those records first.',
   correct_earlier_shipment: 'Use the earlier shipment date and seals',
   note_licence_cancelled: 'The licence of this record was cancelled as a mistake.',

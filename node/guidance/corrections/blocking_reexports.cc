@@ -1,0 +1,44 @@
+#include "node/guidance/corrections/blocking_reexports.h"
+
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
+#include <boost/json.hpp>
+#include <vector>
+
+#include "node/guidance/stock/candidates.h"
+#include "node/ledger/stock/balances.h"
+#include "proto/base/decimal.h"
+#include "proto/base/formats.h"
+#include "proto/messages/event.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::guidance {
+
+void name_blocking_reexports(const TableLookup& tables, const v1::Event& event, std::string& message) {
+  constexpr int kNamedMax = 10;
+  if (!message.contains(ledger::kDrawnByReexports)) return;
+  const std::string source = event_certificate_number(event);
+  if (!is_certificate_id(source)) return;
+  const auto page = read_table_page(tables, absl::StrCat("draws?source=", source, "&limit=", kNamedMax), 0);
+  if (!page) return;
+  std::vector<std::string> names;
+  bool has_allocated = false;
+  for (const boost::json::value& entry : page->at("rows").get_array()) {
+    const boost::json::object& row = entry.get_object();
+    const boost::json::value* weight = row.if_contains("centicarats");
+    if (weight == nullptr || !weight->is_int64()) return;
+    const bool is_allocated = text_at(row, "allocated") == "1";
+    has_allocated = has_allocated || is_allocated;
+    names.push_back(absl::StrCat(text_at(row, "number"), " (", format_hundredths(weight->get_int64()),
+                                 is_allocated ? " ct, allocated)" : " ct)"));
+  }
+  if (names.empty()) return;
+  absl::StrAppend(&message, names.size() < kNamedMax ? " The re-exports: " : " The re-exports include ",
+                  absl::StrJoin(names, ", "), ".");
+  if (has_allocated)
+    absl::StrAppend(&message, " For an allocated one, state only the carats that it still takes from ", source,
+                    ", which can be 0, and have the rest allocated again (allocated).");
+}
+
+}  // namespace kimberlite::guidance
