@@ -89,17 +89,22 @@ void drop_if_corrected(const v1::Event& event, const std::string& party, Concern
   });
 }
 
-/// Assesses the certificate with the zone that an amendment gives it. The warnings compare an amendment with the notes.
-Concerns concerns_as_amended(Assessor& assessor, v1::CertificateRecord certificate, const v1::Event& event) {
-  v1::CorrectCertificate details;
-  if (!event.other().UnpackTo(&details)) return assessor.of(certificate);
-  // The rules let no certificate leave a closed area, so only a missing zone can be cured.
-  if (certificate.zone().empty()) certificate.set_zone(details.zone());
-  Concerns concerns = assessor.of(certificate);
+/// Removes the stops that an amendment cures. The warnings compare an amendment with the notes.
+void drop_if_amended(const StateReader& state, Assessor& assessor, const v1::Event& event, Concerns& concerns) {
+  if (!event.other().Is<v1::CorrectCertificate>()) return;
   std::erase_if(concerns.list, [](const Concern& concern) {
     return concern.source.empty() && (concern.code() == "zone_differs" || concern.code() == "mined_after_export");
   });
-  return concerns;
+  if (concerns.level() != ConcernLevel::kStop) return;
+  auto draft = amendment_draft(state, event);
+  if (!draft || !is_participant_code(draft->after.importer())) return;
+  // The rules let no certificate leave a closed area, so only a missing zone can be cured.
+  if (!draft->before.zone().empty()) draft->after.set_zone(draft->before.zone());
+  const Concerns after = assessor.own(draft->after);
+  if (!after.missing.empty()) return;
+  std::erase_if(concerns.list, [&](const Concern& concern) {
+    return concern.level == ConcernLevel::kStop && after.find(concern.code()) == nullptr;
+  });
 }
 
 /// Returns the stops and checks of the sources. A seizure has none, because it is the proper end of stopped goods.
@@ -146,7 +151,7 @@ Concerns concerns_before(const AdviceContext& context, const v1::Event& event) {
     return {};
   const auto certificate = ledger::Transaction(state).load<v1::CertificateRecord>(key);
   if (!certificate) return {};
-  Concerns concerns = concerns_as_amended(assessor, *certificate, event);
+  Concerns concerns = assessor.of(*certificate);
   drop_if_in_time(event, *certificate, concerns);
   if (event.has_certificate_replace())
     std::erase_if(concerns.list, [](const Concern& one) { return one.code() == "lost" && one.source.empty(); });
