@@ -7,8 +7,10 @@
 #include "node/guidance/rules_view.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/traders.h"
+#include "node/ledger/motions/motions.h"
 #include "node/ledger/transaction.h"
 #include "node/ledger/voting_set.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/genesis/offer_check.h"
 
@@ -82,6 +84,19 @@ void warn_of_office_key(const StateReader& state, const v1::KeyApprove& approval
                "administrator."})});
 }
 
+void warn_of_expired_motion(const StateReader& state, const v1::MotionClose& closing, TimeMs now,
+                            std::vector<EventWarning>& warnings) {
+  const auto motion = ledger::Transaction(state).find<v1::MotionRecord>(closing.id());
+  if (!motion || closing.result() != v1::MOTION_STATE_ADOPTED || now.value < motion->closes_ms()) return;
+  const auto end = ledger::valid_until_if_adopted(RulesView(state, now).context(), *motion);
+  if (!end || now < *end) return;
+  const std::string date = format_date(day_of(*end));
+  warnings.push_back({"motion_expired",
+                      {{"date", date}},
+                      concat({"This motion could be carried out only until ", date,
+                              ". Closing it only records the result. To act on it, propose a new motion."})});
+}
+
 }  // namespace
 
 std::string other_user_of_address(const StateReader& state, std::string_view participant, std::string_view address) {
@@ -113,6 +128,8 @@ void add_membership_warnings(const StateReader& state, const v1::Event& event, c
     warn_of_used_address(state, signer.party, move.node_address(), warnings);
   if (v1::RollApply application; act.other().UnpackTo(&application))
     warn_of_unproven_root_key(state, application, warnings);
+  if (v1::MotionClose closing; event.other().UnpackTo(&closing))
+    warn_of_expired_motion(state, closing, signer.ledger_time, warnings);
   if (act.has_key_revoke()) warn_of_last_key(state, act.key_revoke(), warnings);
   if (v1::KeyApprove approval; act.other().UnpackTo(&approval)) warn_of_office_key(state, approval, warnings);
   if (act.key_register().kind() == v1::KEY_KIND_ADMINISTRATOR)

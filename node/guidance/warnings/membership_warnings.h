@@ -1,4 +1,4 @@
-// The warnings of warnings.h about participants, their nodes and their keys. Thread-safe if the state reader is.
+// The warnings of warnings.h about participants and their nodes, keys and motions. Thread-safe if the state reader is.
 #pragma once
 
 #include <string>

@@ -93,17 +93,6 @@ bool may_withdraw(const Context& context, const v1::MotionRecord& motion) {
          (context.now.value < motion.closes_ms() && is_member(context, motion.opened_by()));
 }
 
-/// Stores when the power to carry out the event of a newly adopted motion lapses.
-void set_valid_until(const Context& context, v1::MotionRecord& motion) {
-  if (!context.has(RulesFeature::kMotionsLapse) || motion.state() != v1::MOTION_STATE_ADOPTED ||
-      !context.transaction.contains(key_of<v1::ProposalRecord>(motion.id())))
-    return;
-  const v1::Parameters& parameters = context.network.parameters();
-  const std::int32_t days =
-      parameters.has_motion_valid_days() ? parameters.motion_valid_days() : kMotionValidDaysDefault;
-  motion.set_valid_until_ms(motion.closes_ms() + days * kDayMs);
-}
-
 /// Returns true if the motion replaces the signer's key or chooses its successor as Chair. The signer may not object to
 /// either; otherwise the thief of a key could block its replacement.
 bool has_conflict_of_interest(const Context& context, const v1::MotionRecord& motion) {
@@ -194,6 +183,16 @@ TimeMs motion_valid_until(const v1::MotionRecord& motion) {
   return TimeMs{motion.valid_until_ms() != 0
                     ? motion.valid_until_ms()
                     : std::min(motion.closes_ms(), kLedgerTimeMaxMs) + kMotionValidDaysDefault * kDayMs};
+}
+
+std::optional<TimeMs> valid_until_if_adopted(const Context& context, const v1::MotionRecord& motion) {
+  if (!context.has(RulesFeature::kMotionsLapse) ||
+      !context.transaction.contains(key_of<v1::ProposalRecord>(motion.id())))
+    return std::nullopt;
+  const v1::Parameters& parameters = context.network.parameters();
+  const std::int32_t days =
+      parameters.has_motion_valid_days() ? parameters.motion_valid_days() : kMotionValidDaysDefault;
+  return TimeMs{motion.closes_ms() + days * kDayMs};
 }
 
 Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion) {
@@ -333,7 +332,8 @@ Result<void> close_motion(Context& context, const v1::MotionClose& event, Closer
   }
   motion->set_state(event.result());
   motion->set_closed_ms(context.now.value);
-  set_valid_until(context, *motion);
+  if (motion->state() == v1::MOTION_STATE_ADOPTED)
+    if (const auto end = valid_until_if_adopted(context, *motion)) motion->set_valid_until_ms(end->value);
   store_motion(context, *motion);
   return {};
 }

@@ -3,6 +3,7 @@
 // state.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "kimberlite/v1/motions.pb.h"
@@ -21,6 +22,8 @@ Result<void> use_adopted_motion(Context& context, const google::protobuf::Messag
 Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion);
 /// Returns the time at which the power to carry out an adopted motion lapses, under rules versions where it does.
 TimeMs motion_valid_until(const v1::MotionRecord& motion);
+/// Returns that time for a motion that is closed as adopted now, or nullopt if it has no such power that lapses.
+std::optional<TimeMs> valid_until_if_adopted(const Context& context, const v1::MotionRecord& motion);
 
 /// Returns the party that a motion with this subject is about, or "" if there is none.
 std::string party_concerned(const Context& context, const std::string& subject);
