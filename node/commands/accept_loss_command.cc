@@ -37,8 +37,10 @@ Result<void> run_accept_loss(const std::string& file, const std::string& part) {
     std::cout << "Accepted the loss of " << printable(loss.what) << '\n';
     if (!loss.kept.empty()) std::cout << "The unusable file is now " << printable(loss.kept.string()) << ".\n";
     std::cout << "This is logged in " << printable(private_data::accepted_losses_file(places.data_dir).string())
-              << ". Later backups will lack the lost data, so keep your earlier ones.\n"
+              << ".\n"
               << runtime::kSeriesEndedNotice << '\n';
+    if (part == private_data::kViewingKeysPart)
+      std::cout << "If you erased a key on purpose, make a new backup, and then destroy those that have the key.\n";
     return {};
   });
 }

@@ -163,6 +163,18 @@ void print_tip(const storage::Tip& tip) {
             << ". The node fetches later blocks from its peers.\n";
 }
 
+void warn_about_erasures(const backup::Backup& contents) {
+  std::cout << "Any companies and people that were erased after " << printable(contents.manifest().made)
+            << " are back. Have an administrator erase them again.\n";
+}
+
+Result<void> restore_missing_keys(const backup::Backup& contents, const runtime::Configuration& configuration) {
+  TRY_ASSIGN(const auto written, backup::restore_viewing_keys(contents, configuration, files_of_node(configuration)));
+  for (const std::filesystem::path& file : written) std::cout << "Restored " << printable(file.string()) << ".\n";
+  std::cout << "If you had erased any of these on purpose, erase it again.\n";
+  return {};
+}
+
 Result<void> restore_one_database(const backup::Backup& contents, const runtime::Configuration& configuration,
                                   const std::string& only) {
   const auto kind = only == "notes" ? office::StoreKind::kNotes : office::StoreKind::kOffice;
@@ -172,6 +184,7 @@ Result<void> restore_one_database(const backup::Backup& contents, const runtime:
   std::cout << "Restored " << database << " as of " << printable(contents.manifest().made) << ".\n";
   print_counts(contents, kind);
   warn_if_replaced(contents);
+  if (kind == office::StoreKind::kOffice) warn_about_erasures(contents);
   if (!replaced.empty()) std::cout << "The file that it replaces is now " << printable(replaced.string()) << ".\n";
   std::cout << runtime::kSeriesEndedNotice << '\n';
   return {};
@@ -194,6 +207,7 @@ Result<void> run_restore(const std::string& file, const BackupArguments& argumen
   TRY_ASSIGN(const auto contents, open_backup(arguments.folder, arguments.identity_file));
   if (contents.is_locked()) return backup::identity_required(arguments.folder);
   TRY_ASSIGN(const auto configuration, backup::configuration_for_restore(contents, file));
+  if (arguments.only == runtime::private_data::kViewingKeysPart) return restore_missing_keys(contents, configuration);
   if (!arguments.only.empty()) return restore_one_database(contents, configuration, arguments.only);
   TRY_ASSIGN(const auto restored, restore_and_report(contents, file, configuration));
   if (!restored.tip) std::cout << "To save time, first run `kimberlited seed` with a full backup or a mirror.\n";
@@ -254,6 +268,8 @@ Result<backup::Restored> restore_and_report(const backup::Backup& contents, cons
              backup::restore_node(contents, file, configuration, files_of_node(configuration), runtime::wall_now_ms()));
   print_contents(contents, restored.tip ? restored.tip->log_size.value : 0, restored.damaged);
   print_outcome(restored);
+  if (contents.files().contains(office::kStoreFileName) && !restored.damaged.contains(office::kStoreFileName))
+    warn_about_erasures(contents);
   if (!contents.manifest().omitted.empty())
     std::cout << "WARNING: NOT RESTORED: the parts that are marked OMITTED, unless their records are counted above. "
                  "Keep your earlier backups, and see "
@@ -306,10 +322,11 @@ void add_backup_commands(CLI::App& app, std::string& configuration_file, std::fu
       add("restore", "Restore a backup on a machine that has no node, and create a new node key", run_restore);
   restore->add_option("BACKUP", arguments->folder, "Folder written by `kimberlited backup`")->required();
   restore
-      ->add_option("--only", arguments->only,
-                   "Replace only the notes or only the office records, on an existing node that is stopped")
+      ->add_option(
+          "--only", arguments->only,
+          "Replace only the notes or the office records of a stopped node, or add the viewing keys that a node lacks")
       ->type_name("PART")
-      ->check(CLI::IsMember({"notes", "office"}));
+      ->check(CLI::IsMember({"notes", "office", "viewing-keys"}));
 
   auto* seed =
       add("seed", "Create a node's store from a mirror or a backup, instead of fetching the log from peers", run_seed);

@@ -13,12 +13,14 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/api/server_certificate.h"
 #include "node/commands/local_request.h"
 #include "node/commands/service_user.h"
 #include "node/office/counts.h"
+#include "node/runtime/backup/own_documents.h"
 #include "node/runtime/daemon/backup_record.h"
 #include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/snapshot_start.h"
@@ -27,6 +29,7 @@
 #include "node/runtime/mail/outbox.h"
 #include "node/runtime/mail/sendmail.h"
 #include "node/runtime/platform/clock.h"
+#include "node/runtime/platform/voting_warning.h"
 #include "node/runtime/private_data/inventory.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/files.h"
@@ -38,6 +41,9 @@ namespace kimberlite {
 namespace {
 
 namespace http = boost::beast::http;
+
+/// The alert rules, which assume the timers, are much stricter.
+constexpr int kBackupAgeDaysMax = 8;
 
 class Report {
  public:
@@ -84,7 +90,9 @@ void examine_node(const runtime::Configuration& configuration, std::string respo
   for (bool first = true; !response.empty(); first = false) {
     const std::string line = response.substr(0, response.find('\n'));
     response.erase(0, line.size() + 1);
-    if (first && line == "ready")
+    if (first && line == "ready" && response.contains(runtime::kNotVotingWarning))
+      report.note("node", "the node serves readers, but is not working as a validator");
+    else if (first && line == "ready")
       report.ok("node", "the node is ready and making progress");
     else if (!line.empty())
       report.problem("node", line);
@@ -187,7 +195,7 @@ Result<v1::ViewingKeyRecord> fetch_viewing_key(const runtime::Configuration& con
 }
 
 void examine_viewing_keys(const runtime::Configuration& configuration, const GenesisDocument& genesis, bool running,
-                          Report& report) {
+                          bool is_ready, Report& report) {
   constexpr const char* kSubject = "viewing keys";
   if (!runtime::uses_viewing_keys(genesis)) return;
   const auto record = running ? fetch_viewing_key(configuration) : runtime::stored_viewing_key(configuration, genesis);
@@ -196,7 +204,7 @@ void examine_viewing_keys(const runtime::Configuration& configuration, const Gen
   using Kind = runtime::ViewingKeyFinding::Kind;
   for (const auto& [kind, text] : runtime::check_viewing_keys(configuration, genesis.chain_id, *record, now))
     if (kind == Kind::kOk)
-      report.ok(kSubject, text);
+      report.ok(kSubject, is_ready ? text : text + " according to its log, which may be out of date");
     else if (kind == Kind::kNote)
       report.note(kSubject, text);
     else
@@ -262,25 +270,43 @@ void examine_private_data(const runtime::private_data::Places& places, Report& r
   for (const auto line : absl::StrSplit(losses, '\n', absl::SkipEmpty())) report.note("past loss", std::string(line));
 }
 
-/// Leaves it to the alert rules to judge the age.
+void examine_documents(const runtime::Configuration& configuration,
+                       const Result<runtime::backup::DocumentNames>& listed, Report& report) {
+  if (!listed) return report.problem("documents", listed.error().message);
+  if (listed->empty()) return;
+  const auto lost = runtime::backup::find_lost_documents(configuration, *listed);
+  report.check("documents", runtime::backup::documents_problem(configuration, lost),
+               absl::StrCat("the files of your own documents are intact (documents: ", listed->size(), ")"));
+}
+
 void examine_backups(const runtime::Configuration& configuration, Report& report) {
-  const TimeMs last = runtime::read_backup_record(configuration.data_dir).last;
-  report.note("backup", last.value == 0 ? "the node knows of no complete backup. See manual/operations/backup.md."
-                                        : "the last complete backup was made at " + format_time(last));
+  const runtime::BackupRecord record = runtime::read_backup_record(configuration.data_dir);
+  if (record.last.value == 0)
+    return report.note("backup", "the node knows of no complete backup. See manual/operations/backup.md.");
+  for (const auto& [kind, made] : {std::pair("backup", record.last), std::pair("full backup", record.last_full)})
+    if (made.value != 0 && runtime::wall_now_ms().value - made.value > kBackupAgeDaysMax * kDayMs)
+      return report.problem(
+          "backup", absl::StrCat("the last complete ", kind, " was made at ", format_time(made), ", more than ",
+                                 kBackupAgeDaysMax,
+                                 " days ago. Make one, and check the timers. See manual/operations/backup.md."));
+  report.note("backup", "the last complete backup was made at " + format_time(record.last));
 }
 
 }  // namespace
 
 bool run_doctor(const std::filesystem::path& file, const runtime::Configuration& configuration) {
   Report report;
+  // This call forks, so it comes first.
+  const auto documents = runtime::backup::list_own_documents(configuration);
   const LocalResponse readiness = fetch_from_node(configuration, "/readyz");
   const std::string& node_response = readiness.body;
   examine_permissions(file, configuration, report);
   const bool running = !node_response.empty();
   const auto genesis = examine_identity_and_store(configuration, running, report);
-  if (genesis) examine_viewing_keys(configuration, *genesis, running, report);
+  if (genesis) examine_viewing_keys(configuration, *genesis, running, readiness.status == http::status::ok, report);
   examine_private_data({configuration.data_dir, configuration.viewing_keys_dir, genesis ? genesis->chain_id : Digest{}},
                        report);
+  if (genesis) examine_documents(configuration, documents, report);
   examine_backups(configuration, report);
   report.check("clock", clock_warning(), "the system clock is synchronized");
   examine_disk(configuration, report);

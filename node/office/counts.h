@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -14,6 +15,8 @@ namespace kimberlite::office {
 /// The number of records of each sort, such as {"companies", 12}.
 using RecordCounts = std::vector<std::pair<std::string, std::int64_t>>;
 
+/// Returns false if the file is of an earlier release that lacked the table. Fails as the store does.
+Result<bool> has_table(Store& store, std::string_view table);
 /// Fails as the store does. Not thread-safe, like the store.
 Result<RecordCounts> count_records(Store& store);
 /// Changes no record. Fails as Store::open() does.

@@ -66,9 +66,9 @@ class StepRunner {
   /// Takes the steps and the notes out of the plan.
   Result<void> run(Plan& plan) {
     for (const Step& step : std::exchange(plan.steps, {})) {
+      has_steps_ = true;
       if (!is_dry_run_) TRY(step.run());
       std::cout << (is_dry_run_ ? "to do: " : "done: ") << printable(step.description) << '\n' << std::flush;
-      has_steps_ = true;
     }
     for (const std::string& note : std::exchange(plan.notes, {})) notes_ += printable_lines(note) + '\n';
     return {};
@@ -135,13 +135,14 @@ Result<void> run_setup(const SetupArguments& arguments) {
   if (request.has_service) plan_service(plan);
   TRY(runner.run(plan));
   if (request.has_service) plan_first_backup(plan);
-  TRY(runner.run(plan));
+  // A restored node may need its peers for a complete backup, so the operator must still learn how to register its key.
+  auto backed_up = runner.run(plan);
   runner.print_notes();
   if (arguments.is_dry_run)
     std::cout << "This was a dry run, so nothing was changed.\n";
   else
     print_next_steps(request, plan);
-  return {};
+  return backed_up;
 }
 
 std::string code_problem(const std::string& code) {

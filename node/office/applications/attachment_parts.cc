@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "node/office/counts.h"
 #include "proto/base/encoding.h"
 #include "proto/crypto/digest.h"
 
@@ -30,6 +31,10 @@ Result<Value> with_parts(Session& session, bool is_write, const std::function<Re
 
 std::string text_of_part_row(const tables::Statement& row) {
   return row.text(0);
+}
+
+Attachment digest_of_attachment_row(const tables::Statement& row) {
+  return {.id = row.text(0), .sha256 = row.text(1)};
 }
 
 Result<std::int64_t> count_parts_in(Store& notes, const Attachment& file) {
@@ -109,6 +114,25 @@ Result<void> remove_unlisted_parts(Session& session) {
   };
   TRY(with_parts<bool>(session, true, remove));
   return {};
+}
+
+Result<LostAttachments> find_lost_attachments(Store& records, Store& notes) {
+  LostAttachments lost;
+  TRY_ASSIGN(const bool has_files, has_table(records, "application_attachments"));
+  TRY_ASSIGN(const bool has_parts, has_table(notes, "attachment_parts"));
+  if (!has_files) return lost;
+  TRY_ASSIGN(const auto files, records.rows(digest_of_attachment_row,
+                                            "SELECT id, sha256 FROM attachments WHERE id IN "
+                                            "(SELECT attachment FROM application_attachments)"));
+  for (const Attachment& file : files) {
+    TRY_ASSIGN(const bool is_intact, has_parts ? has_announced_digest(notes, file) : Result<bool>(false));
+    if (is_intact) continue;
+    // This finds nothing if the node has erased the file meanwhile.
+    TRY_ASSIGN(const auto application,
+               records.number("SELECT max(application) FROM application_attachments WHERE attachment = ?", {file.id}));
+    if (application != 0) lost.emplace(file.id, application);
+  }
+  return lost;
 }
 
 }  // namespace kimberlite::office

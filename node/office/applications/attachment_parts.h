@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -40,5 +41,11 @@ Result<std::int64_t> store_part(Session& session, const Attachment& file, std::i
 Result<std::optional<std::string>> find_part(Session& session, const Attachment& file, std::int64_t part);
 /// Deletes the parts of all files that the office's records do not list.
 Result<void> remove_unlisted_parts(Session& session);
+
+/// The number of the newest application that has each file, by the file's id.
+using LostAttachments = std::map<std::string, std::int64_t>;
+/// Reads every file of an application, and returns the missing and damaged ones. The node may be using both stores.
+/// Fails as they do.
+Result<LostAttachments> find_lost_attachments(Store& records, Store& notes);
 
 }  // namespace kimberlite::office

@@ -17,10 +17,14 @@
 #include <string_view>
 #include <system_error>
 
+#include "kimberlite/v1/confidential.pb.h"
+#include "node/ledger/state_key.h"
 #include "node/office/counts.h"
 #include "node/runtime/backup/backup_folder.h"
 #include "node/runtime/backup/log_copy.h"
 #include "node/runtime/backup/node_files.h"
+#include "node/runtime/backup/own_documents.h"
+#include "node/runtime/backup/stored_state.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/private_data/inventory.h"
 #include "node/tables/sqlite.h"
@@ -110,17 +114,30 @@ Result<int> open_copy(const NodeFiles& files, const std::filesystem::path& folde
   return descriptor;
 }
 
+/// Returns an empty record if the store has none, or cannot be read.
+v1::ViewingKeyRecord registered_viewing_key(const Configuration& configuration) {
+  const auto query = [&](const GenesisDocument&, const storage::Snapshot& state) {
+    return state.get(ledger::key_of<v1::ViewingKeyRecord>(configuration.participant)).value_or("");
+  };
+  v1::ViewingKeyRecord record;
+  record.ParseFromString(query_stored_state(configuration, query).value_or(""));
+  return record;
+}
+
 class Collector {
  public:
   Collector(const Configuration& configuration, const NodeFiles& files, BackupWriter& writer, Manifest& manifest)
       : configuration_(configuration), files_(files), writer_(writer), manifest_(manifest) {}
 
   Result<void> collect(const std::filesystem::path& configuration_file) {
+    // These two calls fork, so they precede any other use of the store.
+    const v1::ViewingKeyRecord viewing_key = registered_viewing_key(configuration_);
+    const auto listed = manifest_.is_quick ? DocumentNames() : list_own_documents(configuration_);
     TRY_ASSIGN(const auto configured, read_genesis(configuration_));
     TRY_ASSIGN(const auto stored, genesis_for_store(configuration_, configured));
     TRY(add_file(configuration_file, kConfigurationFile));
     TRY(writer_.add(kGenesisFile, stored.genesis.bytes));
-    attempt(files_.at(store(), [&] { return list_absent_parts(stored.genesis); }));
+    attempt(files_.at(store(), [&] { return list_absent_parts(stored.genesis, viewing_key); }));
     attempt(add_viewing_keys());
     if (!configuration_.tls_certificate_file.empty()) {
       attempt(add_file(configuration_.tls_certificate_file, kCertificateFile));
@@ -132,6 +149,7 @@ class Collector {
     // A file moves only from incoming/ to its party's folder, so this order cannot miss it.
     attempt(add_documents("incoming"));
     attempt(add_documents(configuration_.participant));
+    attempt(listed ? check_documents(*listed) : std::unexpected(listed.error()));
     // The log comes last, so that it includes the events to which the office's records refer.
     attempt(add_log(stored.genesis));
     return {};
@@ -145,7 +163,7 @@ class Collector {
     if (!copied) manifest_.omitted.push_back(copied.error().field + ": " + copied.error().message);
   }
 
-  Result<void> list_absent_parts(const GenesisDocument& genesis) {
+  Result<void> list_absent_parts(const GenesisDocument& genesis, const v1::ViewingKeyRecord& viewing_key) {
     if (!storage::store_exists(store()))
       manifest_.omitted.push_back(configuration_.data_dir.string() +
                                   ": the data folder is missing or has no store. Check node.data_dir, that its disk is "
@@ -156,15 +174,22 @@ class Collector {
       manifest_.omitted.push_back(std::string(finding.part) + ": " + finding.problem);
       unusable_.insert(finding.file);
     }
+    if (const std::string problem = private_data::newer_key_problem(places, viewing_key); !problem.empty())
+      manifest_.omitted.push_back(std::string(private_data::kViewingKeysPart) + ": " + problem);
     return {};
   }
 
-  Result<void> add_file(const std::filesystem::path& from, const std::filesystem::path& file) {
+  Result<std::string> read(const std::filesystem::path& from) const {
     std::string content;
     TRY(files_.at(from, [&]() -> Result<void> {
       TRY_ASSIGN(content, read_file(from));
       return {};
     }));
+    return content;
+  }
+
+  Result<void> add_file(const std::filesystem::path& from, const std::filesystem::path& file) {
+    TRY_ASSIGN(const auto content, read(from));
     return writer_.add(file, content);
   }
 
@@ -260,16 +285,26 @@ class Collector {
     return writer_.add_encrypted(database, *copy);
   }
 
-  /// Skips the files that the node has set aside as damaged, and those that it moves or deletes meanwhile.
+  /// Skips damaged files, and those that the node moves or deletes meanwhile.
   Result<void> add_documents(const std::filesystem::path& subfolder) {
     const std::filesystem::path folder = kDocumentsFolder / subfolder;
     TRY_ASSIGN(const auto files, list_data_files(folder));
     for (const std::filesystem::path& file : files) {
       if (file.has_extension()) continue;
-      const auto added = add_file(configuration_.data_dir / folder / file, folder / file);
-      if (added || added.error().reason != Reason::NOT_FOUND) TRY(added);
+      const auto content = read(configuration_.data_dir / folder / file);
+      if (!content && content.error().reason != Reason::NOT_FOUND) attempt(std::unexpected(content.error()));
+      if (!content || sha256(*content).hex() != file.filename().native()) continue;
+      TRY(writer_.add(folder / file, *content));
+      if ((folder / file).parent_path().filename() == configuration_.participant)
+        own_documents_.insert(file.filename().string());
     }
     return {};
+  }
+
+  Result<void> check_documents(DocumentNames lost) const {
+    for (const std::string& name : own_documents_) lost.erase(name);
+    if (lost.empty()) return {};
+    return fail(Reason::NOT_FOUND, std::string(kDocumentsFolder), documents_problem(configuration_, lost));
   }
 
   Result<void> add_log(const GenesisDocument& genesis) {
@@ -304,6 +339,7 @@ class Collector {
   BackupWriter& writer_;
   Manifest& manifest_;
   std::set<std::filesystem::path> unusable_;  // the files that the inventory has reported
+  DocumentNames own_documents_;               // those that the backup has
 };
 
 }  // namespace

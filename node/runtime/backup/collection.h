@@ -17,7 +17,7 @@ namespace kimberlite::runtime::backup {
 ///
 /// A part that is absent, damaged or unreadable does not stop the others, and `manifest` lists it as omitted. Fails
 /// with BAD_CONFIGURATION or STORE_IO only if the configuration or the genesis document cannot be stored. REQUIRES: no
-/// other backup of this data folder is being made.
+/// other backup of this data folder is being made, and this process has only one thread.
 Result<void> collect_files(const std::filesystem::path& configuration_file, const Configuration& configuration,
                            const NodeFiles& files, BackupWriter& writer, Manifest& manifest);
 

@@ -186,6 +186,7 @@ Result<std::filesystem::path> replace_database(const Backup& backup, std::string
 Result<void> copy_into_place(const Backup& backup, const Placement& placement, const NodeFiles& files) {
   using enum Placement::Kind;
   if (is_present(placement.to)) return {};
+  if (placement.kind == kDocument) TRY(verify_file(backup, placement.file));
   const Source source = backup.source(placement.file);
   if (placement.kind == kSettings) return NodeFiles().write(placement.to, kPublicMode, source);
   if (placement.kind != kRenewable) TRY(make_private_parents(placement.file, placement.to, files));
@@ -329,6 +330,33 @@ Result<std::filesystem::path> restore_database(const Backup& backup, std::string
                 "the backup does not contain this file. Use another backup.");
   TRY(verify_file(backup, database));
   return replace_database(backup, database, configuration.data_dir, files, now);
+}
+
+Result<std::vector<std::filesystem::path>> restore_viewing_keys(const Backup& backup,
+                                                                const Configuration& configuration,
+                                                                const NodeFiles& files) {
+  TRY_ASSIGN(const auto genesis, backup.genesis());
+  TRY(check_same_network(genesis, configuration));
+  std::vector<Placement> missing;
+  for (const Placement& placement : place_files(backup, {}, configuration)) {
+    if (*placement.file.begin() != kViewingKeysFolder) continue;
+    if (has_other_contents(backup, placement))
+      return fail(Reason::BAD_REQUEST, placement.to.string(),
+                  "the file differs from the backup's, so nothing was restored. Rename it, or move it away if it is "
+                  "damaged, and run the command again.");
+    if (is_present(placement.to)) continue;
+    TRY(verify_file(backup, placement.file));
+    missing.push_back(placement);
+  }
+  if (missing.empty())
+    return fail(Reason::NOT_FOUND, backup.folder().string(),
+                "the backup has no viewing key or export that the node lacks. Use another backup.");
+  std::vector<std::filesystem::path> written;
+  for (const Placement& placement : missing) {
+    TRY(copy_into_place(backup, placement, files));
+    written.push_back(placement.to);
+  }
+  return written;
 }
 
 }  // namespace kimberlite::runtime::backup

@@ -52,4 +52,11 @@ bool is_restored(const Backup& backup, const Configuration& configuration);
 Result<std::filesystem::path> restore_database(const Backup& backup, std::string_view database,
                                                const Configuration& configuration, const NodeFiles& files, TimeMs now);
 
+/// Gives a running or stopped node the viewing keys and exports that it lacks, and returns their paths. Fails with
+/// NOT_FOUND if there are none, with BAD_REQUEST if an existing file differs, with STORE_OTHER_NETWORK, or like
+/// verify_file().
+Result<std::vector<std::filesystem::path>> restore_viewing_keys(const Backup& backup,
+                                                                const Configuration& configuration,
+                                                                const NodeFiles& files);
+
 }  // namespace kimberlite::runtime::backup

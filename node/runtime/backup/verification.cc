@@ -10,6 +10,10 @@
 namespace kimberlite::runtime::backup {
 
 Result<void> verify_file(const Backup& backup, const std::filesystem::path& file) {
+  // Release 0.4.0 copied documents without checking them.
+  const auto named = *file.begin() == kDocumentsFolder ? Digest::from_hex(file.filename().native()) : std::nullopt;
+  if (named && *named != backup.files().at(file))
+    return damaged_backup(backup.path_of(file), "the document was already damaged when the backup was made");
   if (backup.is_locked()) {
     TRY(backup.check_stored(file));
     return {};

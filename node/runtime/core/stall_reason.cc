@@ -16,6 +16,11 @@ std::string stall_reason(const NetworkView& reach, const ValidatorSet& validator
     std::string waited_for;
     for (const auto& [participant, why] : reach.offline)
       waited_for += (waited_for.empty() ? "" : ", ") + participant + (why.empty() ? "" : " (" + why + ")");
+    // The validators refuse an unregistered key, so such a node cannot tell whether they have a quorum.
+    if (reached == 0 && reach.is_key_unlisted)
+      return "this node reaches no voting validator, and its log does not list its key. If the key is new, register it "
+             "with `kimberlite node register`. The node is waiting for " +
+             waited_for;
     return "no quorum: only " + std::to_string(reached) + " of " + std::to_string(validators.size()) +
            " validators can vote, but " + std::to_string(validators.quorum_size()) + " are required; waiting for " +
            waited_for;

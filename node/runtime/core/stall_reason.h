@@ -19,6 +19,7 @@ struct NetworkView {
   std::int64_t clock_ahead_ms{};  ///< the local clock's offset from the median; negative if behind
   bool catching_up{};             ///< true if this node is behind the other validators
   bool stalled{};                 ///< true if work is pending and no block has become final for a long time
+  bool is_key_unlisted{};  ///< true if the local log has this node's key neither as a validator nor as a candidate
 };
 
 /// Returns the reason why no block can become final, or an empty string if the network can make progress.

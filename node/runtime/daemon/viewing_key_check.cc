@@ -13,6 +13,7 @@
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/state_key.h"
+#include "node/runtime/private_data/inventory.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/keyring.h"
 #include "storage/read_only_store.h"
@@ -100,9 +101,7 @@ std::vector<ViewingKeyFinding> check_viewing_keys(const Configuration& configura
     add(FindingKind::kOk, "the node has the current viewing key of ", code, " (number ", record.serial(), ", since ",
         since, ")");
   else
-    add(FindingKind::kProblem, folder, " lacks the current viewing key of ", code, " (number ", record.serial(),
-        "), so the node cannot open new values. Copy it there from viewing-keys/", code,
-        "/ in the home folder, or from a backup. If it is lost, run ", rotate, ".");
+    add(FindingKind::kProblem, private_data::current_key_problem(directory, record));
   std::vector<std::uint32_t> missing;
   for (const v1::EarlierViewingKey& earlier : record.earlier())
     if (!keyring.has_key(earlier.public_key())) missing.push_back(earlier.serial());

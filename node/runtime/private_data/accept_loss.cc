@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <functional>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -39,6 +40,21 @@ Result<std::filesystem::path> set_aside(const std::filesystem::path& file, TimeM
   return std::filesystem::exists(aside, ignored) ? std::filesystem::path(aside) : std::filesystem::path();
 }
 
+Result<void> accept_attachments(const Places& places, const office::LostAttachments& lost) {
+  std::set<std::string> ids = read_accepted_attachments(places.data_dir);
+  for (const auto& [id, application] : lost) ids.insert(id);
+  return write_accepted_attachments(places.data_dir, ids);
+}
+
+Result<Remedy> attachments_remedy(const Places& places) {
+  TRY_ASSIGN(const auto lost, lost_attachments(places));
+  return Remedy{absl::StrCat(lost.size(), " of the attached files. Their applications still list them."),
+                [places, lost]() -> Result<std::filesystem::path> {
+                  TRY(accept_attachments(places, lost));
+                  return std::filesystem::path();
+                }};
+}
+
 Result<Remedy> store_remedy(const Places& places, office::StoreKind kind, const Finding& finding, TimeMs now) {
   const auto checked = open_and_check(places, kind);
   if (checked || checked.error().reason != Reason::STORE_CORRUPT) return not_a_loss(finding);
@@ -51,6 +67,9 @@ Result<Remedy> store_remedy(const Places& places, office::StoreKind kind, const 
     TRY(office::Store::create(places.file(kind), kind));
     TRY(prepare_after_gap(places.file(kind), kind, {std::nullopt, now}));
     TRY(adopt_store(places.data_dir, kind));
+    // The notes file had the attachments too.
+    if (kind == office::StoreKind::kNotes)
+      TRY(accept_attachments(places, lost_attachments(places).value_or(office::LostAttachments())));
     return kept;
   };
   return Remedy{absl::StrCat("records in ", finding.file.filename().string(), " (", checked.error().message,
@@ -91,6 +110,7 @@ Result<Remedy> keys_remedy(const Places& places, const Finding& finding) {
 Result<Remedy> remedy_for(const Places& places, const Finding& finding, TimeMs now) {
   for (const office::StoreKind kind : kStoreKinds)
     if (finding.part == part_of(kind)) return store_remedy(places, kind, finding, now);
+  if (finding.part == kAttachmentsPart) return attachments_remedy(places);
   return finding.part == kRefusalsPart ? refusals_remedy(places, now) : keys_remedy(places, finding);
 }
 

@@ -3,6 +3,7 @@
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "proto/base/encoding.h"
@@ -32,6 +33,18 @@ std::optional<Finding> inspect_store(const Places& places, office::StoreKind kin
   return Finding{part_of(kind), places.file(kind), "", *std::move(counts)};
 }
 
+Finding inspect_attachments(const Places& places) {
+  const auto lost = lost_attachments(places);
+  if (!lost) return {kAttachmentsPart, {}, "the attachments cannot be checked: " + lost.error().to_string()};
+  if (lost->empty()) return {kAttachmentsPart, {}, ""};
+  return {kAttachmentsPart,
+          {},
+          absl::StrCat("the node has no intact copy of ", lost->size(),
+                       " of the attached files, such as one of application ", lost->begin()->second,
+                       ": have the applicants upload them again, restore the notes from a backup that has them, or ",
+                       how_to_accept(kAttachmentsPart))};
+}
+
 std::optional<Finding> inspect_viewing_keys(const Places& places) {
   const KeysRecord record = read_keys_record(places.data_dir);
   if (record.empty()) return std::nullopt;
@@ -51,7 +64,18 @@ std::vector<Finding> inspect(Places places) {
        {inspect_store(places, office::StoreKind::kOffice), inspect_store(places, office::StoreKind::kNotes),
         inspect_refusals(places), inspect_viewing_keys(places)})
     if (finding) findings.push_back(*std::move(finding));
+  const auto is_usable_store = [](const Finding& finding) { return !finding.counts.empty(); };
+  if (std::ranges::count_if(findings, is_usable_store) == std::ssize(kStoreKinds))
+    findings.push_back(inspect_attachments(places));
   return findings;
+}
+
+Result<office::LostAttachments> lost_attachments(const Places& places) {
+  TRY_ASSIGN(auto records, open_recorded(places, office::StoreKind::kOffice));
+  TRY_ASSIGN(auto notes, open_recorded(places, office::StoreKind::kNotes));
+  TRY_ASSIGN(auto lost, office::find_lost_attachments(records, notes));
+  for (const std::string& id : read_accepted_attachments(places.data_dir)) lost.erase(id);
+  return lost;
 }
 
 Result<office::Store> open_recorded(const Places& places, office::StoreKind kind) {
@@ -137,10 +161,30 @@ std::string describe_keys(const KeysRecord& record) {
 
 std::string keys_problem(const Places& places, const KeysRecord& missing) {
   if (missing.empty()) return {};
-  return absl::StrCat(places.viewing_keys_dir.string(), " no longer has ", describe_keys(missing),
-                      ", so the node cannot open all of your values: copy the files there from your home folder or a "
-                      "backup. If no copy is left, ",
-                      how_to_accept(kViewingKeysPart));
+  return absl::StrCat(
+      places.viewing_keys_dir.string(), " no longer has ", describe_keys(missing),
+      ", so the node cannot open all of your values: copy the files there from your home folder, or run "
+      "`kimberlited restore BACKUP --only viewing-keys`. If no copy is left, ",
+      how_to_accept(kViewingKeysPart));
+}
+
+std::string current_key_problem(const std::filesystem::path& folder, const v1::ViewingKeyRecord& registered) {
+  const std::string& code = registered.participant();
+  return absl::StrCat(
+      folder.string(), " lacks the current viewing key of ", code, " (number ", registered.serial(),
+      "), so the node cannot open new values. Copy it there from viewing-keys/", code,
+      "/ in the home folder, or run `kimberlited restore BACKUP --only viewing-keys`. If it is lost, run "
+      "`kimberlite key rotate-viewing --as ",
+      code, " --force`.");
+}
+
+std::string newer_key_problem(const Places& places, const v1::ViewingKeyRecord& registered) {
+  const KeysRecord record = read_keys_record(places.data_dir);
+  if (record.keys.empty() || record.keys.rbegin()->first >= registered.serial()) return {};
+  // The key may have arrived since the node last read the folder. Unusable files have their own warning.
+  Keyring keyring(places.chain_id);
+  static_cast<void>(keyring.add_folder(places.viewing_keys_dir));
+  return keyring.has_key(registered.public_key()) ? "" : current_key_problem(places.viewing_keys_dir, registered);
 }
 
 Result<void> prepare_after_gap(const std::filesystem::path& file, office::StoreKind kind, const office::Gap& gap) {

@@ -10,6 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "kimberlite/v1/confidential.pb.h"
+#include "node/office/applications/attachment_parts.h"
 #include "node/office/counts.h"
 #include "node/office/gaps.h"
 #include "node/office/store.h"
@@ -25,9 +27,10 @@ namespace kimberlite::runtime::private_data {
 /// The names of the parts, as the operator types them.
 inline constexpr std::string_view kOfficePart = "office";
 inline constexpr std::string_view kNotesPart = "notes";
+inline constexpr std::string_view kAttachmentsPart = "attachments";
 inline constexpr std::string_view kRefusalsPart = "refusals";
 inline constexpr std::string_view kViewingKeysPart = "viewing-keys";
-inline constexpr std::array kParts{kOfficePart, kNotesPart, kRefusalsPart, kViewingKeysPart};
+inline constexpr std::array kParts{kOfficePart, kNotesPart, kAttachmentsPart, kRefusalsPart, kViewingKeysPart};
 
 inline constexpr std::array kStoreKinds{office::StoreKind::kOffice, office::StoreKind::kNotes};
 constexpr std::string_view part_of(office::StoreKind kind) {
@@ -47,7 +50,7 @@ struct Places {
 
 struct Finding {
   std::string_view part;
-  std::filesystem::path file;        ///< the part's file or folder
+  std::filesystem::path file;        ///< the part's file or folder, if it has its own
   std::string problem;               ///< a warning that names the fix; empty if the part is usable
   office::RecordCounts counts = {};  ///< for a usable store
 };
@@ -64,6 +67,9 @@ Result<office::Store> open_and_check(const Places& places, office::StoreKind kin
 /// Returns the operator's warning for an error of those functions.
 std::string store_problem(const Places& places, office::StoreKind kind, const Error& error);
 
+/// Returns the missing and damaged attachments, except those whose loss has been accepted. Fails like open_recorded().
+Result<office::LostAttachments> lost_attachments(const Places& places);
+
 /// Returns nullopt if the node has never rejected an event.
 std::optional<Finding> inspect_refusals(const Places& places);
 /// Records the loss of the list of rejected events, if the node had one. Call it before creating a new list, which
@@ -78,6 +84,11 @@ KeysRecord missing_keys(const Places& places, const KeysRecord& record, const Ke
 std::string describe_keys(const KeysRecord& record);
 /// Returns the operator's warning for the result of missing_keys(), or an empty string if nothing is missing.
 std::string keys_problem(const Places& places, const KeysRecord& missing);
+/// Returns the operator's warning for a folder that lacks the participant's current key.
+std::string current_key_problem(const std::filesystem::path& folder, const v1::ViewingKeyRecord& registered);
+/// Returns that warning if the node has had only older keys, as after a restore, and otherwise an empty string. A node
+/// that has had no key may be meant to open no values.
+std::string newer_key_problem(const Places& places, const v1::ViewingKeyRecord& registered);
 
 /// Prepares a file that may lack the records from `gap`. Its ids skip ahead, so that none is used again, and the
 /// office's records remember the gap. Call it before the node can use the file. Fails as office::Store::open() does.

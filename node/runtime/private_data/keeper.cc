@@ -299,7 +299,8 @@ std::string Keeper::look_at_viewing_keys() const {
   }
   // After a failure, the next look finds the same difference.
   if (record != recorded) static_cast<void>(write_keys_record(places().data_dir, record));
-  return keys_problem(places(), missing_keys(places(), record, *keyring));
+  const KeysRecord missing = missing_keys(places(), record, *keyring);
+  return missing.empty() && registered ? newer_key_problem(places(), *registered) : keys_problem(places(), missing);
 }
 
 // Each request follows the ledger too. Doing it here keeps that work small, and updates the records that the mail

@@ -4,6 +4,7 @@
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_split.h>
 
+#include <absl/strings/str_join.h>
 #include <utility>
 
 #include "proto/base/files.h"
@@ -15,6 +16,7 @@ constexpr std::size_t kInventoryFileBytesMax = 1024UL * 1024;
 constexpr std::string_view kReplacedText = "replaced\n";
 constexpr std::string_view kKeysRecordName = "viewing-keys";
 constexpr std::string_view kFirstKeyName = "first-key";
+constexpr std::string_view kLostAttachmentsName = "lost-attachments";
 constexpr std::string_view kExportWord = "export";
 
 std::filesystem::path inventory_file(const std::filesystem::path& data_dir, std::string_view name) {
@@ -65,6 +67,15 @@ Result<void> write_keys_record(const std::filesystem::path& data_dir, const Keys
   for (const auto& [number, key] : record.keys) absl::StrAppend(&text, number, " ", key, "\n");
   for (const std::string& name : record.exports) absl::StrAppend(&text, std::string(kExportWord), " ", name, "\n");
   return write_inventory_file(inventory_file(data_dir, kKeysRecordName), text);
+}
+
+std::set<std::string> read_accepted_attachments(const std::filesystem::path& data_dir) {
+  const std::string text = read_file(inventory_file(data_dir, kLostAttachmentsName)).value_or("");
+  return absl::StrSplit(text, '\n', absl::SkipEmpty());
+}
+
+Result<void> write_accepted_attachments(const std::filesystem::path& data_dir, const std::set<std::string>& ids) {
+  return write_inventory_file(inventory_file(data_dir, kLostAttachmentsName), absl::StrJoin(ids, "\n"));
 }
 
 std::filesystem::path accepted_losses_file(const std::filesystem::path& data_dir) {

@@ -49,6 +49,11 @@ KeysRecord read_keys_record(const std::filesystem::path& data_dir);
 /// Fails with STORE_IO.
 Result<void> write_keys_record(const std::filesystem::path& data_dir, const KeysRecord& record);
 
+/// Returns the ids of the attachments whose loss the operator has accepted.
+std::set<std::string> read_accepted_attachments(const std::filesystem::path& data_dir);
+/// Fails with STORE_IO.
+Result<void> write_accepted_attachments(const std::filesystem::path& data_dir, const std::set<std::string>& ids);
+
 /// Returns the file that has one line for each accepted loss.
 std::filesystem::path accepted_losses_file(const std::filesystem::path& data_dir);
 /// Adds a line to that file. Fails with STORE_IO.
