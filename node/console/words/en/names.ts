@@ -64,7 +64,7 @@ export const nameTexts = {
   name_reported_imports: 'imports in the latest reports',
   name_reported_export: 'exported, in the latest reports',
   name_reported_import: 'imported, in the latest reports',
-  name_outdated: 'needs restating',
+  name_outdated: 'outdated',
   name_omitted_entries: 'values missing from the total',
   name_computed_by: 'who can see the prices needed for this indicator',
   name_flow: 'direction of trade',
