@@ -129,6 +129,7 @@ std::string describe_unknown_word(const CLI::App& command, const std::string& wo
     for (const CLI::App* each : command.get_subcommands([](const CLI::App* one) { return !one->get_group().empty(); }))
       names.insert(each->get_name());
   }
+  if (is_option && names.contains(typed)) return "the option " + typed + " must come after the command";
   const std::string meant = nearest_name(typed, names);
   return std::string("unknown ") + (is_option ? "option" : "command") + " \"" + typed + "\"" +
          (meant.empty() ? "" : ". Did you mean " + meant + "?");

@@ -82,9 +82,7 @@ EventVerb verb_of(const EventKind& event, std::string group, std::string name) {
     const bool filled_in = option.default_() != v1::FieldOption::NOTHING;
     // The warnings decide which companies a certificate needs.
     const bool is_company = field->name() == "exporter_trader" || field->name() == "importer_trader";
-    // The ledger would take an omitted weight as a report that nothing was mined.
-    const bool is_production = event.name == "stats.production" && flag == "--carats";
-    const bool is_required = !filled_in && !is_flag && (needed || option.asked() || is_production) && !is_company;
+    const bool is_required = !filled_in && !is_flag && (needed || option.asked()) && !is_company;
     verb.options.push_back({.field = field, .flag = flag, .alias = alias, .required = is_required});
   }
   return verb;

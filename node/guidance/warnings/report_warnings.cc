@@ -20,8 +20,7 @@ void add_report_warnings(const StateReader& state, const v1::Event& event, const
   if (v1::StatsProduction report; event.other().UnpackTo(&report)) {
     if (report.weight_centicarats() != 0 && report.value_cents() != 0) return;
     const auto filed = ledger::Transaction(state).find<v1::StatisticsRecord>(party + "-" + report.period());
-    if (report.weight_centicarats() == 0 &&
-        (report.value_cents() != 0 || (filed && filed->produced_centicarats() != 0)))
+    if (report.weight_centicarats() == 0)
       warnings.push_back({"no_production",
                           {{"period", report.period()}},
                           "This reports that no carats were mined in " + report.period() +
