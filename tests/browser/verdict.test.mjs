@@ -200,6 +200,17 @@ test('the border verdict leads the holder of a receipt to its own check', async 
       /ALREADY USED.*\n.*If you hold an import receipt.*\nIMPORT CONFIRMED ACCORDING TO THIS FILE/);
 });
 
+test('a log that is two days old does not show that a proof is current', async () => {
+  const proof = join(network.home, 'old.proof');
+  kimberlite('prove', certificateIn('issued'), '--out', proof);
+  await browser.go(`http://${nodes.IN}/verify`);
+  await browser.run('window.realNow = Date.now; Date.now = () => realNow() + 2 * 86_400_000');
+  await browser.chooseFile('#evidence-file', proof);
+  await browser.find('.verdict.amber');
+  await browser.see('This server may lack the latest records');
+  await browser.run('Date.now = realNow');
+});
+
 test('the QR code of a receipt shows the total after a supplement', async () => {
   const number = certificateIn('confirmed_short');
   const first = await receiptCode(number, 100_000);

@@ -160,10 +160,6 @@ test('a silent, damaged, lagging or replaying node gives no green result, and ge
     assert.equal(await verdictOn(path), verdicts[outcome], prefix);
   }
   proxy.change = () => undefined;
-  await browser.run('window.realNow = Date.now; Date.now = () => realNow() + 2 * 86_400_000');
-  assert.equal(await verdictOn(files.stable[0]), verdicts.unknown);
-  await browser.see('This server may lack the latest records');
-  await browser.run('Date.now = realNow');
   await proxy.stop();
   assert.equal(await verdictOn(file), verdicts.failed);
   await proxy.start();
