@@ -26,7 +26,7 @@ std::set<std::string> keys_of_route(const std::string& exporter, const std::stri
 Result<void> prefetch_certificate(NodeClient& node, const std::string& number) {
   const std::string key = ledger::key_of<v1::CertificateRecord>(number);
   const std::string printed(printed_number_of(number));
-  TRY(node.prefetch({key, "recordings/" + printed, "incident/" + printed, "network",
+  TRY(node.prefetch({key, "recordings/" + printed, "incident/" + printed, "export-note/" + printed, "network",
                      ledger::prefix_key(number.substr(0, number.find('-')))}));
   const auto value = node.value(key);
   v1::CertificateRecord certificate;

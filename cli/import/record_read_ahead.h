@@ -24,7 +24,7 @@ namespace kimberlite::cli {
 
 /// The prefixes of the state keys that end with a certificate number or a lot id.
 inline constexpr auto kNumberedKeyPrefixes =
-    std::to_array<std::string_view>({"certificate/", "recordings/", "incident/", "lot/"});
+    std::to_array<std::string_view>({"certificate/", "recordings/", "incident/", "export-note/", "lot/"});
 /// The number of upcoming ids that are worth announcing.
 inline constexpr std::size_t kUpcomingIdsMax = 256;
 

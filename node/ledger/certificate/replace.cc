@@ -11,6 +11,7 @@
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/mines.h"
+#include "node/ledger/controls/notes.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
 
@@ -60,6 +61,12 @@ Result<void> apply(Context& context, const v1::CertificateReplace& event) {
   record.clear_last_correction();
   record.clear_receipt_corrections();
   record.clear_proposals();
+  // The search for an export note passes only a few replacements, and the goods must not lose their mines.
+  if (context.has(RulesFeature::kClosuresFollowNotes) && find_export_note(context, lost) &&
+      !find_export_note(context, record))
+    return fail(Reason::RECORD_FULL, "replaces",
+                "this certificate has been replaced too often to keep its export note. If the goods or the certificate "
+                "are found, undo the loss (event correct.undo).");
   store_certificate(context, record);
   update_duplicate_flags(context, event.number());
 

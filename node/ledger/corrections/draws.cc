@@ -130,11 +130,16 @@ Result<bool> redraw_notes(Context& context, const NoteDraws& before, const NoteD
     source.set_note(id);
     source.set_weight_centicarats(difference);
   }
-  if (more.empty()) return false;
-  // Stones must not leave a closed area on paper either.
-  TRY(require_from_open_areas(context, before));
-  TRY(draw_notes(context, more));
-  return true;
+  // Stones must not leave a closed area on paper either, so a record keeps such a source until it is cancelled.
+  NoteDraws dropped;
+  for (const v1::NoteDraw& source : before)
+    if (!after.empty() && std::ranges::count(after, source.note(), &v1::NoteDraw::note) == 0) *dropped.Add() = source;
+  if (Result<void> open = require_from_open_areas(context, dropped); !open) {
+    open.error().message += " To separate the other goods, void or cancel this record and enter a new one.";
+    return std::unexpected(open.error());
+  }
+  if (!more.empty()) TRY(draw_notes(context, more));
+  return !more.empty();
 }
 
 }  // namespace kimberlite::ledger

@@ -269,7 +269,7 @@ TEST_F(EvidenceTest, TheSummaryListsTheConcernsOfAllRecordsOnce) {
   EXPECT_EQ(printed.status, 0);
   for (const char* line :
        {"\nGOODS MUST BE STOPPED: ", "\nSTOP: BW-0000003: IN reported a second printed certificate",
-        "\nSTOP: IN-0000002: .* seized the goods", "\nCHECK: licence/L-1: BW has closed the mining area",
+        "\nSTOP: IN-0000002: .* seized the goods", "\nCHECK: BW-0000003, licence/L-1: BW has closed the mining area",
         "\nCHECK: licence/L-2: BW revoked the licence"})
     EXPECT_THAT(printed.text, testing::ContainsRegex(line));
   EXPECT_THAT(printed.text, testing::Not(testing::ContainsRegex("Source BW-0000003|NOT FULLY CHECKED|Not checked")));

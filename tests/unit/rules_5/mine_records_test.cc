@@ -128,6 +128,23 @@ TEST_F(CorrectingMines, AClosureFollowsPurchasesAndEarlierSpellings) {
   by("BW", ship(kNumber));
 }
 
+TEST_F(CorrectingMines, NeitherALowerWeightNorReplacementsShedAMine) {
+  by("BW", kOtherMine, kOtherProduction, production(world, kNumber, "EC"),
+     with(link_to(kNumber, "P1"), {{"sources", draws({{"P1", kWeight - 100}, {"P3", 100}}, "note")}}), ship(kNumber));
+  std::string number = kNumber;
+  for (int next = 11; next < 20; ++next) {
+    const std::string replacement = "BW-00000" + std::to_string(next);
+    by("BW", lost(number), test::replace(world, replacement, number, "EC"));
+    number = replacement;
+  }
+  const World replaced = world;
+  by("BW", lost(number));
+  refused("BW", test::replace(world, "BW-0000020", number, "EC"), Reason::RECORD_FULL);
+  world = replaced;
+  accept(world, root("BW"), R"({"action":"area.close","zone":"BW-A","cause":"unrest"})");
+  refused("BW", amend(number, {{"carats", "1"}, {"notes", draws({{"P3", 100}}, "note")}}), Reason::ZONE_NOT_ALLOWED);
+}
+
 TEST_F(CorrectingMines, FollowingNotesEndsAtTheWorkLimit) {
   NoteDraws many;
   for (std::uint64_t count = 0; count < 2 * kEnvelopeWorkBytesMax / kRecordAccessBytes; ++count)

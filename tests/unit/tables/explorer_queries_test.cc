@@ -8,8 +8,10 @@
 #include <cstdint>
 #include <string>
 
+#include "node/ledger/transaction.h"
 #include "node/tables/row_filter.h"
 #include "tests/unit/custody/custody_ledger.h"
+#include "tests/unit/rules_5/correction_events.h"
 #include "tests/unit/tables/year_tables.h"
 
 namespace kimberlite::tables {
@@ -134,9 +136,12 @@ TEST_F(ExplorerOfEarlierAreas, ACorrectionDoesNotHideALicenceFromItsFormerArea) 
   test::accept(world_, test::root("EC"), R"({"action":"rules.begin","number":5})");
   world_.set_time(TimeMs{world_.now().value + 1});
   by("BW", test::with(R"({"action":"correct.licence","area":"SOUTH","cause":"a mistake"})", licence));
+  const auto pending = ledger::Transaction(world_.state()).find<v1::CorrectionRecord>("L-9-L1");
+  test::accept(world_, test::root("BW"), test::sign_correction(pending.value()));
   EXPECT_EQ(found("north"), Lines{"area|BW|North/East"});
   for (const std::string area : {"North/East", "SOUTH"})
-    EXPECT_EQ(events_of("area/BW/" + area), (Lines{"correct.licence|L-9|SOUTH", "licence.grant|L-9|North/East"}));
+    EXPECT_EQ(events_of("area/BW/" + area),
+              (Lines{"correct.sign|L-9|SOUTH", "correct.licence|L-9|SOUTH", "licence.grant|L-9|North/East"}));
 }
 
 TEST_F(ExplorerSubjects, TradersAndOfficesHaveTheirOwnEvents) {
