@@ -28,7 +28,7 @@ void name_blocking_reexports(const TableLookup& tables, const v1::Event& event, 
     const boost::json::object& row = entry.get_object();
     const boost::json::value* weight = row.if_contains("centicarats");
     if (weight == nullptr || !weight->is_int64()) return;
-    const bool is_allocated = text_at(row, "allocated") == "1";
+    const bool is_allocated = row.contains("allocated") && row.at("allocated") == 1;
     has_allocated = has_allocated || is_allocated;
     names.push_back(absl::StrCat(text_at(row, "number"), " (", format_hundredths(weight->get_int64()),
                                  is_allocated ? " ct, allocated)" : " ct)"));

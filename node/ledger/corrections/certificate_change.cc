@@ -246,13 +246,14 @@ void CertificateChange::need(NeededSignature signature) {
 void CertificateChange::need_independent_party() {
   // Only the stated dates put the trade before the restriction, so the proposer's word alone is not enough.
   change_.passes_deadline = true;
-  const std::string other = acting_participant(context_, is_recorded() ? after_.exporter() : after_.importer());
-  const auto others_role = is_recorded() ? v1::SIGNER_ROLE_EXPORTER : v1::SIGNER_ROLE_IMPORTER;
-  const auto own_role = is_recorded() ? v1::SIGNER_ROLE_IMPORTER : v1::SIGNER_ROLE_EXPORTER;
+  const bool by_importer = actor(Side::kExporter) != context_.signer.party();
+  const std::string other = acting_participant(context_, by_importer ? after_.exporter() : after_.importer());
+  const auto others_role = by_importer ? v1::SIGNER_ROLE_EXPORTER : v1::SIGNER_ROLE_IMPORTER;
+  const auto own_role = by_importer ? v1::SIGNER_ROLE_IMPORTER : v1::SIGNER_ROLE_EXPORTER;
   if (is_unconnected(context_, other) || (other != context_.signer.party() && !trade_bar(context_, other)))
-    need({others_role, {other}, is_recorded()});
-  else
-    need({own_role, {}, true});  // The other side may have to sign too, so the motion cannot take its role.
+    need({others_role, {other}, by_importer});
+  else  // The other side may have to sign too, so the motion cannot take its role.
+    change_.needed.push_back({own_role, {}, true});
 }
 
 void CertificateChange::need_banning_importer() {

@@ -140,10 +140,12 @@ class TransitionCheck {
   }
   /// Returns true if no such measure is in force, or an independent side has signed that the goods left before it.
   [[nodiscard]] bool passes(const Certificate& record, const std::string& target, v1::MeasureKind kind) const {
-    const std::string other = before_.acting(record.printed_number().empty() ? record.importer() : record.exporter());
-    const bool is_witnessed =
-        record.shipped_ms() != 0 && keys_of(other) > 0 && other != statement_.envelope->envelope().participant() &&
-        !is_under(other, v1::MEASURE_KIND_SELF_SUSPENSION) && !is_under(other, v1::MEASURE_KIND_EMBARGO_ORIGIN);
+    const std::string& proposer = statement_.envelope->envelope().participant();
+    const std::string other =
+        before_.acting(before_.acting(record.exporter()) == proposer ? record.importer() : record.exporter());
+    const bool is_witnessed = record.shipped_ms() != 0 && keys_of(other) > 0 && other != proposer &&
+                              !is_under(other, v1::MEASURE_KIND_SELF_SUSPENSION) &&
+                              !is_under(other, v1::MEASURE_KIND_EMBARGO_ORIGIN);
     return std::ranges::all_of(before_.measures, [&](const auto& entry) {
       const v1::MeasureRecord& measure = entry.second;
       return measure.target() != target || measure.kind() != kind || measure.to_ms() != 0 ||
