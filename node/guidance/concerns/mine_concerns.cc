@@ -14,7 +14,7 @@ namespace {
 /// The most replaced certificates that are searched for an export note, as in a chain of custody.
 constexpr int kNotedReplacementsMax = 100;
 
-/// A certificate has room for only one zone, so one mine in it suffices, unless a measure excludes another mine's area.
+/// A certificate can name only one zone, so one mine in it suffices, unless a measure excludes another mine's area.
 const ledger::MinedGoods* mine_outside_zone(const ledger::Context& context, const v1::CertificateRecord& certificate,
                                             const std::vector<ledger::MinedGoods>& mines) {
   const auto may_be_in = [&](const ledger::MinedGoods& mine, const std::string& zone) {

@@ -1,6 +1,6 @@
 // Warns about reports that state less than their signer may intend. Thread-safe if the state reader is.
 //
-// - "no_production": a report has no carats, although it has a value or replaces one that had carats.
+// - "no_production": a production report has no carats.
 // - "replaces_report": a new version of an annual report, or of a production report whose value it omits.
 // - "empty_report": an annual report has no document, section or infringement.
 #pragma once
