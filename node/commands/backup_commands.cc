@@ -207,7 +207,14 @@ Result<void> run_restore(const std::string& file, const BackupArguments& argumen
   TRY_ASSIGN(const auto contents, open_backup(arguments.folder, arguments.identity_file));
   if (contents.is_locked()) return backup::identity_required(arguments.folder);
   TRY_ASSIGN(const auto configuration, backup::configuration_for_restore(contents, file));
-  if (arguments.only == runtime::private_data::kViewingKeysPart) return restore_missing_keys(contents, configuration);
+  const bool only_keys = arguments.only == runtime::private_data::kViewingKeysPart;
+  // Without the node's own file, the backup's relative paths would point into the current folder.
+  if (std::error_code ignored; !arguments.only.empty() && !std::filesystem::exists(file, ignored) &&
+                               (only_keys || !std::filesystem::exists(configuration.data_dir, ignored)))
+    return fail(Reason::BAD_CONFIGURATION, "--config",
+                "--only needs an existing node, but there is no file " + file +
+                    ". Name the node's configuration, as in --config /etc/kimberlite/kimberlited.toml.");
+  if (only_keys) return restore_missing_keys(contents, configuration);
   if (!arguments.only.empty()) return restore_one_database(contents, configuration, arguments.only);
   TRY_ASSIGN(const auto restored, restore_and_report(contents, file, configuration));
   if (!restored.tip) std::cout << "To save time, first run `kimberlited seed` with a full backup or a mirror.\n";

@@ -164,7 +164,7 @@ std::string keys_problem(const Places& places, const KeysRecord& missing) {
   return absl::StrCat(
       places.viewing_keys_dir.string(), " no longer has ", describe_keys(missing),
       ", so the node cannot open all of your values: copy the files there from your home folder, or run "
-      "`kimberlited restore BACKUP --only viewing-keys`. If no copy is left, ",
+      "`kimberlited restore BACKUP --only viewing-keys --config FILE`. If no copy is left, ",
       how_to_accept(kViewingKeysPart));
 }
 
@@ -173,7 +173,7 @@ std::string current_key_problem(const std::filesystem::path& folder, const v1::V
   return absl::StrCat(
       folder.string(), " lacks the current viewing key of ", code, " (number ", registered.serial(),
       "), so the node cannot open new values. Copy it there from viewing-keys/", code,
-      "/ in the home folder, or run `kimberlited restore BACKUP --only viewing-keys`. If it is lost, run "
+      "/ in the home folder, or run `kimberlited restore BACKUP --only viewing-keys --config FILE`. If it is lost, run "
       "`kimberlite key rotate-viewing --as ",
       code, " --force`.");
 }
