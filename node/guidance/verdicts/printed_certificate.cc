@@ -89,6 +89,8 @@ constexpr auto kConcernVerdicts = std::to_array<std::pair<std::string_view, v1::
 CertificateAssessment assessment_of_concern(v1::PaperVerdict verdict, const v1::CertificateRecord& certificate) {
   CertificateAssessment result = make_assessment(verdict);
   if (verdict == v1::PAPER_VERDICT_EXPIRED) result.at = TimeMs{certificate.expiry_day() * kDayMs};
+  // The schema's text blames a party, but the cause can also be an origin or a mining area.
+  if (verdict == v1::PAPER_VERDICT_NOT_CLEARED) result.text = "A restriction currently applies to these goods.";
   if (verdict == v1::PAPER_VERDICT_BANNED) result.party = certificate.importer();
   if (verdict == v1::PAPER_VERDICT_CONTESTED) {
     result.party = certificate.exporter();

@@ -8,6 +8,7 @@
 #include "node/guidance/rules_view.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/mines.h"
+#include "node/ledger/lookups/closed_areas.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
@@ -30,13 +31,41 @@ void warn_of_old_production(std::int32_t mined_day, TimeMs now, std::vector<Even
                       concat({"The date of mining, ", date, ", is more than a year ago. Check the year."})});
 }
 
+/// The rules refuse such a note, but it can stem from earlier rules, or its licence can have been corrected.
+void warn_of_mining_in_closure(const ledger::Context& context, const std::vector<ledger::MinedGoods>& mines,
+                               std::vector<EventWarning>& warnings) {
+  const auto licence = context.transaction.find<v1::LicenceRecord>(mines.front().licence);
+  if (!licence) return;
+  const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, licence->participant());
+  for (const ledger::MinedGoods& mine : mines) {
+    if (ledger::require_open_when_mined(areas, mine.area, mine.mined_day)) continue;
+    warnings.push_back({"mined_in_closure",
+                        {{"record", mine.note}, {"area", mine.area}},
+                        concat({"The goods of the production note ", mine.note, " were mined while the area ",
+                                mine.area, " was closed."})});
+    return;
+  }
+}
+
+/// Returns nullopt if the tables are unavailable.
+std::optional<boost::json::array> look_up_rows(const TableLookup& tables, const std::string& query) {
+  const auto found = tables ? tables(query) : std::nullopt;
+  if (!found) return std::nullopt;
+  const auto response = parse_object(found->json, "response");
+  const boost::json::value* rows = response ? response->if_contains("rows") : nullptr;
+  if (rows == nullptr || !rows->is_array()) return std::nullopt;
+  return rows->get_array();
+}
+
 /// `certificate` has the zone and the date of shipment to compare, if any.
 void warn_of_mines(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
                    const ledger::NoteDraws& draws, std::vector<EventWarning>& warnings) {
   const auto mines = ledger::mines_behind(ledger::Transaction(state), draws);
   if (!mines || mines->empty()) return;
   Findings findings;
-  find_contradictions(RulesView(state, now).context(), certificate, *mines, findings);
+  RulesView rules(state, now);
+  warn_of_mining_in_closure(rules.context(), *mines, warnings);
+  find_contradictions(rules.context(), certificate, *mines, findings);
   for (const Finding& found : findings)
     warnings.push_back({found.concern.code(), found.concern.values, describe(found.concern)});
   if (const auto mine = std::ranges::find_if(*mines, &ledger::MinedGoods::is_revoked); mine != mines->end())
@@ -85,15 +114,12 @@ void add_note_warnings(const StateReader& state, const v1::Event& event, TimeMs 
 }
 
 std::optional<std::string> find_repeated_note(const TableLookup& tables, const v1::ProductionNote& note) {
-  if (!tables || !is_record_id(note.licence()) || note.weight_centicarats() <= 0) return std::nullopt;
-  const auto found =
-      tables(concat({"trade_notes?limit=1&licence=", note.licence(), "&mined_date=", format_date(note.mined_day()),
-                     "&weight_centicarats=", std::to_string(note.weight_centicarats())}));
-  if (!found) return std::nullopt;
-  const auto response = parse_object(found->json, "response");
-  const boost::json::value* rows = response ? response->if_contains("rows") : nullptr;
-  if (rows == nullptr || !rows->is_array()) return std::nullopt;
-  for (const boost::json::value& row : rows->get_array())
+  if (!is_record_id(note.licence()) || note.weight_centicarats() <= 0) return std::nullopt;
+  const auto rows = look_up_rows(
+      tables, concat({"trade_notes?limit=1&licence=", note.licence(), "&mined_date=", format_date(note.mined_day()),
+                      "&weight_centicarats=", std::to_string(note.weight_centicarats())}));
+  if (!rows) return std::nullopt;
+  for (const boost::json::value& row : *rows)
     if (std::string id = row.is_object() ? text_at(row.get_object(), "id") : ""; is_record_id(id) && id != note.id())
       return id;
   return std::nullopt;
@@ -104,6 +130,18 @@ EventWarning repeated_note_warning(const std::string& earlier_id) {
           {{"record", earlier_id}},
           concat({"The production note ", earlier_id,
                   " has the same licence, weight and date. Check that these are different goods."})};
+}
+
+std::optional<EventWarning> unknown_area_warning(const TableLookup& tables, const std::string& party,
+                                                 const std::string& zone) {
+  if (!is_participant_code(party) || !is_holder_code(zone)) return std::nullopt;
+  for (const std::string& query : {concat({"licences?limit=1&participant=", party, "&area=", zone}),
+                                   concat({"certificates?limit=1&exporter=", party, "&zone=", zone})})
+    if (const auto rows = look_up_rows(tables, query); !rows || !rows->empty()) return std::nullopt;
+  return EventWarning{"unknown_area",
+                      {{"zone", zone}},
+                      concat({"None of your licences or certificates names exactly the area ", zone,
+                              ". Check the spelling, or the intended area may stay open."})};
 }
 
 }  // namespace kimberlite::guidance

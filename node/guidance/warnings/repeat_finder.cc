@@ -255,6 +255,8 @@ void RepeatFinder::note_ended(const v1::Event& event) {
 std::optional<EventWarning> RepeatFinder::check(const StateReader& state, const SigningParty& signer,
                                                 const v1::Event& event) {
   note_ended(event);
+  if (v1::AreaClose closure; event.other().UnpackTo(&closure))
+    return unknown_area_warning(tables_, signer.party, closure.zone());
   if (v1::ProductionNote note; event.other().UnpackTo(&note)) {
     auto id = earlier_event(absl::StrCat(note.licence(), " mined ", note.weight_centicarats()),
                             {note.id(), note.mined_day(), {}}, 0);

@@ -47,8 +47,11 @@ Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certi
                 concat({certificate.replaces().empty() ? "the" : "the lost", " certificate expired on ",
                         format_date(days.last)}));
   if (!is_correction) TRY(require_may_trade(context, certificate));
-  TRY(require_allowed_on_day(context, day, "ship_day",
-                             [&](const Context& then) { return require_may_trade(then, certificate); }));
+  const auto may_leave = [&](const Context& then) -> Result<void> {
+    TRY(require_may_trade(then, certificate));
+    return require_from_open_areas(then, certificate);
+  };
+  TRY(require_allowed_on_day(context, day, "ship_day", may_leave));
   if (context.has(RulesFeature::kExportNotes)) TRY(require_notes(context, certificate));
   if (!is_correction) TRY(require_from_open_areas(context, certificate));
 

@@ -15,7 +15,7 @@ namespace {
 
 bool has_closed_area(const Context& context, std::string_view participant) {
   const v1::ClosedAreasRecord areas = load_closed_areas(context, participant);
-  return std::ranges::any_of(areas.closures(), is_still_closed);
+  return std::ranges::any_of(areas.closures(), [&](const auto& closure) { return closure_applies(context, closure); });
 }
 
 Result<void> check_areas_behind(const Context& context, std::string_view participant, const NoteDraws& draws) {

@@ -12,6 +12,7 @@
 #include "node/ledger/controls/licences.h"
 #include "node/ledger/controls/mines.h"
 #include "node/ledger/lookups/amounts.h"
+#include "node/ledger/lookups/closed_areas.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
@@ -154,6 +155,8 @@ Result<void> apply(Context& context, const v1::ProductionNote& event) {
   if (context.has(RulesFeature::kNoteWeightLimit)) TRY(require_weight(event.weight_centicarats()));
   if (event.mined_day() > entered)
     return fail(Reason::BAD_DATES, "mined_day", "the date of mining must not be in the future");
+  if (context.has(RulesFeature::kClosuresFollowNotes))
+    TRY(require_open_when_mined(load_closed_areas(context, miner.participant()), miner.area(), event.mined_day()));
   v1::TradeNoteRecord note;
   note.set_id(event.id());
   note.set_participant(context.signer.party());

@@ -66,17 +66,22 @@ Result<void> restate_purchase(const Context& context, const v1::CorrectNote& eve
 Result<void> restate_note(const Context& context, const v1::CorrectNote& event, v1::TradeNoteRecord& note) {
   const bool is_purchase = note.kind() == kPurchase;
   TRY(require_weight(event.weight_centicarats()));
+  const bool is_redated = event.mined_day() != note.mined_day();
   const bool is_mined_later = event.mined_day() > note.mined_day();
   TRY(is_purchase ? restate_purchase(context, event, note) : restate_production(event, note));
   const auto licence = [&](const std::string& id) { return context.transaction.find<v1::LicenceRecord>(id).value(); };
   if (event.licence() != note.licence()) TRY(require_may_leave_area(context, licence(note.licence()), "licence"));
   const bool outlasts_licence = is_mined_later && note.mined_day() > licence(note.licence()).until_day();
-  if (event.licence() != note.licence() || event.weight_centicarats() > note.weight_centicarats() || outlasts_licence) {
+  const bool adds_goods = event.licence() != note.licence() || event.weight_centicarats() > note.weight_centicarats();
+  if (adds_goods || outlasts_licence) {
     // The licence may have expired since the note was entered. A revocation or a closed area counts as of today.
     TRY(is_purchase
             ? load_valid_licence(context, event.licence(), {"buyer", "exporter"}, day_of(TimeMs{note.noted_ms()}))
             : load_valid_licence(context, event.licence(), {"mine", "digger"}, note.mined_day()));
   }
+  if (!is_purchase && (adds_goods || is_redated))
+    TRY(require_open_when_mined(load_closed_areas(context, note.participant()), licence(event.licence()).area(),
+                                note.mined_day()));
   note.set_licence(event.licence());
   note.set_holder(licence(event.licence()).holder());
   note.set_weight_centicarats(event.weight_centicarats());

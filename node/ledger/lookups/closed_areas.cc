@@ -26,8 +26,8 @@ bool is_still_closed(const v1::AreaClosure& closure) {
 }
 
 bool closure_applies(const Context& context, const v1::AreaClosure& closure) {
-  return is_still_closed(closure) &&
-         (closure.from_ms() <= context.now.value || !context.has(RulesFeature::kTrueDatesAtAnyTime));
+  if (!context.has(RulesFeature::kTrueDatesAtAnyTime)) return is_still_closed(closure);
+  return closure.from_ms() <= context.now.value && (is_still_closed(closure) || context.now.value < closure.to_ms());
 }
 
 v1::ClosedAreasRecord load_closed_areas(const Context& context, std::string_view participant) {
@@ -53,6 +53,20 @@ Result<void> require_area_open(const Context& context, std::string_view particip
                         format_date(day_of(TimeMs{closure.from_ms()})), " (reason: ", closure.cause(),
                         "). Diamonds mined there cannot be exported until the area is reopened."}));
   }
+  return {};
+}
+
+Result<void> require_open_when_mined(const v1::ClosedAreasRecord& areas, std::string_view area,
+                                     std::int32_t mined_day) {
+  const std::int64_t start_ms = mined_day * kDayMs;
+  for (const v1::AreaClosure& closure : areas.closures())
+    if (!area.empty() && closure.from_ms() <= start_ms &&
+        (is_still_closed(closure) || closure.to_ms() >= start_ms + kDayMs) &&
+        is_same_area(areas.participant(), closure.zone(), area))
+      return fail(Reason::ZONE_NOT_ALLOWED, "mined_day",
+                  concat({"the area ", closure.zone(), " was closed on ", format_date(mined_day),
+                          " (reason: ", closure.cause(), "), and diamonds mined during a closure cannot be entered. ",
+                          "Check the date and the licence. If both are right, do not certify the goods."}));
   return {};
 }
 

@@ -2,6 +2,7 @@
 // state.
 #pragma once
 
+#include <cstdint>
 #include <string_view>
 
 #include "kimberlite/v1/controls.pb.h"
@@ -16,7 +17,7 @@ bool is_same_area(std::string_view participant, std::string_view one, std::strin
 
 /// Returns true if the area has not been reopened since this closure.
 bool is_still_closed(const v1::AreaClosure& closure);
-/// Returns true if the area is still closed, unless the context judges a time before the closure.
+/// Returns true if the closure is in force at the context's time. Earlier rules ask only whether it is still in force.
 bool closure_applies(const Context& context, const v1::AreaClosure& closure);
 
 /// Returns the participant's current and past closures. The record is empty if there are none.
@@ -25,5 +26,8 @@ v1::ClosedAreasRecord load_closed_areas(const Context& context, std::string_view
 /// Fails with ZONE_NOT_ALLOWED if the participant has closed `zone`. An empty `zone` fails if any of the participant's
 /// areas is closed.
 Result<void> require_area_open(const Context& context, std::string_view participant, std::string_view zone);
+
+/// Fails with ZONE_NOT_ALLOWED if `area` was closed for the whole of `mined_day`, even if it has reopened since.
+Result<void> require_open_when_mined(const v1::ClosedAreasRecord& areas, std::string_view area, std::int32_t mined_day);
 
 }  // namespace kimberlite::ledger

@@ -65,7 +65,13 @@ WHERE state = 'applied' AND ended >= (SELECT * FROM correction_notice_start) AND
   AND h.code IN (after_exporter, coalesce(before_importer, after_importer))
   AND NOT EXISTS (SELECT 1 FROM one_sided_corrections o WHERE o.key = k.key AND o.before_importer = h.code);
 
--- The exports and imports whose reported figures differ from the ledger's, after a late booking or a correction that
+-- The shipments and receipts that were entered after the end of their month, and so perhaps after a report.
+CREATE INDEX certificates_shipped_late ON certificates (exporter, ship_date, shipped)
+  WHERE ship_date < substr(shipped, 1, 7);
+CREATE INDEX certificates_received_late ON certificates (importer, receipt_date, received)
+  WHERE receipt_date < substr(received, 1, 7);
+
+-- The exports and imports whose reported figures differ from the ledger's, after a late entry or a correction that
 -- followed the report. The column `changed` is the time of the latest such change. A booking whose receipt was undone
 -- has no date any more, so it can concern any quarter up to its own. Confidential dollars are never restated.
 CREATE VIEW outdated_reports AS
@@ -89,14 +95,26 @@ FROM (
            iif(flow = 'export', exported_value_cents, imported_value_cents) AS cents,
            max((SELECT coalesce(max(changed), '') FROM odd_corrected_quarters q
                 WHERE q.participant = s.participant AND q.flow = f.flow AND q.period = s.period),
+               iif(flow = 'export',
+                   (SELECT coalesce(max(shipped), '') FROM certificates
+                    WHERE exporter = s.participant AND ship_date < substr(shipped, 1, 7)
+                      AND ship_date > first_month AND ship_date < date(first_month || '-01', '3 months')),
+                   (SELECT coalesce(max(+received), '') FROM certificates  -- "+" avoids the index of all receipts
+                    WHERE importer = s.participant AND receipt_date < substr(received, 1, 7)
+                      AND receipt_date > first_month AND receipt_date < date(first_month || '-01', '3 months'))),
                (SELECT coalesce(max(at), '') FROM certificates_history WHERE key IN (
                   SELECT key FROM late_bookings l WHERE l.participant = s.participant AND l.flow = f.flow AND goods = s.period
                   UNION ALL
                   SELECT key FROM late_bookings l
                   WHERE l.participant = s.participant AND l.flow = f.flow AND goods IS NULL AND booked >= s.period))) AS changed
-    FROM (SELECT participant, flow FROM late_bookings UNION SELECT participant, flow FROM odd_corrected_quarters) f
+    FROM (SELECT participant, flow FROM late_bookings UNION SELECT participant, flow FROM odd_corrected_quarters
+          UNION SELECT key, 'export' FROM participants p
+          WHERE EXISTS (SELECT 1 FROM certificates WHERE exporter = p.key AND ship_date < substr(shipped, 1, 7))
+          UNION SELECT key, 'import' FROM participants p
+          WHERE EXISTS (SELECT 1 FROM certificates WHERE importer = p.key AND receipt_date < substr(received, 1, 7))) f
     JOIN first_days USING (participant)
-    JOIN statistics s ON s.key BETWEEN f.participant || '-' || first_quarter AND f.participant || '-~'
+    JOIN (SELECT *, printf('%.4s-%02d', period, 3 * substr(period, 6) - 2) AS first_month FROM statistics) s
+      ON s.key BETWEEN f.participant || '-' || first_quarter AND f.participant || '-~'
     WHERE s.version > 0 AND s.period LIKE '%Q%'
   ) r
   LIMIT -1  -- keeps SQLite from evaluating `differences` once for each mention

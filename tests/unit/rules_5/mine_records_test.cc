@@ -4,6 +4,7 @@
 #include <string>
 
 #include "node/guidance/concerns/advice.h"
+#include "node/guidance/verdicts/printed_certificate.h"
 #include "node/ledger/controls/mines.h"
 #include "proto/base/civil_time.h"
 #include "tests/unit/rules_5/correcting.h"
@@ -90,6 +91,8 @@ TEST_F(CorrectingMines, TheNotesAddUpToTheCorrectedWeight) {
 TEST_F(CorrectingMines, NothingLeavesOrGrowsInAClosedArea) {
   by("BW", with(production(world, kNumber, "EC"), {{"zone", "BW-A"}}));
   accept(world, root("BW"), R"({"action":"area.close","zone":"BW-A","cause":"unrest"})");
+  EXPECT_EQ(guidance::assess_certificate(world.state(), world.now(), certificate(kNumber), {}).text,
+            "A restriction currently applies to these goods.");
   refused("BW", with(kRestatedLicence, {{"area", "BW-B"}}), Reason::ZONE_NOT_ALLOWED);
   refused("BW", restate("P1", {{"licence", "L2"}}), Reason::ZONE_NOT_ALLOWED);
   refused("BW", restate("P1", {{"carats", "10001"}}), Reason::ZONE_NOT_ALLOWED);
@@ -126,6 +129,44 @@ TEST_F(CorrectingMines, AClosureFollowsPurchasesAndEarlierSpellings) {
      with(kRestatedLicence, {{"id", "L3"}, {"area", "BW-TULI-EAST"}}));
   accept(world, root("BW"), R"({"action":"area.open","zone":"BW-TULI-EAST","cause":"peace"})");
   by("BW", ship(kNumber));
+}
+
+TEST_F(CorrectingMines, AClosureStillCoversItsDatesAfterTheAreaReopens) {
+  const auto mined_on = [](const char* id, const char* date) {
+    return with(kOtherProduction, {{"id", id}, {"mined_date", date}});
+  };
+  const auto left_on = [](const char* date) { return with(ship(kNumber), {{"ship_date", date}, {"late_cause", "x"}}); };
+  start_under_4();
+  by("BW", with(kOtherMine, {{"area", "BW-A"}}), kOtherProduction,
+     with(production(world, kNumber, "EC"), {{"zone", "BW-B"}}), link_to(kNumber, "P3"));
+  world.advance_days(1);
+  accept(world, root("BW"), R"({"action":"area.close","zone":"BW-A","cause":"unrest"})");
+  world.advance_days(1);
+  const v1::Event late_issue = with(production(world, "BW-0000002", "EC"), {{"zone", "BW-A"}, {"late_cause", "x"}});
+  world.advance_days(3);
+  accept(world, root("BW"), R"({"action":"area.open","zone":"BW-A","cause":"peace"})");
+  world.advance_days(3);
+  by("BW", mined_on("P4", "2007-03-03"), with(late_issue, {{"number", "BW-0000003"}}));
+
+  upgrade();
+  for (const v1::Event& event : {late_issue, left_on("2007-03-03"), amend(kNumber, {{"ship_date", "2007-03-03"}}),
+                                 mined_on("P5", "2007-03-05"), restate("P4", {{"carats", "50001"}})})
+    refused("BW", event, Reason::ZONE_NOT_ALLOWED);
+  EXPECT_TRUE(advice_on(link_to("BW-0000003", "P4")).contains("mined_in_closure"));
+  by("BW", mined_on("P5", "2007-03-06"), mined_on("P6", "2007-03-01"), left_on("2007-03-06"));
+  refused("BW", restate("P5", {{"mined_date", "2007-03-03"}}), Reason::ZONE_NOT_ALLOWED);
+  refused("BW", amend(kNumber, {{"ship_date", "2007-03-03"}}), Reason::ZONE_NOT_ALLOWED);
+}
+
+TEST_F(CorrectingMines, ClosingAnAreaThatNoRecordNamesCausesAWarning) {
+  guidance::RepeatFinder finder([](const std::string& query) {
+    return guidance::TableResponse{query.ends_with("zone=BW-A") ? R"({"rows":[{}]})" : R"({"rows":[]})"};
+  });
+  const auto closing = [&](const char* zone) {
+    return finder.check(world.state(), {"BW", world.now()}, event_from({{"action", "area.close"}, {"zone", zone}}));
+  };
+  EXPECT_FALSE(closing("BW-A"));
+  EXPECT_EQ(closing("BW-AA").value().name, "unknown_area");
 }
 
 TEST_F(CorrectingMines, NeitherALowerWeightNorReplacementsShedAMine) {

@@ -131,6 +131,19 @@ TEST_F(CorrectionViews, TheDutyToAddAnOriginIsSuspendedWhileAPendingCorrectionAd
   EXPECT_EQ(tasks(), Lines{"EC origin to add: NA"});
 }
 
+TEST_F(CorrectionViews, ALateShipmentOrReceiptOutdatesTheReport) {
+  played_.advance_days(75);
+  sign("BW", production(world_, "BW-0000002", "EC"));
+  played_.advance_days(10);
+  accept(world_, root("BW"), R"({"action":"stats.trade","period":"2007Q1","imports":{},
+                                 "exports":{"certs":1,"carats":"10000","usd":"1000000"}})");
+  accept(world_, root("EC"), R"({"action":"stats.trade","period":"2007Q1","imports":{},"exports":{}})");
+  EXPECT_EQ(tasks(), Lines{});
+  sign("BW", with(ship("BW-0000002"), {{"ship_date", "2007-03-31"}, {"late_cause", "forgotten"}}));
+  sign("EC", with(ledger::confirm_alone(kNumber, "EC"), {{"receipt_date", "2007-01-20"}, {"late_cause", "forgotten"}}));
+  EXPECT_EQ(tasks(), (Lines{"BW report to restate: exports", "EC report to restate: imports"}));
+}
+
 TEST_F(CorrectionViews, ALateCorrectionCountsOnceSignedAndOutdatesTheReport) {
   sign("EC", arrive(kNumber));
   played_.advance_days(100);

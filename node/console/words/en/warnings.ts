@@ -115,6 +115,10 @@ export const warningTexts = {
       'The production note {record} is dated after the shipment, so it may not cover these goods.',
   doubt_revoked_source:
       'The goods include diamonds mined under the revoked licence {licence}. Check why it was revoked.',
+  doubt_mined_in_closure: 'The goods of the production note {record} were mined while the area {area} was closed.',
+  doubt_unknown_area:
+      'None of your licences or certificates names exactly the area {zone}. Check the spelling, or the intended area ' +
+      'may stay open.',
   doubt_old_production: 'The date of mining, {date}, is more than a year ago. Check the year.',
   doubt_notes_stay_drawn:
       'The carats stay drawn from their production or purchase notes. To export the goods under another ' +
