@@ -91,6 +91,7 @@ constexpr auto kExamples = std::to_array<std::pair<std::string_view, std::string
     {"cert attest", "cert attest AO-0000123 --carats 8.00"},
     {"cert contest", "cert contest AO-0000123-IN --cause 'we issued it for 0.80 ct'"},
     {"cert answer-contest", "cert answer-contest AO-0000123 --text 'the police have the document'"},
+    {"supplement", "supplement BW-0002601 --id DELIVERY-2 --carats 2.00 --usd 300.00 --parcels 1"},
     {"receipt record", "receipt record BW-0002601 --receipt-date 2007-03-09 --scan-digest confirmation.pdf"},
     {"contact publish", "contact publish BW --as BW --name 'Diamond Office' --phone '+267 555 0100'"},
     {"ban amend", "ban amend RU --as EC --start-date 2024-01-01 --covers-unknown --clear hs-code"},

@@ -73,7 +73,9 @@ guidance::TableLookup tables_at(const NodeAddress& node, std::int64_t timeout_ms
 /// Warnings can do without the tables, but allocations and write-offs cannot, so they wait longer for them.
 guidance::TableLookup completion_tables_at(const NodeAddress& node, std::int64_t timeout_ms) {
   return [advisory = tables_at(node), required = tables_at(node, timeout_ms)](const std::string& query) {
-    return query.starts_with("stock") || query.starts_with("write_offs") ? required(query) : advisory(query);
+    return query.starts_with("stock") || query.starts_with("supplements") || query.starts_with("write_offs")
+               ? required(query)
+               : advisory(query);
   };
 }
 

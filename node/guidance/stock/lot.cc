@@ -27,6 +27,20 @@ StockLot stock_lot(const v1::LotRecord& lot) {
           .remaining = ledger::remaining_centicarats(lot)};
 }
 
+bool is_after_local_day(TimeMs time, std::int32_t day) {
+  constexpr std::int64_t kZoneBehindUtcMaxMs = kDayMs / 2;
+  return day_of(TimeMs{time.value - kZoneBehindUtcMaxMs}) > day;
+}
+
+std::vector<TimeMs> supplements_after(const v1::CertificateRecord& import, std::int32_t day) {
+  std::vector<TimeMs> times;
+  for (const v1::HistoryLine& line : import.history())
+    if (line.event() == "receipt.supplement" && line.at_ms() >= import.received_ms() &&
+        is_after_local_day(TimeMs{line.at_ms()}, day))
+      times.push_back(TimeMs{line.at_ms()});
+  return times;
+}
+
 std::optional<StockLot> find_stock_lot(const StateReader& state, const std::string& id) {
   if (!is_holder_code(id)) return std::nullopt;
   const ledger::Transaction records(state);

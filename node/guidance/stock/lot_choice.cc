@@ -31,6 +31,7 @@ class LotChoice {
       : state_(state),
         demand_(demand),
         candidates_(candidates),
+        now_(signer.ledger_time),
         rules_(state, signer.ledger_time),
         assessor_(state, signer.ledger_time),
         search_{.participant = signer.party, .origins = demand.origins} {}
@@ -86,9 +87,19 @@ class LotChoice {
       auto lot = find_stock_lot(state_, source.number());
       if (missing() == 0 || !lot || !fits(*lot) || demand_.fixed.contains(source.number())) continue;
       lot->remaining += source.weight_centicarats();
-      kept_ += source.weight_centicarats();
-      take(*std::move(lot), source.weight_centicarats());
+      const std::int64_t late = demand_.day < demand_.corrected->issue_day() ? added_later(*lot) : 0;
+      const std::int64_t weight = std::min(source.weight_centicarats(), lot->remaining - late);
+      if (weight <= 0) continue;
+      kept_ += weight;
+      take(*std::move(lot), weight);
     }
+  }
+
+  /// Other draws are assumed to have taken the lot's oldest carats, so these are the last that remain.
+  [[nodiscard]] std::int64_t added_later(const StockLot& lot) const {
+    if (!lot.day || !is_after_local_day(now_, demand_.day)) return 0;
+    const auto import = ledger::Transaction(state_).find<v1::CertificateRecord>(lot.id);
+    return import ? candidates_.added_after(*import, demand_.day) : 0;
   }
 
   /// Starts again whenever the search has been narrowed.
@@ -127,9 +138,11 @@ class LotChoice {
     if (!found || found->lot.remaining <= 0 || !fits(found->lot)) return true;
     const std::int64_t usable = found->stop ? 0 : found->lot.remaining - found->lot.frozen;
     result_.excluded += found->lot.remaining - usable;
-    if (usable > 0)
-      take(std::move(found->lot), usable);
-    else if (missing() > 0)
+    const std::int64_t in_time = usable > 0 ? std::min(usable, found->lot.remaining - added_later(found->lot)) : 0;
+    omits_supplements_ = omits_supplements_ || in_time < usable;
+    if (in_time > 0)
+      take(std::move(found->lot), in_time);
+    else if (usable <= 0 && missing() > 0)
       leave_out(*std::move(found));
     return true;
   }
@@ -218,6 +231,8 @@ class LotChoice {
                       " ct are stopped or frozen",
                       demand_.is_write_off ? ", and can be written off only by naming their lots."
                                            : ". For goods that left before an embargo, name their lots.");
+    if (omits_supplements_)
+      text += " Carats that may be from later supplements are left out. If they had arrived by then, name their lots.";
     return text +
            (demand_.takes_imports
                 ? " Check the weight, the date and the origins, and confirm any missing imports first."
@@ -241,6 +256,7 @@ class LotChoice {
   const StateReader& state_;
   const StockDemand& demand_;
   StockCandidates& candidates_;
+  TimeMs now_;
   RulesView rules_;
   Assessor assessor_;
   LotSearch search_;
@@ -252,6 +268,7 @@ class LotChoice {
   std::size_t further_ = 0;
   std::size_t too_small_ = 0;
   bool has_ended_early_ = false;
+  bool omits_supplements_ = false;
 };
 
 }  // namespace

@@ -18,6 +18,7 @@
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
+#include "proto/base/formats.h"
 
 namespace kimberlite::guidance {
 namespace {
@@ -58,6 +59,32 @@ void warn_of_later_sources(const StateReader& state, const ledger::Sources& sour
   }
 }
 
+/// The state lacks the weights of supplements. An allocation has left them out, unless it empties the lot.
+void warn_of_later_supplements(const StateReader& state, const ledger::Sources& sources, std::int32_t day,
+                               bool is_allocated, std::vector<EventWarning>& warnings) {
+  for (const v1::Source& source : sources) {
+    if (day == 0 || !is_certificate_id(source.number())) continue;
+    const auto import = ledger::Transaction(state).find<v1::CertificateRecord>(source.number());
+    if (!import) continue;
+    const StockLot lot = stock_lot(*import);
+    const std::vector<TimeMs> later = supplements_after(*import, day);
+    if (later.empty() || lot.day > day || (is_allocated && source.weight_centicarats() < lot.remaining)) continue;
+    const std::string date = format_date(day_of(later.front()));
+    warnings.push_back({"used_before_supplement",
+                        {{"source", lot.id}, {"date", date}},
+                        ledger::concat({"Part of ", lot.id, " was added on ", date,
+                                        ", after the date of this entry. Check that enough had arrived before."})});
+  }
+}
+
+bool draws_earlier_or_differently(const AmendmentDraft& draft) {
+  const auto is_same = [](const v1::Source& a, const v1::Source& b) {
+    return a.number() == b.number() && a.weight_centicarats() == b.weight_centicarats();
+  };
+  return draft.after.issue_day() < draft.before.issue_day() ||
+         !std::ranges::equal(draft.before.sources(), draft.after.sources(), is_same);
+}
+
 void warn_before_write_off(const StateReader& state, const v1::StockWriteOff& event, const std::string& party,
                            std::vector<EventWarning>& warnings) {
   const std::string first = content_id(party, event);
@@ -67,6 +94,7 @@ void warn_before_write_off(const StateReader& state, const v1::StockWriteOff& ev
                         ledger::concat({"The same write-off was entered as ", first,
                                         " and then undone. Enter it again only if it was right after all."})});
   warn_of_other_owners(state, event.trader(), event.sources(), warnings);
+  warn_of_later_supplements(state, event.sources(), event.write_off_day(), event.allocated(), warnings);
   warn_of_later_sources(state, event.sources(), event.write_off_day(), "written_off_before_receipt", "write-off",
                         warnings);
 }
@@ -104,15 +132,19 @@ void warn_of_earlier_supplement(const StateReader& state, const v1::ReceiptSuppl
 
 void add_stock_warnings(const StateReader& state, const v1::Event& event, const std::string& party,
                         std::vector<EventWarning>& warnings) {
-  if (const v1::CertificateIssue& issue = event.certificate_issue(); issue.allocated())
-    warn_of_other_owners(state, issue.exporter_trader(), issue.sources(), warnings);
-  if (const auto draft = amendment_draft(state, event); draft && draft->after.allocated())
+  const v1::CertificateIssue& issue = event.certificate_issue();
+  const auto draft = amendment_draft(state, event);
+  if (issue.allocated()) warn_of_other_owners(state, issue.exporter_trader(), issue.sources(), warnings);
+  if (draft && draft->after.allocated())
     warn_of_other_owners(state, draft->after.exporter_trader(), draft->after.sources(), warnings);
   const auto check_dates = [&](const auto& reexport) {
     warn_of_later_sources(state, reexport.sources(), reexport.issue_day(), "reexported_before_receipt", "re-export",
                           warnings);
   };
-  check_dates(event.certificate_issue());
+  check_dates(issue);
+  warn_of_later_supplements(state, issue.sources(), issue.issue_day(), issue.allocated(), warnings);
+  if (draft && draws_earlier_or_differently(*draft))
+    warn_of_later_supplements(state, draft->after.sources(), draft->after.issue_day(), false, warnings);
   if (v1::CorrectCertificate details; event.other().UnpackTo(&details)) check_dates(details);
   if (v1::CorrectReceipt receipt; event.other().UnpackTo(&receipt)) warn_of_later_receipt(state, receipt, warnings);
   if (event.has_receipt_supplement()) warn_of_earlier_supplement(state, event.receipt_supplement(), warnings);

@@ -11,7 +11,7 @@
 namespace kimberlite::guidance {
 
 /// Appends "other_traders_lots", "written_off_before_receipt", "reexported_before_receipt", "used_receipt_redated",
-/// "further_supplement" and "write_off_undone", as far as they apply.
+/// "used_before_supplement", "further_supplement" and "write_off_undone", as far as they apply.
 void add_stock_warnings(const StateReader& state, const v1::Event& event, const std::string& party,
                         std::vector<EventWarning>& warnings);
 

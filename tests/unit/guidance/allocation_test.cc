@@ -250,6 +250,26 @@ TEST_F(Allocating, WarnsOfGoodsThatLeaveBeforeTheyArrive) {
   EXPECT_NE(warning(entry(later), "used_receipt_redated"), "");
 }
 
+TEST_F(Allocating, ASupplementCountsFromItsOwnDay) {
+  send("BW-0000001", 100);
+  accept(world_, office_key(party_), receipt("BW-0000001", 50));
+  const auto deliver = [&](const char* id) {
+    accept(world_, office_key(party_), with(supplement("BW-0000001", 1000), {{"id", id}}));
+  };
+  deliver("S1");
+  json::object then{{"write_off_date", format_date(world_.today())}};
+  ledger_.advance_days(5);
+  deliver("S2");
+  EXPECT_EQ(outcome(entry(write_off(70))), "BW-0000001:70.00");
+  EXPECT_EQ(outcome(entry(write_off(61, then))), "SOURCE_OVERDRAWN");
+  EXPECT_EQ(warning(entry(write_off(60, then)), "used_before_supplement"), "");
+  enter(write_off(60, then));
+  EXPECT_EQ(outcome(entry(write_off(1, then))), "SOURCE_OVERDRAWN");
+  then["allocated"] = false;
+  then["sources"] = json::parse(R"([{"number":"BW-0000001","carats":"1"}])");
+  EXPECT_NE(warning(entry(write_off(1, then)), "used_before_supplement"), "");
+}
+
 TEST_F(Allocating, WarnsOfASecondSupplement) {
   send("BW-0000001", 100);
   accept(world_, office_key(party_), receipt("BW-0000001", 50));

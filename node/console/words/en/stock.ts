@@ -171,6 +171,8 @@ export const stockTexts = {
       'exported the goods, the repair needs rules version 5.',
   doubt_reexported_before_receipt:
       '{source} was received on {date}, after the date of this re-export. Check the date and the lot.',
+  doubt_used_before_supplement:
+      'Part of {source} was added on {date}, after the date of this entry. Check that enough had arrived before.',
   doubt_used_receipt_redated:
       '{carats} ct of this import are already re-exported or written off. Check that none of those entries is dated before {date}.',
   doubt_further_supplement:
