@@ -38,7 +38,7 @@ export class Restrictions {
     const ban = this.strictestBan(certificate);
     if (ban) {
       const {importer, origin, instrument} = ban;
-      const exceptions = ban['allowsExceptions'] ? {exceptions: 'allowed'} : {};
+      const exceptions = this.canExcept(certificate, ban) ? {exceptions: 'allowed'} : {};
       this.found.push(
           concern('banned', 'stop', importer, knownSinceMs(ban), {importer, origin, instrument, ...exceptions}));
     }
@@ -181,14 +181,21 @@ export class Restrictions {
     return (past as Message[]).some(({fromMs, toMs}) => fromMs <= this.nowMs && this.nowMs < toMs);
   }
 
-  /// Returns a ban on the goods that allows no exceptions, or else the first ban on them.
+  /// Returns true if the ban allows exceptions, or if a shipment that was entered late may predate it.
+  private canExcept({shipDay, shippedMs}: Message, ban: Message): boolean {
+    const dayStartMs = shipDay * dayMs;
+    const mayPredate = shipDay !== 0 && dayStartMs + dayMs <= shippedMs && dayStartMs < ban['fromMs'];
+    return !!ban['allowsExceptions'] || (mayPredate && this.version >= backdatedBansVersion);
+  }
+
+  /// Returns a ban that allows the goods no exception, or else the first ban on them.
   private strictestBan(certificate: Message): Message|undefined {
     const exceptedBans: string[] = [...certificate['exceptedBans']];
     const next = () => this.ban({...certificate, exceptedBans}, originsOf(certificate));
     const first = next();
     let ban = first;
     // Each round excepts another territory. Only a forged file can name one twice.
-    for (; ban?.['allowsExceptions'] && !exceptedBans.includes(ban['origin']); ban = next())
+    for (; ban && this.canExcept(certificate, ban) && !exceptedBans.includes(ban['origin']); ban = next())
       exceptedBans.push(ban['origin']);
     return ban ?? first;
   }
@@ -203,7 +210,7 @@ export class Restrictions {
       for (const territory of territories) {
         const ban = this.records.find('ban', `${importer}-${territory}`);
         if (!ban || ban['toMs'] !== 0 || (shippedMs !== 0 && ban['fromMs'] > shippedMs)) continue;
-        if (ban['allowsExceptions'] && exceptedBans.includes(territory)) continue;
+        if (this.canExcept(certificate, ban) && exceptedBans.includes(territory)) continue;
         const {hsCodes} = ban;
         if (hsCodes.length === 0 || (hsLines as Message[]).some(({code}) => hsCodes.includes(code))) return ban;
       }

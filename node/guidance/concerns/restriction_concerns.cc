@@ -73,12 +73,13 @@ std::int64_t ban_known_since_ms(const v1::BanRecord& ban) {
   return std::max(ban.from_ms(), ban.entered_ms());
 }
 
-/// Returns a ban on the goods that allows no exceptions, or else `first`, which is the ban that the rules find first.
+/// Returns a ban that allows the goods no exception, or else `first`, which is the ban that the rules find first.
 v1::BanRecord strictest_ban(const ledger::Context& context, v1::CertificateRecord certificate,
                             const v1::BanRecord& first) {
   v1::BanRecord ban = first;
   // Each round excepts another territory. Only a forged file can name one twice.
-  while (ban.allows_exceptions() && std::ranges::count(certificate.excepted_bans(), ban.origin()) == 0) {
+  while (ledger::can_be_excepted(certificate, ban, context.rules_version) &&
+         std::ranges::count(certificate.excepted_bans(), ban.origin()) == 0) {
     certificate.add_excepted_bans(ban.origin());
     auto next = ban_before_receipt(context, certificate);
     if (!next) return first;
@@ -153,7 +154,8 @@ void find_ban(const ledger::Context& context, const v1::CertificateRecord& certi
   findings.push_back(
       {make_concern("banned", ConcernLevel::kStop, ban.importer(), ban_known_since_ms(ban),
                     {{"importer", ban.importer()}, {"origin", ban.origin()}, {"instrument", ban.instrument()}})});
-  if (ban.allows_exceptions()) findings.back().concern.values["exceptions"] = "allowed";
+  if (ledger::can_be_excepted(certificate, ban, context.rules_version))
+    findings.back().concern.values["exceptions"] = "allowed";
 }
 
 void find_ban_exceptions(const v1::CertificateRecord& certificate, Findings& findings) {

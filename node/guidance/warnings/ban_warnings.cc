@@ -12,8 +12,11 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/mines.h"
 #include "node/ledger/lookups/import_bans.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/recording/printed_certificates.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
+#include "proto/messages/event.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::guidance {
@@ -90,6 +93,45 @@ void warn_of_past_trade(const ledger::Context& rules, const std::string& id, std
             date, ", with the corrected details."})});
 }
 
+std::optional<ledger::ApplicableBan> ban_on_shipment(const ledger::Context& rules, const v1::CertificateRecord& goods) {
+  return ledger::find_import_ban(rules.transaction, rules.rules_version,
+                                 ledger::acting_participant(rules, goods.importer()), goods);
+}
+
+void warn_of_late_shipment(const ledger::Context& rules, const v1::Event& receipt,
+                           std::vector<EventWarning>& warnings) {
+  const auto goods = rules.transaction.find<v1::CertificateRecord>(event_certificate_number(receipt));
+  if (!goods) return;
+  const auto found = ban_on_shipment(rules, *goods);
+  if (!found || !ledger::may_predate_ban(*goods, found->ban, rules.rules_version)) return;
+  const std::string date = format_date(goods->ship_day());
+  warnings.push_back({"shipped_before_ban",
+                      {{"date", date}},
+                      concat({"The exporter states that the goods left on ", date,
+                              ", but entered that after the ban began. Check the date against your own evidence."})});
+}
+
+void warn_of_date_under_ban(const ledger::Context& rules, const v1::CorrectCertificate& event,
+                            std::vector<EventWarning>& warnings) {
+  auto goods = rules.transaction.find<v1::CertificateRecord>(event.number());
+  if (!goods || goods->shipped_ms() == 0 || goods->importer() != event.importer()) return;
+  const bool is_recorded = !goods->printed_number().empty();
+  const std::int32_t day = is_recorded ? event.issue_day() : event.ship_day();
+  if (day <= goods->ship_day() || ban_on_shipment(rules, *goods)) return;
+  if (is_recorded) {
+    goods->set_issue_day(day);
+    ledger::set_printed_shipment(*goods);
+  } else {
+    goods->set_shipped_ms(day * kDayMs);
+  }
+  if (const auto found = ban_on_shipment(rules, *goods))
+    warnings.push_back(
+        {"redated_into_ban",
+         {{"date", start_date_of(found->ban)}},
+         concat({"With the new date, the importer's ban of ", start_date_of(found->ban),
+                 " covers these goods. Check the date, because changing it back will not exempt them."})});
+}
+
 }  // namespace
 
 void add_ban_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
@@ -100,6 +142,10 @@ void add_ban_warnings(const StateReader& state, const v1::Event& event, const Si
   };
   if (v1::CorrectSign signature; event.other().UnpackTo(&signature) && !signature.envelope_id().empty())
     warn_of_past_trade(RulesView(state, signer.ledger_time).context(), signature.id(), warnings);
+  if (!event.receipt_confirm().ban_exception().empty() || !event.receipt_supplement().ban_exception().empty())
+    warn_of_late_shipment(RulesView(state, signer.ledger_time).context(), event, warnings);
+  if (v1::CorrectCertificate details; event.other().UnpackTo(&details))
+    warn_of_date_under_ban(RulesView(state, signer.ledger_time).context(), details, warnings);
   // This warning needs no record, so that a root key that signs offline gets it too.
   if (event.other().Is<v1::BanLift>())
     warnings.push_back(lifted_ban_warning(is_in_force(state, RulesFeature::kBansStateTheirStart)));

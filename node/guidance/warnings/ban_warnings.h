@@ -4,6 +4,7 @@
 // - "ban_lifted", "ban_gap": a ban is lifted, or imposed again with a later start. Their names end with "_final" under
 //   rules that cannot backdate a ban.
 // - "ban_narrowed", "ban_starts_later", "ban_exceptions": what an amendment gives up.
+// - "shipped_before_ban", "redated_into_ban": a stated date decides whether a ban covers the goods.
 #pragma once
 
 #include <vector>

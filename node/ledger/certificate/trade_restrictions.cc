@@ -9,6 +9,7 @@
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/import_bans.h"
 #include "node/ledger/lookups/participants.h"
+#include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -68,14 +69,23 @@ Result<void> require_no_ban(const Context& context, const v1::CertificateRecord&
 Result<void> pass_bans(const Context& context, v1::CertificateRecord& certificate, const std::string& exception) {
   // Each round exempts the goods from one of the importer's bans, of which it has at most one for each territory.
   std::optional<ApplicableBan> first;
+  bool predates_all = true;
   while (auto found = importers_ban_on(context, certificate)) {
-    if (!found->ban.allows_exceptions())
+    if (!can_be_excepted(certificate, found->ban, context.rules_version))
       return fail(Reason::IMPORTER_RULE, "number",
                   concat({found->description, exception.empty() ? "" : ", and that ban allows no exceptions"}));
     TRY(context.transaction.check_work());
     certificate.add_excepted_bans(found->ban.origin());
+    predates_all = predates_all && may_predate_ban(certificate, found->ban, context.rules_version);
     if (!first) first = std::move(found);
   }
+  if (first && exception.empty() && predates_all)
+    return fail(Reason::IMPORTER_RULE, "ban_exception",
+                concat({first->description, ". The exporter states that the goods left on ",
+                        format_date(certificate.ship_day()),
+                        ", but entered that after the ban began. If your own evidence shows that they left before the "
+                        "ban, name it as the reason for an exception, which is published (ban_exception). Otherwise "
+                        "hold or refuse the goods."}));
   if (first && exception.empty())
     return fail(Reason::IMPORTER_RULE, "ban_exception",
                 concat({first->description,

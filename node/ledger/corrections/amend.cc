@@ -190,10 +190,11 @@ Result<void> CertificateChange::amend_printed_dates() {
   set_printed_shipment(after_);
   set_printed_shipment(without_exception);
   if (unbanned || !require_no_ban(context_, without_exception)) return {};
-  return fail(Reason::IMPORTER_RULE, "issue_day",
-              concat({unbanned.error().message,
-                      ", and the issue date cannot move before the start of that ban. Keep the recorded date, and "
-                      "attach a note (event cert.note)."}));
+  return fail(
+      Reason::IMPORTER_RULE, "issue_day",
+      concat({unbanned.error().message,
+              ", and the issue date cannot move before the start of that ban. If the paper shows the earlier date, "
+              "undo any receipt, cancel this record (event correct.cancel), and record the certificate again."}));
 }
 
 Result<void> CertificateChange::amend_issued_dates(const v1::CorrectCertificate& event) {

@@ -12,11 +12,14 @@ namespace kimberlite::ledger {
 namespace {
 
 /// Returns the importer's ban on `territory`, if it is in force for the certificate's shipment date and HS codes.
-std::optional<v1::BanRecord> ban_in_force(const Transaction& transaction, std::string_view importer,
-                                          std::string_view territory, const v1::CertificateRecord& certificate) {
+std::optional<v1::BanRecord> ban_in_force(const Transaction& transaction, std::uint32_t rules_version,
+                                          std::string_view importer, std::string_view territory,
+                                          const v1::CertificateRecord& certificate) {
   auto ban = transaction.find<v1::BanRecord>(concat({importer, "-", territory}));
   if (!ban || ban->to_ms() != 0) return std::nullopt;
-  if (ban->allows_exceptions() && std::ranges::count(certificate.excepted_bans(), territory) > 0) return std::nullopt;
+  if (can_be_excepted(certificate, *ban, rules_version) &&
+      std::ranges::count(certificate.excepted_bans(), territory) > 0)
+    return std::nullopt;
   if (certificate.shipped_ms() != 0 && ban->from_ms() > certificate.shipped_ms()) return std::nullopt;
   const auto is_covered = [&](const v1::HsLine& line) { return std::ranges::count(ban->hs_codes(), line.code()) > 0; };
   if (!ban->hs_codes().empty() && std::ranges::none_of(certificate.hs_lines(), is_covered)) return std::nullopt;
@@ -31,21 +34,32 @@ ApplicableBan describe_ban(v1::BanRecord ban, std::string_view goods) {
 
 }  // namespace
 
+bool may_predate_ban(const v1::CertificateRecord& certificate, const v1::BanRecord& ban, std::uint32_t rules_version) {
+  const std::int32_t day = certificate.ship_day();
+  return has_feature(rules_version, RulesFeature::kBansStateTheirStart) && day != 0 &&
+         day < day_of(TimeMs{certificate.shipped_ms()}) && day * kDayMs < ban.from_ms();
+}
+
+bool can_be_excepted(const v1::CertificateRecord& certificate, const v1::BanRecord& ban, std::uint32_t rules_version) {
+  return ban.allows_exceptions() || may_predate_ban(certificate, ban, rules_version);
+}
+
 std::optional<ApplicableBan> find_import_ban(const Transaction& transaction, std::uint32_t rules_version,
                                              std::string_view importer, const v1::CertificateRecord& certificate) {
   if (!has_feature(rules_version, RulesFeature::kImportBans)) return std::nullopt;
   const OriginSet origins = origins_of(certificate);
   for (const std::string& origin : origins.known)
-    if (auto ban = ban_in_force(transaction, importer, origin, certificate))
+    if (auto ban = ban_in_force(transaction, rules_version, importer, origin, certificate))
       return describe_ban(*std::move(ban), concat({"from ", origin}));
   if (!has_feature(rules_version, RulesFeature::kOriginSets)) return std::nullopt;
 
-  if (auto ban = ban_in_force(transaction, importer, certificate.exporter(), certificate); ban && ban->covers_exports())
+  if (auto ban = ban_in_force(transaction, rules_version, importer, certificate.exporter(), certificate);
+      ban && ban->covers_exports())
     return describe_ban(*std::move(ban), concat({"that are exported from ", certificate.exporter()}));
   if (!origins.has_unknown) return std::nullopt;
   const auto covering = transaction.find<v1::UnknownOriginBans>(importer).value_or(v1::UnknownOriginBans());
   for (const std::string& origin : covering.origins())
-    if (auto ban = ban_in_force(transaction, importer, origin, certificate))
+    if (auto ban = ban_in_force(transaction, rules_version, importer, origin, certificate))
       return describe_ban(*std::move(ban), "of unknown origin");
   return std::nullopt;
 }

@@ -19,9 +19,15 @@ struct ApplicableBan {
   std::string description;
 };
 
+/// Returns true if a shipment was entered on a later day than it states, and the stated day starts before the ban.
+bool may_predate_ban(const v1::CertificateRecord& certificate, const v1::BanRecord& ban, std::uint32_t rules_version);
+/// Returns true if an importing office can accept the goods despite the ban, because the ban allows exceptions or the
+/// goods may predate it. The stated date alone exempts nothing, because it is only the exporter's word.
+bool can_be_excepted(const v1::CertificateRecord& certificate, const v1::BanRecord& ban, std::uint32_t rules_version);
+
 /// Returns a ban of `importer` that is in force and covers the certificate's origins, its exporter or its unknown part.
-/// Goods that were shipped before the ban began are exempt. Goods that have not been shipped yet are not. A ban that
-/// allows exceptions does not cover a receipt that states one for it.
+/// Goods whose shipment was entered before the ban began are exempt, and unshipped goods are not. A ban does not cover
+/// a receipt that states an exception for it, while can_be_excepted() holds.
 std::optional<ApplicableBan> find_import_ban(const Transaction& transaction, std::uint32_t rules_version,
                                              std::string_view importer, const v1::CertificateRecord& certificate);
 

@@ -1,6 +1,7 @@
 // Tests the warnings and concerns about import bans against what the rules then do with the goods.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <cstdint>
 #include <string>
@@ -9,6 +10,7 @@
 
 #include "node/guidance/concerns/advice.h"
 #include "proto/base/civil_time.h"
+#include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::guidance {
@@ -33,6 +35,29 @@ class BanAdvice : public testing::Test {
     return names;
   }
 };
+
+TEST_F(BanAdvice, ADateThatCrossesTheStartOfABanGetsAWarning) {
+  test::World world = test::new_world(5);
+  test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  world.advance_days(2);
+  test::accept(world, test::root("EC"), kImpose);
+  world.advance_days(2);
+  const auto redated = [&](int days_ago) {
+    return test::amend_certificate(world, test::kNumber, {{"ship_date", format_date(world.today() - days_ago)}});
+  };
+  const auto warns = [&](const v1::Event& event, std::string_view name) {
+    return std::ranges::count(advice(world, event).warnings, name, &EventWarning::name) > 0;
+  };
+  EXPECT_FALSE(warns(redated(3), "redated_into_ban"));
+  EXPECT_TRUE(warns(redated(0), "redated_into_ban"));
+  test::accept(world, test::office_key("BW"), redated(0));
+  const v1::Event receipt = test::with(test::confirm(test::kNumber, "EC"), {{"ban_exception", "air waybill"}});
+  EXPECT_EQ(advice(world, receipt).concerns.level(), ConcernLevel::kStop);
+  test::accept(world, test::office_key("BW"), redated(4));
+  EXPECT_EQ(advice(world, test::confirm(test::kNumber, "EC")).concerns.level(), ConcernLevel::kStop);
+  EXPECT_NE(advice(world, receipt).concerns.level(), ConcernLevel::kStop);
+  EXPECT_TRUE(warns(receipt, "shipped_before_ban"));
+}
 
 TEST_F(BanAdvice, EveryVersionWarnsOfTheGapThatLetsGoodsPass) {
   for (const std::uint32_t version : {2U, 4U, 5U}) {

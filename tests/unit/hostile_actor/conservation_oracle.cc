@@ -320,7 +320,9 @@ class TransitionCheck {
       if (record.sources().empty() && !origin_list(old).contains(origin)) continue;
       const auto ban = before_.bans.find(absl::StrCat(before_.acting(record.importer()), "-", origin));
       if (ban == before_.bans.end() || ban->second.to_ms() != 0 || ban->second.from_ms() > old.shipped_ms()) continue;
-      require(ban->second.allows_exceptions() && !record.ban_exception().empty() &&
+      const bool may_predate = record.ship_day() != 0 && record.ship_day() < day_of(TimeMs{record.shipped_ms()}) &&
+                               record.ship_day() * kDayMs < ban->second.from_ms();
+      require((ban->second.allows_exceptions() || may_predate) && !record.ban_exception().empty() &&
                   std::ranges::count(record.excepted_bans(), origin) > 0,
               "measure", "passed the ban on " + origin);
     }

@@ -106,6 +106,8 @@ TEST_F(CorrectingRecords, TheIssueDateDoesNotMoveBeforeABan) {
   world.advance_days(5);
   by("EC", record_printed(world, kPaper, "EC"));
   refused("EC", amend(kRecord, {{"issue_date", "2007-02-28"}, {"expiry_date", "2007-04-01"}}), Reason::IMPORTER_RULE);
+  by("EC", cancel_shipment(world, kRecord));
+  by("EC", with(record_printed(world, kPaper, "EC"), {{"issue_date", "2007-02-28"}, {"expiry_date", "2007-04-01"}}));
 }
 
 }  // namespace

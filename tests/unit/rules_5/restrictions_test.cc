@@ -174,6 +174,25 @@ TEST_F(Banning, AnExceptionDoesNotLetTheIssueDateMoveBeforeTheBan) {
   refused("EC", amend(kRecord, {{"issue_date", "2007-02-19"}}), Reason::IMPORTER_RULE);
 }
 
+TEST_F(Banning, OnlyTheImportingOfficeAcceptsAShipmentThatWasEnteredAfterTheBan) {
+  const std::string left = date_in(world, 0);
+  by("BW", production(world, kNumber, "AE"));
+  ban("AE", "BW");
+  world.advance_days(5);
+  by("BW", with(ship(kNumber), {{"ship_date", date_in(world, -4)}, {"late_cause", "forgotten"}}));
+  const v1::Event receipt = confirm_alone(kNumber, "AE");
+  refused("AE", excepted(receipt), Reason::IMPORTER_RULE);
+  by("BW", amend(kNumber, {{"ship_date", left}}));
+  refused("BW", excepted(receipt), Reason::NOT_IMPORTING_AUTHORITY);
+  accept(world, trader("AE"), acknowledge(kNumber));
+  EXPECT_EQ(certificate().state(), v1::CERTIFICATE_STATE_HELD);
+  refused("AE", receipt, Reason::IMPORTER_RULE);
+  by("AE", excepted(receipt));
+  by("AE", undo("receipt"));
+  accept(world, root("AE"), amendment({{"start_date", left}}));
+  refused("AE", excepted(receipt), Reason::IMPORTER_RULE);
+}
+
 TEST_F(Banning, ATraderGetsNoException) {
   accept(world, root("AE"), imposition({{"allows_exceptions", true}}));
   ship_to("AE");

@@ -24,6 +24,10 @@ export const warningTexts = {
   doubt_ban_starts_later:
       'The ban will start later than before ({date}). Goods that were shipped in between will pass, even if they ' +
       'are held.',
+  doubt_shipped_before_ban: 'The exporter states that the goods left on {date}, but entered that after the ban ' +
+      'began. Check the date against your own evidence.',
+  doubt_redated_into_ban: 'With the new date, the import ban of {date} covers these goods. Check the date, because ' +
+      'changing it back will not exempt them.',
   doubt_ban_narrowed:
       'This amendment narrows the ban. The goods that it no longer covers will pass, even if they are held.',
   doubt_ban_exceptions: 'Each of your importing offices will be able to confirm banned goods, with a published reason.',
