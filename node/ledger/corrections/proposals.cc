@@ -306,7 +306,7 @@ Result<void> apply(Context& context, const v1::CorrectSign& event) {
     return fail(change.error().reason, "id",
                 concat({"the correction is no longer possible: ", change.error().message,
                         change.error().reason == Reason::VIEWING_KEY
-                            ? " To do that, the proposer must withdraw it (event correct.reject) and propose it again."
+                            ? ". Its proposer must withdraw it (event correct.reject) and repeat it."
                             : ""}));
   v1::CorrectionRecord& correction = change->record;
   // If the need for a signature has ended, as with a lifted measure, the party that was asked can still complete it.
