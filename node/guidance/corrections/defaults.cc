@@ -113,12 +113,12 @@ void follow_sources(const StateReader& state, std::string_view party, const v1::
   if (given.contains("origins") || !earlier || !origins) return;
   // A mixed re-export of an early rules version could state no origins, so it has none to keep.
   const bool has_stated_origins = certificate.unknown_origin() || !ledger::origins_of(certificate).known.empty();
-  if (has_stated_origins && !given.contains("sources") && !gives_no_detail(given)) return;
+  const bool corrects_other_detail = has_stated_origins && !given.contains("sources") && !gives_no_detail(given);
   const ledger::OriginSet lost = origins_removed_from_sources(state, certificate).without(*origins);
   origins->add(ledger::origins_of(certificate).without(*earlier));
   if (*origins != ledger::origins_of(certificate)) origins = origins->without(lost);
   // The origins of an allocated re-export are the trader's declaration, which no change of sources takes back.
-  if (certificate.allocated()) origins->add(ledger::origins_of(certificate));
+  if (certificate.allocated() || corrects_other_detail) origins->add(ledger::origins_of(certificate));
   event.mutable_origins()->Assign(origins->known.begin(), origins->known.end());
   if (!given.contains("unknown_origin")) event.set_unknown_origin(origins->has_unknown);
 }

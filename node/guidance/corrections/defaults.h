@@ -16,8 +16,8 @@ namespace kimberlite::guidance {
 /// Fills in the fields that `typed` omits, or returns nullopt for any other kind of event. They keep their values on
 /// the ledger, except that:
 /// - the totals follow new goods lines, sources or notes, and a single line, source or note follows a new total;
-/// - a re-export's origins follow its sources if these are typed, or if no detail is, and typed origins also replace an
-///   unknown one;
+/// - a re-export's origins follow its sources, but a correction of another detail only adds those that the rules
+///   require, and typed origins also replace an unknown one;
 /// - named sources end the mark as allocated, and an allocated re-export gets no sources if they may no longer fit, so
 ///   that stock/allocator.h chooses them again;
 /// - another importer gets no trader;

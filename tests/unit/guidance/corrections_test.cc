@@ -125,7 +125,7 @@ TEST_F(GuidedCorrection, OriginsAndWeightFollowTheSources) {
   EXPECT_EQ(stated({{"carats", "5"}, {"origins", "BW"}}), "5.00 BW-0000001 5.00 BW");
   reexport.set_origin("ZA");
   world_.state().put("certificate/EC-0000001", reexport);
-  EXPECT_EQ(stated({{"carats", "5"}}), "5.00 BW-0000001 5.00 ZA") << "no origin changes unasked";
+  EXPECT_EQ(stated({{"carats", "5"}}), "5.00 BW-0000001 5.00 BW, ZA") << "no origin is dropped unasked";
   EXPECT_TRUE(stated({}).ends_with("BW, ZA"));
   reexport.set_origin("BW");
   world_.state().put("certificate/EC-0000001", reexport);
