@@ -232,5 +232,5 @@ test('a trader finds a shipment by the reference in its application', async () =
   await browser.enter('#shipment-search input', '2027-14');
   await browser.see('2027/14');
   const file = await browser.savedBy('Download the results (CSV)');
-  assert.match(file, new RegExp(`^.*\r\n${number},.*,"'=Sample Gems NV",.*2027/14\r\n$`));
+  assert.match(file, new RegExp(`^.*\r\n${number},.*,"'=Sample Gems NV",.*2027/14,\r\n$`));
 });

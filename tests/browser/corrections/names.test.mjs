@@ -50,7 +50,7 @@ test('lists, searches and downloads have the names of the issue, also on a repla
 test('a fixed name changes only with a reason, and the history shows the change', async () => {
   await open(`certificate/${replacement}`);
   for (const [side, earlier, name] of [
-           ['exporter', 'Sampel Exports', 'Sample Exports'], ['consignee', 'Sample Buyer', '<b>Another Buyer']]) {
+           ['exporter', 'Sampel Exports', 'Sample Exports'], ['importer', 'Sample Buyer', '<b>Another Buyer']]) {
     await browser.press(`Edit the ${side}`);
     await browser.enter('[name=party_name]', name);
     await browser.see('Enter the reason for the change');

@@ -66,6 +66,8 @@ TEST(MessageFields, EveryFieldOfEveryProposedEventIsListed) {
       if (!field_option(*field).confidential_only()) continue;
       if (field->is_repeated())
         event->GetReflection()->AddMessage(event.get(), field);
+      else if (field->type() == google::protobuf::FieldDescriptor::TYPE_BOOL)
+        event->GetReflection()->SetBool(event.get(), field, true);
       else if (field->message_type() != nullptr)
         event->GetReflection()->MutableMessage(event.get(), field);
       else
