@@ -15,7 +15,7 @@ const administrator: Navigation = [['people', 'nav_people'], ['activity', 'nav_a
 /// The navigation by kind of key.
 const navigations: Record<string, Navigation> = {
   body: officer,
-  // One line has no room for the front page, to which the logo leads too.
+  // One line has no space for the front page, to which the logo leads too.
   root: [...officer.filter(([path]) => path), ...administrator],
   administrator,
   trader: [['my', 'nav_my'], ['stock', 'nav_my_stock'], ['', 'nav_front'], ['company', 'nav_company']],
