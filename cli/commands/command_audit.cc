@@ -27,6 +27,7 @@
 #include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
 #include "cli/nodes/value_reader.h"
+#include "cli/proofs/log_comparison.h"
 #include "cli/recovery/recovery_report.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/progress.h"
@@ -267,6 +268,9 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
                   ? "It contains the confidential values that your keys decrypt, so only your account may read it.\n"
                   : "The confidential values in it are NULL. To decrypt your own, add --viewing-keys FOLDER.\n");
   }
+  if (const std::string old = describe_old_log(*genesis, report->last_block_time_ms); !old.empty())
+    context.err << "warning: " << (report->blocks == 0 ? "that log has no blocks, so its age is unknown." : old)
+                << '\n';
   warn_of_earlier_forks(context, source_name);
   if (!options.keep.empty()) warn_of_earlier_forks(context, std::filesystem::path(options.keep).parent_path());
   if (!options.documents) return ExitCode::kOk;

@@ -126,12 +126,10 @@ class FileComparer {
     return records_from_mirror(*reader, file_, log, [&](std::uint64_t done, std::uint64_t) { progress.update(done); });
   }
 
-  /// Returns why the source may lack the newest blocks, or "". Real time has no meaning on a replay network.
+  /// Returns why the source may lack the newest blocks, or "".
   [[nodiscard]] std::string sign_of_lag(ComparedSource kind) const {
     if (kind == ComparedSource::kStaleNode) return "the node reports that it may be behind. Try another node.";
-    const std::chrono::milliseconds age{absl::ToUnixMillis(absl::Now()) - result_.changes.block_time.value};
-    if (age <= kComparedLogAgeMax || file_.genesis.genesis->clock() == v1::CLOCK_REPLAY) return "";
-    return "that log is more than a day old by this computer's clock. Update the mirror, or try another node.";
+    return describe_old_log(file_.genesis, result_.changes.block_time);
   }
 
   Result<void> compare() {
@@ -175,6 +173,12 @@ class FileComparer {
 LogComparison compare_file_with_log(const Context& context, const VerifiedFile& file, const std::string& tiles,
                                     const std::filesystem::path& evidence_beside) {
   return FileComparer(context, file, tiles, evidence_beside).run();
+}
+
+std::string describe_old_log(const GenesisDocument& genesis, TimeMs last_block_time) {
+  const std::chrono::milliseconds age{absl::ToUnixMillis(absl::Now()) - last_block_time.value};
+  if (age <= kComparedLogAgeMax || genesis.genesis->clock() == v1::CLOCK_REPLAY) return "";
+  return "that log is more than a day old by this computer's clock. Update the mirror, or try another node.";
 }
 
 }  // namespace kimberlite::cli

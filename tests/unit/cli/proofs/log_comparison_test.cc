@@ -252,6 +252,9 @@ TEST_F(ComparedFile, AnOldLogDoesNotShowThatAFileIsCurrent) {
   const Shown shown = verify("proof", "mirror");
   EXPECT_EQ(shown["/comparison/records"], "unknown");
   EXPECT_THAT(shown.text, AllOf(HasSubstr("more than a day old"), Not(HasSubstr("up to date"))));
+  std::ostringstream audit;
+  EXPECT_EQ(run(Words{"--home", path(""), "audit", "--tiles", path("mirror")}, audit, audit), ExitCode::kOk);
+  EXPECT_THAT(audit.str(), HasSubstr("warning: that log is more than a day old"));
 }
 
 TEST_F(ComparedFile, ANewConcernOutdatesUnchangedRecords) {
