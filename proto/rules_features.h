@@ -284,6 +284,9 @@ enum class RulesFeature : std::uint8_t {
   /// Goods that the notes trace to a closed area cannot be bought, linked to an export or shipped. A licence's area is
   /// compared as a zone's code, however it was typed.
   kClosuresFollowNotes,
+  /// A measure or closure that began after the shipment allows a replacement, if the importer is connected and the
+  /// validity does not grow.
+  kReplacementAfterRestriction,
   /// A production note needs a licence that had not expired on the day of mining, instead of on the day of entry.
   kLicenceValidWhenMined,
 };
@@ -394,6 +397,7 @@ inline constexpr auto kRulesFeatures = std::to_array<RulesFeatureRow>({
     {RulesFeature::kMinimumTolerance, "minimum_tolerance", 5},
     {RulesFeature::kHistoryIsNotBooked, "history_is_not_booked", 5},
     {RulesFeature::kClosuresFollowNotes, "closures_follow_notes", 5},
+    {RulesFeature::kReplacementAfterRestriction, "replacement_after_restriction", 5},
     {RulesFeature::kLicenceValidWhenMined, "licence_valid_when_mined", 5},
 });
 

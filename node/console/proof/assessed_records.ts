@@ -76,6 +76,7 @@ const certificate: Shape = {
   40: ['measures', ['text']],
   42: ['secondPapers', integer],
   43: ['shipDay', integer],
+  44: ['receiptDay', integer],
   45: ['earlierAcknowledgements', [acknowledgement]],
   46: ['dispute', {1: ['cause', 'text'], 2: ['atMs', integer], 5: ['closedMs', integer]}],
   57: ['contest', {1: ['cause', 'text'], 2: ['atMs', integer]}],

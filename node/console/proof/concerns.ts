@@ -20,6 +20,8 @@ const answersVersion = 4;
 /// The first rules version in which two weights can always differ by 0.01 carat.
 const minimumToleranceVersion = 5;
 const sealConditionBroken = 2;
+/// An omitted date is taken from UTC, which can differ this much from a stated local date.
+const timeZoneDays = 1;
 /// The most lost certificates that are read for one replacement.
 const lostCertificatesMax = 10;
 /// A re-export does not inherit these concerns. It has those about its origins itself, and drew no frozen carats.
@@ -121,6 +123,11 @@ function findInRecord(certificate: Message, nowMs: number, found: ProvenConcern[
   if (dispute?.closedMs === 0) found.push(concern('disputed', 'check', importer, dispute.atMs, {cause: dispute.cause}));
 }
 
+/// An office's check moves the date of a trader's receipt, whose goods may have been re-exported in between.
+function firstReceiptDay({receiptDay = 0, acknowledgement, receiptCorrections}: Message): number {
+  return acknowledgement && !receiptCorrections ? Math.min(receiptDay, dayOf(acknowledgement.atMs)) : receiptDay;
+}
+
 type AssessedKind = 'certificate'|'lot'|'licence'|'trade-note';
 
 /// The search for the concerns of one record.
@@ -156,7 +163,7 @@ class Search {
     const search = new Search(this.records, this.nowMs);
     const imported = isCertificateId(source) && this.records.find('certificate', source);
     const lot = !imported && this.records.find('lot', source);
-    if (imported) search.certificate(imported, {followsOrigins: false});
+    if (imported) search.certificate(imported, {followsSources: false});
     if (lot) search.lot(lot);
     if (search.unchecked.size > 0) this.unchecked.add('sources');
     for (const one of search.found)
@@ -215,7 +222,7 @@ class Search {
     this.attempt('restrictions', () => this.restrictions().ofAreas(participant, [area]));
   }
 
-  private certificate(certificate: Message, {followsOrigins = true} = {}): void {
+  private certificate(certificate: Message, {followsSources = true} = {}): void {
     findInRecord(certificate, this.nowMs, this.found);
     if (certificate['secondPapers'] > 0 && !this.attempt('incidents', () => this.duplicateReports(certificate)))
       this.found.push(concern('duplicate_unverified', 'check'));
@@ -228,7 +235,15 @@ class Search {
       this.attempt('sources', () => this.restrictions().ofMines(certificate));
     if (certificate['acknowledgement'] && certificate['state'] !== 'replaced')
       this.attempt('trader_reports', () => this.acknowledgement(certificate));
-    if (isRestricted && certificate['sources'].length > 0) this.unlistedOrigins(certificate, followsOrigins);
+    if (isRestricted && certificate['sources'].length > 0) this.unlistedOrigins(certificate, followsSources);
+    if (isRestricted && followsSources) this.attempt('sources', () => this.laterSource(certificate));
+  }
+
+  private laterSource({shipDay, sources}: Message): void {
+    if (shipDay === 0) return;
+    const isLater = (name: string) => firstReceiptDay(this.records.source(name) ?? {}) > shipDay + timeZoneDays;
+    const record = (sources as Message[]).map(({name}) => name as string).filter(isCertificateId).find(isLater);
+    if (record) this.found.push(concern('received_after_export', 'check', '', 0, {record}));
   }
 
   private unlistedOrigins(certificate: Message, followsOrigins: boolean): void {

@@ -67,7 +67,7 @@ export class Restrictions {
   /// Compares a certificate with the mines behind its export note. Call it after ofCertificate().
   ofMines(certificate: Message): void {
     const mines = minesBehind(this.records, certificate);
-    if (mines.length === 0) return;
+    if (mines.length === 0) return this.ofClosedDays(certificate, []);
     const {exporter, zone, shipDay, shippedMs} = certificate;
     const outside = zone ? this.mineOutsideZone(certificate, mines) : undefined;
     if (outside)
@@ -75,6 +75,7 @@ export class Restrictions {
     const shipped = shipDay || Math.floor(shippedMs / dayMs);
     const later = mines.find(({minedDay}) => shipped !== 0 && minedDay > shipped);
     if (later) this.found.push(concern('mined_after_export', 'check', '', 0, {record: later.note}));
+    this.ofClosedDays(certificate, mines);
     if (this.found.some(({code, source}) => code === 'trade_barred' && !source)) return;
     const areas = [...new Set(mines.map(({area}) => area))];
     if (!isUnshipped(certificate) || this.version < notedClosuresVersion)
@@ -142,6 +143,23 @@ export class Restrictions {
       if (fromMs <= this.nowMs && (toMs === 0 || this.nowMs < toMs) && kinds.includes(kind)) return measure;
     }
     return undefined;
+  }
+
+  /// Finds goods that were mined or shipped on a day throughout which their area was closed.
+  private ofClosedDays({basis, exporter, zone, shipDay, shippedMs}: Message, mines: MinedGoods[]): void {
+    const areas: string[] = [shippedMs === 0 ? '' : zone, ...mines.map(({area}) => area)];
+    if (basis !== productionBasis || !areas.some(Boolean)) return;
+    const closures: Message[] = this.records.find('closed-areas', exporter)?.['closures'] ?? [];
+    const covers = ({fromMs, toMs}: Message, day: number) =>
+        fromMs <= day * dayMs && (toMs === 0 || toMs >= (day + 1) * dayMs);
+    const wasClosed = (area: string, day: number) =>
+        area !== '' && closures.some((one) => covers(one, day) && isSameArea(exporter, one['zone'], area));
+    const mine = mines.find(({area, minedDay}) => wasClosed(area, minedDay));
+    if (mine) this.found.push(concern('mined_in_closure', 'check', '', 0, {record: mine.note, area: mine.area}));
+    // A local date can be a day ahead of the entry, and so fall into a closure that began after it.
+    const shipped = Math.min(shipDay || Infinity, Math.floor(shippedMs / dayMs));
+    const area = shippedMs !== 0 && areas.find((name) => wasClosed(name, shipped));
+    if (area) this.found.push(concern('shipped_in_closure', 'check', '', 0, {area}));
   }
 
   private closures(participant: string): Message[] {

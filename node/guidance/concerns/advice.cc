@@ -93,7 +93,8 @@ void drop_if_corrected(const v1::Event& event, const std::string& party, Concern
 void drop_if_amended(const StateReader& state, Assessor& assessor, const v1::Event& event, Concerns& concerns) {
   if (!event.other().Is<v1::CorrectCertificate>()) return;
   std::erase_if(concerns.list, [](const Concern& concern) {
-    return concern.source.empty() && (concern.code() == "zone_differs" || concern.code() == "mined_after_export");
+    return concern.source.empty() && (concern.code() == "zone_differs" || concern.code() == "mined_after_export" ||
+                                      concern.code() == "mined_in_closure");
   });
   if (concerns.level() != ConcernLevel::kStop) return;
   auto draft = amendment_draft(state, event);

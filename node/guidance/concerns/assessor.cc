@@ -22,6 +22,7 @@
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 
 namespace kimberlite::guidance {
@@ -31,6 +32,8 @@ namespace {
 constexpr std::size_t kRememberedSourcesMax = 20'000;
 /// The work that one assessor spends on following notes. Beyond it, they are reported as not checked.
 constexpr std::uint64_t kNoteWorkBytesMax = 16 * ledger::kEnvelopeWorkBytesMax;
+/// An omitted date is taken from UTC, which can differ this much from a stated local date.
+constexpr std::int64_t kTimeZoneDays = 1;
 
 /// Returns true for the concerns of a source that an existing re-export does not inherit. It has those about its
 /// origins itself, and cannot have drawn frozen carats.
@@ -46,6 +49,12 @@ std::set<std::string> origin_names(ledger::OriginSet origins) {
 /// Returns true if a concern's stop makes the rules refuse every draw from confirmed goods.
 bool prevents_draws(const Concern& concern) {
   return concern.code() == "contested" || concern.code() == "stock_embargoed";
+}
+
+/// An office's check moves the date of a trader's receipt, whose goods may have been re-exported in between.
+std::int32_t first_receipt_day(const v1::CertificateRecord& import) {
+  if (!import.has_acknowledgement() || import.receipt_corrections() > 0) return import.receipt_day();
+  return std::min(import.receipt_day(), day_of(TimeMs{import.acknowledgement().at_ms()}));
 }
 
 Concern without_details(const Concern& concern) {
@@ -76,6 +85,7 @@ class Assessor::Search {
     } else if (ledger::is_in_use(certificate) && certificate.state() != v1::CERTIFICATE_STATE_REPLACED) {
       if (inherits) add_sources(certificate, false, result);
       check_unlisted_origins(certificate, result);
+      attempt(Facts::kSources, result, [&] { add_later_source(certificate, result); });
     }
     return sorted(std::move(result));
   }
@@ -124,6 +134,7 @@ class Assessor::Search {
   struct SourceOrigins {
     ledger::OriginSet origins;
     std::vector<std::string> sources;
+    std::int32_t receipt_day = 0;  ///< 0 for a lot, and for a receipt that states no date.
   };
 
   static std::string key_of(const v1::CertificateRecord& certificate) {
@@ -194,12 +205,13 @@ class Assessor::Search {
   void find_in_notes(const v1::CertificateRecord& certificate, Findings& findings) {
     const ledger::Transaction records(state_);
     const ledger::NoteDraws draws = noted_draws(records, certificate);
-    if (draws.empty()) return;
+    if (draws.empty()) return find_shipment_in_closure(rules(), certificate, {}, findings);
     if (note_work_bytes_ > kNoteWorkBytesMax) throw RecordUnavailable{};
     const auto mines = ledger::mines_behind(records, draws);
     note_work_bytes_ += records.work_bytes();
     if (!mines) throw RecordUnavailable{};
     find_contradictions(rules(), certificate, *mines, findings);
+    find_shipment_in_closure(rules(), certificate, *mines, findings);
     find_closed_mines(rules(), certificate, *mines, findings);
   }
 
@@ -266,6 +278,19 @@ class Assessor::Search {
     });
   }
 
+  /// Adds a concern for the first source that was received after the re-export had left.
+  void add_later_source(const v1::CertificateRecord& certificate, Concerns& result) {
+    if (certificate.ship_day() == 0 || !is_subject_to_restrictions(certificate)) return;
+    for (const v1::Source& source : certificate.sources()) {
+      const std::string& id = source.number();
+      if (!is_certificate_id(id) || origins_of_source(id).receipt_day <= certificate.ship_day() + kTimeZoneDays)
+        continue;
+      const Finding finding{make_concern("received_after_export", ConcernLevel::kCheck, "", 0, {{"record", id}}),
+                            ledger::key_of<v1::CertificateRecord>(id)};
+      return admit({finding}, true, result);
+    }
+  }
+
   void inherit(const std::string& id, bool is_draft, Concerns& result) {
     const ledger::Transaction records(state_);
     const auto import = is_certificate_id(id) ? records.find<v1::CertificateRecord>(id) : std::nullopt;
@@ -291,6 +316,7 @@ class Assessor::Search {
     SourceOrigins found;
     if (const auto import = is_certificate_id(id) ? records.find<v1::CertificateRecord>(id) : std::nullopt) {
       found.origins = ledger::origins_of(*import);
+      found.receipt_day = first_receipt_day(*import);
       for (const v1::Source& source : import->sources()) found.sources.push_back(source.number());
     } else if (const auto lot = records.find<v1::LotRecord>(id)) {
       found.origins = ledger::origins_of(*lot);

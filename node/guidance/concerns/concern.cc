@@ -78,6 +78,11 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
      "The certificate names the mining zone {zone}, but the production note {record} traces its goods to {area}."},
     {"mined_after_export", "Mined after the shipment",
      "The production note {record} is dated after the shipment, so it may not cover these goods."},
+    {"mined_in_closure", "Mined during a closure",
+     "The goods of the production note {record} were mined while the area {area} was closed."},
+    {"shipped_in_closure", "Shipped during a closure", "The goods left while their mining area {area} was closed."},
+    {"received_after_export", "Source received after the shipment",
+     "The source {record} was received after this re-export had left, so it may not cover these goods."},
     {"licence_revoked", "Licence revoked", "{participant} revoked the licence {licence}."},
     {"note_not_covered", "Note not covered by its licence",
      "The licence {licence} was corrected, and its kind or last day no longer covers this production or purchase "

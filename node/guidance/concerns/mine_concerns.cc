@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "node/ledger/certificate/ship.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/closed_areas.h"
 #include "node/ledger/state_key.h"
@@ -10,9 +11,6 @@
 
 namespace kimberlite::guidance {
 namespace {
-
-/// The most replaced certificates that are searched for an export note, as in a chain of custody.
-constexpr int kNotedReplacementsMax = 100;
 
 /// A certificate can name only one zone, so one mine in it suffices, unless a measure excludes another mine's area.
 const ledger::MinedGoods* mine_outside_zone(const ledger::Context& context, const v1::CertificateRecord& certificate,
@@ -32,17 +30,41 @@ const ledger::MinedGoods* mine_outside_zone(const ledger::Context& context, cons
   return nullptr;
 }
 
+void find_mining_in_closure(const ledger::Context& context, const std::string& participant,
+                            const std::vector<ledger::MinedGoods>& mines, Findings& findings) {
+  if (participant.empty() || std::ranges::all_of(mines, [](const auto& mine) { return mine.area.empty(); })) return;
+  const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, participant);
+  const auto mine = std::ranges::find_if(
+      mines, [&](const auto& one) { return ledger::closure_on_day(areas, one.area, one.mined_day) != nullptr; });
+  if (mine == mines.end()) return;
+  findings.push_back(
+      {make_concern("mined_in_closure", ConcernLevel::kCheck, "", 0, {{"record", mine->note}, {"area", mine->area}}),
+       ledger::key_of<v1::LicenceRecord>(mine->licence)});
+}
+
 }  // namespace
 
-ledger::NoteDraws noted_draws(const ledger::Transaction& records, v1::CertificateRecord certificate) {
+ledger::NoteDraws noted_draws(const ledger::Transaction& records, const v1::CertificateRecord& certificate) {
   if (certificate.basis() != v1::BASIS_PRODUCTION) return {};
-  auto note = records.find<v1::ExportNoteRecord>(certificate.number());
-  for (int passed = 0; !note && !certificate.replaces().empty() && passed < kNotedReplacementsMax; ++passed) {
-    note = records.find<v1::ExportNoteRecord>(certificate.replaces());
-    if (!note)
-      certificate = records.find<v1::CertificateRecord>(certificate.replaces()).value_or(v1::CertificateRecord());
-  }
+  const auto note = ledger::find_export_note(records, certificate);
   return note && note->released_ms() == 0 ? note->sources() : ledger::NoteDraws();
+}
+
+void find_shipment_in_closure(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                              const std::vector<ledger::MinedGoods>& mines, Findings& findings) {
+  if (certificate.basis() != v1::BASIS_PRODUCTION || certificate.shipped_ms() == 0) return;
+  std::vector<std::string> names{certificate.zone()};
+  for (const ledger::MinedGoods& mine : mines) names.push_back(mine.area);
+  std::erase(names, "");
+  if (names.empty()) return;
+  // A local date can be a day ahead of the entry, and so fall into a closure that began after it.
+  const std::int32_t day = std::min(ledger::day_of_shipment(certificate), day_of(TimeMs{certificate.shipped_ms()}));
+  const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, certificate.exporter());
+  const auto area = std::ranges::find_if(
+      names, [&](const std::string& name) { return ledger::closure_on_day(areas, name, day) != nullptr; });
+  if (area == names.end()) return;
+  findings.push_back({make_concern("shipped_in_closure", ConcernLevel::kCheck, "", 0, {{"area", *area}}),
+                      ledger::key_of<v1::ClosedAreasRecord>(certificate.exporter())});
 }
 
 void find_contradictions(const ledger::Context& context, const v1::CertificateRecord& certificate,
@@ -52,12 +74,12 @@ void find_contradictions(const ledger::Context& context, const v1::CertificateRe
     findings.push_back({make_concern("zone_differs", ConcernLevel::kCheck, "", 0,
                                      {{"zone", certificate.zone()}, {"record", mine->note}, {"area", mine->area}}),
                         ledger::key_of<v1::LicenceRecord>(mine->licence)});
-  const std::int32_t shipped =
-      certificate.ship_day() != 0 ? certificate.ship_day() : day_of(TimeMs{certificate.shipped_ms()});
+  const std::int32_t shipped = ledger::day_of_shipment(certificate);
   const auto later = std::ranges::find_if(mines, [&](const auto& mine) { return mine.mined_day > shipped; });
   if (shipped != 0 && later != mines.end())
     findings.push_back({make_concern("mined_after_export", ConcernLevel::kCheck, "", 0, {{"record", later->note}}),
                         ledger::key_of<v1::TradeNoteRecord>(later->note)});
+  find_mining_in_closure(context, certificate.exporter(), mines, findings);
 }
 
 }  // namespace kimberlite::guidance

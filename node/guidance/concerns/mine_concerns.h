@@ -10,11 +10,15 @@
 
 namespace kimberlite::guidance {
 
-/// Returns the draws of the export note that covers the certificate's goods, if any. Unlike ledger::find_export_note(),
-/// it reads only the records that an evidence file has.
-ledger::NoteDraws noted_draws(const ledger::Transaction& records, v1::CertificateRecord certificate);
+/// Returns the draws of the export note that covers the certificate's goods, if any.
+ledger::NoteDraws noted_draws(const ledger::Transaction& records, const v1::CertificateRecord& certificate);
 
-/// Appends a concern if the mines contradict the certificate's zone, and one if they contradict its date of shipment.
+/// Appends a concern if the goods left while their zone, or the area of one of the mines, was closed.
+void find_shipment_in_closure(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                              const std::vector<ledger::MinedGoods>& mines, Findings& findings);
+
+/// Appends a concern for each of these that the mines contradict: the certificate's zone, its date of shipment, and its
+/// exporter's closures. Skips those that the certificate does not state.
 void find_contradictions(const ledger::Context& context, const v1::CertificateRecord& certificate,
                          const std::vector<ledger::MinedGoods>& mines, Findings& findings);
 

@@ -10,9 +10,9 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "node/guidance/empty_field.h"
-#include "node/guidance/rules_view.h"
 #include "node/guidance/source_origins.h"
 #include "node/guidance/verdicts/certificate_ids.h"
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/controls/notes.h"
 #include "node/ledger/corrections/draws.h"
@@ -76,8 +76,8 @@ void align_amounts(const StateReader& state, const v1::CertificateRecord& certif
   if (weight == certificate.weight_centicarats()) return;
   if (!given.contains("sources") && event.sources_size() == 1) event.mutable_sources(0)->set_weight_centicarats(weight);
   if (given.contains("notes") || certificate.basis() != v1::BASIS_PRODUCTION) return;
-  RulesView rules(state, TimeMs{});
-  if (const auto note = ledger::find_export_note(rules.context(), certificate); note && note->sources_size() == 1) {
+  if (const auto note = ledger::find_export_note(ledger::Transaction(state), certificate);
+      note && note->sources_size() == 1) {
     *event.mutable_notes() = note->sources();
     event.mutable_notes(0)->set_weight_centicarats(weight);
   }
@@ -194,13 +194,23 @@ void restate_trade_note(const ledger::Transaction& records, const boost::json::o
 
 }  // namespace
 
-v1::CorrectReceipt restated_receipt(const v1::CertificateRecord& certificate) {
+v1::CorrectReceipt restated_receipt(const v1::CertificateRecord& certificate, const std::string& supplement) {
   v1::CorrectReceipt event;
   event.set_corrections(certificate.corrections());
-  event.set_weight_centicarats(certificate.received_centicarats());
-  event.set_value_cents(certificate.received_value_cents());
-  event.set_parcels(certificate.received_parcels());
-  event.set_receipt_day(certificate.receipt_day());
+  event.set_supplement(supplement);
+  if (supplement.empty()) {
+    event.set_weight_centicarats(certificate.received_centicarats());
+    event.set_value_cents(certificate.received_value_cents());
+    event.set_parcels(certificate.received_parcels());
+    event.set_receipt_day(certificate.receipt_day());
+  } else if (const v1::Delivery* delivery = ledger::find_delivery(certificate, supplement)) {
+    event.set_weight_centicarats(delivery->weight_centicarats());
+    event.set_value_cents(delivery->value_cents());
+    event.set_parcels(delivery->parcels());
+    event.set_receipt_day(delivery->receipt_day());
+  } else {
+    event.set_cancel(true);
+  }
   return event;
 }
 
@@ -218,8 +228,8 @@ std::optional<v1::Event> complete_restatement(const StateReader& state, std::str
   }
   v1::CorrectReceipt receipt;
   if (!event.other().UnpackTo(&receipt)) return std::nullopt;
-  v1::CorrectReceipt unchanged =
-      restated_receipt(records.find<v1::CertificateRecord>(receipt.number()).value_or(v1::CertificateRecord()));
+  v1::CorrectReceipt unchanged = restated_receipt(
+      records.find<v1::CertificateRecord>(receipt.number()).value_or(v1::CertificateRecord()), receipt.supplement());
   copy_omitted_fields(receipt, unchanged, typed);
   return make_event(receipt);
 }

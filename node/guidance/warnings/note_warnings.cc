@@ -8,10 +8,8 @@
 #include "node/guidance/rules_view.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/mines.h"
-#include "node/ledger/lookups/closed_areas.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/base/json_object.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
@@ -31,40 +29,13 @@ void warn_of_old_production(std::int32_t mined_day, TimeMs now, std::vector<Even
                       concat({"The date of mining, ", date, ", is more than a year ago. Check the year."})});
 }
 
-/// The rules refuse such a note, but it can stem from earlier rules, or its licence can have been corrected.
-void warn_of_mining_in_closure(const ledger::Context& context, const std::vector<ledger::MinedGoods>& mines,
-                               std::vector<EventWarning>& warnings) {
-  const auto licence = context.transaction.find<v1::LicenceRecord>(mines.front().licence);
-  if (!licence) return;
-  const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, licence->participant());
-  for (const ledger::MinedGoods& mine : mines) {
-    if (ledger::require_open_when_mined(areas, mine.area, mine.mined_day)) continue;
-    warnings.push_back({"mined_in_closure",
-                        {{"record", mine.note}, {"area", mine.area}},
-                        concat({"The goods of the production note ", mine.note, " were mined while the area ",
-                                mine.area, " was closed."})});
-    return;
-  }
-}
-
-/// Returns nullopt if the tables are unavailable.
-std::optional<boost::json::array> look_up_rows(const TableLookup& tables, const std::string& query) {
-  const auto found = tables ? tables(query) : std::nullopt;
-  if (!found) return std::nullopt;
-  const auto response = parse_object(found->json, "response");
-  const boost::json::value* rows = response ? response->if_contains("rows") : nullptr;
-  if (rows == nullptr || !rows->is_array()) return std::nullopt;
-  return rows->get_array();
-}
-
-/// `certificate` has the zone and the date of shipment to compare, if any.
+/// `certificate` has the exporter, the zone and the date of shipment to compare, if any.
 void warn_of_mines(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
                    const ledger::NoteDraws& draws, std::vector<EventWarning>& warnings) {
   const auto mines = ledger::mines_behind(ledger::Transaction(state), draws);
   if (!mines || mines->empty()) return;
   Findings findings;
   RulesView rules(state, now);
-  warn_of_mining_in_closure(rules.context(), *mines, warnings);
   find_contradictions(rules.context(), certificate, *mines, findings);
   for (const Finding& found : findings)
     warnings.push_back({found.concern.code(), found.concern.values, describe(found.concern)});
@@ -75,12 +46,21 @@ void warn_of_mines(const StateReader& state, TimeMs now, const v1::CertificateRe
                                 ". Check why it was revoked."})});
 }
 
+void warn_of_purchase(const StateReader& state, TimeMs now, const v1::PurchaseNote& purchase,
+                      std::vector<EventWarning>& warnings) {
+  v1::CertificateRecord goods;
+  if (is_record_id(purchase.licence()))
+    if (const auto licence = ledger::Transaction(state).find<v1::LicenceRecord>(purchase.licence()))
+      goods.set_exporter(licence->participant());
+  warn_of_mines(state, now, goods, purchase.sources(), warnings);
+}
+
 }  // namespace
 
 void add_note_warnings(const StateReader& state, const v1::Event& event, TimeMs now,
                        std::vector<EventWarning>& warnings) {
   if (v1::ProductionNote note; event.other().UnpackTo(&note)) warn_of_old_production(note.mined_day(), now, warnings);
-  if (v1::PurchaseNote note; event.other().UnpackTo(&note)) warn_of_mines(state, now, {}, note.sources(), warnings);
+  if (v1::PurchaseNote note; event.other().UnpackTo(&note)) warn_of_purchase(state, now, note, warnings);
 
   v1::ExportNote link;
   v1::CorrectCertificate details;
@@ -106,7 +86,8 @@ void add_note_warnings(const StateReader& state, const v1::Event& event, TimeMs 
     certificate->set_zone(details.zone());
     certificate->set_ship_day(details.ship_day());
   } else if (!links) {
-    // A shipment does not change the zone, so the certificate's concerns already cover it.
+    // A shipment changes neither the zone nor the mines, so the certificate's concerns already cover them.
+    certificate->clear_exporter();
     certificate->clear_zone();
     certificate->set_ship_day(event.certificate_ship().ship_day());
   }

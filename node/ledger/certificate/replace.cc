@@ -1,6 +1,8 @@
 // The event handler that replaces a lost certificate. The new certificate takes over the weight, the sources, the
 // shipment date and the bookings, so that the shipment counts only once in the statistics.
+#include <cstdint>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
@@ -8,12 +10,15 @@
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/ship.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/mines.h"
 #include "node/ledger/controls/notes.h"
+#include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
+#include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -26,6 +31,37 @@ Result<v1::CertificateRecord> load_lost(const Context& context, const v1::Certif
   return lost;
 }
 
+Result<void> require_goods_may_leave(const Context& context, const v1::CertificateRecord& lost) {
+  TRY(require_from_open_areas(context, lost));
+  return context.has(RulesFeature::kReplacementChecksTradeBars) ? require_may_trade(context, lost) : Result<void>();
+}
+
+/// Lets a shipment that left before the restriction `bar` complete, unless the new paper could cover other goods. It
+/// could if it were valid for longer, or if the importer could not see that the lost one is no longer valid.
+Result<void> check_despite_restriction(const Context& context, const v1::CertificateRecord& lost,
+                                       std::int32_t expiry_day, const Error& bar) {
+  const std::string importer = acting_participant(context, lost.importer());
+  if (bar.reason == Reason::TOO_COSTLY || !is_member(context, context.signer.party()) || !is_member(context, importer))
+    return std::unexpected(bar);
+  const auto refuse = [&](const char* field, std::string_view advice) {
+    return fail(bar.reason, field, concat({"these goods could not be exported today, ", advice}));
+  };
+  const auto may_leave = [&](const Context& then) { return require_goods_may_leave(then, lost); };
+  if (!require_allowed_during(context, day_of_shipment(lost), "", may_leave))
+    return refuse("replaces", "nor on their date of shipment. Ask the importer to hold them if they arrive.");
+  if (is_unconnected(context, importer))
+    return refuse("replaces",
+                  "and the importer is not connected, so a second certificate could be used for other goods. Undo the "
+                  "loss (event correct.undo), and send the importing authority a copy of the first.");
+  if (lost.expiry_day() <= today(context))
+    return refuse("replaces",
+                  "so the certificate's validity cannot be renewed. The importer can still record the arrival under "
+                  "the lost number (event cert.arrive).");
+  if (expiry_day <= lost.expiry_day()) return {};
+  return refuse("expiry_day", concat({"so the replacement must expire with the lost certificate. Give the expiry date ",
+                                      format_date(lost.expiry_day()), "."}));
+}
+
 Result<void> check_replacement(const Context& context, const v1::CertificateRecord& lost,
                                const v1::CertificateReplace& event) {
   TRY(require_unissued(context, event.number()));
@@ -35,8 +71,9 @@ Result<void> check_replacement(const Context& context, const v1::CertificateReco
                 "the weight, value or importer differs from the lost certificate");
   TRY(require_own_number(context, event.number()));
   TRY(require_dates(context, event.issue_day(), event.expiry_day()));
-  TRY(require_from_open_areas(context, lost));
-  return context.has(RulesFeature::kReplacementChecksTradeBars) ? require_may_trade(context, lost) : Result<void>();
+  Result<void> allowed = require_goods_may_leave(context, lost);
+  if (allowed || !context.has(RulesFeature::kReplacementAfterRestriction)) return allowed;
+  return check_despite_restriction(context, lost, event.expiry_day(), allowed.error());
 }
 
 }  // namespace
@@ -61,9 +98,9 @@ Result<void> apply(Context& context, const v1::CertificateReplace& event) {
   record.clear_last_correction();
   record.clear_receipt_corrections();
   record.clear_proposals();
-  // The search for an export note passes only a few replacements, and the goods must not lose their mines.
-  if (context.has(RulesFeature::kClosuresFollowNotes) && find_export_note(context, lost) &&
-      !find_export_note(context, record))
+  // The search for an export note has a limit, and the goods must not lose their mines.
+  if (context.has(RulesFeature::kClosuresFollowNotes) && find_export_note(context.transaction, lost) &&
+      !find_export_note(context.transaction, record))
     return fail(Reason::RECORD_FULL, "replaces",
                 "this certificate has been replaced too often to keep its export note. If the goods or the certificate "
                 "are found, undo the loss (event correct.undo).");

@@ -22,6 +22,10 @@ Result<v1::CertificateRecord> first_certificate_of(const Context& context, v1::C
   return certificate;
 }
 
+std::int32_t day_of_shipment(const v1::CertificateRecord& certificate) {
+  return certificate.ship_day() != 0 ? certificate.ship_day() : day_of(TimeMs{certificate.shipped_ms()});
+}
+
 Result<ShipDays> possible_ship_days(const Context& context, const v1::CertificateRecord& certificate) {
   if (certificate.replaces().empty()) return ShipDays{certificate.issue_day(), certificate.expiry_day()};
   TRY_ASSIGN(const v1::CertificateRecord first, first_certificate_of(context, certificate));

@@ -28,4 +28,7 @@ Result<ShipDays> possible_ship_days(const Context& context, const v1::Certificat
 Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certificate,
                             const v1::CertificateShip& event, bool is_correction);
 
+/// Returns the stated date of shipment, or else the day of its entry, or 0 if the goods have not left.
+std::int32_t day_of_shipment(const v1::CertificateRecord& certificate);
+
 }  // namespace kimberlite::ledger

@@ -76,7 +76,8 @@ Result<void> require_from_open_areas(const Context& context, const NoteDraws& dr
 Result<void> require_from_open_areas(const Context& context, const v1::CertificateRecord& certificate) {
   if (!context.has(RulesFeature::kClosuresFollowNotes) || certificate.basis() != v1::BASIS_PRODUCTION) return {};
   const std::string exporter = acting_participant(context, certificate.exporter());
-  const auto note = has_closed_area(context, exporter) ? find_export_note(context, certificate) : std::nullopt;
+  const auto note =
+      has_closed_area(context, exporter) ? find_export_note(context.transaction, certificate) : std::nullopt;
   if (!note) return {};
   Result<void> open = check_areas_behind(context, exporter, note->sources());
   if (!open) open.error().field = "number";

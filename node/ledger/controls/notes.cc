@@ -24,6 +24,9 @@
 namespace kimberlite::ledger {
 namespace {
 
+/// The most replaced certificates that are searched for an export note, as in a chain of custody.
+constexpr int kNotedReplacementsMax = 100;
+
 void store(Context& context, const v1::TradeNoteRecord& note) {
   context.transaction.store(key_of<v1::TradeNoteRecord>(note.id()), note);
 }
@@ -73,8 +76,21 @@ Result<void> require_covered(const Context& context, const v1::TradeNoteRecord& 
 
 /// A replacement whose shipment was undone keeps the note of the lost certificate.
 bool has_export_note(const Context& context, const v1::CertificateRecord& certificate) {
-  if (!certificate.replaces().empty()) return find_export_note(context, certificate).has_value();
+  if (!certificate.replaces().empty()) return find_export_note(context.transaction, certificate).has_value();
   return context.transaction.contains(key_of<v1::ExportNoteRecord>(certificate.number()));
+}
+
+/// Earlier rules keep their own search, because both its limit and its reads decide how old logs replay.
+std::optional<v1::ExportNoteRecord> find_note_to_release(const Context& context, v1::CertificateRecord certificate) {
+  if (context.has(RulesFeature::kClosuresFollowNotes)) return find_export_note(context.transaction, certificate);
+  constexpr int kReplacementChainMax = 10;
+  for (int depth = 0; depth < kReplacementChainMax; ++depth) {
+    if (auto note = context.transaction.find<v1::ExportNoteRecord>(certificate.number())) return note;
+    auto lost = context.transaction.find<v1::CertificateRecord>(certificate.replaces());
+    if (!lost) break;
+    certificate = *std::move(lost);
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -122,19 +138,18 @@ Result<std::int64_t> draw_notes(Context& context, const NoteDraws& sources) {
     return fail(Reason::BAD_AMOUNT, "sources",
                 "no sources are given. List the production or purchase notes that the goods come from, with the carats "
                 "from each.");
-  TRY(require_from_open_areas(context, sources));
   return sum;
 }
 
-std::optional<v1::ExportNoteRecord> find_export_note(const Context& context, v1::CertificateRecord certificate) {
-  constexpr int kReplacementChainMax = 10;
-  for (int depth = 0; depth < kReplacementChainMax; ++depth) {
-    if (auto note = context.transaction.find<v1::ExportNoteRecord>(certificate.number())) return note;
-    auto lost = context.transaction.find<v1::CertificateRecord>(certificate.replaces());
-    if (!lost) break;
-    certificate = *std::move(lost);
+std::optional<v1::ExportNoteRecord> find_export_note(const Transaction& records,
+                                                     const v1::CertificateRecord& certificate) {
+  auto note = records.find<v1::ExportNoteRecord>(certificate.number());
+  std::string lost = certificate.replaces();
+  for (int passed = 0; !note && !lost.empty() && passed < kNotedReplacementsMax; ++passed) {
+    note = records.find<v1::ExportNoteRecord>(lost);
+    if (!note) lost = records.find<v1::CertificateRecord>(lost).value_or(v1::CertificateRecord()).replaces();
   }
-  return std::nullopt;
+  return note;
 }
 
 void return_to_note(Context& context, const std::string& id, std::int64_t weight) {
@@ -176,6 +191,7 @@ Result<void> apply(Context& context, const v1::PurchaseNote& event) {
   TRY_ASSIGN(const auto buyer,
              load_valid_licence(context, event.licence(), {"buyer", "exporter"}, day_of(context.now)));
   TRY_ASSIGN(const auto carats, draw_notes(context, event.sources()));
+  TRY(require_from_open_areas(context, event.sources()));
   v1::TradeNoteRecord note;
   note.set_id(event.id());
   note.set_participant(context.signer.party());
@@ -231,6 +247,7 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
                         " already has an export note, which lists the production or purchase notes of its goods. A "
                         "certificate can have only one export note."}));
   TRY_ASSIGN(const auto carats, draw_notes(context, event.sources()));
+  TRY(require_from_open_areas(context, event.sources()));
   if (carats != certificate.weight_centicarats())
     return fail(
         Reason::SOURCES_NOT_EQUAL, "sources",
@@ -247,7 +264,7 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
 Result<void> apply(Context& context, const v1::ExportRelease& event) {
   TRY(require_member_exporting_office(context));
   TRY_ASSIGN(const auto certificate, load_own_export(context, event.number()));
-  auto exported = find_export_note(context, certificate);
+  auto exported = find_note_to_release(context, certificate);
   if (!exported)
     return fail(Reason::NOT_FOUND, "number",
                 concat({"the certificate ", event.number(),

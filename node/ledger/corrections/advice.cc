@@ -1,6 +1,7 @@
 #include "node/ledger/corrections/advice.h"
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "node/ledger/certificate/steps.h"
@@ -65,10 +66,27 @@ std::string advice_on_certificate(const v1::CertificateRecord& certificate, cons
   }
 }
 
-std::string advice_on_restriction(const EventContent& event) {
-  if (event.kind->name == "cert.ship")
+/// No certificate covers goods that left against a restriction, so the ledger records them as the reason for its end.
+std::string advice_on_barred_departure(const Context& context, const EventContent& event) {
+  const auto certificate = context.transaction.load<v1::CertificateRecord>(required_record_key(event));
+  if (!certificate) return {};
+  const bool is_shipped = certificate->shipped_ms() != 0;
+  return concat({"If the goods left despite the restriction, tell the importer and the Chair, and ",
+                 is_shipped ? "cancel the shipment with that reason (event correct.cancel)."
+                            : "void the certificate with that reason (event cert.void).",
+                 certificate->sources().empty() ? "" : " Then write off their carats as lost (event stock.write_off).",
+                 is_shipped ? " If they have arrived, attach a note instead (event cert.note)." : ""});
+}
+
+std::string advice_on_restriction(const Context& context, const EventContent& event, std::string_view field) {
+  const std::string_view name = event.kind->name;
+  if (field == "ship_day" && (name == "cert.ship" || name == "correct.certificate"))
+    return advice_on_barred_departure(context, event);
+  if (field.ends_with("_day")) return {};
+  if (name == "cert.ship")
     return "If the goods left before this restriction began, enter the date of shipment as a correction (event "
-           "correct.certificate), which the importer or a motion must also sign.";
+           "correct.certificate), which the importer or a motion must also sign. " +
+           advice_on_barred_departure(context, event);
   const auto* issue = dynamic_cast<const v1::CertificateIssue*>(event.message);
   if (issue == nullptr || issue->basis() != v1::BASIS_REEXPORT || !issue->late_cause().empty()) return {};
   return "The goods may not leave until it is lifted. If they left before it began, give the true issue date and the "
@@ -78,11 +96,11 @@ std::string advice_on_restriction(const EventContent& event) {
 std::string correction_advice(const Context& context, const EventContent& event, const Error& error) {
   const Reason reason = error.reason;
   const std::string_view name = event.kind->name;
-  if (name.starts_with("correct.")) return {};
   if (reason == Reason::ORIGIN_EMBARGOED || reason == Reason::EXPORTER_EMBARGOED ||
       reason == Reason::IMPORTER_EMBARGOED || reason == Reason::ZONE_NOT_ALLOWED ||
       (reason == Reason::IMPORTER_NOT_PARTICIPANT && name == "cert.ship"))
-    return error.field.ends_with("_day") ? "" : advice_on_restriction(event);
+    return advice_on_restriction(context, event, error.field);
+  if (name.starts_with("correct.")) return {};
   if (reason == Reason::SOURCE_OVERDRAWN && !proposes_correction(*event.message))
     return concat({"If the source's own weight is wrong, correct it first (event ",
                    name == "cert.issue" || name == "stock.write_off" ? "correct.receipt" : "correct.note", ")."});

@@ -1,9 +1,8 @@
-// Amendments of a certificate and of its receipt. Each checks only the fields that it changes.
+// Amendments of a certificate. Each checks only the fields that it changes.
 #include <algorithm>
 #include <cstdint>
 #include <string>
 
-#include "node/ledger/certificate/adoption.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/issue.h"
@@ -172,7 +171,7 @@ Result<void> CertificateChange::amend_provenance(const v1::CorrectCertificate& e
   // Stones must not leave a closed area on paper either.
   if (!before_.zone().empty() && event.zone() != before_.zone())
     TRY(require_area_open(context_, actor(Side::kExporter), before_.zone()));
-  const auto noted = find_export_note(context_, before_);
+  const auto noted = find_export_note(context_.transaction, before_);
   if (!noted || !are_same_draws(noted->sources(), event.notes())) new_notes_ = event.notes();
   return {};
 }
@@ -259,42 +258,6 @@ Result<void> CertificateChange::amend(const v1::CorrectCertificate& event) {
     TRY(require_registered_trader(context_, before_.exporter(), event.exporter_trader(), "exporter_trader"));
   after_.set_exporter_trader(event.exporter_trader());
   return set_importing_trader(event.importer_trader());
-}
-
-Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
-  TRY(require_state(context_, after_));
-  const bool is_from_paper = after_.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY;
-  TRY(correct_as(is_from_paper ? Side::kExporter : Side::kImporter, after_.received_ms(), "the receipt"));
-  // Undoing the adoption would leave the new figures as the exporter's word.
-  if (is_adopted(after_)) change_.needed.push_back({v1::SIGNER_ROLE_EXPORTER, {actor(Side::kExporter)}});
-  TRY(require_valid_figures(context_, {event.weight_centicarats(), event.value_cents(), event.parcels()}));
-  after_.set_received_centicarats(event.weight_centicarats());
-  after_.set_received_value_cents(event.value_cents());
-  after_.set_received_parcels(event.parcels());
-  const bool repeats_value =
-      after_.received_values_size() == 1 && is_same_value(event.encrypted_value(), after_.received_values(0));
-  if (event.has_encrypted_value() && !repeats_value) {
-    TRY(check_received_value(context_, after_, event.encrypted_value()));
-    if (event.without_supplements() && after_.received_values_size() > 1)
-      *after_.mutable_received_values(0) = event.encrypted_value();
-    else
-      set_received_value(after_, event.encrypted_value());
-  }
-  if (after_.unchecked() && !is_unchanged()) {
-    // The figures are now the office's word, so the trader must not be able to replace them.
-    Context confirming = context_;
-    confirming.event_name = "receipt.confirm";
-    add_history_line(confirming, after_, event.cause());
-    after_.set_unchecked(false);
-    after_.set_receiving_body(context_.signer.holder());
-  }
-  if (event.receipt_day() == 0 || event.receipt_day() == after_.receipt_day()) return {};
-  const std::int32_t earliest =
-      after_.ship_day() != 0 ? std::min(after_.ship_day(), after_.issue_day()) : after_.issue_day();
-  TRY(local_day(context_, {event.receipt_day(), true, "receipt_day", true},
-                earliest - context_.network.parameters().issue_date_slack_days()));
-  after_.set_receipt_day(event.receipt_day());
-  return {};
 }
 
 }  // namespace kimberlite::ledger

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "node/ledger/certificate/dates.h"
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/issue.h"
 #include "node/ledger/certificate/receipt.h"
@@ -37,6 +38,8 @@ bool has_same_receipt(const v1::CertificateRecord& a, const v1::CertificateRecor
   return a.received_centicarats() == b.received_centicarats() && a.received_value_cents() == b.received_value_cents() &&
          a.received_parcels() == b.received_parcels() && a.receipt_day() == b.receipt_day() &&
          a.receipt_vouched_by() == b.receipt_vouched_by() &&
+         std::ranges::equal(a.deliveries(), b.deliveries(), {}, &v1::Delivery::receipt_day,
+                            &v1::Delivery::receipt_day) &&
          std::ranges::equal(a.received_values(), b.received_values(), is_same_value);
 }
 
@@ -72,6 +75,10 @@ CertificateChange::CertificateChange(Context& context, const v1::CertificateReco
 
 bool CertificateChange::revives() const {
   return !holds_its_sources(before_) && holds_its_sources(after_);
+}
+
+bool CertificateChange::adds_carats() const {
+  return revives() || after_.weight_centicarats() > before_.weight_centicarats();
 }
 
 std::string CertificateChange::actor(Side side) const {
@@ -130,7 +137,7 @@ Result<bool> CertificateChange::move_sources() {
 
 Result<bool> CertificateChange::move_notes() {
   if (after_.basis() != v1::BASIS_PRODUCTION) return false;
-  std::optional<v1::ExportNoteRecord> note = find_export_note(context_, before_);
+  std::optional<v1::ExportNoteRecord> note = find_export_note(context_.transaction, before_);
   if (!note && new_notes_.empty()) {
     if (after_.shipped_ms() == 0 || after_.weight_centicarats() <= before_.weight_centicarats() ||
         require_notes(context_, after_))
@@ -154,7 +161,8 @@ Result<bool> CertificateChange::move_notes() {
 
   if (!new_notes_.empty()) *note->mutable_sources() = new_notes_;
   const NoteDraws wanted = holds ? note->sources() : NoteDraws();
-  const Result<bool> takes_more = redraw_notes(context_, held, wanted, holds ? after_.weight_centicarats() : 0);
+  const Result<bool> takes_more =
+      redraw_notes(context_, held, wanted, holds ? after_.weight_centicarats() : 0, adds_carats());
   if (!takes_more) return fail(takes_more.error().reason, "notes", takes_more.error().message);
   note->set_released_ms(holds ? 0 : context_.now.value);
   context_.transaction.store(key_of<v1::ExportNoteRecord>(note->number()), *note);
@@ -164,6 +172,8 @@ Result<bool> CertificateChange::move_notes() {
 
 Result<void> CertificateChange::settle_receipt() {
   if (!is_confirmed(after_)) return {};
+  // Before rules version 3, a first delivery could have no value, which must not merge its supplements.
+  if (change_.record.supplement().empty() && !has_same_receipt(before_, after_)) fit_deliveries_to_totals(after_);
   const std::int64_t received = after_.received_centicarats();
   if (after_.ship_day() > before_.ship_day() && after_.receipt_day() != 0 &&
       after_.ship_day() > after_.receipt_day() + context_.network.parameters().issue_date_slack_days())
@@ -200,14 +210,26 @@ Result<void> CertificateChange::settle_receipt() {
 
 Result<void> CertificateChange::check_past_measures(const v1::CertificateRecord& goods, bool checks_all) const {
   const auto may_trade = [&](const Context& then) { return require_unrestricted(then, goods); };
+  // Otherwise replacements and corrections in turn could keep a certificate valid throughout a restriction.
+  if (!after_.replaces().empty() && after_.expiry_day() > before_.expiry_day())
+    if (const Result<void> allowed = may_trade(context_); !allowed)
+      return fail(
+          allowed.error().reason, "expiry_day",
+          "these goods could not be exported today, so a replacement cannot be extended. Keep its expiry date.");
   // These need not have passed the measures of the day on which they were entered.
   const bool is_from_past = is_recorded() || (after_.basis() == v1::BASIS_REEXPORT && !after_.late_cause().empty());
   if (checks_all || after_.issue_day() != before_.issue_day())
     TRY(is_from_past ? require_allowed_during(context_, after_.issue_day(), "issue_day", may_trade)
                      : require_allowed_on_day(at_entry(), after_.issue_day(), "issue_day", may_trade));
   if (is_recorded() || after_.shipped_ms() == 0 || (!checks_all && after_.ship_day() == before_.ship_day())) return {};
-  const std::int32_t day = after_.ship_day() != 0 ? after_.ship_day() : day_of(TimeMs{after_.shipped_ms()});
-  return require_allowed_during(context_, day, "ship_day", may_trade);
+  return require_allowed_during(context_, day_of_shipment(after_), "ship_day", may_trade);
+}
+
+bool CertificateChange::has_closed_mine() const {
+  const auto is_open = [&](const Context& then) { return require_from_open_areas(then, after_); };
+  Result<void> open = is_open(context_);
+  if (open && after_.shipped_ms() != 0) open = require_allowed_during(context_, day_of_shipment(after_), "", is_open);
+  return !open && open.error().reason == Reason::ZONE_NOT_ALLOWED;
 }
 
 Result<void> CertificateChange::check_measures(bool grows, bool takes_from_sources) {
@@ -363,9 +385,8 @@ Result<void> CertificateChange::finish() {
   TRY(settle_receipt());
 
   const OriginSet removed = origins_of(before_).without(origins_of(after_));
-  const bool grows = takes_from_sources || takes_from_notes || revives() ||
-                     after_.weight_centicarats() > before_.weight_centicarats() ||
-                     after_.importer() != before_.importer();
+  const bool adds_trade = takes_from_sources || adds_carats() || after_.importer() != before_.importer();
+  const bool grows = adds_trade || takes_from_notes;
   const bool widens = grows || !removed.empty() || after_.zone() != before_.zone();
   change_.record.set_widens(widens);
 
@@ -374,7 +395,13 @@ Result<void> CertificateChange::finish() {
   removed_origins_.add(removed);
   if (is_recorded() && !is_in_use(before_)) removed_origins_.add(origins_dropped_by(context_, after_));
   note_removed_origins(context_, removed_origins_, after_, change_);
-  TRY(check_measures(grows, takes_from_sources));
+  if (takes_from_notes && !adds_trade && !shipment_ && removed.empty() && has_closed_mine()) {
+    // This admission bars unshipped goods. For others it frees carats of an open area, so it needs a witness.
+    TRY(check_past_measures(before_, false));
+    if (after_.shipped_ms() != 0) need_independent_party();
+  } else {
+    TRY(check_measures(grows, takes_from_sources));
+  }
   if (after_.drawn_centicarats() > 0) note_added_origins(context_, origins_of(after_).without(origins_of(before_)));
   update_noted_measures();
   if (is_recorded()) settle_recording();

@@ -38,10 +38,14 @@ class CertificateChange {
 
   /// Restates the certificate. It does not read the event's `corrections` and `revision`.
   Result<void> amend(const v1::CorrectCertificate& event);
-  Result<void> amend_receipt(const v1::CorrectReceipt& event);
   Result<void> name_importing_trader(const std::string& trader);
   /// Returns true if the edits so far have changed nothing.
   [[nodiscard]] bool is_unchanged() const;
+
+  // amend_receipt.cc
+
+  /// Restates the receipt's totals, or restates or removes the supplement that the event names.
+  Result<void> amend_receipt(const v1::CorrectReceipt& event);
 
   // certificate_change.cc
 
@@ -79,10 +83,17 @@ class CertificateChange {
   Result<void> amend_printed_dates();
   Result<void> amend_issued_dates(const v1::CorrectCertificate& event);
 
+  [[nodiscard]] bool adds_carats() const;
+  /// Calls correct_as() for the side that vouches for the receipt.
+  Result<void> correct_as_receiver(std::int64_t entered_ms);
+  Result<void> amend_supplement(const v1::CorrectReceipt& event);
+
   Result<bool> move_sources();
   Result<bool> move_notes();
   Result<void> settle_receipt();
 
+  /// Returns true if the corrected notes lead to an area that is closed, or was closed on the date of shipment.
+  [[nodiscard]] bool has_closed_mine() const;
   Result<void> check_measures(bool grows, bool takes_from_sources);
   /// Checks `goods` against the measures on the certificate's dates: on all of them, or only on those that changed.
   [[nodiscard]] Result<void> check_past_measures(const v1::CertificateRecord& goods, bool checks_all) const;

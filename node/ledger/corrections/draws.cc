@@ -112,7 +112,8 @@ Result<void> require_no_cycle(const Context& context, const v1::TradeNoteRecord&
   return search_for_cycle(context, purchase.id(), purchase, sources, &v1::NoteDraw::note);
 }
 
-Result<bool> redraw_notes(Context& context, const NoteDraws& before, const NoteDraws& after, std::int64_t weight) {
+Result<bool> redraw_notes(Context& context, const NoteDraws& before, const NoteDraws& after, std::int64_t weight,
+                          bool adds_carats) {
   std::map<std::string, std::int64_t> differences;
   for (const v1::NoteDraw& source : before) differences[source.note()] -= source.weight_centicarats();
   std::int64_t total = 0;
@@ -139,6 +140,7 @@ Result<bool> redraw_notes(Context& context, const NoteDraws& before, const NoteD
     return std::unexpected(open.error());
   }
   if (!more.empty()) TRY(draw_notes(context, more));
+  if (adds_carats) TRY(require_from_open_areas(context, more));
   return !more.empty();
 }
 

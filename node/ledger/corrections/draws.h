@@ -26,7 +26,9 @@ Result<OriginSet> current_source_origins(const Context& context, const v1::Certi
 /// Fails with CORRECTION_NOT_ALLOWED if one of `sources` descends from the purchase, or with TOO_COSTLY.
 Result<void> require_no_cycle(const Context& context, const v1::TradeNoteRecord& purchase, const NoteDraws& sources);
 /// Changes the draws on notes from `before` to `after`, which must add up to `weight`, and returns true if it takes
-/// more from any. Fails like draw_notes(), or with SOURCES_NOT_EQUAL.
-Result<bool> redraw_notes(Context& context, const NoteDraws& before, const NoteDraws& after, std::int64_t weight);
+/// more from any. Fails like draw_notes() or require_from_open_areas(), or with SOURCES_NOT_EQUAL. A record can
+/// admit a source in a closed area, unless it `adds_carats`.
+Result<bool> redraw_notes(Context& context, const NoteDraws& before, const NoteDraws& after, std::int64_t weight,
+                          bool adds_carats);
 
 }  // namespace kimberlite::ledger

@@ -4,6 +4,7 @@
 
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/licences.h"
+#include "node/ledger/controls/mines.h"
 #include "node/ledger/controls/notes.h"
 #include "node/ledger/corrections/change.h"
 #include "node/ledger/corrections/draws.h"
@@ -66,20 +67,22 @@ Result<void> restate_purchase(const Context& context, const v1::CorrectNote& eve
 Result<void> restate_note(const Context& context, const v1::CorrectNote& event, v1::TradeNoteRecord& note) {
   const bool is_purchase = note.kind() == kPurchase;
   TRY(require_weight(event.weight_centicarats()));
-  const bool is_redated = event.mined_day() != note.mined_day();
   const bool is_mined_later = event.mined_day() > note.mined_day();
   TRY(is_purchase ? restate_purchase(context, event, note) : restate_production(event, note));
   const auto licence = [&](const std::string& id) { return context.transaction.find<v1::LicenceRecord>(id).value(); };
   if (event.licence() != note.licence()) TRY(require_may_leave_area(context, licence(note.licence()), "licence"));
   const bool outlasts_licence = is_mined_later && note.mined_day() > licence(note.licence()).until_day();
-  const bool adds_goods = event.licence() != note.licence() || event.weight_centicarats() > note.weight_centicarats();
-  if (adds_goods || outlasts_licence) {
+  // A closure refuses further carats, but not the admission that it covers the goods, which then get its concern.
+  const bool adds_carats = event.weight_centicarats() > note.weight_centicarats();
+  if (adds_carats || event.licence() != note.licence() || outlasts_licence) {
     // The licence may have expired since the note was entered. A revocation or a closed area counts as of today.
-    TRY(is_purchase
-            ? load_valid_licence(context, event.licence(), {"buyer", "exporter"}, day_of(TimeMs{note.noted_ms()}))
-            : load_valid_licence(context, event.licence(), {"mine", "digger"}, note.mined_day()));
+    const auto valid = is_purchase ? load_valid_licence(context, event.licence(), {"buyer", "exporter"},
+                                                        day_of(TimeMs{note.noted_ms()}))
+                                   : load_valid_licence(context, event.licence(), {"mine", "digger"}, note.mined_day());
+    if (!valid && (adds_carats || valid.error().reason != Reason::ZONE_NOT_ALLOWED))
+      return std::unexpected(valid.error());
   }
-  if (!is_purchase && (adds_goods || is_redated))
+  if (!is_purchase && adds_carats)
     TRY(require_open_when_mined(load_closed_areas(context, note.participant()), licence(event.licence()).area(),
                                 note.mined_day()));
   note.set_licence(event.licence());
@@ -134,8 +137,12 @@ Result<void> make_change(Context& context, const v1::CorrectNote& event, Change&
                 concat({"purchases or exports draw ", format_hundredths(note.drawn_centicarats()),
                         " ct from this note, which it must cover. First give them their true sources (event "
                         "correct.note or correct.certificate)."}));
-  TRY_ASSIGN(const bool takes_more, redraw_notes(context, before.sources(), note.sources(),
-                                                 note.kind() == kPurchase ? note.weight_centicarats() : 0));
+  const bool adds_carats = note.weight_centicarats() > before.weight_centicarats();
+  TRY_ASSIGN(const bool takes_more,
+             redraw_notes(context, before.sources(), note.sources(),
+                          note.kind() == kPurchase ? note.weight_centicarats() : 0, adds_carats));
+  // Admitting a source in a closed area frees carats of an open one, so one key is not enough.
+  if (takes_more && !require_from_open_areas(context, note.sources())) change.passes_deadline = true;
   if (note.weight_centicarats() != before.weight_centicarats() && note.first_weight_centicarats() == 0)
     note.set_first_weight_centicarats(before.weight_centicarats());
   note.clear_signed_ms();
@@ -143,7 +150,7 @@ Result<void> make_change(Context& context, const v1::CorrectNote& event, Change&
   context.transaction.store(key_of<v1::TradeNoteRecord>(event.id()), note);
   change.record.set_about(event.id());
   change.record.set_entered_ms(before.noted_ms());
-  change.record.set_widens(takes_more || note.weight_centicarats() > before.weight_centicarats());
+  change.record.set_widens(takes_more || adds_carats);
   *change.record.mutable_before()->mutable_note() = before;
   *change.record.mutable_after()->mutable_note() = note;
   return {};

@@ -56,18 +56,24 @@ Result<void> require_area_open(const Context& context, std::string_view particip
   return {};
 }
 
-Result<void> require_open_when_mined(const v1::ClosedAreasRecord& areas, std::string_view area,
-                                     std::int32_t mined_day) {
-  const std::int64_t start_ms = mined_day * kDayMs;
+const v1::AreaClosure* closure_on_day(const v1::ClosedAreasRecord& areas, std::string_view area, std::int32_t day) {
+  const std::int64_t start_ms = day * kDayMs;
   for (const v1::AreaClosure& closure : areas.closures())
     if (!area.empty() && closure.from_ms() <= start_ms &&
         (is_still_closed(closure) || closure.to_ms() >= start_ms + kDayMs) &&
         is_same_area(areas.participant(), closure.zone(), area))
-      return fail(Reason::ZONE_NOT_ALLOWED, "mined_day",
-                  concat({"the area ", closure.zone(), " was closed on ", format_date(mined_day),
-                          " (reason: ", closure.cause(), "), and diamonds mined during a closure cannot be entered. ",
-                          "Check the date and the licence. If both are right, do not certify the goods."}));
-  return {};
+      return &closure;
+  return nullptr;
+}
+
+Result<void> require_open_when_mined(const v1::ClosedAreasRecord& areas, std::string_view area,
+                                     std::int32_t mined_day) {
+  const v1::AreaClosure* closure = closure_on_day(areas, area, mined_day);
+  if (closure == nullptr) return {};
+  return fail(Reason::ZONE_NOT_ALLOWED, "mined_day",
+              concat({"the area ", closure->zone(), " was closed on ", format_date(mined_day),
+                      " (reason: ", closure->cause(), "), and diamonds mined during a closure cannot be entered. ",
+                      "Check the date and the licence. If both are right, do not certify the goods."}));
 }
 
 }  // namespace kimberlite::ledger

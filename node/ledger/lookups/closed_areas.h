@@ -27,6 +27,8 @@ v1::ClosedAreasRecord load_closed_areas(const Context& context, std::string_view
 /// areas is closed.
 Result<void> require_area_open(const Context& context, std::string_view participant, std::string_view zone);
 
+/// Returns the closure in `areas` that covered `area` for the whole of `day`, or null.
+const v1::AreaClosure* closure_on_day(const v1::ClosedAreasRecord& areas, std::string_view area, std::int32_t day);
 /// Fails with ZONE_NOT_ALLOWED if `area` was closed for the whole of `mined_day`, even if it has reopened since.
 Result<void> require_open_when_mined(const v1::ClosedAreasRecord& areas, std::string_view area, std::int32_t mined_day);
 

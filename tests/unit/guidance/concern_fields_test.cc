@@ -42,7 +42,7 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
      "acknowledgement earlier_acknowledgements unchecked history zone late_cause measures second_papers dispute "
      "presented_twice printed_number contest last_correction proposals revision revision_envelope_id "
      "receipt_corrections removed_origins former_importers unattested_centicarats replaces written_off_centicarats "
-     "ban_exception excepted_bans ship_day"},
+     "ban_exception excepted_bans ship_day receipt_day"},
     {"CertificateRecord", "allocated", "Every view of the sources states it. Allocation is ordinary in a trading hub."},
     {"CertificateRecord", "value_cents received_value_cents declared_value received_values earlier_values bookings",
      "Concerns reach readers who may not see prices. A warning before the receipt compares the values."},
@@ -51,8 +51,8 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"CertificateRecord", "private_digest scan_digest receipt_digest salt", "A digest states nothing about the goods."},
     {"CertificateRecord", "seals",
      "The ledger has no second report of the numbers. Officers compare them on the page."},
-    {"CertificateRecord", "issue_day receipt_day", "The rules check these dates, which statistics use."},
-    {"CertificateRecord", "arrived_ms first_weight_centicarats supplements receipt_changed_ms",
+    {"CertificateRecord", "issue_day", "The rules check this date, which statistics use."},
+    {"CertificateRecord", "arrived_ms first_weight_centicarats supplements deliveries receipt_changed_ms",
      "The history has the same facts."},
     {"CertificateRecord", "approvers technical replaced_by closing", "The state has its own verdict."},
     {"CertificateRecord", "vouched_by receipt_vouched_by",
@@ -65,7 +65,8 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"PendingCorrection", "id participant until_ms"},
     {"CorrectionRecord",
      "id about state participant cause proposed_ms until_ms ended_ms signatures step before after previous"},
-    {"CorrectionRecord", "action event removed_origins undone", "The step and the records have the same facts."},
+    {"CorrectionRecord", "action event removed_origins undone supplement",
+     "The step and the records have the same facts."},
     {"CorrectionRecord", "entered_ms late widens missing", "The rules derive the signatures from these."},
     {"CorrectionRecord", "rejected_by rejection", "A rejected correction changes nothing."},
     {"CorrectionRecord", "envelope_id bookings salt", "They state nothing about the goods."},

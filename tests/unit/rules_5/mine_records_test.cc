@@ -154,8 +154,40 @@ TEST_F(CorrectingMines, AClosureStillCoversItsDatesAfterTheAreaReopens) {
     refused("BW", event, Reason::ZONE_NOT_ALLOWED);
   EXPECT_TRUE(advice_on(link_to("BW-0000003", "P4")).contains("mined_in_closure"));
   by("BW", mined_on("P5", "2007-03-06"), mined_on("P6", "2007-03-01"), left_on("2007-03-06"));
-  refused("BW", restate("P5", {{"mined_date", "2007-03-03"}}), Reason::ZONE_NOT_ALLOWED);
+  by("BW", restate("P5", {{"mined_date", "2007-03-03"}}));
+  by("BW", link_to("BW-0000003", "P5"));
+  EXPECT_TRUE(advice_on(ship("BW-0000003")).contains("mined_in_closure"));
   refused("BW", amend(kNumber, {{"ship_date", "2007-03-03"}}), Reason::ZONE_NOT_ALLOWED);
+}
+
+TEST_F(CorrectingMines, ACorrectionCanAdmitAClosedSourceButAddsNoCaratsFromIt) {
+  by("BW", kOtherMine, kOtherProduction, restate("P1", {{"carats", "20000"}}),
+     with(production(world, kNumber, "EC"), {{"zone", "BW-B"}}), link_to(kNumber, "P3"));
+  buy("B1", "P3");
+  accept(world, root("BW"), R"({"action":"area.close","zone":"BW-A","cause":"unrest"})");
+  world.advance_days(1);
+  const World closed = world;
+  const boost::json::object true_notes{{"notes", draws({{"P1", kWeight}}, "note")}};
+  for (const v1::Event& admission : {amend(kNumber, true_notes), restate("P3", {{"licence", "L1"}})}) {
+    by("BW", admission);
+    refused("BW", ship(kNumber), Reason::ZONE_NOT_ALLOWED);
+    world = closed;
+  }
+  for (const v1::Event& more :
+       {amend(kNumber, {{"carats", "10001"}, {"notes", draws({{"P1", kWeight + 100}}, "note")}}),
+        restate("B1", {{"carats", "2"}, {"sources", draws({{"P1", 200}}, "note")}}),
+        restate("P3", {{"licence", "L1"}, {"carats", "50001"}})})
+    refused("BW", more, Reason::ZONE_NOT_ALLOWED);
+  by("BW", restate("B1", {{"sources", draws({{"P1", 100}}, "note")}}), ship(kNumber));
+  EXPECT_EQ(note("P1").drawn_centicarats(), 0) << "the purchase awaits a second key";
+
+  world.advance_days(2);
+  accept(world, root("BW"), R"({"action":"area.open","zone":"BW-A","cause":"peace"})");
+  by("BW", amend(kNumber, true_notes));
+  EXPECT_EQ(missing(), "second_key:BW importer:EC");
+  accept(world, root("BW"), signature());
+  by("EC", signature());
+  EXPECT_TRUE(advice_on(lost(kNumber)).contains("shipped_in_closure"));
 }
 
 TEST_F(CorrectingMines, ClosingAnAreaThatNoRecordNamesCausesAWarning) {
@@ -173,14 +205,14 @@ TEST_F(CorrectingMines, NeitherALowerWeightNorReplacementsShedAMine) {
   by("BW", kOtherMine, kOtherProduction, production(world, kNumber, "EC"),
      with(link_to(kNumber, "P1"), {{"sources", draws({{"P1", kWeight - 100}, {"P3", 100}}, "note")}}), ship(kNumber));
   std::string number = kNumber;
-  for (int next = 11; next < 20; ++next) {
-    const std::string replacement = "BW-00000" + std::to_string(next);
+  for (int next = 100; next < 200; ++next) {
+    const std::string replacement = "BW-0000" + std::to_string(next);
     by("BW", lost(number), test::replace(world, replacement, number, "EC"));
     number = replacement;
   }
   const World replaced = world;
   by("BW", lost(number));
-  refused("BW", test::replace(world, "BW-0000020", number, "EC"), Reason::RECORD_FULL);
+  refused("BW", test::replace(world, "BW-0000200", number, "EC"), Reason::RECORD_FULL);
   world = replaced;
   accept(world, root("BW"), R"({"action":"area.close","zone":"BW-A","cause":"unrest"})");
   refused("BW", amend(number, {{"carats", "1"}, {"notes", draws({{"P3", 100}}, "note")}}), Reason::ZONE_NOT_ALLOWED);

@@ -74,6 +74,41 @@ TEST_F(EmbargoByMotion, GoodsInTransitAreReceivedAndMarked) {
   EXPECT_EQ(certificate("ZA-0000001").measures_size(), 1);
 }
 
+using LaterRestriction = Correcting;
+
+TEST_F(LaterRestriction, AReplacementCompletesAShipmentButCoversNoOtherGoods) {
+  const auto check = [&](const AnyEvent& restriction, Reason reason) {
+    start_under_4();
+    ship_to("EC");
+    ship_to("AO", "BW-0000002");
+    by("BW", lost(kNumber), lost("BW-0000002"));
+    world.advance_days(2);
+    accept(world, root("BW"), restriction);
+    const int expiry = certificate().expiry_day();
+    const auto replacement = [&](const char* number, const char* importer, int day) {
+      return with(test::replace(world, "BW-0000003", number, importer), {{"expiry_day", day}});
+    };
+    refused("BW", replacement(kNumber, "EC", expiry), reason);
+    upgrade();
+    refused("BW", replacement(kNumber, "EC", expiry + 1), reason);
+    refused("BW", replacement("BW-0000002", "AO", expiry), reason);
+    by("BW", replacement(kNumber, "EC", expiry), undo("loss", "BW-0000002"));
+    refused("BW", amend("BW-0000003", {{"expiry_day", expiry + 1}}), reason);
+    by("EC", confirm("BW-0000003", "EC"));
+  };
+  check(impose("M-BW", "BW", v1::MEASURE_KIND_SELF_SUSPENSION, "BW"), Reason::EXPORTER_EMBARGOED);
+  check(R"({"action":"area.close","zone":"BW-A","cause":"unrest"})", Reason::ZONE_NOT_ALLOWED);
+}
+
+TEST_F(LaterRestriction, GoodsThatLeftDespiteItEndTheirCertificate) {
+  by("BW", production(world, kNumber, "EC"));
+  embargo("BW");
+  world.advance_days(5);
+  for (const v1::Event& event : {ship(kNumber), amend(kNumber, {{"ship_day", world.today() - 3}})})
+    EXPECT_TRUE(world.submit(office_key("BW"), event).refusal.value().message.contains("(event cert.void)"));
+  by("BW", void_certificate(kNumber));
+}
+
 class Banning : public Correcting {
  public:
   static v1::Event imposition(const boost::json::object& fields) {
