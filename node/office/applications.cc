@@ -6,14 +6,19 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/rules_view.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "node/office/activity/activity.h"
 #include "node/office/applications/logged_fields.h"
 #include "node/office/invitations.h"
 #include "node/office/parties/name_changes.h"
 #include "proto/base/encoding.h"
+#include "proto/base/json_object.h"
 #include "proto/crypto/digest.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::office {
 namespace {
@@ -254,6 +259,18 @@ Result<void> match_certificates(Session& session) {
   });
 }
 
+/// The error names no area, and a stated zone is left to the officer, because a trader may not read the closed areas.
+Result<void> check_zone_is_stated(const Session& session, const ApplicationContent& content) {
+  TRY_ASSIGN(const auto event, parse_object(content.event, "event"));
+  if (text_at(event, "basis") == "reexport" || event.contains("sources") || event.contains("allocated")) return {};
+  if (event.contains("zone")) return {};
+  guidance::RulesView rules(session.ledger, ledger::ledger_time(session.ledger, session.now));
+  if (ledger::require_open_zone(rules.context(), session.participant, "")) return {};
+  return fail(Reason::ZONE_NOT_ALLOWED, "zone",
+              ledger::concat({"a certificate for diamonds mined in ", session.participant,
+                              " must currently name their mining zone. Add the zone to the application."}));
+}
+
 }  // namespace
 
 Result<std::vector<Application>> list_applications(Session& session, const ApplicationFilter& filter) {
@@ -295,6 +312,7 @@ Result<Application> submit_application(Session& session, const ApplicationConten
   if (repeated) return std::move(*repeated);
   if (!earlier) TRY(check_room_for_application(session));
   TRY_ASSIGN(const auto replaced, earlier ? load_changeable_application(session, *earlier) : Application{});
+  TRY(check_zone_is_stated(session, content));
   TRY(count_daily_use(session, "applications", kSubmissionsPerDayMax));
   TRY_ASSIGN(const auto enclosures, load_enclosures(session.store, replaced, enclosed));
   TRY(check_attached_files(session, enclosures.attachments));

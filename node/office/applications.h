@@ -53,7 +53,7 @@ Result<std::optional<Application>> find_approved_application(Session& session, s
 /// Submits a new application, or a new revision of an open one. Only for traders. Fails with RECORD_FULL at a limit.
 /// If the latest submission of one of the trader's applications had the same `request_id`, nothing changes: the call
 /// returns that application, or fails with WRONG_STATE if the content differs. An empty `request_id` matches none.
-/// Also fails like check_attached_files().
+/// Also fails like check_attached_files(), and with ZONE_NOT_ALLOWED if a required mining zone is missing.
 Result<Application> submit_application(Session& session, const ApplicationContent& content,
                                        const EnclosureChange& enclosed, const std::optional<Revision>& earlier,
                                        const std::string& request_id);

@@ -72,6 +72,15 @@ TEST_F(Applications, AreApprovedWhenTheLedgerHasTheReservedNumberWithTheirDigest
   EXPECT_EQ(find_foreign_party(store_, "BW-0000001").value().value().name, "Later Name");
 }
 
+TEST_F(Applications, NameTheMiningZoneIfTheCertificateMust) {
+  const json::object earlier = applied();
+  test::accept(world_, test::root("BW"), R"({"action":"area.close","zone":"BW-A","cause":"unrest"})");
+  EXPECT_EQ(outcome(post(kTrader, "applications", submission())), "ZONE_NOT_ALLOWED zone");
+  EXPECT_EQ(act(kTrader, earlier, "submit"), "ZONE_NOT_ALLOWED zone");
+  applied(kTrader, submission({{"event", changed(goods(), {{"zone", "BW-B"}})}}));
+  applied(kTrader, submission({{"event", changed(goods(), {{"basis", "reexport"}})}}));
+}
+
 TEST_F(Applications, CanBeReturnedChangedRejectedAndWithdrawn) {
   const json::object first = applied();
   EXPECT_EQ(act(kOfficer, first, "request_changes", {{"reason", " "}}), "MISSING_FIELD reason");
