@@ -14,6 +14,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/guidance/warnings/note_warnings.h"
+#include "node/guidance/warnings/report_warnings.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
@@ -82,6 +83,15 @@ bool has_same_goods(const v1::CertificateRecord& record, const v1::CertificateIs
          are_compatible(optional_fields(record), optional_fields(issue));
 }
 
+/// Round weights are equal by chance, so they never count.
+bool has_similar_goods(const v1::CertificateRecord& record, const v1::CertificateIssue& issue) {
+  constexpr std::int64_t kRoundCenticarats = 25;
+  const std::int64_t weight = issue.weight_centicarats();
+  return weight % kRoundCenticarats != 0 && record.weight_centicarats() == weight &&
+         (record.issue_day() == issue.issue_day() ||
+          (issue.value_cents() != 0 && record.value_cents() == issue.value_cents()));
+}
+
 /// Returns the fields of a cert.record that are compared, or nullopt for another event. The exporter is not among them,
 /// because it follows from the number, which may be the mistake.
 std::optional<v1::CertificateIssue> recorded_as_issue(const v1::Event& event, const std::string& importer) {
@@ -112,6 +122,15 @@ EventWarning repeat_warning(std::string_view name, const std::string& number, st
 }
 
 }  // namespace
+
+std::optional<boost::json::array> look_up_rows(const TableLookup& tables, const std::string& query) {
+  const auto found = tables ? tables(query) : std::nullopt;
+  if (!found) return std::nullopt;
+  const auto response = parse_object(found->json, "response");
+  const boost::json::value* rows = response ? response->if_contains("rows") : nullptr;
+  if (rows == nullptr || !rows->is_array()) return std::nullopt;
+  return rows->get_array();
+}
 
 EventWarning repeat_unchecked_warning() {
   return {kRepeatUnchecked,
@@ -216,8 +235,11 @@ std::optional<EventWarning> RepeatFinder::repeat_on_ledger(const StateReader& st
       return repeat_warning("repeat_digest", *number, "Certificate ",
                             " has the same private digest, so it was issued for the same application or file. Do not "
                             "sign a second certificate unless you void that one.");
+  std::string similar;
   const auto same_goods = [&](const v1::CertificateRecord& record) {
-    return (side == Side::kImporter || record.exporter() == signer.party) && has_same_goods(record, issue);
+    if (side == Side::kExporter && record.exporter() != signer.party) return false;
+    if (similar.empty() && has_similar_goods(record, issue)) similar = record.number();
+    return has_same_goods(record, issue);
   };
   const auto number = find(candidates.by_weight.equal_range(issue.weight_centicarats()), true, same_goods);
   if (number && side == Side::kImporter)
@@ -227,7 +249,11 @@ std::optional<EventWarning> RepeatFinder::repeat_on_ledger(const StateReader& st
   if (number)
     return repeat_warning("repeat", *number, "Certificate ",
                           " has the same goods, traders and destination. Check that this is a different shipment.");
-  return is_complete ? std::nullopt : std::optional(repeat_unchecked_warning());
+  if (!is_complete) return repeat_unchecked_warning();
+  if (similar.empty()) return std::nullopt;
+  return repeat_warning("similar_certificate", similar, "Certificate ",
+                        " has the same weight, and the same value or issue date. Both will count, so check that this "
+                        "is a different shipment.");
 }
 
 std::optional<std::string> RepeatFinder::earlier_event(std::string key, EarlierEvent event, std::int32_t days_max) {
@@ -255,6 +281,9 @@ void RepeatFinder::note_ended(const v1::Event& event) {
 std::optional<EventWarning> RepeatFinder::check(const StateReader& state, const SigningParty& signer,
                                                 const v1::Event& event) {
   note_ended(event);
+  follows_certificate_event_ = follows_certificate_event_ || !event_certificate_number(event).empty();
+  if (v1::StatsTrade report; event.other().UnpackTo(&report))
+    return follows_certificate_event_ ? std::nullopt : differing_report_warning(state, tables_, signer, report);
   if (v1::AreaClose closure; event.other().UnpackTo(&closure))
     return unknown_area_warning(tables_, signer.party, closure.zone());
   if (v1::ProductionNote note; event.other().UnpackTo(&note)) {

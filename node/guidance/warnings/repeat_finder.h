@@ -8,6 +8,8 @@
 // - "repeat_record": the same for a printed certificate that is recorded, and one of the importer's other imports.
 // - "repeat_digest": a certificate that is still in use has the same `private_digest`, whatever its goods.
 // - "repeat_row": an earlier event of the same request or file has the same goods, or the same digest.
+// - "similar_certificate": no repeat was found, but such a certificate or import may be an earlier version of an edited
+//   row. It has the same weight and destination, and the same value or issue date.
 // - "repeat_unchecked": no repeat was found, but the tables were unavailable or stale, or had too many candidates.
 #pragma once
 
@@ -43,6 +45,8 @@ struct TableResponse {
 /// A callback that returns the response to a query of the tables, such as "certificates?exporter=BW", or nullopt if the
 /// tables are unavailable to the reader.
 using TableLookup = std::function<std::optional<TableResponse>(const std::string& query)>;
+/// Returns the rows of the response, or nullopt if the tables are unavailable.
+std::optional<boost::json::array> look_up_rows(const TableLookup& tables, const std::string& query);
 
 inline constexpr std::string_view kRepeatUnchecked = "repeat_unchecked";
 /// Returns the warning with that name. Its text is the same for all events, so a report needs to show it only once.
@@ -100,6 +104,7 @@ class RepeatFinder {
 
   TableLookup tables_;
   bool is_bulk_;
+  bool follows_certificate_event_ = false;        ///< If true, the tables may lack trade that a report counts.
   std::map<std::string, Candidates> candidates_;  ///< by the query that lists them
   std::size_t wasted_reads_ = 0;
   std::multimap<std::string, EarlierEvent> earlier_;  ///< by signer, and goods or digest

@@ -288,9 +288,26 @@ TEST(Warnings, FlagWhatAReportLeavesOut) {
   EXPECT_EQ(file(production, {{"carats", "10"}}), "");
   EXPECT_EQ(file(production, {{"usd", "900"}, {"cause", "the value"}}), "no_production");
   EXPECT_EQ(file(production, {{"carats", "10"}, {"cause", "the weight"}}), "replaces_report");
+  EXPECT_EQ(file(production, {{"period", "2006H2"}, {"carats", "100"}}), "weight");
   const char* annual = R"({"action":"report.annual","year":2006})";
   EXPECT_EQ(file(annual, {}), "empty_report");
   EXPECT_EQ(file(annual, {{"digest", std::string(64, 'a')}, {"cause", "the text"}}), "replaces_report");
+}
+
+TEST(Warnings, CompareATradeReportWithTheLedger) {
+  const test::World world = test::new_world(kNewestRulesVersion);
+  RepeatFinder finder([](const std::string&) {
+    return TableResponse{R"({"rows":[{"flow":"export","certificates":2,"centicarats":12000}]})"};
+  });
+  const auto warning = [&](const char* period, int certificates, const char* carats) {
+    const boost::json::object exports{{"certs", certificates}, {"carats", carats}, {"usd", "9"}};
+    const v1::Event report = test::with(R"({"action":"stats.trade"})", {{"period", period}, {"exports", exports}});
+    return finder.check(world.state(), {"BW", world.now()}, report).value_or(EventWarning()).text;
+  };
+  EXPECT_EQ(warning("2007Q2", 2, "120"), "");
+  EXPECT_TRUE(warning("2007Q2", 3, "1200").contains("exports of 1200.00 carats, but the ledger has 120.00."));
+  EXPECT_EQ(warning("1999Q4", 3, "1200"), "") << "BW had not joined yet";
+  EXPECT_NE(warning("1999Q4", 2, "12"), "");
 }
 
 TEST(Warnings, UseMediansOfTheImportedRegister) {

@@ -63,6 +63,8 @@ export const warningTexts = {
   doubt_repeat_record:
       'Your import {number} has the same goods and trader, and both will count. If they are one shipment, cancel the record with the wrong number.',
   doubt_repeat_row: 'The earlier row for {number} describes the same shipment. Check that these are different goods.',
+  doubt_similar_certificate:
+      'Certificate {number} has the same weight, and the same value or issue date. Both will count, so check that this is a different shipment.',
   doubt_repeat_unchecked: 'The check for repeated certificates could not be completed. Make sure that the same ' +
       'goods have no certificate yet.',
   doubt_no_exporter: 'The certificate names no exporter, but the Kimberley Process requires it to identify one.',
@@ -94,7 +96,7 @@ export const warningTexts = {
   doubt_unknown_origin: 'Some of these diamonds are of unknown origin. The certificate will state that.',
   doubt_several_deliveries:
       'The statistics apply this change to the first delivery, of {date}. Later deliveries keep their dates, unless ' +
-      'the new totals leave nothing for the first.',
+      'the new totals leave nothing for the first. If the mistake is in a later delivery, correct that one instead.',
   doubt_deliveries_merged:
       'The statistics will count all deliveries of these goods on {date}. To keep their dates, change the receipt ' +
       'separately, at your own government’s node.',
@@ -123,6 +125,8 @@ export const warningTexts = {
   doubt_unknown_area:
       'None of your licences or certificates names exactly the area {zone}. Check the spelling, or the intended area ' +
       'may stay open.',
+  doubt_report_differs:
+      'The report states {reported} where the ledger has {recorded}. Check all figures of the exports and imports.',
   doubt_old_production: 'The date of mining, {date}, is more than a year ago. Check the year.',
   doubt_notes_stay_drawn:
       'The carats stay drawn from their production or purchase notes. To export the goods under another ' +
