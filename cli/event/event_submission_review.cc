@@ -196,7 +196,8 @@ std::string EventSubmission::next_step_text() {
         const std::vector<v1::CertificateRecord> records = certificates_named(state, id);
         return records.empty() ? ""
                                : next_step(records.front(), guidance::unconnected_sides(state, records.front()),
-                                           has_feature(rules_version_, RulesFeature::kCorrections), has_stop);
+                                           has_feature(rules_version_, RulesFeature::kCorrections), has_stop,
+                                           guidance::lacks_export_note(state, ledger_time_, records.front()));
       })
       .value_or("");
 }

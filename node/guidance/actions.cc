@@ -18,6 +18,7 @@
 #include "node/guidance/encryption.h"
 #include "node/guidance/placeholders.h"
 #include "node/guidance/rules_view.h"
+#include "node/ledger/controls/controls.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/prices.h"
@@ -147,6 +148,7 @@ bool is_importers_event(const EventKind& event) {
 /// The duties that no certificate state lists, named as in the view `duties`.
 constexpr std::string_view kRecordReceiptDuty = "confirmation to request";
 constexpr std::string_view kAnswerContestDuty = "contest to answer";
+constexpr std::string_view kAddExportNoteDuty = "export note to add";
 
 /// Returns true if an exporter awaits the printed import confirmation. A lost certificate is replaced instead.
 bool awaits_printed_receipt(const v1::CertificateRecord& certificate, UnconnectedSides sides) {
@@ -196,8 +198,14 @@ std::string signing_party(const EventKind& event, const v1::CertificateRecord& c
   return sides.exporter && !needs_exporter ? certificate.importer() : certificate.exporter();
 }
 
-std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, UnconnectedSides sides,
-                                bool has_corrections) {
+bool lacks_export_note(const StateReader& state, TimeMs ledger_time, const v1::CertificateRecord& certificate) {
+  return certificate.state() == v1::CERTIFICATE_STATE_ISSUED &&
+         !ledger::require_notes(RulesView(state, ledger_time).context(), certificate);
+}
+
+std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, UnconnectedSides sides, bool has_corrections,
+                                bool lacks_note) {
+  if (lacks_note) return {{event_kind_named("export.note"), certificate.exporter(), std::string(kAddExportNoteDuty)}};
   const auto* state = v1::CertificateState_descriptor()->FindValueByNumber(certificate.state());
   std::vector<DueStep> steps;
   if (awaits_printed_receipt(certificate, sides))
@@ -229,8 +237,11 @@ std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo
   const auto certificate = record.starts_with(ledger::key_of<v1::CertificateRecord>())
                                ? load<v1::CertificateRecord>(state, record)
                                : std::nullopt;
+  const bool lacks_note =
+      certificate && lacks_export_note(state, ledger::ledger_time(state, place.time_ms), *certificate);
   const std::vector<DueStep> steps =
-      certificate ? next_steps(*certificate, unconnected_sides(state, *certificate)) : std::vector<DueStep>();
+      certificate ? next_steps(*certificate, unconnected_sides(state, *certificate), false, lacks_note)
+                  : std::vector<DueStep>();
   std::vector<Action> actions;
   std::vector<Action> others;
   if (const std::string motions = ledger::key_of<v1::MotionRecord>(); record.starts_with(motions))

@@ -64,6 +64,7 @@ constexpr std::pair<std::string_view, std::string_view> kOtherDuties[] = {
     {"meeting", "meeting.sign_in"},
     {"handover", "chair.handover"},
     {"review_to_confirm", "review.confirm"},
+    {"export_note_to_add", "export.note"},
     {"to_replace", "cert.replace"},
     {"discrepancy", "receipt.confirm"},
     {"stock_to_compare", "receipt.confirm"},

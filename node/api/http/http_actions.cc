@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/http_values.h"
 #include "node/guidance/actions.h"
@@ -79,17 +80,22 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   if (!hex.empty() && !key)
     return error_response({Reason::BAD_REQUEST, "key", "expected a public key of 64 hex digits"});
 
+  const auto status = backend.status();
+  if (!status) return error_response(status.error());
   const bool has_corrections = guidance::is_in_force(*snapshot, RulesFeature::kCorrections);
   json::array next;
   v1::CertificateRecord certificate;
-  if (record.starts_with(ledger::key_of<v1::CertificateRecord>()) && certificate.ParseFromString(*value))
-    for (const guidance::DueStep& step :
-         guidance::next_steps(certificate, guidance::unconnected_sides(*snapshot, certificate), has_corrections))
+  if (record.starts_with(ledger::key_of<v1::CertificateRecord>()) && certificate.ParseFromString(*value)) {
+    const std::string controls = ledger::key_of<v1::ControlsRecord>(certificate.exporter());
+    const bool lacks_note =
+        access::redacted_record(*reader, controls, snapshot->get(controls), &*snapshot).has_value() &&
+        guidance::lacks_export_note(*snapshot, TimeMs{status->ledger_time_ms()}, certificate);
+    for (const guidance::DueStep& step : guidance::next_steps(
+             certificate, guidance::unconnected_sides(*snapshot, certificate), has_corrections, lacks_note))
       next.push_back(json::object{{"event", step.event->name}, {"participant", step.party}, {"duty", step.duty}});
+  }
   ValueOpener open;
   if (certificate.has_declared_value() && access::may_open_values(*reader, certificate)) open = node_opener(backend);
-  const auto status = backend.status();
-  if (!status) return error_response(status.error());
   const auto place =
       guidance::next_block(TimeMs{status->ledger_time_ms()}, TimeMs{status->block_time_ms()}, Epoch{status->epoch()});
   json::array actions;

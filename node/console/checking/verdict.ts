@@ -19,9 +19,8 @@ function officeOf(row: Row, known: Known): string {
   return [known.get(party) ?? party, party === office ? '' : office].filter(Boolean).join(' · ');
 }
 
-/// Returns the row's text. Three of the node's texts are not among the schema's, and have their own translations.
-function textOf({verdict, state, day: date, copy, text_words: text}: Row): string {
-  if (verdict === 'not_cleared' && state === 'issued') return translate('goods_restricted');
+/// Returns the row's text. Two of the node's texts are not among the schema's, and have their own translations.
+function textOf({verdict, day: date, copy, text_words: text}: Row): string {
   if (verdict === 'cannot_tell' && !date) return translate('no_updates_yet');
   return verdict === 'altered' && copy === verdict ? translate('copy_unknown') : String(text);
 }

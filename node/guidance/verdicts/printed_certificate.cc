@@ -47,6 +47,21 @@ CertificateAssessment make_assessment(v1::PaperVerdict verdict, const v1::Histor
   return result;
 }
 
+/// Returns the step that the text of the certificate's state describes, or null. That is the issue and not its
+/// approval, and the first record of the goods at the importer and not their release from seizure.
+const v1::HistoryLine* described_step(const v1::CertificateRecord& certificate) {
+  const v1::HistoryLine* step = step_into_state(certificate);
+  if (step == nullptr) return nullptr;
+  if (step->event() == "cert.coapprove") return &certificate.history(0);
+  if (step->event() != "seizure.release") return step;
+  for (const v1::HistoryLine& line : certificate.history()) {
+    const std::string& event = line.event();
+    const bool shows_arrival = event == "cert.arrive" || event == "receipt.hold" || event == "cert.seize";
+    if (event == "cert.record" || (shows_arrival && line.correction().empty())) return &line;
+  }
+  return step;
+}
+
 /// Returns the day that the certificate states for a step, which may have been entered later, or 0 if it states none.
 std::int32_t stated_day_of(const v1::CertificateRecord& certificate, const v1::HistoryLine& step) {
   if (step.event() == "cert.issue")
@@ -89,8 +104,6 @@ constexpr auto kConcernVerdicts = std::to_array<std::pair<std::string_view, v1::
 CertificateAssessment assessment_of_concern(v1::PaperVerdict verdict, const v1::CertificateRecord& certificate) {
   CertificateAssessment result = make_assessment(verdict);
   if (verdict == v1::PAPER_VERDICT_EXPIRED) result.at = TimeMs{certificate.expiry_day() * kDayMs};
-  // The schema's text blames a party, but the cause can also be an origin or a mining area.
-  if (verdict == v1::PAPER_VERDICT_NOT_CLEARED) result.text = "A restriction currently applies to these goods.";
   if (verdict == v1::PAPER_VERDICT_BANNED) result.party = certificate.importer();
   if (verdict == v1::PAPER_VERDICT_CONTESTED) {
     result.party = certificate.exporter();
@@ -216,7 +229,7 @@ v1::PaperVerdict CertificateAssessment::headline() const {
 
 CertificateAssessment describe_state(const v1::CertificateRecord& certificate) {
   const v1::StateOption& meaning = meaning_of(certificate.state());
-  const v1::HistoryLine* step = step_into_state(certificate);
+  const v1::HistoryLine* step = described_step(certificate);
   CertificateAssessment result = make_assessment(meaning.verdict(), step, meaning.text());
   if (const std::int32_t day = step == nullptr ? 0 : stated_day_of(certificate, *step); day != 0)
     result.at = TimeMs{day * kDayMs};

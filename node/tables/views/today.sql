@@ -87,9 +87,16 @@ WITH now AS (
   SELECT substr(clock, 1, 10) AS day, confirmation_clock_days || ' days' AS time FROM tables, parameters_now
 ), steps AS (
   SELECT iif(side = 'exporter', exporter, importer) AS party, iif(side = 'exporter', importer, exporter) AS partner,
-         iif(duty_id IN ('to_arrive', 'to_confirm')
-               AND EXISTS (SELECT 1 FROM shipments_in_declared_stock s WHERE s.key = c.key),
-             'stock_to_compare', duty_id) AS duty_id,
+         CASE WHEN duty_id IN ('to_arrive', 'to_confirm')
+                   AND EXISTS (SELECT 1 FROM shipments_in_declared_stock s WHERE s.key = c.key) THEN 'stock_to_compare'
+              -- As in ledger::require_notes(), a replacement keeps the note of the lost certificate.
+              WHEN duty_id = 'to_ship' AND EXISTS (
+                SELECT 1 FROM tables CROSS JOIN controls r CROSS JOIN certificates o
+                WHERE r.key = c.exporter AND coalesce(r."from", '') <= clock AND o.key = c.key AND basis = 'production'
+                  AND NOT EXISTS (
+                    WITH RECURSIVE numbers(id) AS (SELECT o.key UNION SELECT replaces FROM numbers, certificates l WHERE l.key = id)
+                    SELECT 1 FROM numbers CROSS JOIN export_notes n WHERE n.key = id)) THEN 'export_note_to_add'
+              ELSE duty_id END AS duty_id,
          event IN ('cert.arrive', 'receipt.confirm') AS is_receipt, c.key,
          CASE WHEN shipped IS NULL THEN expiry_date WHEN c.state IN ('shipped', 'arrived', 'held')
               THEN (SELECT date(awaited_since, time) FROM described_certificates o WHERE o.key = c.key) END AS due

@@ -176,6 +176,28 @@ TEST_P(PaperAndFindings, TheStateNamesTheStatedDayOfEachStep) {
   EXPECT_EQ(text(), "1970-01-04");
 }
 
+TEST_P(PaperAndFindings, NeitherAReleaseNorAnApprovalIsTakenForAnEarlierStep) {
+  export_to("EC");
+  accept(world_, office_key("EC"), arrive(kNumber));
+  accept(world_, office_key("EC"), seize(kNumber));
+  accept(world_, office_key("EC"), release(kNumber));
+  v1::CertificateRecord certificate = world_.state().certificate(kNumber);
+  certificate.mutable_history(2)->set_at_ms(1);
+  EXPECT_EQ(describe_state(certificate).at.value, 1);
+  certificate.set_state(v1::CERTIFICATE_STATE_ISSUED);
+  certificate.mutable_history(2)->set_event("cert.coapprove");
+  EXPECT_EQ(describe_state(certificate).party, "BW");
+}
+
+TEST_P(PaperAndFindings, ARequiredExportNotePrecedesTheShipment) {
+  accept(world_, office_key("BW"), production(world_, kNumber, "EC"));
+  const v1::CertificateRecord certificate = world_.state().certificate(kNumber);
+  EXPECT_FALSE(lacks_export_note(world_.state(), world_.now(), certificate));
+  accept(world_, root("BW"), with(R"({"action":"controls.require"})", {{"from_ms", world_.now().value}}));
+  EXPECT_TRUE(lacks_export_note(world_.state(), world_.now(), certificate));
+  EXPECT_EQ(next_steps(certificate, {}, false, true).at(0).event->name, "export.note");
+}
+
 TEST_P(PaperAndFindings, OmittedSealsAreNoAccusation) {
   export_to("EC");
   v1::Event report = with(acknowledge(kNumber), {{"usd", "1.00"}});

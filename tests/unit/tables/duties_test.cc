@@ -142,6 +142,20 @@ void play_certificates(DutyScenarios& all) {
   all["to void"] = {
       "GH", monitored, "cert.deny", {issued(monitored), denied, {office_key("GH"), void_certificate(monitored)}}};
   all["to ship"] = {"BW", kNumber, "cert.issue", shipped()};
+  const ScenarioStep mined{
+      office_key("BW"),
+      dated(R"({"action":"production.note","id":"P1","licence":"L1","carats":"10000"})", {{"mined_date", 0}})};
+  all["export note to add"] = {
+      "BW",
+      kNumber,
+      "controls.require",
+      {issued(kNumber),
+       {root("BW"), R"({"action":"controls.require","from":"2006-01-01T00:00:00Z"})"},
+       {office_key("BW"), dated(R"({"action":"licence.grant","id":"L1","kind":"mine","holder":"M","area":"BW-A"})",
+                                {{"until_date", 30}})},
+       mined,
+       {office_key("BW"),
+        R"({"action":"export.note","number":"BW-0000001","sources":[{"note":"P1","carats":"10000"}]})"}}};
   all["to expire"] = {
       "BW", kNumber, "", {issued(kNumber), ScenarioStep(kValidityDays + 1), {office_key("BW"), expire(kNumber)}}};
 
