@@ -294,6 +294,7 @@ void add_viewing_key_command(CLI::App& app, Context& context) {
                    "/etc/kimberlite/kimberlited.toml or the home folder's node, if it is yours)")
       ->type_name("FILE");
   command->add_flag("--force", arguments->force, "Rotate the key even if it was registered in the last 7 days");
+  command->add_flag("--yes,-y")->description("Has no effect, because this command never asks for confirmation");
   command->footer(
       "Run this command once a year, and after your admission to a network with confidential values. It keeps the "
       "earlier keys. If it is interrupted, run it again.");

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -46,6 +47,8 @@ struct Context {
 
   /// True if a delegate signs, and the current event accepts a delegate in place of the root key.
   bool delegate_acts_as_root{};
+  /// Set for a correction: when it was proposed, which is before `now` if it has waited for signatures.
+  std::optional<TimeMs> proposed = {};
 
   /// Returns true if the rules version in force has `feature`.
   [[nodiscard]] bool has(RulesFeature feature) const { return has_feature(rules_version, feature); }

@@ -51,7 +51,8 @@ Result<void> check_not_just_rotated(const Context& context, const ClientConfig& 
                   format_time(TimeMs{record.from_ms()}) + ", less than " +
                   std::to_string(ledger::kPreviousViewingKeyDays) +
                   " days ago, so nothing was changed. If a key is lost or stolen, add --force. Events that were signed "
-                  "for an earlier key are then refused at once.");
+                  "for an earlier key are then refused at once, and pending corrections of prices may have to be "
+                  "withdrawn and proposed again.");
 }
 
 /// Copies the key to the participant's node on this machine. Returns the path of the copy, or "" if there is no such

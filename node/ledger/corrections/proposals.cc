@@ -136,6 +136,7 @@ Result<Change> make_as_proposer(const Context& context, Transaction& transaction
   Context proposing{transaction,      context.network,     proposer,           envelope_id,
                     context.chain_id, context.now,         context.block_time, context.rules_version,
                     context.epoch,    context.is_recovery, correction.action()};
+  proposing.proposed = TimeMs{correction.proposed_ms()};
   TRY(require_member(proposing));
   Change change{correction, {}};
   v1::CorrectionRecord& record = change.record;

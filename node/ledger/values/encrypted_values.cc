@@ -56,8 +56,11 @@ Result<void> check_box(const Context& context, const Viewer& viewer, std::string
     return refuse(Reason::BAD_AMOUNT, "_box",
                   concat({"a box must have ", std::to_string(kSeedBoxBytes), " bytes. Encrypt the value again."}));
   const v1::ViewingKeyRecord& key = *viewer.key;
-  const bool is_previous = serial != 0 && serial == key.serial() - 1 &&
-                           context.now.value <= key.from_ms() + kPreviousViewingKeyDays * kDayMs;
+  // A pending correction's value is in the log already, so accepting it later reveals nothing. An even older key may be
+  // lost or a thief's, and then its participant could not read the value.
+  const bool is_previous =
+      serial != 0 && serial == key.serial() - 1 &&
+      context.proposed.value_or(context.now).value <= key.from_ms() + kPreviousViewingKeyDays * kDayMs;
   if (serial == key.serial() || is_previous) return {};
   return refuse(Reason::VIEWING_KEY, "_serial",
                 concat({"the value is encrypted to viewing key ", std::to_string(serial), " of ", viewer.participant,
@@ -123,6 +126,7 @@ Result<void> check_received_value(const Context& context, const v1::CertificateR
 void set_received_value(v1::CertificateRecord& certificate, const v1::ConfidentialValue& value) {
   if (!certificate.has_declared_value()) return;
   withdraw_received_values(certificate);
+  certificate.clear_deliveries();
   *certificate.add_received_values() = value;
 }
 

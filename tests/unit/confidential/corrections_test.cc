@@ -137,6 +137,20 @@ TEST_F(CorrectedValues, ARestatementSealsTheValueForTheImportersNewKey) {
   EXPECT_EQ(declared().commitment(), commitment);
 }
 
+TEST_F(CorrectedValues, APendingPriceSurvivesOneRotationButNotTwo) {
+  export_to({"EC"});
+  accept(world_, office_key("EC"), hold(kNumber));
+  accept(world_, office_key("BW"), amend_certificate(world_, kNumber, {{"value_cents", 1'200}}));
+  const v1::Event signature = sign_correction(latest_correction(world_, kNumber));
+  for (const char* party : {"BW", "EC"}) accept(world_, root(party), register_viewing_key(party, 2));
+  world_.advance_days(8);
+  World rotated_again = world_;
+  accept(rotated_again, root("EC"), register_viewing_key("EC", 3));
+  expect_refused(rotated_again, office_key("EC"), signature, Reason::VIEWING_KEY);
+  accept(world_, office_key("EC"), signature);
+  EXPECT_EQ(seen_by(world_, "EC", kNumber).value_cents(), 1'200);
+}
+
 TEST_F(CorrectedValues, EachImporterOpensOnlyThePriceOfItsOwnDeal) {
   export_to({"EC"});
   boost::json::object fields = redirect_to("IN");
