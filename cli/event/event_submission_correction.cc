@@ -19,6 +19,7 @@
 #include "proto/base/printable.h"
 #include "proto/messages/envelope.h"
 #include "proto/messages/event.h"
+#include "proto/text/event_json.h"
 
 namespace kimberlite::cli {
 
@@ -111,6 +112,7 @@ void EventSubmission::review_correction(const SignedBytes& envelope) {
 Result<Verdict> EventSubmission::with_reexports(Result<Verdict> verdict) const {
   if (verdict && verdict->refusal && !number_.empty())
     guidance::name_blocking_reexports(make_table_lookup(config_, context_.timeout_ms()), event_,
+                                      verdict->refusal->reason, json_field_path(verdict->refusal->field),
                                       verdict->refusal->message);
   return verdict;
 }

@@ -29,10 +29,10 @@
 #include "node/runtime/mail/outbox.h"
 #include "node/runtime/mail/sendmail.h"
 #include "node/runtime/platform/clock.h"
-#include "node/runtime/platform/voting_warning.h"
 #include "node/runtime/private_data/inventory.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/files.h"
+#include "proto/base/json_object.h"
 #include "proto/base/printable.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/text/message_json.h"
@@ -77,6 +77,12 @@ std::string clock_warning() {
              : "the system clock is not synchronized. Install and enable chrony or systemd-timesyncd.";
 }
 
+/// Returns true if the running node's status states that it does not vote.
+bool reports_not_voting(const runtime::Configuration& configuration) {
+  const auto status = parse_object(fetch_from_node(configuration, "/v1/status").body, "status");
+  return status && status->contains("validator") && status->at("validator") == false;
+}
+
 void examine_node(const runtime::Configuration& configuration, std::string response, Report& report) {
   if (response.empty() && runtime::is_downloading_snapshot(configuration))
     return report.problem(
@@ -90,7 +96,8 @@ void examine_node(const runtime::Configuration& configuration, std::string respo
   for (bool first = true; !response.empty(); first = false) {
     const std::string line = response.substr(0, response.find('\n'));
     response.erase(0, line.size() + 1);
-    if (first && line == "ready" && response.contains(runtime::kNotVotingWarning))
+    // A node that only waits for its first vote has no warning.
+    if (first && line == "ready" && !response.empty() && reports_not_voting(configuration))
       report.note("node", "the node serves readers, but is not working as a validator");
     else if (first && line == "ready")
       report.ok("node", "the node is ready and making progress");

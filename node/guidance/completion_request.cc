@@ -340,7 +340,8 @@ class RequestCompleter {
         entry["correction"] = review_to_json(*correction);
       return entry;
     }
-    name_blocking_reexports(context_.tables, completed.event, outcome.error().message);
+    name_blocking_reexports(context_.tables, completed.event, reason_name(outcome.error().reason),
+                            outcome.error().field, outcome.error().message);
     EarlierEvent earlier = request_.dry_run_key ? find_earlier(one, completed.event) : EarlierEvent();
     if (plan != nullptr) plan->comparison.uncompared.merge(earlier.comparison.uncompared);
     if (plan != nullptr && earlier.explains(reason_name(outcome.error().reason))) {

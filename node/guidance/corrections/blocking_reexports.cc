@@ -7,17 +7,30 @@
 #include <vector>
 
 #include "node/guidance/stock/candidates.h"
-#include "node/ledger/stock/balances.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
+#include "proto/base/reason.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::guidance {
+namespace {
 
-void name_blocking_reexports(const TableLookup& tables, const v1::Event& event, std::string& message) {
+/// Returns true for the refusals with which the rules keep a used receipt from being lowered, replaced or removed.
+bool protects_used_receipt(std::string_view event, std::string_view reason, std::string_view field) {
+  const bool is_about_weight = field == "carats";
+  if (reason == reason_name(Reason::SOURCE_OVERDRAWN)) return is_about_weight;
+  if (reason != reason_name(Reason::WRONG_STATE)) return false;
+  if (event == "receipt.confirm") return is_about_weight;
+  return field == "number" && (event == "correct.undo" || event == "correct.cancel" || event == "receipt.withdraw");
+}
+
+}  // namespace
+
+void name_blocking_reexports(const TableLookup& tables, const v1::Event& event, std::string_view reason,
+                             std::string_view field, std::string& message) {
   constexpr int kNamedMax = 10;
-  if (!message.contains(ledger::kDrawnByReexports)) return;
+  if (!protects_used_receipt(event_name(event), reason, field)) return;
   const std::string source = event_certificate_number(event);
   if (!is_certificate_id(source)) return;
   const auto page = read_table_page(tables, absl::StrCat("draws?source=", source, "&limit=", kNamedMax), 0);

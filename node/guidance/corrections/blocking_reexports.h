@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/warnings/repeat_finder.h"
@@ -10,7 +11,9 @@
 namespace kimberlite::guidance {
 
 /// Adds the re-exports of the event's certificate to the message of a refusal that they caused. Changes nothing for
-/// other refusals, or if the tables are unavailable.
-void name_blocking_reexports(const TableLookup& tables, const v1::Event& event, std::string& message);
+/// other refusals, or if the tables are unavailable. `reason` is the name of the refusal's reason code, and `field`
+/// is its field as json_field_path() returns it.
+void name_blocking_reexports(const TableLookup& tables, const v1::Event& event, std::string_view reason,
+                             std::string_view field, std::string& message);
 
 }  // namespace kimberlite::guidance

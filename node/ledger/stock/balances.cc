@@ -25,7 +25,7 @@ std::int64_t remaining_centicarats(const v1::CertificateRecord& import) {
 }
 
 std::string describe_use(const v1::CertificateRecord& import) {
-  return clauses_on_use(import, concat({kDrawnByReexports, format_hundredths(import.drawn_centicarats()), " ct"}),
+  return clauses_on_use(import, concat({"re-exports draw ", format_hundredths(import.drawn_centicarats()), " ct"}),
                         concat({"write-offs take ", format_hundredths(import.written_off_centicarats()), " ct"}));
 }
 

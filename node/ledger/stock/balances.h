@@ -3,14 +3,10 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 
 #include "kimberlite/v1/state.pb.h"
 
 namespace kimberlite::ledger {
-
-/// The words of describe_use() by which guidance recognizes a refusal that re-exports have caused.
-inline constexpr std::string_view kDrawnByReexports = "re-exports draw ";
 
 /// Returns the carats that have left a lot or an import, by re-exports and write-offs.
 template <typename Record>

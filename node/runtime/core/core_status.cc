@@ -13,7 +13,6 @@
 #include "node/runtime/core/core.h"
 #include "node/runtime/core/stall_reason.h"
 #include "node/runtime/platform/clock.h"
-#include "node/runtime/platform/voting_warning.h"
 #include "proto/base/release.h"
 #include "proto/log/block.h"
 
@@ -159,7 +158,7 @@ CoreStatus Core::status() const {
                     .stalled = work_signalled_ && waited > std::chrono::milliseconds(kStalledDeltas * parts_.delta_ms),
                     .is_key_unlisted = !membership_.own_index() && !membership_.candidate_participant()};
   if (!out.role.empty() && !eligibility_.awaits_first_vote())
-    out.warnings.push_back(std::string(kNotVotingWarning) + out.role);
+    out.warnings.push_back("this node does not vote: " + out.role);
   const std::vector<std::string> conflicts = conflicts_.warnings();
   out.recovery_conflicts = conflicts.size();
   out.warnings.insert(out.warnings.end(), conflicts.begin(), conflicts.end());

@@ -227,6 +227,11 @@ TEST_F(Allocating, ACorrectionKeepsTheSourcesThatStillFit) {
   EXPECT_THAT(
       json::serialize(entry(correction({{"action", "correct.receipt"}, {"number", "BW-0000001"}, {"carats", "7"}}))),
       testing::HasSubstr("IN-0000001 (10.00 ct, allocated)"));
+  const auto undone = [&](const char* step) {
+    return json::serialize(entry(correction({{"action", "correct.undo"}, {"number", "BW-0000001"}, {"step", step}})));
+  };
+  EXPECT_THAT(undone("receipt"), testing::HasSubstr("The re-exports: IN-0000001"));
+  EXPECT_THAT(undone("hold"), testing::Not(testing::HasSubstr("The re-exports")));
   const json::object named = entry(correction({{"sources", json::parse(R"([{"number":"ZA-0000001","carats":"15"}])")}}))
                                  .at("event")
                                  .as_object();
