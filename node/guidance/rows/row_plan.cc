@@ -92,6 +92,21 @@ std::optional<v1::CertificateRecord> stated_by_row(const RowFacts& row, const v1
   return stated;
 }
 
+/// One cell can give both the printed and the received figure of the signer's own record. If the ledger has them alike
+/// too, an edit of that cell concerns the certificate, whose correction also changes the receipt.
+void state_shared_figures(const v1::ReceiptConfirm& receipt, const v1::CertificateRecord& record,
+                          v1::CertificateRecord& stated) {
+  if (record.received_ms() == 0 || !record.supplements().empty()) return;
+  const auto is_shared = [](std::int64_t in_own_cell, std::int64_t declared, std::int64_t received) {
+    return in_own_cell == 0 && declared != 0 && declared == received;
+  };
+  if (is_shared(stated.weight_centicarats(), record.weight_centicarats(), record.received_centicarats()))
+    stated.set_weight_centicarats(receipt.weight_centicarats());
+  if (is_shared(stated.value_cents(), record.value_cents(), record.received_value_cents()))
+    stated.set_value_cents(receipt.value_cents());
+  if (is_shared(stated.parcels(), record.parcels(), record.received_parcels())) stated.set_parcels(receipt.parcels());
+}
+
 const char* advice_on_difference(const v1::CertificateRecord& record, const std::string& party) {
   const bool is_recorded = !record.printed_number().empty();
   if (is_recorded && record.importer() == party)
@@ -160,8 +175,11 @@ RowPlan plan_for_record(const StateReader& state, const v1::CertificateRecord& r
   const bool is_recorded = !record.printed_number().empty();
   const bool is_own_record = is_recorded && record.importer() == party;
   Comparison comparison;
-  if (auto stated = row.has_made_record ? std::nullopt : stated_by_row(row, event, is_own_record))
+  if (auto stated = row.has_made_record ? std::nullopt : stated_by_row(row, event, is_own_record)) {
+    if (is_own_record && printed_event_of(row) && is_in_force(state, RulesFeature::kCorrections))
+      state_shared_figures(event.receipt_confirm(), record, *stated);
     comparison = compare_stated(*std::move(stated), event, record, is_own_record);
+  }
   if (states_unchecked_detail(event) && std::ranges::count(comparison.differences, "exporter", &Difference::field) == 0)
     comparison.compare("exporter", event.receipt_confirm().exporter(), record.exporter());
   if (comparison.differences.empty()) {

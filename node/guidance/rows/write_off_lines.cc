@@ -167,16 +167,15 @@ bool shares_reference(const v1::StockWriteOff& row, const v1::WriteOffRecord& re
 bool resembles_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord& record, bool is_later_version) {
   const int differences = main_differences(row, record);
   if (differences <= 1 || refers_to_write_off(row, record)) return true;
-  if (differences > 2 && !shares_reference(row, record)) return false;
   if (std::ranges::count(month_starts_around(row.write_off_day()), month_start_of(record.write_off_day())) == 0)
     return false;
   if (shares_reference(row, record)) return true;
   if (has_other_reference(row, record)) return false;
-  if ((row.trader() == record.trader() || row.write_off_day() == record.write_off_day()) &&
-      may_be_same_weight(row.weight_centicarats(), record.weight_centicarats()))
-    return true;
-  return is_later_version && is_row_id(record.id()) &&
-         (row.trader() == record.trader() || row.weight_centicarats() == record.weight_centicarats());
+  const bool has_same_trader = row.trader() == record.trader();
+  const bool has_close_weight = may_be_same_weight(row.weight_centicarats(), record.weight_centicarats());
+  if (is_later_version && is_row_id(record.id()))
+    return has_same_trader || has_close_weight || row.weight_centicarats() == record.weight_centicarats();
+  return differences == 2 && has_close_weight && (has_same_trader || row.write_off_day() == record.write_off_day());
 }
 
 std::set<std::string> numbers_in_cause(const std::string& cause) {

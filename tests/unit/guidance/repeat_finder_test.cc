@@ -114,6 +114,16 @@ TEST_F(RepeatedCertificates, IncludeARecordUnderAnotherNumber) {
   EXPECT_EQ(check(repeats, record("AO-0004251")), "repeat_row AO-0004521");
 }
 
+TEST_F(RepeatedCertificates, AreSimilarAfterSeveralEditsIfTheWeightIsNotRound) {
+  const auto row = [&](const char* number, std::int32_t days_later, std::int64_t cents) {
+    return test::event_of(test::production(world_.today() + days_later, number, "EC", 123'456, cents));
+  };
+  sign(row("BW-0000012", 0, 500));
+  EXPECT_EQ(check(row("BW-0000021", 0, 600)), "similar_certificate BW-0000012");
+  EXPECT_EQ(check(test::with(row("BW-0000021", 1, 500), {{"parcels", 9}})), "similar_certificate BW-0000012");
+  EXPECT_EQ(check(row("BW-0000021", 1, 600)), "");
+}
+
 TEST_F(RepeatedCertificates, AreListedBackToTheIssueDate) {
   const auto check_with = [&](const char* entered) {
     const auto endless = [&](const std::string&) {
