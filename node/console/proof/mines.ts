@@ -10,6 +10,7 @@ const replacementsMax = 100;
 export interface MinedGoods {
   note: string;
   minedDay: number;
+  notedMs: number;
   area: string;
 }
 
@@ -35,9 +36,9 @@ export function minesBehind(records: AssessedRecords, {basis, number, replaces}:
   const mines: MinedGoods[] = [];
   // A Set's iterator also visits the entries that are added during the loop.
   for (const note of notes) {
-    const {kind, licence, minedDay, sources} = records.require('trade-note', note);
+    const {kind, licence, minedDay, notedMs, sources} = records.require('trade-note', note);
     for (const {name} of sources as Message[]) notes.add(name);
-    if (kind !== 'purchase') mines.push({note, minedDay, area: records.require('licence', licence)['area']});
+    if (kind !== 'purchase') mines.push({note, minedDay, notedMs, area: records.require('licence', licence)['area']});
   }
   return mines;
 }

@@ -152,13 +152,13 @@ export class Restrictions {
     const closures: Message[] = this.records.find('closed-areas', exporter)?.['closures'] ?? [];
     const covers = ({fromMs, toMs}: Message, day: number) =>
         fromMs <= day * dayMs && (toMs === 0 || toMs >= (day + 1) * dayMs);
-    const wasClosed = (area: string, day: number) =>
-        area !== '' && closures.some((one) => covers(one, day) && isSameArea(exporter, one['zone'], area));
-    const mine = mines.find(({area, minedDay}) => wasClosed(area, minedDay));
+    // A closure that began after an entry does not concern it, even if it covers the entry's local date.
+    const wasClosed = (area: string, day: number, enteredMs: number) => area !== '' &&
+        closures.some(
+            (one) => covers(one, day) && one['fromMs'] < enteredMs && isSameArea(exporter, one['zone'], area));
+    const mine = mines.find(({area, minedDay, notedMs}) => wasClosed(area, minedDay, notedMs));
     if (mine) this.found.push(concern('mined_in_closure', 'check', '', 0, {record: mine.note, area: mine.area}));
-    // A local date can be a day ahead of the entry, and so fall into a closure that began after it.
-    const shipped = Math.min(shipDay || Infinity, Math.floor(shippedMs / dayMs));
-    const area = shippedMs !== 0 && areas.find((name) => wasClosed(name, shipped));
+    const area = areas.find((name) => wasClosed(name, shipDay || Math.floor(shippedMs / dayMs), shippedMs));
     if (area) this.found.push(concern('shipped_in_closure', 'check', '', 0, {area}));
   }
 

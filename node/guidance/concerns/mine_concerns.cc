@@ -30,12 +30,18 @@ const ledger::MinedGoods* mine_outside_zone(const ledger::Context& context, cons
   return nullptr;
 }
 
+/// A closure that began after an entry does not concern it, even if it covers the entry's local date.
+bool was_area_closed(const v1::ClosedAreasRecord& areas, const std::string& area, std::int32_t day, TimeMs entered) {
+  const v1::AreaClosure* closure = ledger::closure_on_day(areas, area, day);
+  return closure != nullptr && closure->from_ms() < entered.value;
+}
+
 void find_mining_in_closure(const ledger::Context& context, const std::string& participant,
                             const std::vector<ledger::MinedGoods>& mines, Findings& findings) {
   if (participant.empty() || std::ranges::all_of(mines, [](const auto& mine) { return mine.area.empty(); })) return;
   const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, participant);
   const auto mine = std::ranges::find_if(
-      mines, [&](const auto& one) { return ledger::closure_on_day(areas, one.area, one.mined_day) != nullptr; });
+      mines, [&](const auto& one) { return was_area_closed(areas, one.area, one.mined_day, one.noted_at); });
   if (mine == mines.end()) return;
   findings.push_back(
       {make_concern("mined_in_closure", ConcernLevel::kCheck, "", 0, {{"record", mine->note}, {"area", mine->area}}),
@@ -57,11 +63,10 @@ void find_shipment_in_closure(const ledger::Context& context, const v1::Certific
   for (const ledger::MinedGoods& mine : mines) names.push_back(mine.area);
   std::erase(names, "");
   if (names.empty()) return;
-  // A local date can be a day ahead of the entry, and so fall into a closure that began after it.
-  const std::int32_t day = std::min(ledger::day_of_shipment(certificate), day_of(TimeMs{certificate.shipped_ms()}));
   const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, certificate.exporter());
-  const auto area = std::ranges::find_if(
-      names, [&](const std::string& name) { return ledger::closure_on_day(areas, name, day) != nullptr; });
+  const auto area = std::ranges::find_if(names, [&](const std::string& name) {
+    return was_area_closed(areas, name, ledger::day_of_shipment(certificate), TimeMs{certificate.shipped_ms()});
+  });
   if (area == names.end()) return;
   findings.push_back({make_concern("shipped_in_closure", ConcernLevel::kCheck, "", 0, {{"area", *area}}),
                       ledger::key_of<v1::ClosedAreasRecord>(certificate.exporter())});

@@ -47,7 +47,8 @@ Result<std::vector<MinedGoods>> mines_behind(const Transaction& records, const N
     const auto [entry, is_new] = licences.try_emplace(note->licence());
     v1::LicenceRecord& licence = entry->second;
     if (is_new) licence = records.find<v1::LicenceRecord>(note->licence()).value_or(v1::LicenceRecord());
-    mines.push_back({queue.front(), note->mined_day(), note->licence(), licence.area(), licence.revoked_ms() != 0});
+    mines.push_back({queue.front(), note->mined_day(), note->licence(), licence.area(), licence.revoked_ms() != 0,
+                     TimeMs{note->noted_ms()}});
   }
   return mines;
 }

@@ -11,6 +11,7 @@
 #include "node/ledger/controls/notes.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/error.h"
+#include "proto/base/types.h"
 
 namespace kimberlite::ledger {
 
@@ -21,6 +22,7 @@ struct MinedGoods {
   std::string licence;
   std::string area;  ///< Empty if the licence names none.
   bool is_revoked{};
+  TimeMs noted_at;
 };
 
 /// Returns each production note that `draws` reach, directly or through purchases, breadth first. Skips unknown notes.
