@@ -11,6 +11,7 @@ constexpr std::string_view kDollarFields[] = {
     "kimberlite.v1.Acknowledgement.value_cents",
     "kimberlite.v1.CertificateRecord.received_value_cents",
     "kimberlite.v1.CertificateRecord.value_cents",
+    "kimberlite.v1.Delivery.value_cents",
     "kimberlite.v1.HsLine.value_cents",
     "kimberlite.v1.IncidentEntry.value_cents",
     "kimberlite.v1.OfferLine.value_cents",

@@ -8,6 +8,7 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "node/guidance/corrections/defaults.h"
 #include "node/guidance/rules_view.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/corrections/restatement.h"
@@ -87,15 +88,18 @@ class ValueChooser {
         certificate_(certificate),
         number_(std::move(number)),
         has_prices_(!find_plaintext_price(*event.kind, *event.message).empty()),
-        amendment_(dynamic_cast<const v1::CorrectCertificate*>(&*event.message)) {}
+        amendment_(dynamic_cast<const v1::CorrectCertificate*>(&*event.message)),
+        receipt_(dynamic_cast<const v1::CorrectReceipt*>(&*event.message)) {}
 
   [[nodiscard]] Result<ChosenValue> choose() const {
-    if (is<v1::CorrectReceipt>() && (!has_prices_ || received_cents() == stated_cents(*event_.message)))
+    if (receipt_ != nullptr &&
+        (!has_prices_ || receipt_->cancel() || received_cents() == stated_cents(*event_.message)))
       return ChosenValue();
     const bool is_older_amendment = is<v1::CertificateCorrect>() || is<v1::CertificateAmendRecord>();
     if (amendment_ != nullptr || (is_older_amendment && rules_.has(RulesFeature::kCorrections))) return for_amendment();
     if (!has_prices_ && certificate_.has_declared_value() && !context_.open(declared())) return refuse_unopened();
     TRY_ASSIGN(const std::vector<std::int64_t> amounts, amounts_to_encrypt(*event_.message));
+    if (receipt_ != nullptr && !receipt_->supplement().empty()) return seal(amounts, new_value_seed());
     // Supplements stay in their own quarters only if they keep their values.
     if (const std::int64_t later = included_supplement_cents(); later > 0 && later < amounts.front()) {
       ChosenValue first = seal({amounts.front() - later}, new_value_seed());
@@ -123,17 +127,16 @@ class ValueChooser {
                 "which the printed certificate shows.");
   }
 
-  /// Returns 0 unless all received values open.
+  /// Returns the value that a correction of the receipt restates, or 0 if it does not open.
   [[nodiscard]] std::int64_t received_cents() const {
     v1::CertificateRecord revealed = certificate_;
     reveal_prices(revealed, context_.open);
-    return revealed.received_value_cents();
+    return restated_receipt(revealed, receipt_->supplement()).value_cents();
   }
 
   /// Returns the value of the supplements if the event corrects a receipt's total and they all open, or else 0.
   [[nodiscard]] std::int64_t included_supplement_cents() const {
-    const auto* receipt = dynamic_cast<const v1::CorrectReceipt*>(&*event_.message);
-    if (receipt == nullptr || receipt->without_supplements()) return 0;
+    if (receipt_ == nullptr || receipt_->without_supplements()) return 0;
     std::int64_t cents = 0;
     for (int index = 1; index < certificate_.received_values_size(); ++index) {
       const std::optional<OpenedValue> opened = context_.open(certificate_.received_values(index));
@@ -205,6 +208,7 @@ class ValueChooser {
   const std::string number_;
   const bool has_prices_;
   const v1::CorrectCertificate* const amendment_;  ///< null for other events
+  const v1::CorrectReceipt* const receipt_;        ///< null for other events
 };
 
 /// Returns the path of the price whose removal loses information, for an event that cannot carry an encrypted value.

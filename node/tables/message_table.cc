@@ -37,6 +37,7 @@ constexpr std::pair<std::string_view, std::string_view> kOtherUnknownDollars[] =
     {"kimberlite.v1.Acknowledgement.value_cents", ""},
     {"kimberlite.v1.CertificateRecord.received_value_cents", "received_values"},
     {"kimberlite.v1.CertificateRecord.value_cents", ""},
+    {"kimberlite.v1.Delivery.value_cents", ""},
     {"kimberlite.v1.IncidentEntry.value_cents", ""},
     {"kimberlite.v1.StatisticsRecord.exported_value_cents", "exported_certificates exported_centicarats"},
     {"kimberlite.v1.StatisticsRecord.imported_value_cents", "imported_certificates imported_centicarats"},

@@ -35,6 +35,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"certificates_approvers", kCertificates, "key entry value"},
     {"certificates_bookings", kCertificates, "key entry flow period commitment omitted reversed_period"},
     {"certificates_closing", kCertificates, "key entry value"},
+    {"certificates_deliveries", kCertificates, "key entry id receipt_date weight_centicarats parcels", "value_cents"},
     {"certificates_earlier_acknowledgements", kCertificates,
      "key entry trader weight_centicarats parcels seals_intact at seals_unreported", "value_cents"},
     {"certificates_excepted_bans", kCertificates, "key entry value"},
@@ -64,7 +65,8 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "key id participant name_digest trader offence judged_date sentence quashed cause"},
     {"corrections", kCorrections,
      "key id about action state participant cause envelope_id entered proposed until ended rejected_by rejection step "
-     "late widens previous before_state before_exporter before_importer before_exporter_trader before_importer_trader "
+     "supplement late widens previous before_state before_exporter before_importer before_exporter_trader "
+     "before_importer_trader "
      "before_weight_centicarats before_shipped before_ship_date before_received before_receipt_date "
      "before_received_centicarats before_zone before_licence_area before_note_licence "
      "before_licence_holder before_note_holder before_note_weight_centicarats after_state "

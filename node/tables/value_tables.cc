@@ -10,9 +10,11 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/values/booked_values.h"
 #include "proto/base/assert.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/confidential/keyring.h"
 #include "proto/confidential/prices.h"
@@ -26,14 +28,18 @@ const Type* message_as(const google::protobuf::Message& message) {
   return message.GetDescriptor() == Type::descriptor() ? &static_cast<const Type&>(message) : nullptr;
 }
 
-/// A supplement is merged into its receipt if, together with the later ones, it leaves nothing of the corrected weight
-/// (?6) or plaintext value (?7) for the first delivery. The later ones must have been inserted first.
+/// ?8 to ?11 are the id, date, weight and value that the record has for the supplement, if any. One without them is
+/// merged into its receipt if, together with the later ones, it leaves nothing of the corrected weight (?6) or
+/// plaintext value (?7) for the first delivery. The later ones must have been inserted first.
 constexpr std::string_view kAddSupplementSql = R"(
     INSERT OR IGNORE INTO corrected_supplements
-    SELECT ?1, ?2, ?3, ?4, ?5 OR total(s.weight_centicarats) >= ?6 OR (?7 > 0 AND total(s.value_cents) >= ?7)
-    FROM events e CROSS JOIN event_receipt_supplement s USING (log_index, position)
-    WHERE e.number = ?1 AND e.envelope_id IN (
-      SELECT ?2 UNION ALL SELECT envelope_id FROM corrected_supplements WHERE key = ?1 AND serial = ?3))";
+    SELECT ?1, log_index, position, ?3, ?4,
+           coalesce(?5 OR weight_centicarats + later_weight >= ?6 OR (?7 > 0 AND value_cents + later_value >= ?7), 0), ?9,
+           coalesce(?10, weight_centicarats), iif(?8 IS NULL, value_cents, nullif(?11, 0))
+    FROM events e CROSS JOIN event_receipt_supplement s USING (log_index, position),
+         (SELECT total(centicarats) AS later_weight, total(cents) AS later_value FROM corrected_supplements
+          WHERE key = ?1 AND serial = ?3)
+    WHERE e.number = ?1 AND e.envelope_id = ?2 AND (?8 IS NULL OR s.id = ?8))";
 
 }  // namespace
 
@@ -51,14 +57,16 @@ std::string_view value_tables_schema() {
          "CREATE TABLE certificate_sides (number TEXT, exporter TEXT, importer TEXT, PRIMARY KEY (number, importer)) "
          "WITHOUT ROWID;"
          "CREATE TABLE late_bookings (key TEXT, participant TEXT, flow TEXT, booked TEXT, reversed TEXT, "
-         "is_supplement INTEGER, goods TEXT, correction TEXT, is_corrected INTEGER, "
-         "PRIMARY KEY (key, correction, flow, booked, reversed, is_supplement)) WITHOUT ROWID;"
+         "is_supplement INTEGER, goods TEXT, correction TEXT, is_corrected INTEGER, delivery TEXT, "
+         "delivery_centicarats INTEGER, "
+         "PRIMARY KEY (key, correction, flow, booked, reversed, is_supplement, delivery)) WITHOUT ROWID;"
          "CREATE INDEX late_bookings_by_goods ON late_bookings (participant, flow, goods);"
          "CREATE TABLE unchecked_values (key TEXT, entry INTEGER, participant TEXT, flow TEXT, quarter TEXT, "
          "PRIMARY KEY (key, entry)) WITHOUT ROWID;"
          "CREATE INDEX unchecked_values_by_total ON unchecked_values (participant, flow, quarter);"
-         "CREATE TABLE corrected_supplements (key TEXT, envelope_id TEXT, serial INTEGER, correction TEXT, "
-         "ends INTEGER, PRIMARY KEY (key, envelope_id, serial)) WITHOUT ROWID;";
+         "CREATE TABLE corrected_supplements (key TEXT, log_index INTEGER, position INTEGER, serial INTEGER, "
+         "correction TEXT, ends INTEGER, receipt_date TEXT, centicarats INTEGER, cents INTEGER, "
+         "PRIMARY KEY (key, log_index, position, serial)) WITHOUT ROWID;";
 }
 
 Result<bool> has_confidential_values(Database& database) {
@@ -85,9 +93,10 @@ Result<void> ValueTables::prepare(Database& database) {
   TRY_ASSIGN(auto remove_values, database.prepare("DELETE FROM certificates_values WHERE key = ?"));
   TRY_ASSIGN(auto add_value, database.prepare("INSERT INTO certificates_values VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"));
   TRY_ASSIGN(auto remove_late, database.prepare("DELETE FROM late_bookings WHERE key = ? AND correction = ?"));
-  // The supplements of one quarter share a row.
-  TRY_ASSIGN(auto add_late,
-             database.prepare("INSERT OR IGNORE INTO late_bookings VALUES (?, ?, ?, ?, ?, ?, nullif(?, ''), ?, ?)"));
+  // The supplements of one quarter share a row, unless the record has their figures.
+  TRY_ASSIGN(
+      auto add_late,
+      database.prepare("INSERT OR IGNORE INTO late_bookings VALUES (?, ?, ?, ?, ?, ?, nullif(?, ''), ?, ?, ?, ?)"));
   TRY_ASSIGN(auto remove_unchecked, database.prepare("DELETE FROM unchecked_values WHERE key = ?"));
   TRY_ASSIGN(auto add_unchecked, database.prepare("INSERT INTO unchecked_values VALUES (?, ?, ?, ?, ?)"));
   TRY_ASSIGN(auto add_supplement, database.prepare(kAddSupplementSql));
@@ -201,6 +210,8 @@ Result<void> ValueTables::add_bookings(std::string_view number, std::string_view
               .bind(6, value.goods_quarter)
               .bind(7, correction)
               .bind(8, std::int64_t{value.is_corrected ? 1 : 0})
+              .bind(9, value.delivery)
+              .bind(10, value.delivery_centicarats)
               .run());
     for (const std::string* quarter : {&value.quarter, &value.reversed_quarter})
       if (value.is_unchecked && !quarter->empty())
@@ -250,17 +261,23 @@ Result<void> ValueTables::add_certificate(std::string_view key, v1::CertificateR
 Result<void> ValueTables::add_supplements(const v1::CorrectionRecord& correction) {
   const v1::CertificateRecord& before = correction.before().certificate();
   const v1::CertificateRecord& after = correction.after().certificate();
-  const bool merges_values = after.received_values_size() < before.received_values_size();
-  for (const v1::HistoryLine& line : std::views::reverse(before.history()))
-    if (line.event() == "receipt.supplement" && before.received_ms() != 0 && line.at_ms() >= before.received_ms())
-      TRY(statements_->add_supplement.bind(0, correction.about())
-              .bind(1, to_hex(line.envelope_id()))
-              .bind(2, std::int64_t{after.corrections()})
-              .bind(3, correction.id())
-              .bind(4, std::int64_t{merges_values ? 1 : 0})
-              .bind(5, std::int64_t{after.received_centicarats()})
-              .bind(6, std::int64_t{after.received_value_cents()})
-              .run());
+  const std::vector<ledger::Supplement> supplements = ledger::standing_supplements(before);
+  for (const auto& [position, delivery] : std::views::reverse(supplements)) {
+    const v1::HistoryLine& line = before.history(position);
+    if (before.received_ms() == 0 || line.at_ms() < before.received_ms()) break;
+    Statement& row = statements_->add_supplement;
+    row.bind(0, correction.about()).bind(1, to_hex(line.envelope_id())).bind(2, std::int64_t{after.corrections()});
+    row.bind(3, correction.id());
+    if (delivery != nullptr) {
+      row.bind(4, std::int64_t{ledger::find_delivery(after, delivery->id()) == nullptr ? 1 : 0});
+      row.bind(7, delivery->id()).bind(8, format_date(delivery->receipt_day()));
+      row.bind(9, std::int64_t{delivery->weight_centicarats()}).bind(10, std::int64_t{delivery->value_cents()});
+    } else if (correction.supplement().empty()) {
+      row.bind(4, std::int64_t{after.received_values_size() < before.received_values_size() ? 1 : 0});
+      row.bind(5, std::int64_t{after.received_centicarats()}).bind(6, std::int64_t{after.received_value_cents()});
+    }
+    TRY(row.run());
+  }
   return {};
 }
 

@@ -95,13 +95,17 @@ void reveal_prices(v1::CertificateRecord& certificate, const ValueOpener& open) 
   }
   // The rules allow too few values for this sum to overflow.
   std::int64_t received_cents = 0;
+  bool is_complete = true;
+  int delivery = certificate.deliveries_size() - certificate.received_values_size();
   for (const v1::ConfidentialValue& value : certificate.received_values()) {
     const std::optional<OpenedValue> opened =
         is_same_value(value, certificate.declared_value()) ? declared : open(value);
-    if (!opened) return;
-    received_cents += opened->cents;
+    is_complete = is_complete && opened;
+    if (opened) received_cents += opened->cents;
+    if (opened && delivery >= 0) certificate.mutable_deliveries(delivery)->set_value_cents(opened->cents);
+    ++delivery;
   }
-  certificate.set_received_value_cents(received_cents);
+  if (is_complete) certificate.set_received_value_cents(received_cents);
 }
 
 void reveal_prices(v1::CorrectionRecord& correction, const ValueOpener& open) {

@@ -36,8 +36,8 @@ std::vector<const v1::ConfidentialValue*> values_of(const v1::CorrectionRecord& 
 /// Writes the event's opened value into its prices, and keeps the encrypted value. Returns false, and changes nothing,
 /// if the event has no value that opens. The result is for display only: never sign or send it.
 bool reveal_prices(const EventKind& kind, google::protobuf::Message& event, const ValueOpener& open);
-/// Writes the opened values into `value_cents`, the goods lines and `received_value_cents`. A field stays 0, which
-/// means unknown, unless all of its values open.
+/// Writes the opened values into `value_cents`, the goods lines, the deliveries and `received_value_cents`. A field
+/// stays 0, which means unknown, unless all of its values open.
 void reveal_prices(v1::CertificateRecord& certificate, const ValueOpener& open);
 /// Does the same for the certificate before and after the correction. The stored proposal stays encrypted.
 void reveal_prices(v1::CorrectionRecord& correction, const ValueOpener& open);

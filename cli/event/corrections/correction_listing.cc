@@ -80,6 +80,7 @@ Result<std::string> record_to_correct(const CorrectionKeys& keys, const std::str
 std::string correction_title(const std::string& kind, v1::StepKind step) {
   if (kind == "undo") return "Undo the " + ledger::step_label(step);
   if (kind == "cancel") return "Cancel it";
+  if (kind == "cancel_supplement") return "Cancel the supplement";
   if (kind == "revive") return "Restore it";
   if (kind == "redirect") return "Change the destination";
   return kind == "trader" ? "Change the importing trader" : "Change the " + kind;
@@ -95,6 +96,11 @@ void print_offer(std::ostream& out, const std::string& party, const guidance::Co
     absl::StrAppend(&text, " This also needs ", ledger::describe_missing_signatures(offer.forecast), ".");
   std::string command = absl::StrCat("kimberlite ", verb.command(), " ", text_at(offer.values, json_name(*verb.first)));
   if (offer.step) absl::StrAppend(&command, " --step ", ledger::step_label(offer.step->kind));
+  if (const std::string id = text_at(offer.values, "supplement"); !id.empty()) {
+    absl::StrAppend(&command, " --supplement ", id);
+    absl::StrAppend(&text, " It is the delivery of ", text_at(offer.values, "carats"), " ct on ",
+                    text_at(offer.values, "receipt_date"), ".");
+  }
   for (const char* flag : {"cancel", "revive"})
     if (offer.values.contains(flag)) absl::StrAppend(&command, " --", flag);
   out << "\n  " << printable(text) << "\n    " << printable(command) << " --as " << printable(party)

@@ -53,7 +53,7 @@ export interface Correction {
   can_reject?: boolean;
 }
 
-export type OfferKind = 'undo'|'details'|'cancel'|'receipt'|'trader'|'revive';
+export type OfferKind = 'undo'|'details'|'cancel'|'receipt'|'supplement'|'cancel_supplement'|'trader'|'revive';
 export type Step = HistoryLine&{step: string};
 
 /// A correction that the signed-in key can propose now.
@@ -93,6 +93,9 @@ export const recordPage = (record: string) => isOfCertificate(record) ? `/${reco
 export const correctionPage = (id: string) => `/correct?id=${id}`;
 
 /// Returns the address of the choice among a record's corrections, or of the form for one of them.
-export function choicePage(record: string, kind?: OfferKind): string {
+export function choicePage(record: string, kind?: string): string {
   return `/correct?record=${record}${kind ? `&kind=${kind}` : ''}`;
 }
+
+/// Returns the `kind` that selects an offer on its choice page. A receipt can have several supplements.
+export const choiceOf = ({kind, values}: Offer) => [kind, values['supplement']].filter(Boolean).join(':');

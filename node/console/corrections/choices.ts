@@ -1,9 +1,10 @@
 // The page "Correct a mistake": what the node offers this office, and what needs another office.
-import {Blocked, choicePage, Offer, recordPage, Step} from '../api/corrections';
+import {Blocked, choiceOf, choicePage, Offer, recordPage, Step} from '../api/corrections';
 import {refusalMessage, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {contactLink} from '../checking/verdict';
 import {correctionAdvice, withoutEventNames} from '../forms/refusals';
+import {Fields, hundredths} from '../proof/wire';
 import {differenceText, stepName} from '../records/correction_changes';
 import {missingTexts, openCorrections, partyName, signerText} from '../records/correction_status';
 import {Child, h, replace} from '../ui/dom';
@@ -11,7 +12,7 @@ import {choiceField, formCard, unsaved} from '../ui/fields';
 import {backLink, pageHead} from '../ui/layout';
 import {navigate} from '../ui/router';
 import {alertBox} from '../ui/status';
-import {capitalized, moment, optionalText, translate, translateName} from '../words/words';
+import {capitalized, carats, day, moment, optionalText, translate, translateName} from '../words/words';
 
 import {besideSummary, Subject} from './subject';
 
@@ -28,9 +29,14 @@ function stepText({names}: Subject, {step, by, holder, at}: Step): string {
   return translate('correct_step_by', {step: stepName(step), time: moment(at), who: signerText(names, by, holder)});
 }
 
+function deliveryText({carats: weight, receipt_date: date}: Fields): string {
+  return translate('correct_delivery', {weight: carats(Number(hundredths(String(weight)))), date: day(String(date))});
+}
+
 /// Says what an offer does, and whose signatures it needs.
-export function offerText(subject: Subject, {kind, fields, step, state, needs, changes = []}: Offer): Child {
+export function offerText(subject: Subject, {kind, values, fields, step, state, needs, changes = []}: Offer): Child {
   const sentences = [
+    values['supplement'] ? deliveryText(values) : '',
     kind === 'undo' && step ? stepText(subject, step) : textFor(subject, 'fix', kind),
     fields.includes('importer') ? translate('fix_redirect') : '',
     state && state !== subject.certificate?.['state'] ?
@@ -54,14 +60,14 @@ function choiceForm(subject: Subject): HTMLElement {
     return h(
         'section', {class: 'card pad stack'}, h('p', {}, offerText(subject, first)),
         h('p', {},
-          h('a', {href: choicePage(record, first.kind), class: 'btn primary big'}, offerTitle(subject, first))));
+          h('a', {href: choicePage(record, choiceOf(first)), class: 'btn primary big'}, offerTitle(subject, first))));
   const label = (offer: Offer) => h('span', {}, h('b', {}, offerTitle(subject, offer)), offerText(subject, offer));
   const question = translate('correct_question');
-  const {element, value} = choiceField(question, 'kind', offers.map((offer) => [offer.kind, label(offer)]));
+  const {element, value} = choiceField(question, 'kind', offers.map((offer) => [choiceOf(offer), label(offer)]));
   element.classList.add('options', 'offers');
   return formCard(unsaved, element, translate('go_on'), async () => {
-    const chosen = offers.find(({kind}) => kind === value());
-    return chosen ? navigate(choicePage(record, chosen.kind)) :
+    const chosen = offers.find((offer) => choiceOf(offer) === value());
+    return chosen ? navigate(choicePage(record, choiceOf(chosen))) :
                     [{control: element, message: translate('choice_missing', {field: question})}];
   });
 }

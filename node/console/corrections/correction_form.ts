@@ -1,6 +1,6 @@
 // The form for one offered correction, and its way to the review.
 import {SavedInput} from '../account/saved_input';
-import {Change, choicePage, Correction, correctionPage, Offer, recordPage} from '../api/corrections';
+import {Change, choiceOf, choicePage, Correction, correctionPage, Offer, recordPage} from '../api/corrections';
 import {Refusal} from '../api/ledger';
 import {ForeignParty, saveForeignParty} from '../api/office';
 import {catchUp} from '../api/table_lag';
@@ -30,7 +30,7 @@ import {isSame, withEdits} from './merge';
 import {besideSummary, earlierShipment, loadSubject, Subject, summaryCard} from './subject';
 
 /// The fields that say which correction of which record is meant. The node fills in all that the officer left alone.
-const identifyingFields = ['number', 'id', 'step', 'cancel', 'revive'];
+const identifyingFields = ['number', 'id', 'step', 'supplement', 'cancel', 'revive'];
 
 const isOutdated = (error: unknown) => error instanceof Refusal && error.field === 'corrections';
 
@@ -48,7 +48,7 @@ class CorrectionForm {
     this.parts = this.draw({});
     this.opened = this.parts.typed();
     const contents = {typed: () => this.input(), restore: (input: Fields) => this.restore(input)};
-    const about = [subject.record, offer.step?.step].filter(Boolean).join(' ');
+    const about = [subject.record, offer.step?.step, offer.values['supplement']].filter(Boolean).join(' ');
     this.saved = new SavedInput(context.ledger, {form: `correct.${offer.kind}`, about, contents});
     this.element =
         formCard(this.saved, this.fields, translate('go_on'), () => this.submit(), translate('check_follows'));
@@ -101,7 +101,7 @@ class CorrectionForm {
     replace(document.getElementById('summary') ?? h('div'), summaryCard(this.subject));
     // An undo must never move on to another step than the one that the officer chose.
     const offer = this.subject.corrections.offers.find(
-        ({kind, step}) => kind === this.offer.kind && isSame(step, this.offer.step));
+        (one) => choiceOf(one) === choiceOf(this.offer) && isSame(one.step, this.offer.step));
     if (!offer) return this.report(1, translate('correct_not_offered'));
     const input = this.input();
     this.offer = await offerWithPrices(ledger, offer);
@@ -148,7 +148,7 @@ class CorrectionForm {
     if (answers.errors.length > 0) return answers.errors;
     const changesLedger =
         this.proposesOrigins() || this.isChanged('lower_lot') || offer.fields.some((name) => this.isChanged(name));
-    if (changesLedger || !['details', 'receipt', 'trader'].includes(offer.kind))
+    if (changesLedger || !['details', 'receipt', 'supplement', 'trader'].includes(offer.kind))
       return this.review(fields).catch(
           async (error: unknown) => await this.recover(error) ? [] : [fieldErrorOf(error, this.controls())]);
     const consignee = this.consignee();
@@ -174,7 +174,7 @@ class CorrectionForm {
 
   private editButton({field}: Pick<Change, 'field'>): Child {
     const controls = this.controls();
-    const name = field.replace(/^(hs|received)_/, '');
+    const name = field.replace('delivery_date', 'receipt_date').replace(/^(hs|received|delivery)_/, '');
     const control = controls[name] ?? controls[`${name}s`];
     if (!control) return null;
     const button: HTMLElement = changeButton(() => {

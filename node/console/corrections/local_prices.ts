@@ -16,7 +16,8 @@ import {complete} from '../signing/completion';
 export async function offerWithPrices(ledger: Ledger, offer: Offer): Promise<Offer> {
   const {event: action, values, fields} = offer;
   if (!isLocalConsole() || !isConfidential(ledger) || !fields.includes('usd') || !isUnset(values['usd'])) return offer;
-  const [completed] = await complete(ledger, [{action, number: values['number'] ?? ''}]);
+  const {number = '', supplement} = values;
+  const [completed] = await complete(ledger, [{action, number, ...supplement ? {supplement} : {}}]);
   const {usd, hs} = completed?.event ?? {};
   return usd ? {...offer, values: {...values, usd, ...hs ? {hs} : {}}} : offer;
 }

@@ -1,5 +1,6 @@
 // Corrections. /correct?record=KEY offers those of a record, and `&kind=` opens the form of one.
 // /correct?id=ID shows a correction that was proposed.
+import {choiceOf} from '../api/corrections';
 import {Ledger, Refusal} from '../api/ledger';
 import {showChoices} from '../corrections/choices';
 import {showCorrectionForm} from '../corrections/correction_form';
@@ -30,7 +31,7 @@ export async function showCorrect(ledger: Ledger, page: HTMLElement): Promise<vo
     const absence = emptyState(translate('correct_not_found'), link('/certificates', translate('nav_certificates')));
     return replace(page, pageHead(translate('correct_title')), h('div', {class: 'card'}, absence));
   }
-  const offer = subject.corrections.offers.find((one) => one.kind === kind);
+  const offer = subject.corrections.offers.find((one) => choiceOf(one) === kind);
   if (offer) return showCorrectionForm(subject, await offerWithPrices(ledger, offer), page);
   await showChoices(subject, page, kind ? alertBox('attention', translate('correct_not_offered')) : null);
 }

@@ -29,7 +29,7 @@ const certificateParts = {
 const newFields = new Map([
   ['added-origins', shapeWith([2], [1])],
   ['ban', shapeWith([9, 10])],
-  ['certificate', shapeWith([62, 66, 69, 70, 71, 72, 75], [63, 65, 67, 68, 73, 74], certificateParts)],
+  ['certificate', shapeWith([62, 66, 69, 70, 71, 72, 75], [63, 65, 67, 68, 73, 74, 76], certificateParts)],
   ['key', shapeWith([22, 23])],
   ['licence', shapeWith([10, 13], [11], {12: queue})],
   ['lot', shapeWith([8, 9], [10, 11])],

@@ -11,10 +11,12 @@
 #include <utility>
 
 #include "kimberlite/v1/stock.pb.h"
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/transaction.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/confidential/prices.h"
 #include "proto/text/message_json.h"
@@ -30,6 +32,8 @@ constexpr auto kChangeLabels = std::to_array<std::pair<std::string_view, std::st
     {"received_usd", "received value in US$"},
     {"hs_carats", "carats under HS"},
     {"hs_usd", "US$ under HS"},
+    {"delivery_carats", "carats of supplement"},
+    {"delivery_date", "date of supplement"},
     {"source", "carats from"},
     {"allocated", "allocated, not tracked"},
     {"note", "carats from note"},
@@ -129,6 +133,17 @@ void add_changed_lines(const v1::CertificateRecord& before, const v1::Certificat
     list.add_amounts("hs_usd", by_code(before, &v1::HsLine::value_cents), by_code(after, &v1::HsLine::value_cents));
 }
 
+/// The changes of a supplement's value and parcels appear only in the totals.
+void add_changed_deliveries(const v1::CertificateRecord& before, const v1::CertificateRecord& after, ChangeList& list) {
+  for (const v1::Delivery& old : before.deliveries()) {
+    const v1::Delivery* now = ledger::find_delivery(after, old.id());
+    list.add_amount("delivery_carats", old.weight_centicarats(), now == nullptr ? 0 : now->weight_centicarats(),
+                    old.id());
+    if (now != nullptr)
+      list.add({"delivery_date", old.id(), format_date(old.receipt_day()), format_date(now->receipt_day())});
+  }
+}
+
 std::vector<FieldChange> changes_of_certificate(const v1::CorrectedRecord& old_copy,
                                                 const v1::CorrectedRecord& new_copy, const ValueOpener& open) {
   v1::CertificateRecord before = old_copy.certificate();
@@ -150,6 +165,7 @@ std::vector<FieldChange> changes_of_certificate(const v1::CorrectedRecord& old_c
   list.add_fields({"seals", "exporter_trader", "importer_trader", "private_digest", "scan_digest", "received_carats"});
   list.add_price("received_usd", joined_receipt_commitments(before), joined_receipt_commitments(after));
   list.add_fields({"received_parcels", "receipt_date"});
+  add_changed_deliveries(before, after, list);
   list.add_amount("acknowledged_carats", before.acknowledgement().weight_centicarats(),
                   after.acknowledgement().weight_centicarats());
   list.add_fields({"tech", "vouched_by"});

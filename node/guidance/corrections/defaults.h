@@ -6,6 +6,7 @@
 #include <optional>
 #include <string_view>
 
+#include <string>
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/error.h"
@@ -26,8 +27,9 @@ namespace kimberlite::guidance {
 std::optional<v1::Event> complete_restatement(const StateReader& state, std::string_view party, const v1::Event& event,
                                               const boost::json::object& typed);
 
-/// Returns a correction that changes nothing in the certificate's receipt.
-v1::CorrectReceipt restated_receipt(const v1::CertificateRecord& certificate);
+/// Returns a correction that changes nothing in the certificate's receipt or, if `supplement` is not empty, in the
+/// supplement with that id. If there is no such supplement, it is the correction that would have removed it.
+v1::CorrectReceipt restated_receipt(const v1::CertificateRecord& certificate, const std::string& supplement);
 
 /// Fails with UNAVAILABLE if completion filled in another importer than the certificate has in `proven`. Call it before
 /// encrypting, because a node that named itself as the importer would receive the price.

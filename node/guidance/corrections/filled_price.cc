@@ -3,6 +3,8 @@
 #include <cstdint>
 #include <string>
 
+#include "kimberlite/v1/corrections.pb.h"
+#include "node/guidance/corrections/defaults.h"
 #include "node/ledger/corrections/proposals.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
@@ -44,7 +46,11 @@ Result<void> check_filled_price(const StateReader& stated, const StateReader& pr
   if (is_own && !ledger::proposes_correction(*open_event(completed)->message)) return {};
   auto certificate = ledger::Transaction(proven).find<v1::CertificateRecord>(id);
   if (certificate) reveal_prices(*certificate, open);
-  if (certificate ? cents == certificate->value_cents() || cents == certificate->received_value_cents() : is_own)
+  v1::CorrectReceipt receipt;
+  completed.other().UnpackTo(&receipt);
+  if (certificate ? cents == certificate->value_cents() ||
+                        cents == restated_receipt(*certificate, receipt.supplement()).value_cents()
+                  : is_own)
     return {};
   return fail(Reason::UNAVAILABLE, "value_cents",
               "the node gave a value that the certificate's proof does not confirm, so it was not encrypted. Try "

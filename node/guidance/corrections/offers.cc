@@ -33,6 +33,7 @@ namespace json = boost::json;
 
 constexpr const char* kUndoEvent = "correct.undo";
 constexpr const char* kDetailsEvent = "correct.certificate";
+constexpr const char* kReceiptEvent = "correct.receipt";
 
 template <typename Record>
 std::optional<Record> load_if_kind(const ledger::Context& rules, const std::string& key) {
@@ -179,10 +180,18 @@ class OfferFinder {
         !consider({"cancel", "correct.cancel"}) && !steps.empty() && certificate.printed_number().empty() &&
         found_.blocked.back().refusal.value().reason == Reason::WRONG_STATE)
       found_.blocked.back() = after_latest_step("cancel");
-    if (ledger::is_confirmed(certificate))
-      consider({"receipt", "correct.receipt", {}, {"carats", "usd", "parcels", "receipt_date"}},
-               other_parcel_count(certificate.received_parcels()));
+    if (ledger::is_confirmed(certificate)) consider_receipt(certificate);
     if (is_on_its_way && is_ours(certificate.importer())) consider_trader(certificate);
+  }
+
+  void consider_receipt(const v1::CertificateRecord& certificate) {
+    const std::vector<std::string> fields{"carats", "usd", "parcels", "receipt_date"};
+    if (!consider({"receipt", kReceiptEvent, {}, fields}, other_parcel_count(certificate.received_parcels()))) return;
+    for (const v1::Delivery& delivery : certificate.deliveries()) {
+      consider({"supplement", kReceiptEvent, {{"supplement", delivery.id()}}, fields},
+               other_parcel_count(delivery.parcels()));
+      consider({"cancel_supplement", kReceiptEvent, {{"supplement", delivery.id()}, {"cancel", true}}});
+    }
   }
 
   /// Proposes the origins of corrected sources. A restriction can forbid dropping an origin that the sources have lost,
@@ -312,7 +321,7 @@ std::optional<Proposer> proposer_of(const ledger::Context& rules, std::string_vi
   if (!certificate) return std::nullopt;
   if (const auto steps = ledger::steps_of(*certificate); event == kUndoEvent && !steps.empty())
     return undoer_of(rules, *certificate, steps.back());
-  if (event == "correct.receipt")
+  if (event == kReceiptEvent)
     return side_as_proposer(rules, *certificate, certificate->receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY);
   return side_as_proposer(rules, *certificate, event != "correct.trader" && certificate->printed_number().empty());
 }

@@ -29,7 +29,8 @@ struct Proposer {
 std::optional<Proposer> proposer_of(const ledger::Context& rules, std::string_view event, const std::string& record);
 
 struct CorrectionOffer {
-  std::string kind;                      ///< "undo", "details", "cancel", "receipt", "trader" or "revive"
+  /// "undo", "details", "cancel", "receipt", "supplement", "cancel_supplement", "trader" or "revive"
+  std::string kind;
   std::string event;                     ///< such as "correct.undo"
   boost::json::object values = {};       ///< The event's fields with their present values, without a cause.
   std::vector<std::string> fields = {};  ///< The JSON names of the fields that can change.

@@ -63,11 +63,13 @@ ProposalIndex proposal_index_for(const StateReader& state, const v1::Event& even
   return proposal_index(state, key).value_or(ProposalIndex());
 }
 
-/// Returns the details of a record under the names that a proposing event has for them.
-json::object details_as_in_event(std::string_view event, const v1::CorrectedRecord& record) {
+/// Returns the details of the corrected record under the names that a proposing event has for them.
+json::object details_as_in_event(std::string_view event, const v1::CorrectionRecord& correction) {
+  const v1::CorrectedRecord& record = correction.after();
   if (record.has_licence()) return message_to_json(record.licence());
   if (record.has_note()) return message_to_json(record.note());
-  if (event == "correct.receipt") return message_to_json(restated_receipt(record.certificate()));
+  if (event == "correct.receipt")
+    return message_to_json(restated_receipt(record.certificate(), correction.supplement()));
   v1::CorrectCertificate details = ledger::restatement_of(record.certificate());
   *details.mutable_notes() = record.notes();
   return message_to_json(details);
@@ -81,7 +83,8 @@ bool states_result_of(const EventContent& event, const v1::CorrectionRecord& cor
   if (text_at(stated, stated.contains("cause") ? "cause" : "correction_cause") != correction.cause()) return false;
   if (correction.after().has_write_off()) return true;
   if (stated.contains("step")) return text_at(stated, "step") == ledger::step_label(correction.step());
-  json::object details = details_as_in_event(event.kind->name, correction.after());
+  json::object details = details_as_in_event(event.kind->name, correction);
+  if (details.contains("cancel")) return stated.contains("cancel") && stated["supplement"] == details["supplement"];
   if (stated.contains("cancel") != details.contains("cancelled")) return false;
   if (correction.after().note().cancelled()) return true;
   if (!stated.contains("notes")) details.erase("notes");
@@ -216,7 +219,7 @@ std::optional<v1::CorrectionRecord> CorrectionReader::repeated_by(const v1::Even
   if (!applied || !has_no_step_since(state, fields, *applied)) return std::nullopt;
   // A user who states the current count has seen that correction, and means a further one.
   const bool has_seen_it = typed.contains("corrections") && fields.contains("corrections") &&
-                           fields.at("corrections") == details_as_in_event("", applied->after())["corrections"];
+                           fields.at("corrections") == details_as_in_event("", *applied)["corrections"];
   return has_seen_it ? std::nullopt : applied;
 }
 

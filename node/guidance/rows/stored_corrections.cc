@@ -11,6 +11,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/concerns/assessor.h"
+#include "node/guidance/corrections/defaults.h"
 #include "node/guidance/empty_field.h"
 #include "node/ledger/certificate/steps.h"
 #include "node/ledger/corrections/proposals.h"
@@ -44,14 +45,8 @@ CorrectionSeries series_in(const StateReader& state, const std::string& id, cons
 
 boost::json::object certificate_result(const v1::CorrectionRecord& correction) {
   const v1::CertificateRecord& after = correction.after().certificate();
-  if (correction.action() == "correct.receipt") {
-    v1::CorrectReceipt receipt;
-    receipt.set_weight_centicarats(after.received_centicarats());
-    receipt.set_value_cents(after.received_value_cents());
-    receipt.set_parcels(after.received_parcels());
-    receipt.set_receipt_day(after.receipt_day());
-    return message_to_json(receipt);
-  }
+  if (correction.action() == "correct.receipt")
+    return message_to_json(restated_receipt(after, correction.supplement()));
   v1::CorrectCertificate details = ledger::restatement_of(after);
   *details.mutable_notes() = correction.after().notes();
   details.set_revive(correction.step() != v1::STEP_KIND_UNSPECIFIED);
@@ -135,6 +130,7 @@ bool has_stated_result(const v1::CorrectionRecord& correction, const v1::Event& 
   const EventContent content = open_event(event).value();
   const boost::json::object stated = with_typed_zeros(*content.message, typed);
   const boost::json::object result = result_fields(correction);
+  if (text_at(stated, "supplement") != correction.supplement()) return false;
   const bool has_prices = result.contains("usd") && !stated.contains("encrypted_value");
   for (int index = 0; index < content.kind->type->field_count(); ++index) {
     const google::protobuf::FieldDescriptor& field = *content.kind->type->field(index);

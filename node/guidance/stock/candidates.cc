@@ -160,15 +160,17 @@ Result<std::int64_t> StockCandidates::stock_at_most(const std::string& participa
 }
 
 std::int64_t StockCandidates::added_after(const v1::CertificateRecord& import, std::int32_t day) const {
-  const std::size_t expected = supplements_after(import, day).size();
-  if (expected == 0) return 0;
+  std::int64_t weight = 0;
+  for (const v1::Delivery& delivery : import.deliveries())
+    if (delivery.receipt_day() > day) weight += delivery.weight_centicarats();
+  const std::size_t expected = undated_supplements_after(import, day).size();
+  if (expected == 0) return weight;
   const auto page = read(absl::StrCat("supplements?number=", import.number(), "&limit=", kStockPageRows));
   if (!page) return import.received_centicarats();
   std::size_t found = 0;
-  std::int64_t weight = 0;
   for (const boost::json::value& row : page->at("rows").get_array()) {
     const auto time = parse_time(text_at(row.get_object(), "at"));
-    if (time && !is_after_local_day(*time, day)) continue;
+    if (parse_date(text_at(row.get_object(), "receipt_date")) || (time && !is_after_local_day(*time, day))) continue;
     ++found;
     weight = std::min(weight + figure_in(row.get_object(), "weight_centicarats"), import.received_centicarats());
   }

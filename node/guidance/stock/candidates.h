@@ -53,8 +53,8 @@ class StockCandidates {
   /// for_each().
   [[nodiscard]] Result<std::int64_t> stock_at_most(const std::string& participant,
                                                    const ledger::OriginSet& origins) const;
-  /// Returns the hundredths of a carat that supplements added to the import after `day`. Only the tables have their
-  /// weights, so all its carats count as late if the tables are unreadable, or lack the supplement of a dry run.
+  /// Returns the hundredths of a carat that supplements added to the import after `day`. Only the tables have the
+  /// weights of undated ones, so all its carats count as late if those are unreadable, or are from a dry run.
   [[nodiscard]] std::int64_t added_after(const v1::CertificateRecord& import, std::int32_t day) const;
 
  private:

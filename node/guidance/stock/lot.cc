@@ -1,5 +1,6 @@
 #include "node/guidance/stock/lot.h"
 
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/stock/balances.h"
@@ -32,12 +33,12 @@ bool is_after_local_day(TimeMs time, std::int32_t day) {
   return day_of(TimeMs{time.value - kZoneBehindUtcMaxMs}) > day;
 }
 
-std::vector<TimeMs> supplements_after(const v1::CertificateRecord& import, std::int32_t day) {
+std::vector<TimeMs> undated_supplements_after(const v1::CertificateRecord& import, std::int32_t day) {
   std::vector<TimeMs> times;
-  for (const v1::HistoryLine& line : import.history())
-    if (line.event() == "receipt.supplement" && line.at_ms() >= import.received_ms() &&
-        is_after_local_day(TimeMs{line.at_ms()}, day))
-      times.push_back(TimeMs{line.at_ms()});
+  for (const ledger::Supplement& supplement : ledger::standing_supplements(import))
+    if (const TimeMs time{import.history(supplement.line).at_ms()};
+        supplement.delivery == nullptr && time.value >= import.received_ms() && is_after_local_day(time, day))
+      times.push_back(time);
   return times;
 }
 

@@ -27,11 +27,11 @@ struct StockLot {
 
 StockLot stock_lot(const v1::CertificateRecord& import);
 StockLot stock_lot(const v1::LotRecord& lot);
-/// Returns true if `time` is after `day` in every time zone. A supplement has only its time of entry, but the entries
-/// that draw on it have local dates.
+/// Returns true if `time` is after `day` in every time zone. Before rules version 5, a supplement has only its time of
+/// entry, but the entries that draw on it have local dates.
 bool is_after_local_day(TimeMs time, std::int32_t day);
-/// Returns the times of the import's supplements that were entered after `day`, oldest first.
-std::vector<TimeMs> supplements_after(const v1::CertificateRecord& import, std::int32_t day);
+/// Returns the times of the import's supplements without a date that were entered after `day`, oldest first.
+std::vector<TimeMs> undated_supplements_after(const v1::CertificateRecord& import, std::int32_t day);
 /// Returns the lot or certificate with this id, which may be malformed, or nullopt if there is none.
 std::optional<StockLot> find_stock_lot(const StateReader& state, const std::string& id);
 

@@ -4,7 +4,9 @@
 #include <ranges>
 #include <tuple>
 
+#include <cstdint>
 #include "node/ledger/certificate/adoption.h"
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/receipt.h"
 #include "proto/base/civil_time.h"
 #include "proto/crypto/digest.h"
@@ -57,10 +59,11 @@ std::string receipt_date(const v1::CertificateRecord& certificate) {
 
 std::string supplement_date(const v1::CertificateRecord& certificate) {
   if (!ledger::is_confirmed(certificate)) return "";
-  for (const v1::HistoryLine& line : std::views::reverse(certificate.history()))
-    if (line.event() == "receipt.supplement" && line.at_ms() >= certificate.received_ms())
-      return format_date(day_of(TimeMs{line.at_ms()}));
-  return "";
+  std::int32_t latest = 0;
+  for (const auto& [line, delivery] : ledger::standing_supplements(certificate))
+    if (const TimeMs entered{certificate.history(line).at_ms()}; entered.value >= certificate.received_ms())
+      latest = std::max(latest, delivery != nullptr ? delivery->receipt_day() : day_of(entered));
+  return latest == 0 ? "" : format_date(latest);
 }
 
 std::string describe_receipt(const v1::CertificateRecord& certificate) {
@@ -69,7 +72,7 @@ std::string describe_receipt(const v1::CertificateRecord& certificate) {
   if (status == "none") return "NO CONFIRMED IMPORT: The ledger has no receipt for this certificate.";
   std::string text = "IMPORT CONFIRMED: The goods were received on " + receipt_date(certificate) + ".";
   if (const std::string later = supplement_date(certificate); !later.empty())
-    text += " Part of them came later, and the last delivery was recorded on " + later + ".";
+    text += " Part of them came later, and the last delivery is dated " + later + ".";
   if (status == "short") text += " Part of the declared goods has not arrived.";
   if (certificate.unchecked()) text += " Only the importing trader has confirmed this; no office has checked it.";
   if (dispute_status(certificate) == "open") text += " The importing trader disputes the receipt.";

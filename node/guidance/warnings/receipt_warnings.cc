@@ -13,6 +13,7 @@
 #include "node/guidance/seals.h"
 #include "node/guidance/verdicts/import_receipt.h"
 #include "node/guidance/warnings/amendment_draft.h"
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/steps.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/transaction.h"
@@ -168,8 +169,7 @@ void check_acknowledgement(const StateReader& state, TimeMs now, const v1::Certi
 }
 
 void check_supplement(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
-                      const v1::ReceiptSupplement& supplement, std::vector<EventWarning>& warnings) {
-  const Received late = received_in(supplement);
+                      const Received& late, std::vector<EventWarning>& warnings) {
   const bool knows_value = late.value_cents != 0 && certificate.received_value_cents() != 0;
   const Received total{late.weight_centicarats + certificate.received_centicarats(),
                        knows_value ? late.value_cents + certificate.received_value_cents() : 0,
@@ -209,7 +209,20 @@ void warn_of_withdrawal(const v1::CertificateRecord& certificate, std::vector<Ev
   }
 }
 
-/// A correction states only totals, so the signer must learn which delivery it changes in the statistics.
+/// Compares the totals that the correction leaves with the declaration.
+void check_corrected_receipt(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                             const v1::CorrectReceipt& event, std::vector<EventWarning>& warnings) {
+  if (event.supplement().empty()) return compare_confirmation(state, now, certificate, event, warnings);
+  const v1::Delivery* delivery = ledger::find_delivery(certificate, event.supplement());
+  if (delivery == nullptr || event.cancel()) return;
+  v1::CertificateRecord rest = certificate;
+  rest.set_received_centicarats(rest.received_centicarats() - delivery->weight_centicarats());
+  rest.set_received_value_cents(std::max<std::int64_t>(rest.received_value_cents() - delivery->value_cents(), 0));
+  rest.set_received_parcels(rest.received_parcels() - std::min(rest.received_parcels(), delivery->parcels()));
+  check_supplement(state, now, rest, received_in(event), warnings);
+}
+
+/// If a correction states totals, the signer must learn which delivery it changes in the statistics.
 void warn_of_deliveries(const StateReader& state, const v1::Event& event, std::vector<EventWarning>& warnings) {
   v1::CorrectReceipt receipt;
   v1::CorrectCertificate details;
@@ -217,7 +230,7 @@ void warn_of_deliveries(const StateReader& state, const v1::Event& event, std::v
   if (!is_carried_over && !event.other().UnpackTo(&receipt)) return;
   const auto certificate =
       ledger::Transaction(state).find<v1::CertificateRecord>(is_carried_over ? details.number() : receipt.number());
-  if (!certificate) return;
+  if (!certificate || !receipt.supplement().empty()) return;
   const std::string date = receipt_date(*certificate);
   if (supplement_date(*certificate) <= date) return;
   const bool states_one_value =
@@ -231,11 +244,11 @@ void warn_of_deliveries(const StateReader& state, const v1::Event& event, std::v
          concat({"The statistics will count all deliveries of these goods on ", date,
                  ". To keep their dates, change the receipt separately, at your own government's node."})});
   else
-    warnings.push_back(
-        {"several_deliveries",
-         {{"date", date}},
-         concat({"The statistics apply this change to the first delivery, of ", date,
-                 ". Later deliveries keep their dates, unless the new totals leave nothing for the first."})});
+    warnings.push_back({"several_deliveries",
+                        {{"date", date}},
+                        concat({"The statistics apply this change to the first delivery, of ", date,
+                                ". Later deliveries keep their dates, unless the new totals leave nothing for the "
+                                "first. If the mistake is in a later delivery, correct that one instead."})});
 }
 
 void warn_of_remaining_report(const StateReader& state, const v1::CorrectUndo& undo,
@@ -278,7 +291,7 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
     }
   if (event.has_receipt_supplement())
     if (const auto certificate = certificate_of(event.receipt_supplement()))
-      check_supplement(state, now, *certificate, event.receipt_supplement(), warnings);
+      check_supplement(state, now, *certificate, received_in(event.receipt_supplement()), warnings);
   if (v1::ReceiptRecordPrinted receipt; event.other().UnpackTo(&receipt))
     if (const auto certificate = certificate_of(receipt)) {
       warn_of_withdrawal(*certificate, warnings);
@@ -286,7 +299,7 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
     }
   if (v1::CorrectReceipt receipt; event.other().UnpackTo(&receipt))
     if (const auto certificate = certificate_of(receipt); certificate && certificate->received_ms() != 0)
-      compare_confirmation(state, now, *certificate, receipt, warnings);
+      check_corrected_receipt(state, now, *certificate, receipt, warnings);
   check_amended_declaration(state, now, event, warnings);
   warn_of_deliveries(state, event, warnings);
   if (v1::CorrectUndo undo; event.other().UnpackTo(&undo)) warn_of_remaining_report(state, undo, warnings);

@@ -12,6 +12,7 @@
 #include "node/guidance/stock/lot.h"
 #include "node/guidance/stock/write_offs.h"
 #include "node/guidance/warnings/amendment_draft.h"
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/amounts.h"
@@ -59,7 +60,7 @@ void warn_of_later_sources(const StateReader& state, const ledger::Sources& sour
   }
 }
 
-/// The state lacks the weights of supplements. An allocation has left them out, unless it empties the lot.
+/// An allocation has left later supplements out, unless it empties the lot.
 void warn_of_later_supplements(const StateReader& state, const ledger::Sources& sources, std::int32_t day,
                                bool is_allocated, std::vector<EventWarning>& warnings) {
   for (const v1::Source& source : sources) {
@@ -67,9 +68,12 @@ void warn_of_later_supplements(const StateReader& state, const ledger::Sources& 
     const auto import = ledger::Transaction(state).find<v1::CertificateRecord>(source.number());
     if (!import) continue;
     const StockLot lot = stock_lot(*import);
-    const std::vector<TimeMs> later = supplements_after(*import, day);
+    std::vector<std::int32_t> later;
+    for (const TimeMs time : undated_supplements_after(*import, day)) later.push_back(day_of(time));
+    for (const v1::Delivery& delivery : import->deliveries())
+      if (delivery.receipt_day() > day) later.push_back(delivery.receipt_day());
     if (later.empty() || lot.day > day || (is_allocated && source.weight_centicarats() < lot.remaining)) continue;
-    const std::string date = format_date(day_of(later.front()));
+    const std::string date = format_date(std::ranges::min(later));
     warnings.push_back({"used_before_supplement",
                         {{"source", lot.id}, {"date", date}},
                         ledger::concat({"Part of ", lot.id, " was added on ", date,
@@ -103,7 +107,9 @@ void warn_before_write_off(const StateReader& state, const v1::StockWriteOff& ev
 void warn_of_later_receipt(const StateReader& state, const v1::CorrectReceipt& event,
                            std::vector<EventWarning>& warnings) {
   const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(event.number());
-  if (!certificate || event.receipt_day() <= stock_lot(*certificate).day) return;
+  if (!certificate) return;
+  const v1::Delivery* delivery = ledger::find_delivery(*certificate, event.supplement());
+  if (event.receipt_day() <= (delivery != nullptr ? delivery->receipt_day() : stock_lot(*certificate).day)) return;
   const std::int64_t used = certificate->drawn_centicarats() + certificate->written_off_centicarats();
   if (used == 0) return;
   const std::string carats = format_hundredths(used);

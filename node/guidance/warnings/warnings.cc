@@ -6,6 +6,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/corrections/defaults.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/warnings/amendment_draft.h"
 #include "node/guidance/warnings/ban_warnings.h"
@@ -135,7 +136,7 @@ void add_proposal_warnings(const StateReader& state, const std::string& id, cons
     details.set_value_cents(draft.after.value_cents());
     proposal = make_event(details);
   } else if (v1::CorrectReceipt receipt; proposal.other().UnpackTo(&receipt)) {
-    receipt.set_value_cents(draft.after.received_value_cents());
+    receipt.set_value_cents(restated_receipt(draft.after, receipt.supplement()).value_cents());
     proposal = make_event(receipt);
   }
   add_receipt_warnings(state, now, proposal, warnings);

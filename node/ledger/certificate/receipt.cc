@@ -98,8 +98,13 @@ void confirm_with(const Context& context, v1::CertificateRecord& certificate, co
   set_received_value(certificate,
                      figures.encrypted_value != nullptr ? *figures.encrypted_value : certificate.declared_value());
   certificate.set_received_parcels(figures.parcels);
+  certificate.clear_deliveries();
   certificate.set_receiving_body(std::string(office));
   if (context.has(RulesFeature::kUnconnectedParticipants)) certificate.set_receipt_vouched_by(v1::VOUCHER_IMPORTER);
+}
+
+std::string join_causes(std::string_view first, std::string_view second) {
+  return concat({first, first.empty() || second.empty() ? "" : "; ", second});
 }
 
 void clear_receipt(v1::CertificateRecord& certificate) {
@@ -111,6 +116,7 @@ void clear_receipt(v1::CertificateRecord& certificate) {
   certificate.clear_received_value_cents();
   withdraw_received_values(certificate);
   certificate.clear_received_parcels();
+  certificate.clear_deliveries();
   certificate.clear_receipt_vouched_by();
   certificate.clear_receipt_digest();
   certificate.clear_ban_exception();

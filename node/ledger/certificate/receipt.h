@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include <string>
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/context.h"
 #include "proto/base/error.h"
@@ -46,6 +47,9 @@ Result<void> require_no_excess(const Context& context, const v1::CertificateReco
 /// declared weight by more than the tolerance.
 void confirm_with(const Context& context, v1::CertificateRecord& certificate, const ReceivedFigures& figures,
                   std::string_view office);
+
+/// Returns two reasons, either of which may be empty, as the cause of one history line.
+std::string join_causes(std::string_view first, std::string_view second);
 
 /// Removes the received figures from the certificate.
 void clear_receipt(v1::CertificateRecord& certificate);

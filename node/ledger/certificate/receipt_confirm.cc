@@ -89,8 +89,7 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
                 concat({"the importer, ", certificate.importer(),
                         ", does not use this ledger. Record its import confirmation instead (event receipt.record)."}));
   TRY(require_named_office(context.signer, event.body()));
-  const bool has_both_causes = !event.cause().empty() && !event.late_cause().empty();
-  const std::string causes = concat({event.cause(), has_both_causes ? "; " : "", event.late_cause()});
+  const std::string causes = join_causes(event.cause(), event.late_cause());
   if (context.has(RulesFeature::kCorrections) && certificate.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY) {
     TRY(adopt_receipt(context, certificate, event));
     store_certificate(context, certificate, causes);

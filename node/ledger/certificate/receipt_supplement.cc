@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "kimberlite/v1/event.pb.h"
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
@@ -46,10 +47,20 @@ Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
   certificate.set_received_centicarats(*weight);
   certificate.set_received_value_cents(*value);
   certificate.set_received_parcels(parcels);
-  if (context.has(RulesFeature::kCorrections)) certificate.set_receipt_changed_ms(context.now.value);
+  if (context.has(RulesFeature::kCorrections)) {
+    TRY_ASSIGN(const std::int32_t day,
+               delivery_day(context, certificate, event.receipt_day(), !event.late_cause().empty()));
+    v1::Delivery& delivery = *certificate.add_deliveries();
+    delivery.set_id(event.id());
+    delivery.set_receipt_day(day);
+    delivery.set_weight_centicarats(figures.weight_centicarats);
+    delivery.set_value_cents(figures.value_cents);
+    delivery.set_parcels(figures.parcels);
+    certificate.set_receipt_changed_ms(context.now.value);
+  }
   if (!is_incomplete(context, certificate, {*weight, *value, parcels}))
     certificate.set_state(v1::CERTIFICATE_STATE_CONFIRMED);
-  store_certificate(context, certificate, event.ban_exception());
+  store_certificate(context, certificate, join_causes(event.late_cause(), event.ban_exception()));
   return {};
 }
 

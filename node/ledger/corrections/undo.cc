@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "node/ledger/certificate/adoption.h"
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
@@ -78,23 +79,12 @@ v1::CertificateState state_after(const Context& context, const v1::CertificateRe
   }
 }
 
-/// Returns the history positions of the supplements, except those of a receipt that an older rules version cleared.
-std::vector<int> standing_supplements(const v1::CertificateRecord& certificate) {
-  std::vector<int> positions;
-  for (int index = 0; index < certificate.history_size(); ++index) {
-    const v1::HistoryLine& line = certificate.history(index);
-    if (line.event() == "receipt.supplement") positions.push_back(index);
-    if (line.correction().empty() && (line.event() == "receipt.withdraw" || line.event() == "cert.amend_record"))
-      positions.clear();
-  }
-  return positions;
-}
-
 Result<void> require_unused_receipt(const v1::CertificateRecord& certificate) {
   if (used_centicarats(certificate) == 0) return {};
   return fail(Reason::WRONG_STATE, "number",
               concat({"the receipt cannot be removed, because ", describe_use(certificate),
-                      " from it. If only its figures are wrong, change them (event correct.receipt). Otherwise first ",
+                      " from it. If only its figures or a supplement are wrong, change them (event correct.receipt). "
+                      "Otherwise first ",
                       advice_on_use(certificate)}));
 }
 
@@ -123,7 +113,8 @@ Result<void> CertificateChange::require_latest(v1::StepKind kind, const std::vec
 Result<void> CertificateChange::remove_receipt() {
   TRY(require_unused_receipt(after_));
   // A trader's receipt and its supplements can be older than the office's step that they are removed with.
-  const std::vector<int> supplements = standing_supplements(after_);
+  std::vector<int> supplements;
+  for (const Supplement& supplement : standing_supplements(after_)) supplements.push_back(supplement.line);
   const std::int64_t first_ms =
       supplements.empty() ? after_.received_ms() : after_.history(supplements.front()).at_ms();
   change_.record.set_entered_ms(std::min({change_.record.entered_ms(), after_.received_ms(), first_ms}));

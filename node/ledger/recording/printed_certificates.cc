@@ -180,7 +180,7 @@ void store_as_arrived(Context& context, v1::CertificateRecord& record, std::stri
   const bool is_held = !hold.empty() || record.state() == v1::CERTIFICATE_STATE_HELD;
   record.set_state(is_held ? v1::CERTIFICATE_STATE_HELD : v1::CERTIFICATE_STATE_ARRIVED);
   note_measures(context, record);
-  store_certificate(context, record, concat({cause, cause.empty() || hold.empty() ? "" : "; ", hold}), on_behalf_of);
+  store_certificate(context, record, join_causes(cause, hold), on_behalf_of);
   update_duplicate_flags(context, record.printed_number());
 }
 

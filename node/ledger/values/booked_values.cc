@@ -7,6 +7,7 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "node/ledger/reports/period.h"
+#include "node/ledger/values/encrypted_values.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/prices.h"
 
@@ -53,6 +54,12 @@ std::vector<BookedValue> booked_values(const v1::CertificateRecord& certificate)
                    .goods_quarter = has_own_date ? booking.period() : dated_quarter,
                    .is_supplement = is_supplement,
                    .is_unchecked = !is_checked});
+    if (const v1::Delivery* delivery = delivery_with_value(certificate, booking.commitment());
+        delivery != nullptr && is_supplement && !is_reversed) {
+      all.back().goods_quarter = quarter_of(delivery->receipt_day());
+      all.back().delivery = delivery->id();
+      all.back().delivery_centicarats = delivery->weight_centicarats();
+    }
   }
   return all;
 }

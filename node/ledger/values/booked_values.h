@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,9 @@ struct BookedValue {
   bool is_unchecked{};
   /// True if a correction reversed the booking. Its `before` then has the goods that the value belonged to.
   bool is_corrected{};
+  /// The id and the weight, in hundredths of a carat, of a supplement whose figures the record has.
+  std::string delivery = {};
+  std::int64_t delivery_centicarats{};
 
   /// Returns true if the value was entered or undone after the quarter of its goods had closed.
   [[nodiscard]] bool is_late() const { return !reversed_quarter.empty() || goods_quarter != quarter; }

@@ -147,4 +147,11 @@ void withdraw_received_values(v1::CertificateRecord& certificate) {
   certificate.clear_received_values();
 }
 
+const v1::Delivery* delivery_with_value(const v1::CertificateRecord& certificate, std::string_view commitment) {
+  const int earlier = certificate.received_values_size() - certificate.deliveries_size();
+  for (int index = 0; earlier > 0 && index < certificate.deliveries_size(); ++index)
+    if (certificate.received_values(earlier + index).commitment() == commitment) return &certificate.deliveries(index);
+  return nullptr;
+}
+
 }  // namespace kimberlite::ledger

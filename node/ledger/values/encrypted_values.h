@@ -41,4 +41,7 @@ Result<void> add_received_value(const Context& context, v1::CertificateRecord& c
 /// Moves the received values to the earlier ones.
 void withdraw_received_values(v1::CertificateRecord& certificate);
 
+/// Returns the figures of the supplement whose encrypted value has this commitment, or null.
+const v1::Delivery* delivery_with_value(const v1::CertificateRecord& certificate, std::string_view commitment);
+
 }  // namespace kimberlite::ledger

@@ -5,10 +5,12 @@
 #include <utility>
 #include <vector>
 
+#include <optional>
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/reports/period.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/values/encrypted_values.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/commitment.h"
 #include "proto/genesis/parameter_defaults.h"
@@ -45,7 +47,7 @@ class SideBooks {
       }
     }
     for (const v1::ConfidentialValue* value : values) {
-      std::string stated = is_supplement(value) ? current_quarter() : stated_quarter();
+      std::string stated = quarter_of_goods(value).value_or(current_quarter());
       if (is_history(stated)) continue;
       v1::Booking& booking = *bookings.Add();
       booking.set_flow(flow_);
@@ -71,12 +73,16 @@ class SideBooks {
     return (is_export() ? value.exporter_box() : value.importer_box()).empty();
   }
   [[nodiscard]] std::string current_quarter() const { return quarter_of(day_of(context_.now)); }
-  /// A supplement has no date of its own, so it counts when it is entered.
   [[nodiscard]] bool is_supplement(const v1::ConfidentialValue* value) const {
     return !is_export() && value != &certificate_.received_values(0);
   }
-  /// Returns the quarter in which the statistics count the goods.
-  [[nodiscard]] std::string stated_quarter() const { return quarter_in(certificate_); }
+  /// Returns the quarter in which the statistics count the goods, or nullopt for a supplement without a date. That one
+  /// counts when it is entered.
+  [[nodiscard]] std::optional<std::string> quarter_of_goods(const v1::ConfidentialValue* value) const {
+    if (!is_supplement(value)) return quarter_in(certificate_);
+    const v1::Delivery* delivery = delivery_with_value(certificate_, value->commitment());
+    return delivery == nullptr ? std::nullopt : std::optional(quarter_of(delivery->receipt_day()));
+  }
   [[nodiscard]] std::string quarter_in(const v1::CertificateRecord& record) const {
     return quarter_of(is_export() ? record.ship_day() : record.receipt_day());
   }
@@ -88,8 +94,9 @@ class SideBooks {
            !load_total(context_, participant(), flow_, quarter).proven();
   }
   /// Returns true if this event dates the goods back into history. What an older rules version booked otherwise stays.
-  [[nodiscard]] bool moves_into_history() const {
-    if (!is_history(stated_quarter())) return false;
+  [[nodiscard]] bool moves_into_history(const v1::ConfidentialValue* value, const std::string& stated) const {
+    if (!is_history(stated)) return false;
+    if (is_supplement(value)) return true;
     const auto stored = context_.transaction.find<v1::CertificateRecord>(certificate_.number());
     return stored && !is_history(quarter_in(*stored));
   }
@@ -107,10 +114,11 @@ class SideBooks {
     const auto match = std::ranges::find_if(values, [&](const v1::ConfidentialValue* value) {
       return value->commitment() == booking.commitment() && lacks_box(*value) == booking.omitted();
     });
-    if (match == values.end() || (!is_supplement(*match) && moves_into_history())) return false;
-    if (const std::string stated = stated_quarter();
-        !is_supplement(*match) && stated != booking.period() &&
-        (is_history(booking.period()) ? !is_history(stated) : is_open(stated) && is_open(booking.period())))
+    if (match == values.end()) return false;
+    const std::optional<std::string> stated = quarter_of_goods(*match);
+    if (stated && moves_into_history(*match, *stated)) return false;
+    if (stated && *stated != booking.period() &&
+        (is_history(booking.period()) ? !is_history(*stated) : is_open(*stated) && is_open(booking.period())))
       return false;
     values.erase(match);
     return true;

@@ -26,34 +26,38 @@ LEFT JOIN event_receipt_confirm r USING (log_index, position)
 LEFT JOIN event_receipt_acknowledge a USING (log_index, position)
 WHERE action IN ('cert.issue', 'cert.correct', 'receipt.confirm', 'receipt.acknowledge');
 
--- The supplements that counted apart from their receipt just before each applied correction. `ends` is true if that
--- correction undid the receipt, or merged the supplement into it. Amounts are capped as in the view `counted`.
+-- The supplements that counted apart from their receipt just before each applied correction.
+-- Amounts are capped as in the view `counted`.
 CREATE VIEW earlier_supplements AS
-SELECT x.key AS number, correction, ends, at, substr(at, 1, 4) || 'Q' || ((substr(at, 6, 2) + 2) / 3) AS quarter,
-       min(weight_centicarats, 1000000000000) AS centicarats, min(value_cents, 1000000000000) AS cents
-FROM corrected_supplements x CROSS JOIN events e ON e.number = x.key AND e.envelope_id = x.envelope_id
-CROSS JOIN event_receipt_supplement USING (log_index, position)
+SELECT x.key AS number, correction, log_index, position, at, receipt_date,
+       min(centicarats, 1000000000000) AS centicarats, min(cents, 1000000000000) AS cents
+FROM corrected_supplements x CROSS JOIN events USING (log_index, position)
 WHERE NOT EXISTS (SELECT 1 FROM corrected_supplements y
-                  WHERE y.key = x.key AND y.envelope_id = x.envelope_id AND y.serial < x.serial AND y.ends);
+                  WHERE (y.key, y.log_index, y.position) = (x.key, x.log_index, x.position) AND y.serial < x.serial AND y.ends);
 
 -- The goods behind each late booking. A correction has the figures of the bookings that it reversed. For other reversed
 -- bookings, they are those that had been stated when the quarter closed. A replacement takes over the bookings of the
--- lost certificate, so it needs that one's events too. The carats of a supplement that is not reversed stay where the
--- view `flows` counts them. Weights are capped as in the view `counted`.
+-- lost certificate, so it needs that one's events too. The carats of an undated supplement that is not reversed stay
+-- where the view `flows` counts them. Weights are capped as in the view `counted`.
 CREATE VIEW late_goods AS
 SELECT l.participant, l.flow, booked, reversed, NOT is_supplement AS certificates,
        coalesce(goods, (SELECT substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) FROM stated_weights s
                         WHERE s.number = l.key AND s.flow = 'import' AND l.flow = 'import' AND at < closes
                         ORDER BY is_acknowledgement, log_index DESC, position DESC LIMIT 1), booked) AS goods,
-       min(CASE WHEN is_corrected AND l.flow = 'export' THEN k.before_weight_centicarats
+       min(CASE WHEN delivery <> '' THEN delivery_centicarats
+                WHEN is_corrected AND l.flow = 'export' THEN k.before_weight_centicarats
                 WHEN is_corrected THEN iif(is_supplement, 0, k.before_received_centicarats) + iif(is_supplement, 1, -1) *
                   (SELECT coalesce(sum(s.centicarats), 0) FROM earlier_supplements s
-                   WHERE s.number = l.key AND s.correction = l.correction AND (s.quarter = booked OR NOT is_supplement))
+                   WHERE s.number = l.key AND s.correction = l.correction AND (NOT is_supplement OR
+                     (s.receipt_date IS NULL AND substr(at, 1, 4) || 'Q' || ((substr(at, 6, 2) + 2) / 3) = booked)))
                 WHEN is_supplement AND reversed = '' THEN 0
                 WHEN is_supplement THEN
                   (SELECT sum(min(weight_centicarats, 1000000000000))
                    FROM events e JOIN event_receipt_supplement USING (log_index, position)
-                   WHERE e.number = l.key AND substr(at, 1, 4) || 'Q' || ((substr(at, 6, 2) + 2) / 3) = booked)
+                   WHERE e.number = l.key AND substr(at, 1, 4) || 'Q' || ((substr(at, 6, 2) + 2) / 3) = booked
+                     AND NOT EXISTS (SELECT 1 FROM events u
+                                     WHERE u.number = l.key AND u.action IN ('receipt.withdraw', 'cert.amend_record')
+                                       AND (u.log_index, u.position) > (e.log_index, e.position) AND u.at < closes))
                 WHEN reversed <> '' THEN
                   (WITH RECURSIVE chain(link) AS (SELECT l.key UNION SELECT o.replaces FROM chain JOIN certificates o ON o.key = link)
                    SELECT centicarats FROM chain CROSS JOIN stated_weights s

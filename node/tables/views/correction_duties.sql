@@ -76,7 +76,8 @@ CREATE INDEX certificates_received_late ON certificates (importer, receipt_date,
 -- has no date any more, so it can concern any quarter up to its own. Confidential dollars are never restated.
 CREATE VIEW outdated_reports AS
 WITH shifts AS MATERIALIZED (
-  SELECT participant, period, sum(centicarats) AS centicarats, sum(cents) AS cents FROM supplement_shifts GROUP BY 1, 2
+  SELECT participant, period, sum(centicarats) AS centicarats, sum(cents) AS cents, max(changed) AS changed
+  FROM supplement_shifts GROUP BY 1, 2
 )
 SELECT key, participant, period, flow, changed, differences & 1 AS has_other_goods, differences & 2 AS has_other_dollars
 FROM (
@@ -95,6 +96,8 @@ FROM (
            iif(flow = 'export', exported_value_cents, imported_value_cents) AS cents,
            max((SELECT coalesce(max(changed), '') FROM odd_corrected_quarters q
                 WHERE q.participant = s.participant AND q.flow = f.flow AND q.period = s.period),
+               (SELECT coalesce(max(changed), '') FROM shifts d
+                WHERE d.participant = s.participant AND f.flow = 'import' AND d.period = s.period),
                iif(flow = 'export',
                    (SELECT coalesce(max(shipped), '') FROM certificates
                     WHERE exporter = s.participant AND ship_date < substr(shipped, 1, 7)
@@ -108,6 +111,7 @@ FROM (
                   SELECT key FROM late_bookings l
                   WHERE l.participant = s.participant AND l.flow = f.flow AND goods IS NULL AND booked >= s.period))) AS changed
     FROM (SELECT participant, flow FROM late_bookings UNION SELECT participant, flow FROM odd_corrected_quarters
+          UNION SELECT participant, 'import' FROM shifts WHERE changed IS NOT NULL
           UNION SELECT key, 'export' FROM participants p
           WHERE EXISTS (SELECT 1 FROM certificates WHERE exporter = p.key AND ship_date < substr(shipped, 1, 7))
           UNION SELECT key, 'import' FROM participants p

@@ -10,11 +10,12 @@ CREATE VIEW certificate_corrections AS SELECT * FROM corrections WHERE +state = 
 CREATE VIEW redirections AS
 SELECT about AS number, ended AS at FROM corrections WHERE +state = 'applied' AND before_importer <> after_importer;
 
--- The supplements that no longer count on their own, because their receipt was removed or they were merged into it. From
--- rules version 5, the three events below are only proposals.
+-- The supplements that no longer count on their own, because they or their receipt were removed, or they were merged
+-- into it. From rules version 5, the three events below are only proposals.
 CREATE VIEW ended_supplements AS
 SELECT log_index, position FROM events e
-WHERE EXISTS (SELECT 1 FROM corrected_supplements x WHERE x.key = e.number AND x.envelope_id = e.envelope_id AND ends)
+WHERE EXISTS (SELECT 1 FROM corrected_supplements x
+              WHERE (x.key, x.log_index, x.position) = (e.number, e.log_index, e.position) AND ends)
    OR EXISTS (SELECT 1 FROM events u
               WHERE u.number = e.number AND u.action IN ('receipt.withdraw', 'cert.amend_record', 'cert.void_record')
                 AND (u.log_index, u.position) > (e.log_index, e.position)
@@ -57,8 +58,9 @@ FROM (
   UNION ALL
   SELECT about, before_importer, 'import', coalesce(before_receipt_date, before_received), ended FROM certificate_corrections
   UNION ALL
-  SELECT about, before_importer, 'import', at, ended FROM certificate_corrections CROSS JOIN events e ON e.number = about
-  WHERE e.action = 'receipt.supplement' AND at <= ended
+  SELECT about, before_importer, 'import', coalesce(x.receipt_date, at), ended
+  FROM certificate_corrections k CROSS JOIN corrected_supplements x ON x.key = about AND x.correction = k.key
+  CROSS JOIN events USING (log_index, position)
   UNION ALL
   SELECT about, exporter, 'export', coalesce(ship_date, shipped), max(ended, shipped)
   FROM certificate_corrections CROSS JOIN certificates c ON c.key = about

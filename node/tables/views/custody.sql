@@ -49,7 +49,7 @@ LEFT JOIN event_receipt_supplement s USING (log_index, position)
 LEFT JOIN event_cert_record n USING (log_index, position)
 LEFT JOIN event_cert_amend_record m USING (log_index, position)
 LEFT JOIN event_receipt_record q USING (log_index, position)
-LEFT JOIN event_correct_receipt w USING (log_index, position)
+LEFT JOIN event_correct_receipt w ON w.log_index = e.log_index AND w.position = e.position AND w.supplement IS NULL
 LEFT JOIN event_correct_certificate v ON v.log_index = e.log_index AND v.position = e.position AND h.event = e.action
 GROUP BY h.key, h.entry;
 

@@ -1,27 +1,36 @@
 -- What must be added to the view `flows`, so that each quarter has the plaintext dollars that it had one quarter after its
 -- end, when it was `final`. Each applied correction ends a version of its shipment. A shipment counts only once for a
 -- participant: in the first version that was in force when its own quarter became final. A replacement continues the
--- versions of the lost certificate. Amounts are capped as in the view `counted`.
+-- versions of the lost certificate. A supplement has versions of its own, but is no certificate.
+-- Amounts are capped as in the view `counted`.
 CREATE VIEW corrected_dollars AS
 WITH RECURSIVE successors(about, number, replaced_by) AS (
   SELECT key, key, replaced_by FROM certificates
   WHERE key IN (SELECT about FROM corrections WHERE state = 'applied' AND before_state IS NOT NULL)
   UNION ALL
   SELECT about, c.key, c.replaced_by FROM successors s JOIN certificates c ON c.key = s.replaced_by
-), versions(number, until, place, exporter, importer, shipped, ship_date, cents, received, receipt_date, received_cents) AS (
-  SELECT s.number, ended, CAST(substr(k.key, length(k.about) + 3) AS INTEGER), before_exporter, before_importer, before_shipped, before_ship_date,
+), versions(certificates, number, until, place, exporter, importer, shipped, ship_date, cents, received, receipt_date,
+            received_cents) AS (
+  SELECT 1, s.number, ended, CAST(substr(k.key, length(k.about) + 3) AS INTEGER), before_exporter, before_importer, before_shipped, before_ship_date,
          before_value_cents, before_received, before_receipt_date, min(before_received_value_cents, 1000000000000) -
            (SELECT coalesce(sum(cents), 0) FROM earlier_supplements x WHERE x.number = k.about AND x.correction = k.key)
   FROM successors s CROSS JOIN corrections k USING (about)
   WHERE replaced_by IS NULL AND state = 'applied' AND before_state IS NOT NULL
   UNION ALL
-  SELECT key, '~', NULL, exporter, importer, shipped, ship_date, value_cents, received, receipt_date,
+  SELECT 1, key, '~', NULL, exporter, importer, shipped, ship_date, value_cents, received, receipt_date,
          min(received_value_cents, 1000000000000) -
            (SELECT coalesce(sum(x.value_cents), 0) FROM supplements x WHERE x.number = c.key)
   FROM certificates c WHERE key IN (SELECT number FROM successors WHERE replaced_by IS NULL)
+  UNION ALL
+  SELECT 0, log_index || '/' || position, ended, CAST(substr(k.key, length(k.about) + 3) AS INTEGER), before_exporter,
+         before_importer, NULL, NULL, NULL, at, receipt_date, cents
+  FROM earlier_supplements s CROSS JOIN corrections k ON k.key = s.correction
+  UNION ALL
+  SELECT 0, log_index || '/' || position, '~', NULL, exporter, importer, NULL, NULL, NULL, at, s.receipt_date, s.value_cents
+  FROM supplements s CROSS JOIN certificates c ON c.key = s.number
 ), sides AS (
   SELECT *, date(day, 'start of year', ((substr(day, 6, 2) + 2) / 3 * 3 + 3) || ' months') AS final
-  FROM (SELECT number, flow, until, iif(flow = 'export', exporter, importer) AS participant,
+  FROM (SELECT certificates, number, flow, until, iif(flow = 'export', exporter, importer) AS participant,
                iif(flow = 'export', importer, exporter) AS partner, iif(flow = 'export', shipped, received) AS entered,
                iif(flow = 'export', coalesce(ship_date, shipped), coalesce(receipt_date, received)) AS day,
                iif(flow = 'export', min(cents, 1000000000000), received_cents) AS cents,
@@ -33,12 +42,8 @@ WITH RECURSIVE successors(about, number, replaced_by) AS (
   FROM (SELECT *, max(since, entered) < final AND final <= until AS was_final FROM sides)
 )
 SELECT participant, flow, partner, substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) AS quarter,
-       counts - (until = '~') AS certificates, (counts - (until = '~')) * cents AS cents
-FROM weighted
-UNION ALL
-SELECT before_importer, 'import', before_exporter, quarter, 0, cents
-FROM earlier_supplements s CROSS JOIN corrections k ON k.key = s.correction
-WHERE ends AND ended >= date(at, 'start of year', (3 * substr(quarter, 6) + 3) || ' months');
+       (counts - (until = '~')) * certificates AS certificates, (counts - (until = '~')) * cents AS cents
+FROM weighted;
 
 -- Each participant's exports and imports in dollars. These are the only ledger totals in dollars that observers see,
 -- and the only ones that the view `published` may repeat. A row covers a span of quarters in one year, from

@@ -23,12 +23,15 @@ FROM described_certificates
 WHERE shipped IS NOT NULL AND state <> 'replaced';
 
 -- The supplements (goods that arrived after the receipt was confirmed) of each certificate. Supplements to a receipt
--- that was since removed, or that a correction merged, are excluded. Amounts are capped as in the view `counted`,
--- to prevent overflow.
+-- that was since removed, or that a correction merged or removed, are excluded. Amounts are capped as in the view `counted`,
+-- to prevent overflow. Before rules version 5, a supplement has no date, and only its event has its figures.
 CREATE VIEW supplements AS
-SELECT s.number, e.at, min(s.weight_centicarats, 1000000000000) AS weight_centicarats,
-       min(s.value_cents, 1000000000000) AS value_cents
+SELECT s.number, e.at, min(coalesce(d.weight_centicarats, s.weight_centicarats), 1000000000000) AS weight_centicarats,
+       min(iif(d.key IS NULL, s.value_cents, d.value_cents), 1000000000000) AS value_cents, s.id, d.receipt_date,
+       substr(coalesce(d.receipt_date, e.at), 1, 4) || 'Q' || ((substr(coalesce(d.receipt_date, e.at), 6, 2) + 2) / 3) AS quarter,
+       log_index, position
 FROM event_receipt_supplement s JOIN events e USING (log_index, position)
+LEFT JOIN certificates_deliveries d ON d.key = s.number AND d.id = s.id
 WHERE NOT EXISTS (SELECT 1 FROM ended_supplements u WHERE u.log_index = s.log_index AND u.position = s.position);
 
 CREATE VIEW imports AS
@@ -44,21 +47,20 @@ LEFT JOIN (SELECT number, sum(weight_centicarats) AS weight_centicarats,
            FROM supplements GROUP BY number) later ON later.number = c.key
 WHERE c.received IS NOT NULL
 UNION ALL
-SELECT c.key, c.exporter, c.importer, c.origin, s.at,
-       substr(s.at, 1, 4) || 'Q' || ((CAST(substr(s.at, 6, 2) AS INTEGER) + 2) / 3), 0, s.weight_centicarats, s.value_cents,
+SELECT c.key, c.exporter, c.importer, c.origin, s.at, s.quarter, 0, s.weight_centicarats, s.value_cents,
        c.origins, c.voucher, c.receipt_voucher
 FROM supplements s JOIN described_certificates c ON c.key = s.number;
 
--- The table `sums` counts a supplement in its receipt's quarter. These rows move it to its own.
-CREATE VIEW supplement_shifts(participant, partner, period, centicarats, cents) AS
-SELECT c.importer, c.exporter, substr(s.at, 1, 4) || 'Q' || ((CAST(substr(s.at, 6, 2) AS INTEGER) + 2) / 3),
-       s.weight_centicarats, s.value_cents
+-- The table `sums` counts a supplement in its receipt's quarter. These rows move it to its own, where it may have
+-- `changed` as late as the receipt did.
+CREATE VIEW supplement_shifts(participant, partner, period, centicarats, cents, changed) AS
+SELECT c.importer, c.exporter, s.quarter, s.weight_centicarats, s.value_cents, c.receipt_changed
 FROM supplements s JOIN certificates c ON c.key = s.number
 UNION ALL
 SELECT c.importer, c.exporter,
        substr(coalesce(c.receipt_date, c.received), 1, 4) || 'Q' ||
          ((CAST(substr(coalesce(c.receipt_date, c.received), 6, 2) AS INTEGER) + 2) / 3),
-       -s.weight_centicarats, -s.value_cents
+       -s.weight_centicarats, -s.value_cents, NULL
 FROM supplements s JOIN certificates c ON c.key = s.number;
 
 -- Each participant's exports and imports by quarter and partner, as its statistical report should state them.

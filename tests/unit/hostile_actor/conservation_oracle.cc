@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <utility>
 
+#include <ranges>
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "tests/unit/hostile_actor/event_tools.h"
@@ -161,6 +162,18 @@ class TransitionCheck {
     const auto* field = event_.kind->type->FindFieldByName("weight_centicarats");
     return field == nullptr ? 0 : event_.message->GetReflection()->GetInt64(*event_.message, field);
   }
+  [[nodiscard]] std::string stated_supplement() const {
+    const auto* correction = dynamic_cast<const v1::CorrectReceipt*>(&*event_.message);
+    return correction == nullptr ? "" : correction->supplement();
+  }
+  /// Returns when the supplement that the event names was entered, or else the receipt.
+  [[nodiscard]] std::int64_t entry_time_of_delivery(const Certificate& old) const {
+    int unseen = old.supplements_size();
+    for (const v1::HistoryLine& line : std::views::reverse(old.history()))
+      if (line.event() == "receipt.supplement" && unseen > 0 && old.supplements(--unseen) == stated_supplement())
+        return line.at_ms();
+    return old.received_ms();
+  }
 
   /// Returns the applied correction to which a changed record must lead.
   template <typename Record>
@@ -259,7 +272,7 @@ class TransitionCheck {
       if (old.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY ||
           (old.received_ms() != 0 && std::ranges::count(old.history(), "receipt.record", &v1::HistoryLine::event) > 0))
         require_consent(old.exporter(), "recorded receipt");
-      require_second_key_if_old(old.received_ms(), "receipt");
+      require_second_key_if_old(entry_time_of_delivery(old), "receipt");
     }
     const bool concerns_importer = is_amended || moves_shipment || old.state() != record.state() ||
                                    old.importer_trader() != record.importer_trader();
@@ -313,7 +326,9 @@ class TransitionCheck {
     }
     const std::int64_t added = record.received_centicarats() - (is_adoption ? 0 : old.received_centicarats());
     if (added <= 0) return;
-    require(record.received_centicarats() == stated_weight() || added == stated_weight(), "statement",
+    const auto restated = std::ranges::find(old.deliveries(), stated_supplement(), &v1::Delivery::id);
+    const std::int64_t replaced = restated == old.deliveries().end() ? 0 : restated->weight_centicarats();
+    require(record.received_centicarats() == stated_weight() || added + replaced == stated_weight(), "statement",
             "has an unsigned receipt");
     for (const std::string& origin : origin_list(record)) {
       // A second correction could admit the origin of goods without sources.

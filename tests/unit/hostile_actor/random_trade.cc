@@ -425,6 +425,11 @@ Move RandomTrade::correction() {
   if (step != nullptr && random_.one_in(3)) return {latest, undo_step(world_, id, step_name(*step))};
   const std::int64_t weight = near(record.weight_centicarats());
   if (random_.one_in(record.received_ms() != 0 ? 3 : 30)) {
+    if (!record.deliveries().empty() && !random_.one_in(3))
+      return {latest,
+              amend_supplement(
+                  world_, id, record.deliveries(random_.below(record.deliveries_size())).id(),
+                  {{"weight_centicarats", weight / 5}, {"value_cents", near(kValue)}, {"cancel", serial_ % 3 == 0}})};
     if (random_.one_in(4)) return {latest, caused("receipt.withdraw", id)};
     return {latest, amend_receipt(world_, id,
                                   {{"weight_centicarats", weight},

@@ -53,6 +53,21 @@ inline v1::Event amend_receipt(const World& world, const std::string& number, co
   return with(event, fields);
 }
 
+/// Restates one supplement. `fields` must include its price on a network with confidential values, to change that.
+inline v1::Event amend_supplement(const World& world, const std::string& number, const std::string& id,
+                                  const boost::json::object& fields) {
+  const v1::CertificateRecord certificate = world.state().certificate(number);
+  auto event = correction_of<v1::CorrectReceipt>(world, number);
+  event.set_supplement(id);
+  for (const v1::Delivery& delivery : certificate.deliveries()) {
+    if (delivery.id() != id) continue;
+    event.set_weight_centicarats(delivery.weight_centicarats());
+    event.set_value_cents(delivery.value_cents());
+    event.set_parcels(delivery.parcels());
+  }
+  return with(event, fields);
+}
+
 inline v1::CorrectionRecord correction_named(const World& world, const std::string& id) {
   return world.state().record<v1::CorrectionRecord>("correction/" + id);
 }

@@ -52,6 +52,7 @@ class RandomCorrections {
         for (World* world : {&plain_.world, &secret_.world})
           accept(*world, root("EC"), R"({"action":"rules.begin","number":5})");
       if (step % 5 == 0) advance(9);
+      if (step % 2 == 1) change_supplement();
       step % 14 == 0 ? add_shipment() : change(plain_.world.state().certificate(numbers_[pick(numbers_.size())]));
     }
     advance(92);
@@ -216,6 +217,29 @@ class RandomCorrections {
     }
   }
 
+  /// Chooses on the confidential ledger, where one new value for the whole receipt merges all its supplements.
+  void change_supplement() {
+    const v1::CertificateRecord one = secret_.world.state().certificate(numbers_[pick(numbers_.size())]);
+    if (one.received_ms() == 0) return;
+    const std::int64_t weight = 1 + pick(5'000);
+    const boost::json::object figures{{"weight_centicarats", weight}, {"value_cents", price_of(weight)}};
+    const std::string day = format_date(plain_.world.today() - static_cast<int>(pick(200)));
+    const auto position = static_cast<int>(pick(static_cast<std::size_t>(one.deliveries_size()) + 1));
+    if (position == one.deliveries_size()) {
+      submit(one.importer(),
+             with(with(supplement(one.number(), weight), figures),
+                  {{"id", absl::StrCat("L-", weight)}, {"receipt_date", day}, {"late_cause", "forgotten"}}),
+             "late supplement");
+      return;
+    }
+    const std::array<boost::json::object, 3> changes{figures, boost::json::object{{"receipt_date", day}},
+                                                     boost::json::object{{"cancel", true}}};
+    const std::uint32_t choice = pick(changes.size());
+    submit(one.importer(),
+           amend_supplement(plain_.world, one.number(), one.deliveries(position).id(), changes.at(choice)),
+           absl::StrCat("supplement ", choice));
+  }
+
   std::mt19937 random_;
   const bool prices_by_weight_;
   std::map<std::string, int>& applied_;
@@ -232,9 +256,10 @@ TEST(CorrectedTotals, AreProvableAndNeverChangeInRandomHistories) {
     SCOPED_TRACE(seed);
     RandomCorrections(seed, seed % 2 == 0, applied).play();
   }
-  for (const char* name : {"correct.undo", "correct.cancel", "correct.certificate", "correct.receipt", "redirect",
-                           "revive", "ship again", "ship_date", "receipt_date", "cert.correct", "cert.amend_record",
-                           "cert.replace", "receipt.withdraw", "receipt.supplement"})
+  for (const char* name :
+       {"correct.undo", "correct.cancel", "correct.certificate", "correct.receipt", "redirect", "revive", "ship again",
+        "ship_date", "receipt_date", "cert.correct", "cert.amend_record", "cert.replace", "receipt.withdraw",
+        "receipt.supplement", "late supplement", "supplement 0", "supplement 1", "supplement 2"})
     EXPECT_GE(applied[name], 5) << name;
 }
 
@@ -255,6 +280,37 @@ TEST(CorrectedTotals, ANewValueLeavesASupplementInItsQuarter) {
       accept(world, root("EC"), event);
   EXPECT_THAT(played.rows("SELECT period, centicarats, value_cents FROM proven_spans WHERE flow = 'import' ORDER BY 1"),
               testing::ElementsAre("2007Q1 3000 3100", "2007Q2 2000 2000"));
+}
+
+TEST(CorrectedTotals, ACorrectedSupplementChangesOnlyItsOwnQuarter) {
+  for (const bool is_confidential : {false, true}) {
+    v1::Genesis genesis = small_genesis(kNewestRulesVersion);
+    if (is_confidential) make_confidential(genesis);
+    LedgerWithTables played(genesis);
+    World& world = played.world;
+    accept(world, office_key("BW"), production(world.today(), kNumber, "EC", 10'000, 10'000), ship(kNumber));
+    accept(world, office_key("EC"), with(ledger::confirm_alone(kNumber, "EC", 3'000), {{"value_cents", 3'000}}));
+    played.advance_days(92);
+    for (const char* id : {"MISTYPED", "MISTAKEN", "MISDATED"})
+      accept(world, office_key("EC"), with(supplement(kNumber, 200), {{"id", id}, {"value_cents", 70}}));
+    accept_signed(world, "EC", amend_supplement(world, kNumber, "MISTAKEN", {{"cancel", true}}));
+    accept_signed(world, "EC", amend_supplement(world, kNumber, "MISTYPED", {{"carats", "20"}, {"value_cents", 900}}));
+    accept_signed(world, "EC", amend_supplement(world, kNumber, "MISDATED", {{"receipt_date", "2007-03-31"}}));
+    played.advance_days(150);
+    EXPECT_THAT(played.rows("SELECT quarter, certificates, centicarats FROM flows WHERE flow = 'import' ORDER BY 1"),
+                testing::ElementsAre("2007Q1 1 3200", "2007Q2 0 2000"));
+    for (const char* quarter : {"2007Q1", "2007Q2"})
+      if (is_confidential)
+        for (const v1::Event& event :
+             trade_draft_for(world, {world.state(), world.now(), "EC", quarter, {}, {}, true}).events)
+          accept(world, root("EC"), event);
+    EXPECT_THAT(
+        played.rows(
+            is_confidential
+                ? "SELECT proven_cents FROM proven_quarters WHERE flow = 'import' AND is_current ORDER BY period"
+                : "SELECT cents FROM flows WHERE flow = 'import' ORDER BY quarter"),
+        testing::ElementsAre("3070", "900"));
+  }
 }
 
 TEST(CorrectedTotals, PlaintextDollarsFollowOnlyTheCorrectionsBeforeTheirRowAppears) {

@@ -344,6 +344,7 @@ export const fieldTexts = {
   hint_receipt_confirm_cause:
       'Enter a reason only if the certificate number was presented twice, if the exporting country has recorded ' +
       'the receipt, or if the importing trader must confirm delivery and has not done so yet.',
+  hint_receipt_supplement_receipt_date: 'Leave this empty if the goods were received today.',
   hint_receipt_confirm_receipt_date: 'Leave this empty if the goods were received today.',
   field_receipt_supplement_carats: 'Measured weight of the additional goods',
   field_receipt_supplement_id: 'Reference for this delivery',

@@ -32,7 +32,7 @@ export const printingTexts = {
   receipt_title: 'Receipt of rough diamonds',
   receipt_declared: 'Declared on the certificate',
   receipt_day: 'Date of receipt',
-  receipt_last_delivery: 'Last delivery recorded',
+  receipt_last_delivery: 'Last delivery',
   receipt_text: 'The importing authority has recorded the receipt of the goods on certificate {number}.',
   receipt_recorded:
       'The exporting country did not use this ledger to issue the certificate. The importing authority recorded the ' +

@@ -1,0 +1,140 @@
+// Amendments of a receipt, and of one of its supplements.
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "node/ledger/certificate/adoption.h"
+#include "node/ledger/certificate/dates.h"
+#include "node/ledger/certificate/deliveries.h"
+#include "node/ledger/certificate/receipt.h"
+#include "node/ledger/certificate/record.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/corrections/certificate_change.h"
+#include "node/ledger/values/encrypted_values.h"
+#include "proto/base/assert.h"
+#include "proto/base/civil_time.h"
+#include "proto/confidential/value.h"
+
+namespace kimberlite::ledger {
+namespace {
+
+/// Returns the position of a supplement in the certificate's `deliveries`.
+Result<int> position_of_delivery(const v1::CertificateRecord& certificate, const std::string& id) {
+  if (id.empty())
+    return fail(Reason::MISSING_FIELD, "supplement",
+                "only a supplement can be cancelled. Give its id, or undo the whole receipt (event correct.undo).");
+  for (int index = 0; index < certificate.deliveries_size(); ++index)
+    if (certificate.deliveries(index).id() == id) return index;
+  if (std::ranges::count(certificate.supplements(), id) > 0)
+    return fail(Reason::CORRECTION_NOT_ALLOWED, "supplement",
+                concat({"the ledger has no separate figures for ", id,
+                        ". It is older than rules version 5, or was merged into the first delivery. Omit this field, "
+                        "and give the totals of the receipt."}));
+  return fail(Reason::NOT_FOUND, "supplement",
+              concat({"the receipt has no supplement ", id, ". Check the id, which the certificate's record lists."}));
+}
+
+/// Replaces the part `from` of the receipt's totals with `to`.
+Result<void> replace_in_totals(const Context& context, v1::CertificateRecord& certificate, const v1::Delivery& from,
+                               const ReceivedFigures& to) {
+  // A correction of the totals may have left no parcel for the first delivery.
+  const std::uint32_t other_parcels =
+      certificate.received_parcels() - std::min(from.parcels(), certificate.received_parcels());
+  const ReceivedFigures totals{certificate.received_centicarats() - from.weight_centicarats() + to.weight_centicarats,
+                               certificate.received_value_cents() - from.value_cents() + to.value_cents,
+                               std::max(other_parcels + to.parcels, 1U)};
+  TRY(require_valid_figures(context, totals));
+  certificate.set_received_centicarats(totals.weight_centicarats);
+  certificate.set_received_value_cents(totals.value_cents);
+  certificate.set_received_parcels(totals.parcels);
+  return {};
+}
+
+}  // namespace
+
+Result<void> CertificateChange::correct_as_receiver(std::int64_t entered_ms) {
+  const bool is_from_paper = after_.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY;
+  TRY(correct_as(is_from_paper ? Side::kExporter : Side::kImporter, entered_ms, "the receipt"));
+  // Undoing the adoption would leave the new figures as the exporter's word.
+  if (is_adopted(after_)) change_.needed.push_back({v1::SIGNER_ROLE_EXPORTER, {actor(Side::kExporter)}});
+  return {};
+}
+
+Result<void> CertificateChange::amend_supplement(const v1::CorrectReceipt& event) {
+  TRY_ASSIGN(const int position, position_of_delivery(after_, event.supplement()));
+  v1::Delivery& delivery = *after_.mutable_deliveries(position);
+  const std::vector<Supplement> supplements = standing_supplements(after_);
+  const auto supplement = std::ranges::find(supplements, &delivery, &Supplement::delivery);
+  KIMBERLITE_ASSERT(supplement != supplements.end(), "every delivery has a line in the history");
+  TRY(correct_as_receiver(after_.history(supplement->line).at_ms()));
+  change_.record.set_supplement(event.supplement());
+  const int value_position = after_.received_values_size() - after_.deliveries_size() + position;
+
+  if (event.cancel()) {
+    TRY(replace_in_totals(context_, after_, delivery, {}));
+    if (after_.has_declared_value()) after_.mutable_received_values()->DeleteSubrange(value_position, 1);
+    after_.mutable_deliveries()->DeleteSubrange(position, 1);
+    auto& ids = *after_.mutable_supplements();
+    ids.erase(std::remove(ids.begin(), ids.end(), event.supplement()), ids.end());
+    remove_lines({supplement->line});
+    return {};
+  }
+
+  const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
+  TRY(require_valid_figures(context_, figures));
+  TRY(replace_in_totals(context_, after_, delivery, figures));
+  delivery.set_weight_centicarats(figures.weight_centicarats);
+  delivery.set_value_cents(figures.value_cents);
+  delivery.set_parcels(figures.parcels);
+  if (after_.has_declared_value() && event.has_encrypted_value() &&
+      !is_same_value(event.encrypted_value(), after_.received_values(value_position))) {
+    TRY(check_received_value(context_, after_, event.encrypted_value()));
+    *after_.mutable_received_values(value_position) = event.encrypted_value();
+  }
+  if (event.receipt_day() == 0) return {};
+  TRY_ASSIGN(const std::int32_t day, delivery_day(context_, after_, event.receipt_day(), true));
+  delivery.set_receipt_day(day);
+  return {};
+}
+
+Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
+  TRY(require_state(context_, after_));
+  if (!event.supplement().empty() || event.cancel()) return amend_supplement(event);
+  TRY(correct_as_receiver(after_.received_ms()));
+  TRY(require_valid_figures(context_, {event.weight_centicarats(), event.value_cents(), event.parcels()}));
+  after_.set_received_centicarats(event.weight_centicarats());
+  after_.set_received_value_cents(event.value_cents());
+  after_.set_received_parcels(event.parcels());
+  const bool repeats_value =
+      after_.received_values_size() == 1 && is_same_value(event.encrypted_value(), after_.received_values(0));
+  if (event.has_encrypted_value() && !repeats_value) {
+    TRY(check_received_value(context_, after_, event.encrypted_value()));
+    if (event.without_supplements() && after_.received_values_size() > 1)
+      *after_.mutable_received_values(0) = event.encrypted_value();
+    else
+      set_received_value(after_, event.encrypted_value());
+  }
+  if (after_.unchecked() && !is_unchanged()) {
+    // The figures are now the office's word, so the trader must not be able to replace them.
+    Context confirming = context_;
+    confirming.event_name = "receipt.confirm";
+    add_history_line(confirming, after_, event.cause());
+    after_.set_unchecked(false);
+    after_.set_receiving_body(context_.signer.holder());
+  }
+  if (event.receipt_day() == 0 || event.receipt_day() == after_.receipt_day()) return {};
+  const std::int32_t earliest =
+      after_.ship_day() != 0 ? std::min(after_.ship_day(), after_.issue_day()) : after_.issue_day();
+  TRY(local_day(context_, {event.receipt_day(), true, "receipt_day", true},
+                earliest - context_.network.parameters().issue_date_slack_days()));
+  for (const v1::Delivery& delivery : after_.deliveries())
+    if (delivery.receipt_day() < event.receipt_day())
+      return fail(Reason::BAD_DATES, "receipt_day",
+                  concat({"the first delivery cannot follow the supplement ", delivery.id(), " of ",
+                          format_date(delivery.receipt_day()), ". Check the date, or change that supplement first."}));
+  after_.set_receipt_day(event.receipt_day());
+  return {};
+}
+
+}  // namespace kimberlite::ledger

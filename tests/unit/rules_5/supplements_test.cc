@@ -1,0 +1,79 @@
+// Tests the dates of supplements, and corrections of a single one.
+#include <gtest/gtest.h>
+
+#include "proto/base/civil_time.h"
+#include "tests/unit/rules_5/correcting.h"
+
+namespace kimberlite::ledger {
+namespace {
+
+using namespace kimberlite::test;
+
+class Supplementing : public Correcting {
+ public:
+  void receive_half() {
+    ship_to("EC");
+    by("EC", confirm_alone(kNumber, "EC", kWeight / 2));
+  }
+  static v1::Event delivery(const char* id, std::int64_t weight = 100) {
+    return with(supplement(kNumber, weight), {{"id", id}});
+  }
+  [[nodiscard]] v1::Event change(const char* id, const boost::json::object& fields) const {
+    return amend_supplement(world, kNumber, id, fields);
+  }
+  [[nodiscard]] std::string days_ago(int days) const { return format_date(world.today() - days); }
+};
+
+TEST_F(Supplementing, ADateLiesBetweenTheFirstDeliveryAndToday) {
+  receive_half();
+  world.advance_days(200);
+  const v1::Event late = with(delivery("S1"), {{"late_cause", "forgotten"}});
+  refused("EC", with(delivery("S1"), {{"receipt_date", days_ago(190)}}), Reason::BAD_DATES);
+  for (const int days : {201, -5}) refused("EC", with(late, {{"receipt_date", days_ago(days)}}), Reason::BAD_DATES);
+  by("EC", with(late, {{"receipt_date", days_ago(190)}}));
+  EXPECT_EQ(certificate().deliveries(0).receipt_day(), world.today() - 190);
+  refused("EC", change("S1", {{"receipt_date", days_ago(201)}}), Reason::BAD_DATES);
+  refused("EC", amend_receipt(world, kNumber, {{"receipt_date", days_ago(189)}}), Reason::BAD_DATES);
+}
+
+TEST_F(Supplementing, ACorrectionKeepsTheReceiptBetweenItsUseAndTheDeclaration) {
+  receive_half();
+  by("EC", delivery("S1"), delivery("S2", kWeight / 2 - 100));
+  by("EC", reexport(world, kOnward, "IN", {{kNumber, kWeight / 2 + 1}}, "BW"));
+  refused("EC", change("S1", {{"weight_centicarats", kWeight}}), Reason::EXCESS_OVER_TOLERANCE);
+  refused("BW", change("S2", {{"cancel", true}}), Reason::SIGNER_NOT_AUTHORISED);
+  refused("EC", change("", {{"cancel", true}}), Reason::MISSING_FIELD);
+  by("EC", change("S2", {{"cancel", true}}));
+  EXPECT_EQ(certificate().state(), v1::CERTIFICATE_STATE_CONFIRMED_SHORT);
+  EXPECT_EQ(certificate().received_centicarats(), kWeight / 2 + 100);
+  EXPECT_EQ(latest_correction(world, kNumber).undone_size(), 1);
+  refused("EC", change("S2", {{"cancel", true}}), Reason::NOT_FOUND);
+  refused("EC", change("S1", {{"cancel", true}}), Reason::SOURCE_OVERDRAWN);
+}
+
+TEST_F(Supplementing, ASecondKeySignsOnceThatSupplementIsOld) {
+  receive_half();
+  by("EC", delivery("OLD"));
+  world.advance_days(40);
+  by("EC", delivery("NEW"));
+  by("EC", change("NEW", {{"carats", "2"}}));
+  EXPECT_EQ(missing(), "");
+  by("EC", change("OLD", {{"carats", "2"}}));
+  EXPECT_EQ(missing(), "second_key:EC");
+}
+
+TEST_F(Supplementing, AnOlderOrMergedSupplementHasNoFiguresOfItsOwn) {
+  start_under_4();
+  receive_half();
+  by("EC", delivery("OLDER"));
+  upgrade();
+  by("EC", delivery("MERGED"), delivery("LAST"));
+  by("EC", amend_receipt(world, kNumber, {{"carats", "2"}}));
+  for (const char* id : {"OLDER", "MERGED"})
+    refused("EC", change(id, {{"cancel", true}}), Reason::CORRECTION_NOT_ALLOWED);
+  by("EC", change("LAST", {{"cancel", true}}));
+  EXPECT_EQ(certificate().received_centicarats(), 100);
+}
+
+}  // namespace
+}  // namespace kimberlite::ledger
