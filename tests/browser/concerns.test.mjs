@@ -335,7 +335,11 @@ test('the importing trader’s lists and pages', async () => {
     assert.equal(stops.includes(number), level === 'stop', `${number} ${code}`);
   for (const one of some) {
     await open(`/my/${one.number}`, 'main .card');
-    assertShown(one, await shownIn('main'));
+    const {concerns, text} = await shownIn('main');
+    // IN's only case is a re-export, whose source this trader may not read.
+    const hidden = 'Not checked, or not visible to you: the sources of the goods.';
+    assert.equal(text.includes(hidden), exporterOf(one) === 'IN', one.number);
+    assertShown(one, {concerns, text: text.replace(hidden, '')});
   }
 });
 
