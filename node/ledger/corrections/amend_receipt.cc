@@ -72,6 +72,9 @@ Result<void> CertificateChange::amend_supplement(const v1::CorrectReceipt& event
   const int value_position = after_.received_values_size() - after_.deliveries_size() + position;
 
   if (event.cancel()) {
+    // Nodes decrypt the value of every accepted event, so none may pass unchecked.
+    if (event.has_encrypted_value())
+      return fail(Reason::CORRECTION_NOT_ALLOWED, "encrypted_value", "a cancellation has no value. Omit it.");
     TRY(replace_in_totals(context_, after_, delivery, {}));
     if (after_.has_declared_value()) after_.mutable_received_values()->DeleteSubrange(value_position, 1);
     after_.mutable_deliveries()->DeleteSubrange(position, 1);
@@ -90,7 +93,7 @@ Result<void> CertificateChange::amend_supplement(const v1::CorrectReceipt& event
   if (after_.has_declared_value() && event.has_encrypted_value() &&
       !is_same_value(event.encrypted_value(), after_.received_values(value_position))) {
     TRY(check_received_value(context_, after_, event.encrypted_value()));
-    *after_.mutable_received_values(value_position) = event.encrypted_value();
+    TRY(replace_received_value(after_, value_position, event.encrypted_value()));
   }
   if (event.receipt_day() == 0) return {};
   TRY_ASSIGN(const std::int32_t day, delivery_day(context_, after_, event.receipt_day(), true));
@@ -111,7 +114,7 @@ Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
   if (event.has_encrypted_value() && !repeats_value) {
     TRY(check_received_value(context_, after_, event.encrypted_value()));
     if (event.without_supplements() && after_.received_values_size() > 1)
-      *after_.mutable_received_values(0) = event.encrypted_value();
+      TRY(replace_received_value(after_, 0, event.encrypted_value()));
     else
       set_received_value(after_, event.encrypted_value());
   }

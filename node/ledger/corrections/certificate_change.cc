@@ -225,6 +225,14 @@ Result<void> CertificateChange::check_past_measures(const v1::CertificateRecord&
   return require_allowed_during(context_, day_of_shipment(after_), "ship_day", may_trade);
 }
 
+bool CertificateChange::moves_out_of_restriction() const {
+  if (is_recorded() || before_.shipped_ms() == 0 || after_.shipped_ms() == 0 ||
+      day_of_shipment(after_) == day_of_shipment(before_))
+    return false;
+  return !require_allowed_during(context_, day_of_shipment(before_), "",
+                                 [&](const Context& then) { return require_unrestricted(then, after_); });
+}
+
 bool CertificateChange::has_closed_mine() const {
   const auto is_open = [&](const Context& then) { return require_from_open_areas(then, after_); };
   Result<void> open = is_open(context_);
@@ -266,6 +274,7 @@ void CertificateChange::need(NeededSignature signature) {
 }
 
 void CertificateChange::need_independent_party() {
+  if (std::exchange(needs_independent_party_, true)) return;
   // Only the stated dates put the trade before the restriction, so the proposer's word alone is not enough.
   change_.passes_deadline = true;
   const bool by_importer = actor(Side::kExporter) != context_.signer.party();
@@ -402,6 +411,7 @@ Result<void> CertificateChange::finish() {
   } else {
     TRY(check_measures(grows, takes_from_sources));
   }
+  if (moves_out_of_restriction()) need_independent_party();
   if (after_.drawn_centicarats() > 0) note_added_origins(context_, origins_of(after_).without(origins_of(before_)));
   update_noted_measures();
   if (is_recorded()) settle_recording();

@@ -97,6 +97,8 @@ class CertificateChange {
   Result<void> check_measures(bool grows, bool takes_from_sources);
   /// Checks `goods` against the measures on the certificate's dates: on all of them, or only on those that changed.
   [[nodiscard]] Result<void> check_past_measures(const v1::CertificateRecord& goods, bool checks_all) const;
+  /// Returns true if the date of shipment changes from one on which the corrected goods could not have left.
+  [[nodiscard]] bool moves_out_of_restriction() const;
   /// Adds a needed signature, unless one with the same role is needed already.
   void need(NeededSignature signature);
   void need_independent_party();
@@ -114,6 +116,7 @@ class CertificateChange {
   v1::CertificateRecord after_;
   Side side_{};  ///< The side whose entry is corrected.
   bool is_amended_{};
+  bool needs_independent_party_{};
   NoteDraws new_notes_;                          ///< Empty unless the amendment changes the export note.
   std::optional<v1::CertificateShip> shipment_;  ///< A shipment that the amendment enters.
   OriginSet removed_origins_;

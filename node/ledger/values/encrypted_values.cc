@@ -97,6 +97,16 @@ void keep_as_earlier(v1::CertificateRecord& certificate, const v1::ConfidentialV
     *certificate.add_earlier_values() = value;
 }
 
+/// Bookings are matched to deliveries by their commitments.
+Result<void> require_own_commitment(const v1::CertificateRecord& certificate, int position,
+                                    const v1::ConfidentialValue& value) {
+  for (int index = 0; index < certificate.received_values_size(); ++index)
+    if (index != position && certificate.received_values(index).commitment() == value.commitment())
+      return fail(Reason::BAD_AMOUNT, "encrypted_value.commitment",
+                  "another delivery has the same encrypted value. Encrypt the value again.");
+  return {};
+}
+
 }  // namespace
 
 Recipients recipients_of(const Context& context, const v1::CertificateRecord& certificate) {
@@ -138,7 +148,16 @@ Result<void> add_received_value(const Context& context, v1::CertificateRecord& c
     return fail(Reason::RECORD_FULL, "number",
                 concat({"a receipt can have at most ", std::to_string(kReceivedValuesMax - 1),
                         " supplements. Attach a note about this delivery instead (event cert.note)."}));
+  if (context.has(RulesFeature::kCorrections))
+    TRY(require_own_commitment(certificate, certificate.received_values_size(), value));
   *certificate.add_received_values() = value;
+  return {};
+}
+
+Result<void> replace_received_value(v1::CertificateRecord& certificate, int position,
+                                    const v1::ConfidentialValue& value) {
+  TRY(require_own_commitment(certificate, position, value));
+  *certificate.mutable_received_values(position) = value;
   return {};
 }
 

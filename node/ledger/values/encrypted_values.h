@@ -41,6 +41,10 @@ Result<void> add_received_value(const Context& context, v1::CertificateRecord& c
 /// Moves the received values to the earlier ones.
 void withdraw_received_values(v1::CertificateRecord& certificate);
 
+/// Replaces one entry of `received_values`. Fails with BAD_AMOUNT if another has the same commitment.
+/// REQUIRES: the entry exists, and the value has passed check_received_value().
+Result<void> replace_received_value(v1::CertificateRecord& certificate, int position,
+                                    const v1::ConfidentialValue& value);
 /// Returns the figures of the supplement whose encrypted value has this commitment, or null.
 const v1::Delivery* delivery_with_value(const v1::CertificateRecord& certificate, std::string_view commitment);
 

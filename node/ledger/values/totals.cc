@@ -47,7 +47,9 @@ class SideBooks {
       }
     }
     for (const v1::ConfidentialValue* value : values) {
-      std::string stated = quarter_of_goods(value).value_or(current_quarter());
+      // A supplement has no date if an older rules version enters it now, or if a correction has merged it.
+      std::string stated = quarter_of_goods(value).value_or(
+          context_.has(RulesFeature::kCorrections) ? quarter_in(certificate_) : current_quarter());
       if (is_history(stated)) continue;
       v1::Booking& booking = *bookings.Add();
       booking.set_flow(flow_);
@@ -76,8 +78,7 @@ class SideBooks {
   [[nodiscard]] bool is_supplement(const v1::ConfidentialValue* value) const {
     return !is_export() && value != &certificate_.received_values(0);
   }
-  /// Returns the quarter in which the statistics count the goods, or nullopt for a supplement without a date. That one
-  /// counts when it is entered.
+  /// Returns the quarter in which the statistics count the goods, or nullopt for a supplement without a date.
   [[nodiscard]] std::optional<std::string> quarter_of_goods(const v1::ConfidentialValue* value) const {
     if (!is_supplement(value)) return quarter_in(certificate_);
     const v1::Delivery* delivery = delivery_with_value(certificate_, value->commitment());

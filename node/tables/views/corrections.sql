@@ -11,11 +11,17 @@ CREATE VIEW redirections AS
 SELECT about AS number, ended AS at FROM corrections WHERE +state = 'applied' AND before_importer <> after_importer;
 
 -- The supplements that no longer count on their own, because they or their receipt were removed, or they were merged
--- into it. From rules version 5, the three events below are only proposals.
+-- into it. From rules version 5, the last three events below are only proposals.
 CREATE VIEW ended_supplements AS
 SELECT log_index, position FROM events e
 WHERE EXISTS (SELECT 1 FROM corrected_supplements x
               WHERE (x.key, x.log_index, x.position) = (e.number, e.log_index, e.position) AND ends)
+   -- An office held the goods of a trader's receipt or, from rules version 5, replaced all its deliveries by a check.
+   OR EXISTS (SELECT 1 FROM events u CROSS JOIN certificates c ON c.key = u.number
+              WHERE u.number = e.number AND (u.log_index, u.position) > (e.log_index, e.position)
+                AND (u.action = 'receipt.hold'
+                     OR (u.action = 'receipt.confirm' AND (c.receipt_changed IS NOT NULL OR c.received IS NOT u.at)
+                         AND NOT EXISTS (SELECT 1 FROM certificates_history h WHERE h.key = c.key AND h.event = 'receipt.record'))))
    OR EXISTS (SELECT 1 FROM events u
               WHERE u.number = e.number AND u.action IN ('receipt.withdraw', 'cert.amend_record', 'cert.void_record')
                 AND (u.log_index, u.position) > (e.log_index, e.position)

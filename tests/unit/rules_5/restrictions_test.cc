@@ -100,6 +100,17 @@ TEST_F(LaterRestriction, AReplacementCompletesAShipmentButCoversNoOtherGoods) {
   check(R"({"action":"area.close","zone":"BW-A","cause":"unrest"})", Reason::ZONE_NOT_ALLOWED);
 }
 
+TEST_F(LaterRestriction, TheExporterAloneCannotDateAnAdmittedShipmentBeforeIt) {
+  by("BW", with(production(world, kNumber, "EC"), {{"zone", "BW-B"}}));
+  world.advance_days(2);
+  accept(world, root("BW"), R"({"action":"area.close","zone":"BW-A","cause":"unrest"})");
+  world.advance_days(2);
+  by("BW", ship(kNumber));
+  by("BW", amend(kNumber, {{"zone", "BW-A"}}));
+  by("BW", amend(kNumber, {{"ship_day", world.today() - 3}}));
+  EXPECT_TRUE(missing().contains("importer:EC")) << missing();
+}
+
 TEST_F(LaterRestriction, GoodsThatLeftDespiteItEndTheirCertificate) {
   by("BW", production(world, kNumber, "EC"));
   embargo("BW");

@@ -62,6 +62,22 @@ TEST_F(Supplementing, ASecondKeySignsOnceThatSupplementIsOld) {
   EXPECT_EQ(missing(), "second_key:EC");
 }
 
+TEST_F(Supplementing, NoValueIsRepeatedOrPassesUnchecked) {
+  world = world_under(5, make_confidential);
+  receive_half();
+  by("EC", delivery("S1"));
+  v1::Event repeated = delivery("S2");
+  repeated.mutable_receipt_supplement()->clear_value_cents();
+  *repeated.mutable_receipt_supplement()->mutable_encrypted_value() = certificate().received_values(1);
+  refused("EC", repeated, Reason::BAD_AMOUNT);
+  v1::CorrectReceipt copying;
+  ASSERT_TRUE(change("S1", {}).other().UnpackTo(&copying));
+  *copying.mutable_encrypted_value() = certificate().received_values(0);
+  refused("EC", copying, Reason::BAD_AMOUNT);
+  copying.set_cancel(true);
+  refused("EC", copying, Reason::CORRECTION_NOT_ALLOWED);
+}
+
 TEST_F(Supplementing, AnOlderOrMergedSupplementHasNoFiguresOfItsOwn) {
   start_under_4();
   receive_half();

@@ -313,6 +313,20 @@ TEST(CorrectedTotals, ACorrectedSupplementChangesOnlyItsOwnQuarter) {
   }
 }
 
+TEST(CorrectedTotals, ASupplementEndsWithTheTradersReceipt) {
+  for (const bool holds : {false, true}) {
+    LedgerWithTables played(small_genesis(kNewestRulesVersion));
+    World& world = played.world;
+    accept(world, office_key("BW"), production(world, kNumber, "AE"), ship(kNumber));
+    accept(world, trader("AE"), acknowledge(kNumber, 3'000));
+    accept(world, office_key("AE"), with(supplement(kNumber, 9'000), {{"id", "REST"}}));
+    accept_signed(world, "AE", amend_supplement(world, kNumber, "REST", {{"carats", "9"}}));
+    played.advance_days(92);
+    accept(world, office_key("AE"), holds ? hold(kNumber) : ledger::confirm_alone(kNumber, "AE", 3'900));
+    EXPECT_EQ(played.rows("SELECT weight_centicarats FROM imports"), std::vector<std::string>(holds ? 0 : 1, "3900"));
+  }
+}
+
 TEST(CorrectedTotals, PlaintextDollarsFollowOnlyTheCorrectionsBeforeTheirRowAppears) {
   LedgerWithTables played(small_genesis(kNewestRulesVersion));
   World& world = played.world;
