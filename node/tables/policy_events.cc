@@ -90,7 +90,7 @@ constexpr TablePolicy kEventTablePolicies[] = {
     {"event_correct_note_sources", kEventFields, "log_index position entry note weight_centicarats"},
     {"event_correct_receipt", kEventFields,
      "log_index position number cause corrections weight_centicarats parcels receipt_date without_supplements "
-     "supplement cancel",
+     "supplement cancel keep_totals",
      "value_cents"},
     {"event_correct_reject", kEventFields, "log_index position id cause"},
     {"event_correct_sign", kEventFields, "log_index position id envelope_id motion"},

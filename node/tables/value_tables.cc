@@ -28,18 +28,21 @@ const Type* message_as(const google::protobuf::Message& message) {
   return message.GetDescriptor() == Type::descriptor() ? &static_cast<const Type&>(message) : nullptr;
 }
 
-/// ?8 to ?11 are the id, date, weight and value that the record has for the supplement, if any. One without them is
-/// merged into its receipt if, together with the later ones, it leaves nothing of the corrected weight (?6) or
-/// plaintext value (?7) for the first delivery. The later ones must have been inserted first.
+/// Adds a supplement whose figures only its event has. It is merged into its receipt if, together with the later ones
+/// of its kind, it leaves nothing of the weight (?6) or plaintext value (?7). The later ones must have been inserted
+/// first.
 constexpr std::string_view kAddSupplementSql = R"(
     INSERT OR IGNORE INTO corrected_supplements
-    SELECT ?1, log_index, position, ?3, ?4,
-           coalesce(?5 OR weight_centicarats + later_weight >= ?6 OR (?7 > 0 AND value_cents + later_value >= ?7), 0), ?9,
-           coalesce(?10, weight_centicarats), iif(?8 IS NULL, value_cents, nullif(?11, 0))
+    SELECT ?1, log_index || '/' || position, ?3, ?4,
+           coalesce(?5 OR weight_centicarats + later_weight >= ?6 OR (?7 > 0 AND value_cents + later_value >= ?7), 0),
+           NULL, at, NULL, weight_centicarats, value_cents
     FROM events e CROSS JOIN event_receipt_supplement s USING (log_index, position),
          (SELECT total(centicarats) AS later_weight, total(cents) AS later_value FROM corrected_supplements
-          WHERE key = ?1 AND serial = ?3)
-    WHERE e.number = ?1 AND e.envelope_id = ?2 AND (?8 IS NULL OR s.id = ?8))";
+          WHERE key = ?1 AND serial = ?3 AND id IS NULL)
+    WHERE e.number = ?1 AND e.envelope_id = ?2)";
+constexpr std::string_view kAddDeliverySql =
+    "INSERT OR IGNORE INTO corrected_supplements VALUES (?1, ?2 || ' ' || ?6, ?3, ?4, ?5, ?2, ?6, ?7, ?8, nullif(?9, "
+    "0))";
 
 }  // namespace
 
@@ -64,9 +67,9 @@ std::string_view value_tables_schema() {
          "CREATE TABLE unchecked_values (key TEXT, entry INTEGER, participant TEXT, flow TEXT, quarter TEXT, "
          "PRIMARY KEY (key, entry)) WITHOUT ROWID;"
          "CREATE INDEX unchecked_values_by_total ON unchecked_values (participant, flow, quarter);"
-         "CREATE TABLE corrected_supplements (key TEXT, log_index INTEGER, position INTEGER, serial INTEGER, "
-         "correction TEXT, ends INTEGER, receipt_date TEXT, centicarats INTEGER, cents INTEGER, "
-         "PRIMARY KEY (key, log_index, position, serial)) WITHOUT ROWID;";
+         "CREATE TABLE corrected_supplements (key TEXT, entry TEXT, serial INTEGER, correction TEXT, ends INTEGER, "
+         "id TEXT, at TEXT, receipt_date TEXT, centicarats INTEGER, cents INTEGER, PRIMARY KEY (key, entry, serial)) "
+         "WITHOUT ROWID;";
 }
 
 Result<bool> has_confidential_values(Database& database) {
@@ -100,10 +103,11 @@ Result<void> ValueTables::prepare(Database& database) {
   TRY_ASSIGN(auto remove_unchecked, database.prepare("DELETE FROM unchecked_values WHERE key = ?"));
   TRY_ASSIGN(auto add_unchecked, database.prepare("INSERT INTO unchecked_values VALUES (?, ?, ?, ?, ?)"));
   TRY_ASSIGN(auto add_supplement, database.prepare(kAddSupplementSql));
-  statements_ =
-      Statements{std::move(next_serial),      std::move(add_held_key),  std::move(add_sides),     std::move(find_sides),
-                 std::move(remove_values),    std::move(add_value),     std::move(remove_late),   std::move(add_late),
-                 std::move(remove_unchecked), std::move(add_unchecked), std::move(add_supplement)};
+  TRY_ASSIGN(auto add_delivery, database.prepare(kAddDeliverySql));
+  statements_ = Statements{std::move(next_serial),   std::move(add_held_key),   std::move(add_sides),
+                           std::move(find_sides),    std::move(remove_values),  std::move(add_value),
+                           std::move(remove_late),   std::move(add_late),       std::move(remove_unchecked),
+                           std::move(add_unchecked), std::move(add_supplement), std::move(add_delivery)};
 
   TRY_ASSIGN(auto rows, database.prepare("SELECT participant, serial FROM held_viewing_keys "
                                          "UNION ALL SELECT code, NULL FROM event_participant_merge"));
@@ -265,16 +269,18 @@ Result<void> ValueTables::add_supplements(const v1::CorrectionRecord& correction
   for (const auto& [position, delivery] : std::views::reverse(supplements)) {
     const v1::HistoryLine& line = before.history(position);
     if (before.received_ms() == 0 || line.at_ms() < before.received_ms()) break;
-    Statement& row = statements_->add_supplement;
-    row.bind(0, correction.about()).bind(1, to_hex(line.envelope_id())).bind(2, std::int64_t{after.corrections()});
-    row.bind(3, correction.id());
+    Statement& row = delivery != nullptr ? statements_->add_delivery : statements_->add_supplement;
+    row.bind(0, correction.about()).bind(2, std::int64_t{after.corrections()}).bind(3, correction.id());
     if (delivery != nullptr) {
-      row.bind(4, std::int64_t{ledger::find_delivery(after, delivery->id()) == nullptr ? 1 : 0});
-      row.bind(7, delivery->id()).bind(8, format_date(delivery->receipt_day()));
-      row.bind(9, std::int64_t{delivery->weight_centicarats()}).bind(10, std::int64_t{delivery->value_cents()});
-    } else if (correction.supplement().empty()) {
-      row.bind(4, std::int64_t{after.received_values_size() < before.received_values_size() ? 1 : 0});
-      row.bind(5, std::int64_t{after.received_centicarats()}).bind(6, std::int64_t{after.received_value_cents()});
+      row.bind(1, delivery->id())
+          .bind(4, std::int64_t{ledger::find_delivery(after, delivery->id()) == nullptr ? 1 : 0});
+      row.bind(5, format_time(TimeMs{delivery->entered_ms()})).bind(6, format_date(delivery->receipt_day()));
+      row.bind(7, std::int64_t{delivery->weight_centicarats()}).bind(8, std::int64_t{delivery->value_cents()});
+    } else {
+      const v1::Delivery rest = ledger::first_delivery(after);
+      row.bind(1, to_hex(line.envelope_id()))
+          .bind(4, std::int64_t{after.received_values_size() == after.deliveries_size() + 1 ? 1 : 0});
+      row.bind(5, std::int64_t{rest.weight_centicarats()}).bind(6, std::int64_t{rest.value_cents()});
     }
     TRY(row.run());
   }

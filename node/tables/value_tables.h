@@ -86,6 +86,7 @@ class ValueTables {
     Statement remove_unchecked;
     Statement add_unchecked;
     Statement add_supplement;
+    Statement add_delivery;
   };
 
   Result<void> add_viewing_key(const std::string& participant, const std::string& public_key);

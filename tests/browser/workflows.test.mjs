@@ -162,7 +162,7 @@ test('an officer in Mumbai finds it among today’s work, weighs it and confirms
   await browser.press('Confirm receipt');
   await fill({weight_centicarats: '1,000.35', parcels: '1'});
   await sign('250.15 carats less than declared');
-  await browser.see('Received, weight less than declared');
+  await browser.see('Received, less than declared');
   await browser.press('Work queue');
   await browser.see('Imports confirmed since yesterday: 1 (1,000.35 carats)');
   await browser.go(`http://${nodes.IN}/paper/${number}?receipt`);

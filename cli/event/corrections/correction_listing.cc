@@ -81,6 +81,7 @@ std::string correction_title(const std::string& kind, v1::StepKind step) {
   if (kind == "undo") return "Undo the " + ledger::step_label(step);
   if (kind == "cancel") return "Cancel it";
   if (kind == "cancel_supplement") return "Cancel the supplement";
+  if (kind == "split") return "Split a later delivery off the receipt";
   if (kind == "revive") return "Restore it";
   if (kind == "redirect") return "Change the destination";
   return kind == "trader" ? "Change the importing trader" : "Change the " + kind;
@@ -98,8 +99,11 @@ void print_offer(std::ostream& out, const std::string& party, const guidance::Co
   if (offer.step) absl::StrAppend(&command, " --step ", ledger::step_label(offer.step->kind));
   if (const std::string id = text_at(offer.values, "supplement"); !id.empty()) {
     absl::StrAppend(&command, " --supplement ", id);
-    absl::StrAppend(&text, " It is the delivery of ", text_at(offer.values, "carats"), " ct on ",
-                    text_at(offer.values, "receipt_date"), ".");
+    if (offer.values.contains("keep_totals"))
+      command += " --keep-totals";
+    else
+      absl::StrAppend(&text, " It is the delivery of ", text_at(offer.values, "carats"), " ct on ",
+                      text_at(offer.values, "receipt_date"), ".");
   }
   for (const char* flag : {"cancel", "revive"})
     if (offer.values.contains(flag)) absl::StrAppend(&command, " --", flag);
@@ -109,7 +113,11 @@ void print_offer(std::ostream& out, const std::string& party, const guidance::Co
   for (const EventOption& option : verb.options)
     if (std::ranges::count(offer.fields, json_name(*option.field)) > 0) flags.push_back(option.flag);
   if (!flags.empty())
-    out << "    " << wrap_help("Add only what changes: " + absl::StrJoin(flags, ", "), kIndent, kIndent) << '\n';
+    out << "    "
+        << wrap_help(
+               (offer.kind == "split" ? "Add its figures: " : "Add only what changes: ") + absl::StrJoin(flags, ", "),
+               kIndent, kIndent)
+        << '\n';
 }
 
 std::string why_blocked(const guidance::BlockedCorrection& blocked) {

@@ -53,7 +53,7 @@ export interface Correction {
   can_reject?: boolean;
 }
 
-export type OfferKind = 'undo'|'details'|'cancel'|'receipt'|'supplement'|'cancel_supplement'|'trader'|'revive';
+export type OfferKind = 'undo'|'details'|'cancel'|'receipt'|'split'|'supplement'|'cancel_supplement'|'trader'|'revive';
 export type Step = HistoryLine&{step: string};
 
 /// A correction that the signed-in key can propose now.

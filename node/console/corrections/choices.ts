@@ -36,7 +36,7 @@ function deliveryText({carats: weight, receipt_date: date}: Fields): string {
 /// Says what an offer does, and whose signatures it needs.
 export function offerText(subject: Subject, {kind, values, fields, step, state, needs, changes = []}: Offer): Child {
   const sentences = [
-    values['supplement'] ? deliveryText(values) : '',
+    kind.endsWith('supplement') ? deliveryText(values) : '',
     kind === 'undo' && step ? stepText(subject, step) : textFor(subject, 'fix', kind),
     fields.includes('importer') ? translate('fix_redirect') : '',
     state && state !== subject.certificate?.['state'] ?

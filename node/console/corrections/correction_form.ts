@@ -30,7 +30,7 @@ import {isSame, withEdits} from './merge';
 import {besideSummary, earlierShipment, loadSubject, Subject, summaryCard} from './subject';
 
 /// The fields that say which correction of which record is meant. The node fills in all that the officer left alone.
-const identifyingFields = ['number', 'id', 'step', 'supplement', 'cancel', 'revive'];
+const identifyingFields = ['number', 'id', 'step', 'supplement', 'keep_totals', 'cancel', 'revive'];
 
 const isOutdated = (error: unknown) => error instanceof Refusal && error.field === 'corrections';
 

@@ -72,6 +72,8 @@ export function statedByOffice(certificate: Row, steps: Row[]): Measured|undefin
   const measured = steps.flatMap((step) => measurementIn(step) ?? []).pop();
   const later =
       hold?.['centicarats'] ? {centicarats: Number(hold['centicarats']), at: hold['at']} : confirmedIn(certificate);
+  // The total of several deliveries was not measured on the day of the first.
+  if (later && !hold && steps.some(({event}) => event === 'receipt.supplement')) later.at = undefined;
   return later ? {...later, sealsIntact: measured?.sealsIntact, held: measured} :
                  measured && {...measured, held: measured};
 }

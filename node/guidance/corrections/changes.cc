@@ -11,12 +11,10 @@
 #include <utility>
 
 #include "kimberlite/v1/stock.pb.h"
-#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/transaction.h"
-#include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/confidential/prices.h"
 #include "proto/text/message_json.h"
@@ -33,6 +31,8 @@ constexpr auto kChangeLabels = std::to_array<std::pair<std::string_view, std::st
     {"hs_carats", "carats under HS"},
     {"hs_usd", "US$ under HS"},
     {"delivery_carats", "carats of supplement"},
+    {"delivery_usd", "US$ of supplement"},
+    {"delivery_parcels", "parcels of supplement"},
     {"delivery_date", "date of supplement"},
     {"source", "carats from"},
     {"allocated", "allocated, not tracked"},
@@ -74,12 +74,11 @@ class ChangeList {
     if (change.before != change.after || change.after == kUnopenedPrice) changes_.push_back(std::move(change));
   }
   std::vector<FieldChange> take() && { return std::move(changes_); }
-
- private:
   static std::string text_in(const boost::json::object& record, const char* name) {
     return record.contains(name) ? json_text(record.at(name)) : "";
   }
 
+ private:
   const boost::json::object before_;
   const boost::json::object after_;
   std::vector<FieldChange> changes_;
@@ -133,15 +132,15 @@ void add_changed_lines(const v1::CertificateRecord& before, const v1::Certificat
     list.add_amounts("hs_usd", by_code(before, &v1::HsLine::value_cents), by_code(after, &v1::HsLine::value_cents));
 }
 
-/// The changes of a supplement's value and parcels appear only in the totals.
 void add_changed_deliveries(const v1::CertificateRecord& before, const v1::CertificateRecord& after, ChangeList& list) {
-  for (const v1::Delivery& old : before.deliveries()) {
-    const v1::Delivery* now = ledger::find_delivery(after, old.id());
-    list.add_amount("delivery_carats", old.weight_centicarats(), now == nullptr ? 0 : now->weight_centicarats(),
-                    old.id());
-    if (now != nullptr)
-      list.add({"delivery_date", old.id(), format_date(old.receipt_day()), format_date(now->receipt_day())});
-  }
+  std::map<std::string, std::pair<boost::json::object, boost::json::object>> versions;
+  for (const v1::Delivery& delivery : before.deliveries()) versions[delivery.id()].first = message_to_json(delivery);
+  for (const v1::Delivery& delivery : after.deliveries()) versions[delivery.id()].second = message_to_json(delivery);
+  for (const auto& [id, both] : versions)
+    for (const auto& [field, name] :
+         {std::pair("delivery_carats", "carats"), std::pair("delivery_usd", "usd"),
+          std::pair("delivery_parcels", "parcels"), std::pair("delivery_date", "receipt_date")})
+      list.add({field, id, ChangeList::text_in(both.first, name), ChangeList::text_in(both.second, name)});
 }
 
 std::vector<FieldChange> changes_of_certificate(const v1::CorrectedRecord& old_copy,

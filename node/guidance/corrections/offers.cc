@@ -185,8 +185,16 @@ class OfferFinder {
   }
 
   void consider_receipt(const v1::CertificateRecord& certificate) {
-    const std::vector<std::string> fields{"carats", "usd", "parcels", "receipt_date"};
+    std::vector<std::string> fields{"carats", "usd", "parcels", "receipt_date"};
     if (!consider({"receipt", kReceiptEvent, {}, fields}, other_parcel_count(certificate.received_parcels()))) return;
+    // A dry run cannot encrypt the new delivery's value, but a split needs the same signatures.
+    const std::string new_id = "PART-" + std::to_string(certificate.corrections() + 1);
+    add({"split",
+         kReceiptEvent,
+         {{"supplement", new_id}, {"keep_totals", true}},
+         fields,
+         found_.offers.back().forecast});
+    fields.emplace_back("keep_totals");
     for (const v1::Delivery& delivery : certificate.deliveries()) {
       consider({"supplement", kReceiptEvent, {{"supplement", delivery.id()}}, fields},
                other_parcel_count(delivery.parcels()));

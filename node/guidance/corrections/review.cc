@@ -78,7 +78,7 @@ json::object details_as_in_event(std::string_view event, const v1::CorrectionRec
 /// Returns true if the event states the result of the correction.
 bool states_result_of(const EventContent& event, const v1::CorrectionRecord& correction) {
   constexpr auto kNoDetails = std::to_array<std::string_view>(
-      {"number", "corrections", "revision", "with_receipt", "revive", "cancel", "body", "exporter"});
+      {"number", "corrections", "revision", "with_receipt", "keep_totals", "revive", "cancel", "body", "exporter"});
   json::object stated = message_to_json(*event.message);
   if (text_at(stated, stated.contains("cause") ? "cause" : "correction_cause") != correction.cause()) return false;
   if (correction.after().has_write_off()) return true;
@@ -106,6 +106,7 @@ bool has_flags_of(const json::object& event, const v1::CorrectionRecord& pending
   if (pending.event().empty() || !proposal.ParseFromString(pending.event())) return false;
   const json::object earlier = event_to_json(proposal);
   return event.contains("with_receipt") == earlier.contains("with_receipt") &&
+         event.contains("keep_totals") == earlier.contains("keep_totals") &&
          event.contains("revive") == earlier.contains("revive");
 }
 

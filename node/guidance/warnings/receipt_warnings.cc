@@ -211,10 +211,17 @@ void warn_of_withdrawal(const v1::CertificateRecord& certificate, std::vector<Ev
 
 /// Compares the totals that the correction leaves with the declaration.
 void check_corrected_receipt(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
-                             const v1::CorrectReceipt& event, std::vector<EventWarning>& warnings) {
+                             v1::CorrectReceipt event, std::vector<EventWarning>& warnings) {
+  if (event.without_supplements()) event.clear_value_cents();
   if (event.supplement().empty()) return compare_confirmation(state, now, certificate, event, warnings);
   const v1::Delivery* delivery = ledger::find_delivery(certificate, event.supplement());
-  if (delivery == nullptr || event.cancel()) return;
+  if (event.keep_totals() && certificate.has_declared_value() &&
+      (delivery == nullptr || event.cancel() || event.value_cents() != delivery->value_cents()))
+    warnings.push_back({"first_value_stays",
+                        {},
+                        "The first delivery keeps its confidential value, so the total value changes. Afterwards, "
+                        "change the receipt, and give its true total value."});
+  if (delivery == nullptr || event.cancel() || event.keep_totals()) return;
   v1::CertificateRecord rest = certificate;
   rest.set_received_centicarats(rest.received_centicarats() - delivery->weight_centicarats());
   rest.set_received_value_cents(std::max<std::int64_t>(rest.received_value_cents() - delivery->value_cents(), 0));
@@ -237,7 +244,7 @@ void warn_of_deliveries(const StateReader& state, const v1::Event& event, std::v
       is_carried_over
           ? details.value_cents() != certificate->value_cents()
           : receipt.value_cents() != 0 && certificate->received_value_cents() == 0 && !receipt.without_supplements();
-  if (states_one_value && certificate->received_values_size() > 1)
+  if (states_one_value && certificate->received_values_size() > 1 && certificate->deliveries().empty())
     warnings.push_back(
         {"deliveries_merged",
          {{"date", date}},
@@ -247,8 +254,8 @@ void warn_of_deliveries(const StateReader& state, const v1::Event& event, std::v
     warnings.push_back({"several_deliveries",
                         {{"date", date}},
                         concat({"The statistics apply this change to the first delivery, of ", date,
-                                ". Later deliveries keep their dates, unless the new totals leave nothing for the "
-                                "first. If the mistake is in a later delivery, correct that one instead."})});
+                                ". The figures are the totals of all deliveries. If the mistake is in a later "
+                                "delivery, correct that one instead."})});
 }
 
 void warn_of_remaining_report(const StateReader& state, const v1::CorrectUndo& undo,

@@ -140,6 +140,8 @@ void add_proposal_warnings(const StateReader& state, const std::string& id, cons
     proposal = make_event(receipt);
   }
   add_receipt_warnings(state, now, proposal, warnings);
+  if (proposal.other().Is<v1::CorrectReceipt>())
+    add_stock_warnings(state, proposal, correction->participant(), warnings);
   add_expired_record_warning(proposal, now, warnings);
   add_note_warnings(state, proposal, now, warnings);
   add_trade_warnings(state, proposal, {correction->participant(), now}, warnings);

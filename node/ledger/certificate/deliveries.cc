@@ -39,16 +39,25 @@ Result<std::int32_t> delivery_day(const Context& context, const v1::CertificateR
   return local_day(context, {day, has_cause, "receipt_day", true}, first);
 }
 
-void fit_deliveries_to_totals(v1::CertificateRecord& certificate) {
-  std::int64_t weight = certificate.received_centicarats();
-  std::int64_t value = certificate.received_value_cents();
-  int merged = certificate.deliveries_size();
-  for (; merged > 0; --merged) {
-    weight -= certificate.deliveries(merged - 1).weight_centicarats();
-    value -= certificate.deliveries(merged - 1).value_cents();
-    if (weight <= 0 || (value <= 0 && !certificate.has_declared_value())) break;
+v1::Delivery first_delivery(const v1::CertificateRecord& certificate) {
+  v1::Delivery first;
+  first.set_weight_centicarats(certificate.received_centicarats());
+  first.set_value_cents(certificate.received_value_cents());
+  for (const v1::Delivery& later : certificate.deliveries()) {
+    first.set_weight_centicarats(first.weight_centicarats() - later.weight_centicarats());
+    first.set_value_cents(first.value_cents() - later.value_cents());
   }
-  certificate.mutable_deliveries()->DeleteSubrange(0, merged);
+  return first;
+}
+
+Result<void> require_first_delivery(const v1::CertificateRecord& certificate) {
+  const v1::Delivery first = first_delivery(certificate);
+  const bool has_weight = first.weight_centicarats() > 0;
+  // A confidential value is 0 here, and a receipt of an early rules version may have none.
+  if (has_weight && first.value_cents() >= 0) return {};
+  return fail(Reason::BAD_AMOUNT, has_weight ? "value_cents" : "weight_centicarats",
+              "the later deliveries would leave nothing of the total for the first one. Give the total of all "
+              "deliveries, or first correct the one that is wrong.");
 }
 
 }  // namespace kimberlite::ledger

@@ -28,7 +28,9 @@ const v1::Delivery* find_delivery(const v1::CertificateRecord& certificate, std:
 Result<std::int32_t> delivery_day(const Context& context, const v1::CertificateRecord& certificate, std::int32_t day,
                                   bool has_cause);
 
-/// Merges the oldest supplements into the first delivery, until the receipt's totals leave something for it.
-void fit_deliveries_to_totals(v1::CertificateRecord& certificate);
+/// Returns the receipt's total weight and value, less those of the supplements whose figures it has.
+v1::Delivery first_delivery(const v1::CertificateRecord& certificate);
+/// Fails with BAD_AMOUNT if the receipt's totals leave nothing for the first delivery.
+Result<void> require_first_delivery(const v1::CertificateRecord& certificate);
 
 }  // namespace kimberlite::ledger

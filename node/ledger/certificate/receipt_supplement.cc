@@ -52,6 +52,7 @@ Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
                delivery_day(context, certificate, event.receipt_day(), !event.late_cause().empty()));
     v1::Delivery& delivery = *certificate.add_deliveries();
     delivery.set_id(event.id());
+    delivery.set_entered_ms(context.now.value);
     delivery.set_receipt_day(day);
     delivery.set_weight_centicarats(figures.weight_centicarats);
     delivery.set_value_cents(figures.value_cents);

@@ -147,6 +147,10 @@ Result<void> CertificateChange::amend_amounts(const v1::CorrectCertificate& even
     TRY(declare_value(context_, after_, after_.number(), event.encrypted_value()));
   if (!event.with_receipt()) return {};
   if (!is_confirmed(after_)) return refuse_field("with_receipt", "a certificate without a receipt");
+  if (!after_.deliveries().empty() && after_.declared_value().commitment() != before_.declared_value().commitment())
+    return fail(Reason::CORRECTION_NOT_ALLOWED, "with_receipt",
+                "each delivery has its own confidential value, so one new value cannot replace them. Change the "
+                "certificate alone, and then the receipt (event correct.receipt).");
   carry_over_to_receipt(before_, after_);
   return {};
 }

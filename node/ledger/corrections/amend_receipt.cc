@@ -19,20 +19,26 @@
 namespace kimberlite::ledger {
 namespace {
 
+/// Corrections must never fill the record.
+constexpr int kSplitDeliveriesMax = 15;
+
 /// Returns the position of a supplement in the certificate's `deliveries`.
 Result<int> position_of_delivery(const v1::CertificateRecord& certificate, const std::string& id) {
   if (id.empty())
-    return fail(Reason::MISSING_FIELD, "supplement",
-                "only a supplement can be cancelled. Give its id, or undo the whole receipt (event correct.undo).");
+    return fail(
+        Reason::MISSING_FIELD, "supplement",
+        "this change applies only to a supplement. Give its id, or undo the whole receipt (event correct.undo).");
   for (int index = 0; index < certificate.deliveries_size(); ++index)
     if (certificate.deliveries(index).id() == id) return index;
   if (std::ranges::count(certificate.supplements(), id) > 0)
     return fail(Reason::CORRECTION_NOT_ALLOWED, "supplement",
                 concat({"the ledger has no separate figures for ", id,
-                        ". It is older than rules version 5, or was merged into the first delivery. Omit this field, "
+                        ". It is older than rules version 5, or an office's check replaced it. Omit this field, "
                         "and give the totals of the receipt."}));
   return fail(Reason::NOT_FOUND, "supplement",
-              concat({"the receipt has no supplement ", id, ". Check the id, which the certificate's record lists."}));
+              concat({"the receipt has no supplement ", id,
+                      ". Check the id, which the certificate's record lists. To split a new delivery off the first "
+                      "one, also set keep_totals."}));
 }
 
 /// Replaces the part `from` of the receipt's totals with `to`.
@@ -61,13 +67,35 @@ Result<void> CertificateChange::correct_as_receiver(std::int64_t entered_ms) {
   return {};
 }
 
+Result<void> CertificateChange::add_empty_supplement(const v1::CorrectReceipt& event) {
+  if (event.receipt_day() == 0)
+    return fail(Reason::MISSING_FIELD, "receipt_day", "a new delivery needs a date. State when these goods arrived.");
+  if (after_.deliveries_size() >= kSplitDeliveriesMax)
+    return fail(Reason::RECORD_FULL, "supplement",
+                "the receipt has too many deliveries. Move the goods to an existing one of the same quarter.");
+  TRY(add_received_value(context_, after_, event.encrypted_value()));
+  after_.add_supplements(event.supplement());
+  v1::Delivery& delivery = *after_.add_deliveries();
+  delivery.set_id(event.supplement());
+  delivery.set_entered_ms(context_.now.value);
+  Context supplementing = context_;
+  supplementing.event_name = "receipt.supplement";
+  add_history_line(supplementing, after_, event.cause());
+  return {};
+}
+
 Result<void> CertificateChange::amend_supplement(const v1::CorrectReceipt& event) {
+  if (event.keep_totals() && !event.cancel() && !event.supplement().empty() &&
+      std::ranges::count(after_.supplements(), event.supplement()) == 0)
+    TRY(add_empty_supplement(event));
   TRY_ASSIGN(const int position, position_of_delivery(after_, event.supplement()));
   v1::Delivery& delivery = *after_.mutable_deliveries(position);
   const std::vector<Supplement> supplements = standing_supplements(after_);
   const auto supplement = std::ranges::find(supplements, &delivery, &Supplement::delivery);
   KIMBERLITE_ASSERT(supplement != supplements.end(), "every delivery has a line in the history");
-  TRY(correct_as_receiver(after_.history(supplement->line).at_ms()));
+  // Carats can move between deliveries, so after any correction each of them is as old as the receipt.
+  const bool is_untouched = !event.keep_totals() && after_.receipt_corrections() == 0;
+  TRY(correct_as_receiver(is_untouched ? delivery.entered_ms() : after_.received_ms()));
   change_.record.set_supplement(event.supplement());
   const int value_position = after_.received_values_size() - after_.deliveries_size() + position;
 
@@ -75,7 +103,7 @@ Result<void> CertificateChange::amend_supplement(const v1::CorrectReceipt& event
     // Nodes decrypt the value of every accepted event, so none may pass unchecked.
     if (event.has_encrypted_value())
       return fail(Reason::CORRECTION_NOT_ALLOWED, "encrypted_value", "a cancellation has no value. Omit it.");
-    TRY(replace_in_totals(context_, after_, delivery, {}));
+    if (!event.keep_totals()) TRY(replace_in_totals(context_, after_, delivery, {}));
     if (after_.has_declared_value()) after_.mutable_received_values()->DeleteSubrange(value_position, 1);
     after_.mutable_deliveries()->DeleteSubrange(position, 1);
     auto& ids = *after_.mutable_supplements();
@@ -86,7 +114,7 @@ Result<void> CertificateChange::amend_supplement(const v1::CorrectReceipt& event
 
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
   TRY(require_valid_figures(context_, figures));
-  TRY(replace_in_totals(context_, after_, delivery, figures));
+  if (!event.keep_totals()) TRY(replace_in_totals(context_, after_, delivery, figures));
   delivery.set_weight_centicarats(figures.weight_centicarats);
   delivery.set_value_cents(figures.value_cents);
   delivery.set_parcels(figures.parcels);
@@ -103,7 +131,7 @@ Result<void> CertificateChange::amend_supplement(const v1::CorrectReceipt& event
 
 Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
   TRY(require_state(context_, after_));
-  if (!event.supplement().empty() || event.cancel()) return amend_supplement(event);
+  if (!event.supplement().empty() || event.cancel() || event.keep_totals()) return amend_supplement(event);
   TRY(correct_as_receiver(after_.received_ms()));
   TRY(require_valid_figures(context_, {event.weight_centicarats(), event.value_cents(), event.parcels()}));
   after_.set_received_centicarats(event.weight_centicarats());
@@ -115,8 +143,12 @@ Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
     TRY(check_received_value(context_, after_, event.encrypted_value()));
     if (event.without_supplements() && after_.received_values_size() > 1)
       TRY(replace_received_value(after_, 0, event.encrypted_value()));
-    else
+    else if (after_.deliveries().empty())
       set_received_value(after_, event.encrypted_value());
+    else
+      return fail(Reason::BAD_AMOUNT, "value_cents",
+                  "the later deliveries keep their own values, which could not be subtracted from this one. Give the "
+                  "total of all deliveries, or give the value of the first one and set without_supplements.");
   }
   if (after_.unchecked() && !is_unchanged()) {
     // The figures are now the office's word, so the trader must not be able to replace them.

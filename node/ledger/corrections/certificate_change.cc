@@ -38,8 +38,10 @@ bool has_same_receipt(const v1::CertificateRecord& a, const v1::CertificateRecor
   return a.received_centicarats() == b.received_centicarats() && a.received_value_cents() == b.received_value_cents() &&
          a.received_parcels() == b.received_parcels() && a.receipt_day() == b.receipt_day() &&
          a.receipt_vouched_by() == b.receipt_vouched_by() &&
-         std::ranges::equal(a.deliveries(), b.deliveries(), {}, &v1::Delivery::receipt_day,
-                            &v1::Delivery::receipt_day) &&
+         std::ranges::equal(a.deliveries(), b.deliveries(),
+                            [](const v1::Delivery& x, const v1::Delivery& y) {
+                              return serialize_canonical(x) == serialize_canonical(y);
+                            }) &&
          std::ranges::equal(a.received_values(), b.received_values(), is_same_value);
 }
 
@@ -172,8 +174,7 @@ Result<bool> CertificateChange::move_notes() {
 
 Result<void> CertificateChange::settle_receipt() {
   if (!is_confirmed(after_)) return {};
-  // Before rules version 3, a first delivery could have no value, which must not merge its supplements.
-  if (change_.record.supplement().empty() && !has_same_receipt(before_, after_)) fit_deliveries_to_totals(after_);
+  TRY(require_first_delivery(after_));
   const std::int64_t received = after_.received_centicarats();
   if (after_.ship_day() > before_.ship_day() && after_.receipt_day() != 0 &&
       after_.ship_day() > after_.receipt_day() + context_.network.parameters().issue_date_slack_days())
@@ -184,7 +185,8 @@ Result<void> CertificateChange::settle_receipt() {
     return fail(
         Reason::SOURCE_OVERDRAWN, "weight_centicarats",
         concat({describe_use(after_), " from this receipt, so it cannot be lowered to ", format_hundredths(received),
-                " ct. An office of ", actor(Side::kImporter), " must first ", advice_on_use(after_)}));
+                " ct. An office of ", actor(Side::kImporter), " must first ", advice_on_use(after_),
+                " If the goods only arrived on another day, name that supplement and set keep_totals instead."}));
   const bool has_new_weight =
       received != before_.received_centicarats() || after_.weight_centicarats() != before_.weight_centicarats();
   if (Result<void> fits = require_no_excess(context_, after_, received); !fits && has_new_weight) {

@@ -86,6 +86,7 @@ class CertificateChange {
   [[nodiscard]] bool adds_carats() const;
   /// Calls correct_as() for the side that vouches for the receipt.
   Result<void> correct_as_receiver(std::int64_t entered_ms);
+  Result<void> add_empty_supplement(const v1::CorrectReceipt& event);
   Result<void> amend_supplement(const v1::CorrectReceipt& event);
 
   Result<bool> move_sources();

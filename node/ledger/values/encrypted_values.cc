@@ -136,7 +136,6 @@ Result<void> check_received_value(const Context& context, const v1::CertificateR
 void set_received_value(v1::CertificateRecord& certificate, const v1::ConfidentialValue& value) {
   if (!certificate.has_declared_value()) return;
   withdraw_received_values(certificate);
-  certificate.clear_deliveries();
   *certificate.add_received_values() = value;
 }
 

@@ -47,9 +47,7 @@ class SideBooks {
       }
     }
     for (const v1::ConfidentialValue* value : values) {
-      // A supplement has no date if an older rules version enters it now, or if a correction has merged it.
-      std::string stated = quarter_of_goods(value).value_or(
-          context_.has(RulesFeature::kCorrections) ? quarter_in(certificate_) : current_quarter());
+      std::string stated = quarter_of_goods(value).value_or(current_quarter());
       if (is_history(stated)) continue;
       v1::Booking& booking = *bookings.Add();
       booking.set_flow(flow_);

@@ -29,11 +29,11 @@ WHERE action IN ('cert.issue', 'cert.correct', 'receipt.confirm', 'receipt.ackno
 -- The supplements that counted apart from their receipt just before each applied correction.
 -- Amounts are capped as in the view `counted`.
 CREATE VIEW earlier_supplements AS
-SELECT x.key AS number, correction, log_index, position, at, receipt_date,
-       min(centicarats, 1000000000000) AS centicarats, min(cents, 1000000000000) AS cents
-FROM corrected_supplements x CROSS JOIN events USING (log_index, position)
-WHERE NOT EXISTS (SELECT 1 FROM corrected_supplements y
-                  WHERE (y.key, y.log_index, y.position) = (x.key, x.log_index, x.position) AND y.serial < x.serial AND y.ends);
+SELECT key AS number, correction, entry, at, receipt_date, min(centicarats, 1000000000000) AS centicarats,
+       min(cents, 1000000000000) AS cents
+FROM corrected_supplements x
+WHERE id IS NOT NULL
+   OR NOT EXISTS (SELECT 1 FROM corrected_supplements y WHERE (y.key, y.entry) = (x.key, x.entry) AND y.serial < x.serial AND y.ends);
 
 -- The goods behind each late booking. A correction has the figures of the bookings that it reversed. For other reversed
 -- bookings, they are those that had been stated when the quarter closed. A replacement takes over the bookings of the

@@ -13,9 +13,9 @@ SELECT about AS number, ended AS at FROM corrections WHERE +state = 'applied' AN
 -- The supplements that no longer count on their own, because they or their receipt were removed, or they were merged
 -- into it. From rules version 5, the last three events below are only proposals.
 CREATE VIEW ended_supplements AS
-SELECT log_index, position FROM events e
+SELECT log_index, position FROM events e CROSS JOIN event_receipt_supplement d USING (log_index, position)
 WHERE EXISTS (SELECT 1 FROM corrected_supplements x
-              WHERE (x.key, x.log_index, x.position) = (e.number, e.log_index, e.position) AND ends)
+              WHERE x.key = e.number AND (x.id = d.id OR x.entry = e.log_index || '/' || e.position) AND ends)
    -- An office held the goods of a trader's receipt or, from rules version 5, replaced all its deliveries by a check.
    OR EXISTS (SELECT 1 FROM events u CROSS JOIN certificates c ON c.key = u.number
               WHERE u.number = e.number AND (u.log_index, u.position) > (e.log_index, e.position)
@@ -66,7 +66,6 @@ FROM (
   UNION ALL
   SELECT about, before_importer, 'import', coalesce(x.receipt_date, at), ended
   FROM certificate_corrections k CROSS JOIN corrected_supplements x ON x.key = about AND x.correction = k.key
-  CROSS JOIN events USING (log_index, position)
   UNION ALL
   SELECT about, exporter, 'export', coalesce(ship_date, shipped), max(ended, shipped)
   FROM certificate_corrections CROSS JOIN certificates c ON c.key = about

@@ -35,9 +35,10 @@ FROM certificates_history h
 JOIN certificates c ON c.key = h.key
 LEFT JOIN events e ON e.number IN (iif(h.event = 'cert.record', c.printed_number, h.key), c.replaced_by)
   AND e.envelope_id = h.envelope_id
-  -- An amendment can also enter a shipment, or an office's receipt.
+  -- An amendment can also enter a shipment, an office's receipt or a supplement.
   AND e.action IN (h.event, CASE h.event WHEN 'cert.ship' THEN 'correct.certificate'
-                                         WHEN 'receipt.confirm' THEN 'correct.receipt' END)
+                                         WHEN 'receipt.confirm' THEN 'correct.receipt'
+                                         WHEN 'receipt.supplement' THEN 'correct.receipt' END)
   AND (h.event <> 'cert.record' OR EXISTS (SELECT 1 FROM recording_events x WHERE x.number = h.key
                                            AND x.log_index = e.log_index AND x.position = e.position))
 LEFT JOIN event_cert_issue i USING (log_index, position)
@@ -49,7 +50,8 @@ LEFT JOIN event_receipt_supplement s USING (log_index, position)
 LEFT JOIN event_cert_record n USING (log_index, position)
 LEFT JOIN event_cert_amend_record m USING (log_index, position)
 LEFT JOIN event_receipt_record q USING (log_index, position)
-LEFT JOIN event_correct_receipt w ON w.log_index = e.log_index AND w.position = e.position AND w.supplement IS NULL
+LEFT JOIN event_correct_receipt w ON w.log_index = e.log_index AND w.position = e.position
+  AND (w.supplement IS NULL OR h.event = 'receipt.supplement')
 LEFT JOIN event_correct_certificate v ON v.log_index = e.log_index AND v.position = e.position AND h.event = e.action
 GROUP BY h.key, h.entry;
 

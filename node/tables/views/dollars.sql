@@ -22,11 +22,11 @@ WITH RECURSIVE successors(about, number, replaced_by) AS (
            (SELECT coalesce(sum(x.value_cents), 0) FROM supplements x WHERE x.number = c.key)
   FROM certificates c WHERE key IN (SELECT number FROM successors WHERE replaced_by IS NULL)
   UNION ALL
-  SELECT 0, log_index || '/' || position, ended, CAST(substr(k.key, length(k.about) + 3) AS INTEGER), before_exporter,
+  SELECT 0, s.number || ' ' || entry, ended, CAST(substr(k.key, length(k.about) + 3) AS INTEGER), before_exporter,
          before_importer, NULL, NULL, NULL, at, receipt_date, cents
   FROM earlier_supplements s CROSS JOIN corrections k ON k.key = s.correction
   UNION ALL
-  SELECT 0, log_index || '/' || position, '~', NULL, exporter, importer, NULL, NULL, NULL, at, s.receipt_date, s.value_cents
+  SELECT 0, s.number || ' ' || entry, '~', NULL, exporter, importer, NULL, NULL, NULL, at, s.receipt_date, s.value_cents
   FROM supplements s CROSS JOIN certificates c ON c.key = s.number
 ), sides AS (
   SELECT *, date(day, 'start of year', ((substr(day, 6, 2) + 2) / 3 * 3 + 3) || ' months') AS final

@@ -26,13 +26,17 @@ WHERE shipped IS NOT NULL AND state <> 'replaced';
 -- that was since removed, or that a correction merged or removed, are excluded. Amounts are capped as in the view `counted`,
 -- to prevent overflow. Before rules version 5, a supplement has no date, and only its event has its figures.
 CREATE VIEW supplements AS
-SELECT s.number, e.at, min(coalesce(d.weight_centicarats, s.weight_centicarats), 1000000000000) AS weight_centicarats,
-       min(iif(d.key IS NULL, s.value_cents, d.value_cents), 1000000000000) AS value_cents, s.id, d.receipt_date,
-       substr(coalesce(d.receipt_date, e.at), 1, 4) || 'Q' || ((substr(coalesce(d.receipt_date, e.at), 6, 2) + 2) / 3) AS quarter,
-       log_index, position
-FROM event_receipt_supplement s JOIN events e USING (log_index, position)
-LEFT JOIN certificates_deliveries d ON d.key = s.number AND d.id = s.id
-WHERE NOT EXISTS (SELECT 1 FROM ended_supplements u WHERE u.log_index = s.log_index AND u.position = s.position);
+SELECT number, at, min(weight_centicarats, 1000000000000) AS weight_centicarats,
+       min(value_cents, 1000000000000) AS value_cents, id, receipt_date,
+       substr(coalesce(receipt_date, at), 1, 4) || 'Q' || ((substr(coalesce(receipt_date, at), 6, 2) + 2) / 3) AS quarter, entry
+FROM (
+  SELECT key AS number, entered AS at, weight_centicarats, value_cents, id, receipt_date, id || ' ' || entered AS entry
+  FROM certificates_deliveries
+  UNION ALL
+  SELECT s.number, e.at, s.weight_centicarats, s.value_cents, s.id, NULL, log_index || '/' || position
+  FROM event_receipt_supplement s JOIN events e USING (log_index, position)
+  WHERE NOT EXISTS (SELECT 1 FROM certificates_deliveries d WHERE d.key = s.number AND d.id = s.id)
+    AND NOT EXISTS (SELECT 1 FROM ended_supplements u WHERE u.log_index = s.log_index AND u.position = s.position));
 
 CREATE VIEW imports AS
 SELECT c.key AS number, c.exporter, c.importer, c.origin, c.received AS at,

@@ -52,6 +52,18 @@ test('an importer without a node signs and corrects through the local console', 
   assert.deepEqual(await local.valuesOf('value_cents'), ['9123.00']);
   await local.review({value_cents: '9200'});
   assert.match(await local.sign(), /US\$9,123\.00\s+US\$9,200\.00/);
+  await local.openForm(number, 'supplement:REST');
+  assert.deepEqual(await local.valuesOf('value_cents'), ['1000.00']);
+  await local.review({value_cents: '1100'});
+  assert.match(await local.sign(), /US\$9,200\.00\s+US\$9,300\.00/);
+  await local.openForm(number, 'cancel_supplement:REST');
+  await local.review({});
+  assert.match(await local.sign(), /900\.00.*\s+800\.00/);
+  await local.openForm(number, 'split:PART-7');
+  const part =
+      {weight_centicarats: '50', value_cents: '500', parcels: '1', receipt_day: new Date().toJSON().slice(0, 10)};
+  assert.match(await local.review(part), /The first delivery keeps its confidential value/);
+  assert.match(await local.sign(), /additional delivery PART-7\s+\S+\s+50\.00/);
 });
 
 test('at a node that cannot read the price, a weight is corrected without it', async () => {

@@ -66,7 +66,7 @@ TEST_F(GuidedCorrection, OffersFollowTheLatestStep) {
   accept(world_, office_key("EC"), with(confirm(kNumber, "EC"), {{"cause", "inspected"}}));
   EXPECT_EQ(summary(office_key("BW")),
             "details undo:other_party undo:later_step redirect:later_step cancel:later_step receipt:other_party ");
-  EXPECT_EQ(summary(office_key("EC")), "undo receipt trader details:other_party ");
+  EXPECT_EQ(summary(office_key("EC")), "undo receipt split trader details:other_party ");
   for (const Signer& other : {office_key("IN"), observer("WDC"), trader("EC")}) EXPECT_EQ(summary(other), "");
 }
 

@@ -10,7 +10,7 @@
 // The stories do contain these, and the functions below recognize them:
 // 6. a receipt on paper that is missing when its importer connects;
 // 7. a mistake on a returned shipment whose carats have left again;
-// 8. the quarter of a supplement that is corrected or entered late, because a supplement has no date.
+// 8. the quarter of a corrected supplement from before rules version 5, which has no date.
 //
 // The model does not compare what a hold measured once a receipt has superseded it.
 #pragma once

@@ -62,11 +62,13 @@ class RecordRepair {
       } else if (offices_.can_correct()) {
         name_buyer();
         amend_certificate();
+        amend_supplements();
         amend_receipt(round + 1 == kRemedyRounds);
       } else {
         amend_as_released();
       }
       if (!is_right()) enter_steps();
+      amend_supplements();
       attest();
     }
   }
@@ -187,6 +189,23 @@ class RecordRepair {
     event.set_number(id_);
     event.set_importer_trader(paper.buyer);
     correct<v1::CertificateRecord>(test::office_key(paper.importer), event);
+  }
+
+  /// Restates the true supplement, cancels any other, and splits it off totals that already include it.
+  void amend_supplements() {
+    const v1::CertificateRecord record = certificate();
+    if (!offices_.can_correct() || record.received_ms() == 0) return;
+    const test::Signer office = test::office_key(stated().receipt.on_paper ? record.exporter() : record.importer());
+    const Fact* later = truth_.step(Act::kSupplement);
+    for (const v1::Delivery& delivery : record.deliveries())
+      if (later != nullptr && later->seal == delivery.id())
+        correct<v1::CertificateRecord>(office, true_receipt(*later), {{"supplement", delivery.id()}});
+      else
+        offices_.submit(office, test::amend_supplement(offices_.world(), id_, delivery.id(), {{"cancel", true}}));
+    if (later != nullptr && certificate().supplements().empty() && !differs({"receipt"}) &&
+        correct<v1::CertificateRecord>(office, true_receipt(*later),
+                                       {{"supplement", later->seal}, {"keep_totals", true}}))
+      amend_receipt(true);
   }
 
   /// A supplement that is missing is entered on its own, unless `states_totals`.

@@ -198,7 +198,8 @@ TEST(Repairability, TablesEqualThoseOfHistoryWithoutMistake) {
     const Setting& setting = settings[compared++ % (needs_newest ? 1 : settings.size())];
     Stories stories(setting, mistake);
     Story story = stories.next_repaired();
-    for (int count = 0; count < kSeedsPerStoryMax && has_supplement_in_doubtful_quarter(story); ++count)
+    for (int count = 0; setting.upgrades && count < kSeedsPerStoryMax && has_supplement_in_doubtful_quarter(story);
+         ++count)
       story = stories.next_repaired();
     const bool lists_lots = mistake.act != Act::kLot;
     EXPECT_EQ(statistics_of(story.offices, lists_lots), statistics_of(play_without_mistake(setting, story), lists_lots))

@@ -78,17 +78,40 @@ TEST_F(Supplementing, NoValueIsRepeatedOrPassesUnchecked) {
   refused("EC", copying, Reason::CORRECTION_NOT_ALLOWED);
 }
 
-TEST_F(Supplementing, AnOlderOrMergedSupplementHasNoFiguresOfItsOwn) {
+TEST_F(Supplementing, AnOlderSupplementHasNoFiguresOfItsOwn) {
   start_under_4();
   receive_half();
   by("EC", delivery("OLDER"));
   upgrade();
-  by("EC", delivery("MERGED"), delivery("LAST"));
-  by("EC", amend_receipt(world, kNumber, {{"carats", "2"}}));
-  for (const char* id : {"OLDER", "MERGED"})
-    refused("EC", change(id, {{"cancel", true}}), Reason::CORRECTION_NOT_ALLOWED);
+  by("EC", delivery("LAST"));
+  refused("EC", change("OLDER", {{"cancel", true}}), Reason::CORRECTION_NOT_ALLOWED);
   by("EC", change("LAST", {{"cancel", true}}));
-  EXPECT_EQ(certificate().received_centicarats(), 100);
+  EXPECT_EQ(certificate().received_centicarats(), kWeight / 2 + 100);
+}
+
+TEST_F(Supplementing, TheTotalsMustLeaveSomethingForTheFirstDelivery) {
+  for (const World& start : {World(world), world_under(5, make_confidential)}) {
+    world = start;
+    receive_half();
+    by("EC", delivery("S1"));
+    for (const char* figure : {"carats", "usd"})
+      refused("EC", amend_receipt(world, kNumber, {{figure, "1"}}), Reason::BAD_AMOUNT);
+  }
+  refused("BW", amend(kNumber, {{"value_cents", 9'000}, {"with_receipt", true}}), Reason::CORRECTION_NOT_ALLOWED);
+}
+
+TEST_F(Supplementing, ASplitMakesNoOldCaratsYoung) {
+  receive_half();
+  world.advance_days(40);
+  v1::Event split = change("LATER", {{"keep_totals", true}, {"carats", "7"}, {"usd", "1"}, {"parcels", 1}});
+  refused("EC", split, Reason::MISSING_FIELD);
+  split = with(split, {{"receipt_date", days_ago(3)}});
+  refused("EC", with(split, {{"weight_centicarats", kWeight / 2}}), Reason::BAD_AMOUNT);
+  by("EC", split);
+  accept(world, root("EC"), signature());
+  by("EC", change("LATER", {{"cancel", true}}));
+  EXPECT_EQ(missing(), "second_key:EC");
+  EXPECT_EQ(certificate().received_centicarats(), kWeight / 2);
 }
 
 }  // namespace

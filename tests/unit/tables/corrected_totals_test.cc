@@ -171,10 +171,11 @@ class RandomCorrections {
       submit(author, author == "BW" ? correct(number, weight, cents)
                                     : priced(ledger::amend_record(world, number, weight), weight, cents));
     } else {
-      submit(author, amend_certificate(world, number,
-                                       {{"weight_centicarats", weight},
-                                        {"value_cents", price_of(weight)},
-                                        {"with_receipt", one.received_ms() != 0 && pick(2) == 0}}));
+      submit(author,
+             amend_certificate(world, number,
+                               {{"weight_centicarats", weight},
+                                {"value_cents", price_of(weight)},
+                                {"with_receipt", one.received_ms() != 0 && one.deliveries().empty() && pick(2) == 0}}));
     }
   }
 
@@ -208,18 +209,20 @@ class RandomCorrections {
     } else if (choice == 1) {
       submit(one.importer(), amend_receipt(plain_.world, number, {{"receipt_date", day}}), "receipt_date");
     } else if (choice == 2) {
-      const std::int64_t cents = prices_by_weight_ ? weight : one.received_value_cents() + pick(2);
+      // Only plaintext totals can merge the supplements of version 4 while later ones stand.
+      const bool has_both_kinds = !one.deliveries().empty() && one.deliveries_size() < one.supplements_size();
+      const std::int64_t total = weight + (has_both_kinds ? one.received_centicarats() : 0);
+      const std::int64_t cents = prices_by_weight_ ? total : one.received_value_cents() + pick(2);
       submit(one.importer(),
-             amend_receipt(plain_.world, number, {{"weight_centicarats", weight}, {"value_cents", cents}}));
+             amend_receipt(plain_.world, number, {{"weight_centicarats", total}, {"value_cents", cents}}));
     } else {
       submit(one.importer(),
              with(supplement(number, weight), {{"id", absl::StrCat("D-", weight)}, {"value_cents", price_of(weight)}}));
     }
   }
 
-  /// Chooses on the confidential ledger, where one new value for the whole receipt merges all its supplements.
   void change_supplement() {
-    const v1::CertificateRecord one = secret_.world.state().certificate(numbers_[pick(numbers_.size())]);
+    const v1::CertificateRecord one = plain_.world.state().certificate(numbers_[pick(numbers_.size())]);
     if (one.received_ms() == 0) return;
     const std::int64_t weight = 1 + pick(5'000);
     const boost::json::object figures{{"weight_centicarats", weight}, {"value_cents", price_of(weight)}};
@@ -282,6 +285,21 @@ TEST(CorrectedTotals, ANewValueLeavesASupplementInItsQuarter) {
               testing::ElementsAre("2007Q1 3000 3100", "2007Q2 2000 2000"));
 }
 
+/// Closes the first two quarters, and returns EC's certificates, carats and plaintext or proven cents in each.
+std::vector<std::string> imports_of_first_half(LedgerWithTables& played, bool is_confidential) {
+  World& world = played.world;
+  played.advance_days(150);
+  if (!is_confidential)
+    return played.rows("SELECT certificates, centicarats, cents FROM flows WHERE flow = 'import' ORDER BY quarter");
+  for (const char* quarter : {"2007Q1", "2007Q2"})
+    for (const v1::Event& event :
+         trade_draft_for(world, {world.state(), world.now(), "EC", quarter, {}, {}, true}).events)
+      accept(world, root("EC"), event);
+  return played.rows(
+      "SELECT certificates, centicarats, proven_cents FROM flows JOIN proven_quarters USING (participant, flow) "
+      "WHERE flow = 'import' AND period = quarter AND is_current ORDER BY quarter");
+}
+
 TEST(CorrectedTotals, ACorrectedSupplementChangesOnlyItsOwnQuarter) {
   for (const bool is_confidential : {false, true}) {
     v1::Genesis genesis = small_genesis(kNewestRulesVersion);
@@ -296,20 +314,28 @@ TEST(CorrectedTotals, ACorrectedSupplementChangesOnlyItsOwnQuarter) {
     accept_signed(world, "EC", amend_supplement(world, kNumber, "MISTAKEN", {{"cancel", true}}));
     accept_signed(world, "EC", amend_supplement(world, kNumber, "MISTYPED", {{"carats", "20"}, {"value_cents", 900}}));
     accept_signed(world, "EC", amend_supplement(world, kNumber, "MISDATED", {{"receipt_date", "2007-03-31"}}));
-    played.advance_days(150);
-    EXPECT_THAT(played.rows("SELECT quarter, certificates, centicarats FROM flows WHERE flow = 'import' ORDER BY 1"),
-                testing::ElementsAre("2007Q1 1 3200", "2007Q2 0 2000"));
-    for (const char* quarter : {"2007Q1", "2007Q2"})
-      if (is_confidential)
-        for (const v1::Event& event :
-             trade_draft_for(world, {world.state(), world.now(), "EC", quarter, {}, {}, true}).events)
-          accept(world, root("EC"), event);
-    EXPECT_THAT(
-        played.rows(
-            is_confidential
-                ? "SELECT proven_cents FROM proven_quarters WHERE flow = 'import' AND is_current ORDER BY period"
-                : "SELECT cents FROM flows WHERE flow = 'import' ORDER BY quarter"),
-        testing::ElementsAre("3070", "900"));
+    EXPECT_THAT(imports_of_first_half(played, is_confidential), testing::ElementsAre("1 3200 3070", "0 2000 900"));
+  }
+}
+
+TEST(CorrectedTotals, AReexportedReceiptCanBeSplitIntoItsDeliveries) {
+  for (const bool is_confidential : {false, true}) {
+    v1::Genesis genesis = small_genesis(kNewestRulesVersion);
+    if (is_confidential) make_confidential(genesis);
+    LedgerWithTables played(genesis);
+    World& world = played.world;
+    accept(world, office_key("BW"), production(world.today(), kNumber, "EC", 3'000, 300), ship(kNumber));
+    accept(world, office_key("EC"), with(ledger::confirm_alone(kNumber, "EC", 3'000), {{"value_cents", 300}}));
+    played.advance_days(92);
+    accept(world, office_key("EC"), reexport(world, "EC-0000001", "IN", {{kNumber, 3'000}}, "BW"));
+    accept_signed(
+        world, "EC",
+        amend_supplement(
+            world, kNumber, "LATER",
+            {{"keep_totals", true}, {"carats", "15"}, {"usd", "2"}, {"parcels", 1}, {"receipt_date", "2007-04-02"}}));
+    accept_signed(world, "EC", amend_supplement(world, kNumber, "LATER", {{"keep_totals", true}, {"carats", "20"}}));
+    if (is_confidential) accept_signed(world, "EC", amend_receipt(world, kNumber, {{"usd", "3"}}));
+    EXPECT_THAT(imports_of_first_half(played, is_confidential), testing::ElementsAre("1 1000 100", "0 2000 200"));
   }
 }
 

@@ -203,7 +203,7 @@ TEST_F(CorrectionViews, AnExpertIsAskedToSign) {
             Lines{"/correct?id=GH-0000001-C1"});
 }
 
-TEST_F(CorrectionViews, ASupplementStandsWhileItsReceiptLeavesRoomForIt) {
+TEST_F(CorrectionViews, ASupplementStandsUntilItOrItsReceiptIsRemoved) {
   const auto imports = [&] { return rows("SELECT quarter, centicarats FROM flows WHERE flow = 'import'"); };
   sign("EC", ledger::confirm_alone(kNumber, "EC", 500'000));
   played_.advance_days(100);
@@ -215,6 +215,9 @@ TEST_F(CorrectionViews, ASupplementStandsWhileItsReceiptLeavesRoomForIt) {
   sign("EC", amend_receipt(world_, kNumber, {{"carats", "8900"}}));
   countersign(root("EC"));
   EXPECT_EQ(imports(), (Lines{"2007Q1 490000", "2007Q2 400000"}));
+  sign("EC", amend_supplement(world_, kNumber, "SECOND", {{"cancel", true}, {"keep_totals", true}}));
+  countersign(root("EC"));
+  EXPECT_EQ(imports(), Lines{"2007Q1 890000"});
   sign("EC", amend_receipt(world_, kNumber, {{"carats", "3000"}}));
   countersign(root("EC"));
   sign("EC", with(supplement(kNumber, 100), {{"id", "THIRD"}}));

@@ -213,7 +213,7 @@ export const evidenceTexts = {
   name_issued: 'issued',
   name_arrived: 'arrived',
   name_confirmed: 'received and confirmed',
-  name_confirmed_short: 'received, weight less than declared',
+  name_confirmed_short: 'received, less than declared',
   name_held: 'held',
   name_refused: 'refused',
   name_returning: 'being returned',

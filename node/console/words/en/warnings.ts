@@ -95,8 +95,11 @@ export const warningTexts = {
   doubt_ambiguous: 'Several certificates have the number {number}. Enter one of these IDs instead: {ids}.',
   doubt_unknown_origin: 'Some of these diamonds are of unknown origin. The certificate will state that.',
   doubt_several_deliveries:
-      'The statistics apply this change to the first delivery, of {date}. Later deliveries keep their dates, unless ' +
-      'the new totals leave nothing for the first. If the mistake is in a later delivery, correct that one instead.',
+      'The statistics apply this change to the first delivery, of {date}. The figures are the totals of all ' +
+      'deliveries. If the mistake is in a later delivery, correct that one instead.',
+  doubt_first_value_stays:
+      'The first delivery keeps its confidential value, so the total value changes. Afterwards, change the receipt, ' +
+      'and give its true total value.',
   doubt_deliveries_merged:
       'The statistics will count all deliveries of these goods on {date}. To keep their dates, change the receipt ' +
       'separately, at your own government’s node.',
