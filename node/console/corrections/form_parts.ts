@@ -34,6 +34,7 @@ export function shownValues(context: FormContext, {names, id}: Subject, offer: O
     consignee_name: consignee?.name ?? '',
     consignee_address: consignee?.address ?? '',
     with_receipt: null,
+    ...offer.kind === 'split' ? {receipt_date: null} : {},
     // In the lines for named sources, allocated ones would pass as tracked.
     ...values['allocated'] ? {source_method: 'allocated', sources: []} : {},
   };

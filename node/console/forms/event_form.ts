@@ -129,7 +129,7 @@ export function fieldInputs(ledger: Ledger, schema: Schema, kind: EventKind, nam
 }
 
 /// Creates the input that changes one field of `event`. An emptied input yields an empty value, and never a default. A
-/// flag whose value is null becomes a yes-or-no question. A file chooser adds itself to `attachments`.
+/// null value requires an answer, which for a flag is yes or no. A file chooser adds itself to `attachments`.
 export function prefilledInput(
     ledger: Ledger, schema: Schema, event: Fields, json: string, attachments: FormContext['attachments']): Input|
     undefined {
@@ -137,7 +137,7 @@ export function prefilledInput(
   const found = kind && formFields(ledger, schema, kind).find((one) => one.json === json);
   if (!found) return undefined;
   const {default: _, ...field} = found;
-  const isRequired = field.kind === 'flag' ? event[json] === null : !field.optional;
+  const isRequired = event[json] === null || (field.kind !== 'flag' && !field.optional);
   const context = {ledger, event: kind.name, participants: [], current: () => ({}), hidden: event, attachments};
   const slot = {field, scope: kind.name, name: field.name, preset: event[json], isRequired};
   const input = inputFor(context, slot, ({message}) => typedFields(ledger, schema, kind, message));

@@ -60,8 +60,8 @@ test('an importer without a node signs and corrects through the local console', 
   await local.review({});
   assert.match(await local.sign(), /900\.00.*\s+800\.00/);
   await local.openForm(number, 'split:PART-7');
-  const part =
-      {weight_centicarats: '50', value_cents: '500', parcels: '1', receipt_day: new Date().toJSON().slice(0, 10)};
+  const part = {weight_centicarats: '50', value_cents: '500', parcels: '1'};
+  await browser.choose('receipt_day', new Date().toJSON().slice(0, 10));
   assert.match(await local.review(part), /The first delivery keeps its confidential value/);
   assert.match(await local.sign(), /additional delivery PART-7\s+\S+\s+50\.00/);
 });
