@@ -98,6 +98,7 @@ Result<Remedy> keys_remedy(const Places& places, const Finding& finding) {
   if (const auto added = keyring.add_folder(places.viewing_keys_dir); !added)
     return not_a_loss({finding.part, finding.file, added.error().field + ": " + added.error().message});
   const KeysRecord missing = missing_keys(places, record, keyring);
+  if (!missing.keys.empty()) record.accepted_up_to = std::max(record.accepted_up_to, missing.keys.rbegin()->first);
   std::erase_if(record.keys, [&](const auto& key) { return missing.keys.contains(key.first); });
   std::erase_if(record.exports, [&](const std::string& name) { return missing.exports.contains(name); });
   return Remedy{describe_keys(missing) + ". The node carries on with its other keys and exports.",

@@ -290,7 +290,11 @@ std::string Keeper::look_at_viewing_keys() const {
   const KeysRecord recorded = read_keys_record(places().data_dir);
   KeysRecord record = recorded;
   const auto add = [&](const auto& key) {
-    if (keyring->has_key(key.public_key())) record.keys.emplace(key.serial(), to_hex(key.public_key()));
+    // A node that is restored from a backup has no record of the keys that it had since. Until it has the current key,
+    // it warns of that one instead.
+    const bool was_skipped = !recorded.keys.empty() && keyring->has_key(registered->public_key()) &&
+                             key.serial() > std::max(recorded.keys.rbegin()->first, recorded.accepted_up_to);
+    if (was_skipped || keyring->has_key(key.public_key())) record.keys.emplace(key.serial(), to_hex(key.public_key()));
   };
   if (registered) {
     add(*registered);

@@ -14,6 +14,7 @@ namespace {
 
 constexpr std::size_t kInventoryFileBytesMax = 1024UL * 1024;
 constexpr std::string_view kReplacedText = "replaced\n";
+constexpr std::string_view kAcceptedKeyWord = "accepted";
 constexpr std::string_view kKeysRecordName = "viewing-keys";
 constexpr std::string_view kFirstKeyName = "first-key";
 constexpr std::string_view kLostAttachmentsName = "lost-attachments";
@@ -58,6 +59,8 @@ KeysRecord read_keys_record(const std::filesystem::path& data_dir) {
     const std::pair<std::string, std::string> words = absl::StrSplit(line, absl::MaxSplits(' ', 1));
     if (std::uint32_t number = 0; absl::SimpleAtoi(words.first, &number)) record.keys.emplace(number, words.second);
     if (words.first == kExportWord) record.exports.insert(words.second);
+    if (std::uint32_t number = 0; words.first == kAcceptedKeyWord && absl::SimpleAtoi(words.second, &number))
+      record.accepted_up_to = number;
   }
   return record;
 }
@@ -66,6 +69,8 @@ Result<void> write_keys_record(const std::filesystem::path& data_dir, const Keys
   std::string text;
   for (const auto& [number, key] : record.keys) absl::StrAppend(&text, number, " ", key, "\n");
   for (const std::string& name : record.exports) absl::StrAppend(&text, std::string(kExportWord), " ", name, "\n");
+  if (record.accepted_up_to != 0)
+    absl::StrAppend(&text, std::string(kAcceptedKeyWord), " ", record.accepted_up_to, "\n");
   return write_inventory_file(inventory_file(data_dir, kKeysRecordName), text);
 }
 

@@ -39,6 +39,7 @@ Result<void> write_first_key(const std::filesystem::path& data_dir, std::string_
 struct KeysRecord {
   std::map<std::uint32_t, std::string> keys;  ///< public keys in hex, by their numbers on the ledger
   std::set<std::string> exports;              ///< file names without line feeds
+  std::uint32_t accepted_up_to{};             ///< the highest number of a key whose loss was accepted
 
   [[nodiscard]] bool empty() const { return keys.empty() && exports.empty(); }
   friend bool operator==(const KeysRecord&, const KeysRecord&) = default;
