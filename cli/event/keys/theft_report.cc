@@ -111,6 +111,13 @@ std::string general_remedy(const SignedAct& act, const TheftFindings& found) {
   const std::string record = required_record_key(*content);
   if (record.starts_with("certificate/") && has_feature(found.rules_version, RulesFeature::kCorrections))
     return "`kimberlite correct " + record.substr(record.find('/') + 1) + "` lists what you can do.";
+  if (has_feature(found.rules_version, RulesFeature::kCorrections)) {
+    const std::string_view name = content->kind->name;
+    const std::string rest = absl::StrCat(text_at(event_to_json(act.event), "id"), " --cause theft --as ", act.party);
+    if (name == "stock.write_off") return "Run `kimberlite correct write-off " + rest + "`.";
+    if (name == "production.note" || name == "purchase.note")
+      return "Run `kimberlite correct note " + rest + " --cancel`.";
+  }
   return "Tell the Chair, and see `kimberlite " +
          (record.empty() ? "help " + std::string(content->kind->name) : "show " + record) + "`.";
 }
@@ -190,6 +197,9 @@ ActRemedy remedy_for(const SignedAct& act, const TheftFindings& found) {
   if (auto inverse = inverse_of(act.event)) {
     std::string text = "Run `" + command_that_sends(*inverse, party) + "`.";
     if (inverse->has_certificate_void()) text += " If the goods were shipped, ask the importer to hold them.";
+    if (inverse->has_certificate_void() && has_feature(found.rules_version, RulesFeature::kCorrections))
+      absl::StrAppend(&text, " If a shipment was entered but nothing left, run `kimberlite correct cancel ",
+                      inverse->certificate_void().number(), " --cause theft --as ", party, "` instead.");
     if (const std::string advice = advice_after_undo(*inverse, party); !advice.empty()) text += " " + advice;
     const std::vector<int> signers = signers_of(*event_kind_named(event_name(*inverse)), found.rules_version);
     if (std::ranges::count(signers, int{v1::EventOption::OWN_KEY}) == 0) inverse.reset();
@@ -262,6 +272,8 @@ void print_theft_summary(const TheftFindings& found, std::ostream& out) {
     out << "The list is complete up to log entry " << found.log_size.value - 1 << " (" << format_time(found.log_time)
         << ").\n";
   for (const std::string& gap : found.gaps) out << "The list is NOT COMPLETE. " << printable(gap) << '\n';
+  out << "If other keys were stored with the stolen one, review each with `kimberlite key review --as "
+      << found.scope.party << " --key KEY`.\n";
   out << "Office records are not on the ledger. Check the companies, invitations and applications in the web "
          "console.\n";
   if (!found.keys.empty() && !found.scope.since)
